@@ -224,6 +224,7 @@ export class Client extends ClientLog implements AsyncDisposable {
     const { hold, options, producers } = this.#shared;
     hold.take();
     this.#calls.close();
+    this.#shared.reads.parts.servers.choice.close();
     await Promise.all([...producers].map(async (producer) => producer.close()));
     await Promise.all(this.#calls.leaving);
     await new Promise<void>((resolve) => {

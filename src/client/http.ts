@@ -153,6 +153,7 @@ export class HttpClient extends HttpLog {
   /** Shows and changes the members and the leader of the cluster. */
   readonly cluster: ClusterAdmin;
   readonly #calls: Calls;
+  readonly #servers: HttpServers;
   readonly #pending: HttpLogParts["pending"];
   readonly #logs: Logs<HttpKinds, HttpLog>;
 
@@ -187,6 +188,7 @@ export class HttpClient extends HttpLog {
     const lookup = new LogLookup(defaultLogName, new Calls({ ...shared, onWarning }));
     super(lookup, parts);
     this.#calls = lookup.calls;
+    this.#servers = servers;
     this.#pending = parts.pending;
     // The server checks the form of an address.
     this.cluster = new ClusterAdmin(lookup.calls, (given) => typeof given === "string");
@@ -283,6 +285,7 @@ export class HttpClient extends HttpLog {
   /** Ends all calls and loops, in all logs. Appends without an answer are rejected. */
   close(): void {
     this.#calls.close();
+    this.#servers.cluster.choice.close();
   }
 }
 

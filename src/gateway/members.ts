@@ -5,8 +5,9 @@
  * addition, a gateway regularly asks each member for its local status. The answers may be outdated.
  * If a request goes to the wrong member as a result, that member says so.
  *
- * Invariants: the gateway serves one cluster, the first that answered. All the gateway's calls name
- * that cluster, and nodes of other clusters refuse the calls. At most one status request per
+ * Invariants: this object serves one cluster, the first that a vote has chosen (ADR-0057). All calls
+ * name that cluster, and nodes of other clusters refuse the calls. If another cluster wins a later
+ * vote, the gateway starts over with a new object. Apart from votes, at most one status request per
  * address is in flight.
  */
 import type { ClientChannels } from "../client/grpc/node-calls.js";
@@ -45,6 +46,8 @@ export interface GatewayMembersParts {
   readonly logger: Pick<Logger, "info" | "warn">;
   /** Hears of each leader that another one has replaced. */
   readonly onLeaderLost?: (former: LeaderHint) => void;
+  /** Called when another cluster has won a vote, with the addresses of the former members. */
+  readonly onReplaced?: (addresses: readonly string[]) => void;
   readonly options?: Partial<GatewayMembersOptions>;
 }
 
@@ -80,6 +83,8 @@ export class GatewayMembers {
   readonly #refused = new Map<string, string | null>();
   #members: readonly ServerInfo[] = [];
   #newest: ClusterStatus | undefined;
+  /** The cluster that this object serves, once another one has won a vote. */
+  #replacedId: string | undefined;
   #term = 0;
   /** The leader of the highest term in which one is known, whether it answers or not. */
   #lastLeader: LeaderHint | undefined;
@@ -100,9 +105,14 @@ export class GatewayMembers {
       clock,
       random,
       ask: async (address) => this.#ask(address),
+      channels,
+      onReplaced: (formerId) => {
+        this.#replacedId ??= formerId;
+        if (!this.#isClosed) parts.onReplaced?.(this.#members.map(({ rpcAddr }) => rpcAddr));
+      },
       onMembers: (addresses) => {
         channels.keepOnly(addresses);
-        this.#compare();
+        if (!this.#isClosed) this.#compare();
       },
     });
   }
@@ -115,10 +125,11 @@ export class GatewayMembers {
   close(): void {
     this.#isClosed = true;
     this.#timer?.cancel();
+    this.servers.choice.close();
   }
 
   get clusterId(): string | null {
-    return this.#newest?.clusterId ?? null;
+    return this.#replacedId ?? this.servers.choice.id;
   }
 
   /** The highest term that any member has reported. */
@@ -137,14 +148,16 @@ export class GatewayMembers {
   }
 
   /**
-   * A message for people, if another cluster answers and none of the gateway's own members does.
+   * A message for people, if a vote was a tie, or if only another cluster answers.
    */
   get replacement(): string | undefined {
+    const { tie } = this.servers.choice;
+    if (tie !== undefined) return tie.message;
     const ours = this.clusterId;
     const other = [...this.#refused.values()].find((clusterId) => clusterId !== null);
     if (ours === null || this.answeringCount > 0 || other === undefined) return undefined;
     const detail = `Cluster ${other} answers, but not cluster ${ours}, which this gateway serves`;
-    return `${detail}. If the new one has replaced the old one, restart the gateway.`;
+    return `${detail}. Retry while the gateway changes over.`;
   }
 
   get count(): number {
@@ -185,6 +198,7 @@ export class GatewayMembers {
   async onLeader<T>(ask: (leader: LeaderHint) => Promise<T>): Promise<T> {
     let leader = this.leader ?? (await this.#findLeader(undefined));
     for (let tried = 1; ; tried += 1) {
+      if (!this.servers.choice.mayCall()) await this.servers.choice.confirm({});
       try {
         return await ask(leader);
       } catch (thrown) {
@@ -266,6 +280,7 @@ export class GatewayMembers {
       for (const address of this.#parts.join) addresses.add(address);
     }
     for (const address of addresses) this.#ask(address).catch(() => undefined);
+    if (this.clusterId !== null) void this.servers.choice.settle();
     const nextMs = this.leader === undefined ? urgentAskMs : askMs;
     this.#timer = clock.setTimer(nextMs, () => this.#tick());
   }
@@ -284,7 +299,7 @@ export class GatewayMembers {
       const status = await this.#parts.channels
         .to(address)
         .call("status", { isLocal: true }, limits);
-      this.#checkCluster(status);
+      await this.#checkCluster(address, status);
       this.#hear(address, status);
       return status;
     } catch (error) {
@@ -294,11 +309,12 @@ export class GatewayMembers {
   }
 
   /** @throws ProglogError if the node doesn't belong to the gateway's cluster. */
-  #checkCluster({ clusterId }: ClusterStatus): void {
+  async #checkCluster(address: string, { clusterId }: ClusterStatus): Promise<void> {
     if (clusterId === null) {
       throw new ProglogError("unavailable", "The node doesn't belong to a cluster yet.");
     }
-    if (this.clusterId === null || this.clusterId === clusterId) return;
+    if (this.clusterId !== clusterId) await this.servers.follows(address, clusterId);
+    if (this.clusterId === clusterId) return;
     const fields = { clusterId };
     throw new ProglogError("wrong-cluster", "The node belongs to another cluster.", { fields });
   }
@@ -336,7 +352,7 @@ export class GatewayMembers {
   miss(address: string, error: ProglogError): void {
     if (this.#isClosed) return;
     const { logger } = this.#parts;
-    this.servers.failed(address);
+    this.servers.failed(address, error);
     const member = this.#members.find(({ rpcAddr }) => rpcAddr === address);
     if (this.#answers.delete(address) && member !== undefined) {
       const { id, name, rpcAddr } = member;

@@ -302,6 +302,8 @@ export class Exchange {
   /** Extends `own` with the headers that all answers share, and returns `own`. */
   headers(own: OutgoingHttpHeaders): OutgoingHttpHeaders {
     const headers = addPosition(own, this.log);
+    const { clusterId } = this.host.cluster.identify();
+    if (clusterId !== null) headers["X-Proglog-Cluster-Id"] = clusterId;
     if (this.#logId !== undefined) headers["X-Proglog-Log"] = this.#logId;
     if (this.#partitions !== undefined) headers["X-Proglog-Partitions"] = this.#partitions;
     headers["X-Content-Type-Options"] = "nosniff";

@@ -92,3 +92,10 @@ export function withoutRefusal(error: ProglogError): ProglogError {
   const detail = `Another node refuses this one. ${error.message} ${remedy}`;
   return new ProglogError("unavailable", detail, { cause: error });
 }
+
+/** The cluster of a node that has refused a call because it was meant for another cluster. */
+export function strangerIn(error: unknown): string | undefined {
+  if (!(error instanceof ProglogError) || !("callerClusterId" in error.fields)) return undefined;
+  const { clusterId } = error.fields;
+  return typeof clusterId === "string" ? clusterId : undefined;
+}

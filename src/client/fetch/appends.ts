@@ -393,12 +393,13 @@ export class HttpAppends {
     if (sending?.isWanted === false) sending.givenUp.abort();
   }
 
-  /** Finds the log, and waits for the move of the cursor. */
+  /** Finds the cluster and the log, and waits for the move of the cursor. */
   async #prepare(sending: Sending, limits: Try): Promise<AfterStep | undefined> {
     const move = sending.appends[0]?.move;
     const onFailure = (error: ProglogError): void => void (sending.last = notApplied(error));
     try {
-      const { log } = this.#parts;
+      const { log, servers } = this.#parts;
+      if (!servers.cluster.choice.mayCall()) await servers.cluster.choice.confirm(limits);
       await log.find({ ...limits, onFailure }, "linearizable", "append");
       while (log.hold !== undefined) await unlessAborted(log.hold, limits.signal);
       return move === undefined ? undefined : await unlessAborted(move, limits.signal);

@@ -10,8 +10,10 @@ import { parseJson } from "../../common/text/parse-json.js";
 import { traceHeaders } from "../../common/traceparent.js";
 import type { TraceSource } from "../core/active-trace.js";
 import { linkedAbort } from "../core/linked-abort.js";
-import { problemFrom, silent } from "./errors.js";
+import { silent } from "./errors.js";
 import { Lookout } from "./lookout.js";
+import { OneCluster } from "./one-cluster.js";
+import type { PlainInit } from "./one-cluster.js";
 
 export interface HttpServersParts {
   /** Base URLs, at least one. */
@@ -20,11 +22,6 @@ export interface HttpServersParts {
   readonly clock: Clock;
   /** Finds the trace of a call. */
   readonly traceparent: TraceSource;
-}
-
-/** What to send, with the headers as a plain object. */
-export interface PlainInit extends RequestInit {
-  readonly headers?: Record<string, string>;
 }
 
 /** One try of a request. */
@@ -50,7 +47,7 @@ const oldMs = 10_000;
 const avoidMs = 5000;
 
 export class HttpServers {
-  readonly fetch: typeof fetch;
+  readonly cluster: OneCluster;
   readonly traceparent: TraceSource;
   readonly #urls: readonly string[];
   readonly #clock: Clock;
@@ -63,13 +60,13 @@ export class HttpServers {
 
   constructor({ urls, fetch, clock, traceparent }: HttpServersParts) {
     this.#urls = [...new Set(urls)];
-    this.fetch = fetch;
+    this.cluster = new OneCluster(this.#urls, fetch, clock);
     this.traceparent = traceparent;
     this.#clock = clock;
     this.#lookout = new Lookout({
       clock,
       fetch,
-      othersThan: (server) => this.othersThan(server),
+      othersThan: (server) => this.#ours(this.othersThan(server)),
       onSilent: (server) => this.#avoidedUntilMs.set(server, clock.now() + avoidMs),
     });
   }
@@ -91,10 +88,18 @@ export class HttpServers {
     const { current } = this;
     const nowMs = this.#clock.now();
     const all = [current, ...this.othersThan(current)];
-    const fit = all.filter((server) => (this.#avoidedUntilMs.get(server) ?? nowMs) <= nowMs);
+    const fit = this.#ours(all).filter(
+      (server) =>
+        (this.#avoidedUntilMs.get(server) ?? nowMs) <= nowMs &&
+        !this.cluster.choice.wasLate(server),
+    );
     const choices = fit.length > 0 ? fit : all;
     if (choices.every((server) => failed.has(server))) failed.clear();
     return choices.find((server) => !failed.has(server)) ?? current;
+  }
+
+  #ours(servers: readonly string[]): readonly string[] {
+    return servers.filter((server) => !this.cluster.choice.isOutvoted(server));
   }
 
   /** Returns the other servers, starting after this one. */
@@ -150,7 +155,10 @@ export class HttpServers {
    */
   async ask<T>(server: string, asked: Asked, take: (from: Response) => Promise<T>): Promise<T> {
     const { path, init, signal, traceparent = this.traceparent() ?? null } = asked;
-    const leftMs = (asked.deadlineMs ?? Infinity) - this.#clock.now();
+    const { deadlineMs = Infinity } = asked;
+    if (!this.cluster.maySend(server))
+      await this.cluster.choice.confirm({ signal, deadlineMs }, server);
+    const leftMs = deadlineMs - this.#clock.now();
     const timeoutMs = Math.max(1, Math.min(asked.timeoutMs, leftMs));
     const late = new AbortController();
     const call = linkedAbort(signal, late.signal);
@@ -160,17 +168,13 @@ export class HttpServers {
     const unwatch =
       patienceMs === undefined ? undefined : this.#lookout.watch(server, patienceMs, giveUp);
     try {
-      const response = await this.fetch(server + path, {
-        ...init,
-        ...(traceparent === null
-          ? {}
-          : { headers: { ...init?.headers, ...traceHeaders(traceparent) } }),
-        signal: call.signal,
+      const headers = { ...init?.headers, ...traceHeaders(traceparent ?? undefined) };
+      const sent = { ...init, ...(traceparent === null ? {} : { headers }), signal: call.signal };
+      const response = await this.cluster.send(server, { path, init: sent }, (answer) => {
+        unwatch?.();
+        this.#lookout.hear(answer);
       });
-      unwatch?.();
-      this.#lookout.hear(response);
-      if (response.ok) return await take(response);
-      throw await problemFrom(response);
+      return await take(response);
     } finally {
       unwatch?.();
       timer.cancel();

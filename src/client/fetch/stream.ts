@@ -13,7 +13,7 @@ import { traceHeaders } from "../../common/traceparent.js";
 import { hasCode } from "../core/errors.js";
 import { linkedAbort } from "../core/linked-abort.js";
 import type { LinkedAbort } from "../core/linked-abort.js";
-import { notOfNode, problemFrom, silent } from "./errors.js";
+import { notOfNode, silent } from "./errors.js";
 import type { HttpServers } from "./servers.js";
 
 export interface HttpStreamParts {
@@ -59,8 +59,9 @@ export class HttpStream {
     try {
       const accept = "application/x-ndjson";
       const headers = { accept, ...traceHeaders(servers.traceparent()) };
-      const response = await servers.fetch(server + path, { headers, signal });
-      if (!response.ok) throw await problemFrom(response);
+      const { cluster } = servers;
+      if (!cluster.maySend(server)) await cluster.choice.confirm({ signal }, server);
+      const response = await cluster.send(server, { path, init: { headers, signal } });
       // An empty page from a proxy would otherwise look like the end of the log.
       const type = response.headers.get("content-type") ?? "";
       if (!type.startsWith(accept)) throw notOfNode();

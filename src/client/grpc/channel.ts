@@ -3,11 +3,14 @@
  *
  * There is one channel for each address. A channel connects on its first call.
  */
-import type { Call } from "../../common/api/operations.js";
+import { lookup } from "node:dns";
+import { isIP } from "node:net";
+
 import { formatWithHoles } from "../../common/api/removal.js";
 import { ProglogError } from "../../common/errors.js";
 import type { LogRecord } from "../../common/record.js";
 import { LogService as logMethods } from "../../gen/log/v1/log.js";
+import { formatAddress, requireAddress } from "../../wire/addresses.js";
 import { decodeConsumedBatch, produceBatchMethod } from "../../wire/log-codec.js";
 import { NodeConnection, setTrace } from "../../wire/node-connection.js";
 import type { CallMarks, ConnectionParts } from "../../wire/node-connection.js";
@@ -23,6 +26,7 @@ import type {
 } from "./node-calls.js";
 
 const channelLimits = { messageBytesMax: 64 * 1024 * 1024, keepAliveMs: 2000 };
+const lookupLimits = { timeoutMs: 500, addressesMax: 32 };
 
 /** Opens a stream of appends to a node. */
 export function openProduceBatch(connection: NodeConnection, marks?: CallMarks): ProduceBatchCall {
@@ -97,7 +101,7 @@ class NodeChannel implements NodeCalls {
     throw new ProglogError("internal", "The node answered without a record.", { outcome: null });
   }
 
-  readonly call: Call = async (...asked) => this.#connection.call(...asked);
+  readonly call: NodeCalls["call"] = async (...asked) => this.#connection.call(...asked);
 
   async drop(): Promise<void> {
     await Promise.all([this.#connection.drop(), this.#readers.drop()]);
@@ -109,11 +113,32 @@ export class Channels implements ClientChannels {
   readonly #parts: ConnectionParts;
   readonly #channels = new Map<string, NodeChannel>();
   readonly #dropped = new Set<Promise<void>>();
+  #clusterId: ConnectionParts["clusterId"];
   #isClosed = false;
 
   constructor(parts: ConnectionParts) {
     const limits = { ...channelLimits, dialClock: parts.clock, ...parts.limits };
-    this.#parts = { ...parts, limits };
+    this.#clusterId = parts.clusterId;
+    this.#parts = { ...parts, limits, clusterId: () => this.#clusterId?.() ?? null };
+  }
+
+  nameCluster(clusterId: () => string | null): void {
+    this.#clusterId = clusterId;
+  }
+
+  async resolve(address: string): Promise<readonly string[]> {
+    const { host, port } = requireAddress(address, "servers");
+    if (isIP(host) !== 0) return [];
+    return new Promise((resolve) => {
+      const timer = this.#parts.clock.setTimer(lookupLimits.timeoutMs, () => resolve([]));
+      lookup(host, { all: true }, (error, all) => {
+        timer.cancel();
+        // The other family has the same nodes again.
+        const found = error === null ? all.filter(({ family }) => family === all[0]?.family) : [];
+        const several = found.length > 1 ? found.slice(0, lookupLimits.addressesMax) : [];
+        resolve(several.map((one) => formatAddress({ host: one.address, port })));
+      });
+    });
   }
 
   /** @throws ProglogError `unavailable` once closed. */

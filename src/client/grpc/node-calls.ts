@@ -97,13 +97,18 @@ export interface RecordCalls {
  * may not have changed the cluster, it throws `outcome-unknown`.
  */
 export interface NodeCalls extends RecordCalls {
-  readonly call: Call;
+  /** With `isForAnybody`, a node of any cluster may answer. */
+  readonly call: Call<CallLimits & { readonly isForAnybody?: boolean }>;
 }
 
 /** The connections to all nodes. */
 export interface ClientChannels {
   /** @throws ProglogError `unavailable` once closed. */
   to(address: string): NodeCalls;
+  /** Makes all calls name this cluster, so that the nodes of other clusters refuse them. */
+  nameCluster?(clusterId: () => string | null): void;
+  /** The addresses behind a host name, if it has several. Ends soon, and never rejects. */
+  resolve?(address: string): Promise<readonly string[]>;
   /** Closes the connections to all addresses except these. */
   keepOnly(addresses: ReadonlySet<string>): void;
   /** Ends all calls, and resolves when all connections are closed. */

@@ -4,6 +4,7 @@
  * A client starts from the addresses it was given (the seeds) and asks some of them for the
  * members. It asks again if a call fails, if its list is old, or if a leader falls silent. The list
  * may be wrong. A wrong list costs only time, because every node relays writes and serves reads.
+ * Only lists of the chosen cluster count (core/cluster-choice.ts).
  *
  * Invariants: the seeds are never forgotten. A list of members is never replaced by an older one of
  * the same cluster. A node that failed is avoided for a limited time, and used anyway if all others
@@ -16,11 +17,14 @@ import type { LeaderHint, ProglogErrorOptions } from "../../common/errors.js";
 import { backoffMs, randomInteger } from "../../common/random.js";
 import type { Random } from "../../common/random.js";
 import { isAddress } from "../../wire/addresses.js";
-import { isRefusal } from "../../wire/call-errors.js";
+import { isRefusal, strangerIn } from "../../wire/call-errors.js";
 import type { ServerInfo } from "../core/cluster-admin.js";
+import { ClusterChoice } from "../core/cluster-choice.js";
+import type { Ballot } from "../core/cluster-choice.js";
 import { linkedAbort } from "../core/linked-abort.js";
 import { unlessAborted } from "../core/open-calls.js";
 import type { Deadline } from "../core/retries.js";
+import type { ClientChannels } from "./node-calls.js";
 
 export type { Deadline, ServerInfo };
 
@@ -45,6 +49,10 @@ export interface ServersParts {
   readonly readsFromMembers?: boolean;
   /** Asks a node for the members. */
   readonly ask: (address: string, timeoutMs: number) => Promise<ServerList>;
+  /** Carries the questions of a vote. Without it, the cluster that has answered last is chosen. */
+  readonly channels?: Pick<ClientChannels, "to" | "resolve">;
+  /** Called when another cluster has replaced the chosen one, before its members are known. */
+  readonly onReplaced?: (formerId: string) => void;
   /** Called with all current addresses after each new list of members. */
   readonly onMembers: (addresses: ReadonlySet<string>) => void;
 }
@@ -62,6 +70,13 @@ const askTimeouts = { leastMs: 600, mostMs: 5000 };
 const suspectAskMs = 300;
 const coolDown = { baseMs: 200, maxMs: 5000 };
 
+/** A vote ends its questions itself, long before this time. */
+const ballotMsMax = 30_000;
+
+interface ListBallot extends Ballot {
+  readonly list: ServerList;
+}
+
 interface Failing {
   readonly count: number;
   readonly untilMs: number;
@@ -73,6 +88,7 @@ export class Servers {
    * when an append needs a newer one (producer-link.ts).
    */
   position = 0;
+  readonly choice: ClusterChoice<ListBallot>;
   readonly #parts: ServersParts;
   #members: readonly ServerInfo[] = [];
   /** The newest list, from which `#members` come. */
@@ -95,6 +111,39 @@ export class Servers {
     // Starts at a random node, so that programs that start together don't all read from the same
     // one.
     this.#turn = randomInteger(parts.random, askedMax);
+    this.choice = new ClusterChoice({
+      clock: parts.clock,
+      servers: async () => this.#voters(),
+      ask: async (address, signal) => this.#ballotOf(address, signal),
+      onChange: (answers, formerId) => {
+        if (formerId !== null) {
+          this.#leader = this.#leadingSeed = undefined;
+          parts.onReplaced?.(formerId);
+        }
+        for (const { list } of answers) this.take(list);
+      },
+    });
+  }
+
+  /** All addresses, and those behind the seeds' names, because a connection reaches only one. */
+  async #voters(): Promise<readonly string[]> {
+    const { seeds, discovery, channels } = this.#parts;
+    const behind = (discovery ? seeds : []).map(async (seed) => channels?.resolve?.(seed) ?? []);
+    return [...new Set([...this.addresses(), ...(await Promise.all(behind)).flat()])];
+  }
+
+  async #ballotOf(address: string, signal: AbortSignal): Promise<ListBallot | undefined> {
+    const terms = { timeoutMs: ballotMsMax, signal, isForAnybody: true };
+    const list = await this.#parts.channels?.to(address).call("status", { isLocal: true }, terms);
+    if (typeof list?.clusterId !== "string") return undefined;
+    return { clusterId: list.clusterId, node: list.node.id, list };
+  }
+
+  /** True if calls may go to the cluster that has answered at an address. May wait for a vote. */
+  async follows(address: string, clusterId: string): Promise<boolean> {
+    this.choice.hear(address, clusterId);
+    await this.choice.settle();
+    return this.choice.id === clusterId && this.choice.refusal === undefined;
   }
 
   /** The refusal, if the last request for the members was refused by every node that answered. */
@@ -140,7 +189,10 @@ export class Servers {
   }
 
   /** Avoids a node for a while, because it didn't answer, or answered incorrectly. */
-  failed(address: string): void {
+  failed(address: string, error?: unknown): void {
+    const stranger = strangerIn(error);
+    if (stranger !== undefined) this.choice.hear(address, stranger);
+    this.choice.noteFailure();
     const { clock, random } = this.#parts;
     const count = (this.#failing.get(address)?.count ?? 0) + 1;
     const delayMs = coolDown.baseMs / 2 + backoffMs(random, count - 1, coolDown);
@@ -165,6 +217,7 @@ export class Servers {
   }
 
   #isCooling(address: string): boolean {
+    if (this.choice.isOutvoted(address)) return true;
     return (this.#failing.get(address)?.untilMs ?? 0) > this.#parts.clock.now();
   }
 
@@ -264,13 +317,25 @@ export class Servers {
 
   /** The error if no node answers. */
   noAnswer(options: ProglogErrorOptions = { outcome: null }): ProglogError {
+    if (this.choice.tie !== undefined) return this.choice.tie;
     const why = this.#silence === undefined ? "" : ` ${this.#silence}`;
     const detail = `No node answers at ${this.addresses().join(", ")}.${why}`;
     return new ProglogError("unavailable", detail, options);
   }
 
-  async #ask(suspect: string | undefined): Promise<boolean> {
+  /** Asks a node for the members. @throws ProglogError, also if its cluster isn't the chosen one. */
+  async #listAt(address: string, timeoutMs: number): Promise<ServerList> {
     const { ask } = this.#parts;
+    const list = await ask(address, timeoutMs).catch(async (error: unknown) => {
+      const stranger = strangerIn(error);
+      if (stranger === undefined || !(await this.follows(address, stranger))) throw error;
+      return ask(address, timeoutMs);
+    });
+    if (list.clusterId === null || (await this.follows(address, list.clusterId))) return list;
+    throw new ProglogError("unavailable", `The node at ${address} belongs to another cluster.`);
+  }
+
+  async #ask(suspect: string | undefined): Promise<boolean> {
     const patientMs = Math.min(askTimeouts.mostMs, askTimeouts.leastMs * 2 ** this.#silentRounds);
     const timeoutMs = suspect === undefined ? patientMs : suspectAskMs;
     const asked = this.#someToAsk(suspect);
@@ -284,7 +349,7 @@ export class Servers {
         if (hasLeader || pending === 0) resolve();
       };
       for (const address of asked) {
-        ask(address, timeoutMs).then(
+        this.#listAt(address, timeoutMs).then(
           (list) => {
             isTold = true;
             this.#refusal = undefined;

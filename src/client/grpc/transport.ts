@@ -36,12 +36,13 @@ export class GrpcTransport implements Transport {
         isFirst = false;
         const hasAnswer = isKnown || (await servers.learn(limits).catch(() => false));
         if (!hasAnswer) throw servers.noAnswer({});
+        if (!servers.choice.mayCall()) await servers.choice.confirm(limits);
         return servers.writeTarget();
       },
       note: (address, error) => {
         if (error === undefined) servers.succeeded(address);
         else if (error.leader !== undefined) servers.learnLeader(error.leader);
-        else if (error.code === "unavailable") servers.failed(address);
+        else if (error.code === "unavailable") servers.failed(address, error);
       },
       pauseMs: (attempt) => (attempt === 0 ? 0 : backoffMs(random, attempt, backoff)),
     };

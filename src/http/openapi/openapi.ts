@@ -12,6 +12,10 @@ import { schemas } from "./schemas.js";
 
 const positionHeaders = {
   "X-Proglog-Node": { description: "The name of the node that answers", schema: text },
+  "X-Proglog-Cluster-Id": {
+    description: "The id of the node's cluster, if it has one",
+    schema: text,
+  },
   "X-Proglog-Term": { description: "The node's Raft term", schema: integer },
   "X-Proglog-Commit-Offset": {
     description: "The offset after the last record that is committed on this node",

@@ -14,6 +14,8 @@ const exposedHeaders = [
   "X-Proglog-Partitions",
   ...["X-Proglog-Key-Bytes", "X-Proglog-Header-List", "X-Proglog-Null", "X-Proglog-Produced-At-Ms"],
   "X-Proglog-Removed",
+  "X-Proglog-Cluster-Id",
+  "X-Proglog-Node-Id",
 ].join(", ");
 
 /** How long a browser may remember the answer to a preflight, in seconds. */

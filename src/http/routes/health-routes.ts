@@ -41,8 +41,11 @@ const ready: Route = {
     const { ready, checks } = exchange.host.cluster.readiness();
     const isVerbose = /(?:^|&)verbose(?:=(?!false)|&|$)/.test(exchange.query);
     const fields = isVerbose ? { ready, checks } : { ready };
+    // Lets a client count each node once (ADR-0057). A gateway has no id.
+    const { id } = exchange.host.cluster.identify().member;
+    const headers: Record<string, string> = id === "" ? {} : { "X-Proglog-Node-Id": id };
     if (ready) {
-      exchange.sendJson(200, JSON.stringify(fields));
+      exchange.sendJson(200, JSON.stringify(fields), headers);
       return;
     }
     const failed = checks.filter((check) => !check.ok).map((check) => check.detail);
@@ -51,7 +54,7 @@ const ready: Route = {
       `The node is not ready: ${failed.join("; ") || "its checks have not passed"}.`,
       { outcome: null },
     );
-    const answer = problemAnswer(error, { isRead: true, fields });
+    const answer = problemAnswer(error, { isRead: true, fields, headers });
     exchange.send(answer.status, answer.headers, answer.body);
   },
 };

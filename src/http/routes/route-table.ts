@@ -9,6 +9,7 @@ import { ProglogError } from "../../common/errors.js";
 import type { ErrorCode } from "../../common/errors.js";
 import { defaultLogName } from "../../machine/log-table.js";
 import type { Right } from "../../security/access.js";
+import { checkMeantCluster } from "../../service/cluster/meant-cluster.js";
 import type { Exchange } from "../exchange.js";
 import { traceRequest } from "../request/request-span.js";
 
@@ -112,6 +113,8 @@ export class RouteTable {
 function serve(route: Route, exchange: Exchange, parameters: string[]): ReturnType<Handler> {
   traceRequest(exchange, route);
   checkAccess(route, exchange, parameters[0] ?? "");
+  const named = exchange.request.headers["x-proglog-cluster-id"];
+  if (typeof named === "string") checkMeantCluster(named, exchange.host.cluster.identify());
   return route.serve(exchange, ...parameters);
 }
 

@@ -19,7 +19,7 @@ import type { AppendAnswer, AppendRequest } from "../../service/api.js";
 import { separate } from "../../wire/log-codec.js";
 import type { BatchId, BatchRequest, BatchResponse, Together } from "../../wire/log-codec.js";
 import { hostOf } from "./network.js";
-import { SimulatedStream } from "./stream.js";
+import { clusterRefusal, SimulatedStream } from "./stream.js";
 import type { StreamParts } from "./stream.js";
 
 const limits: RelayLimits = {
@@ -66,6 +66,8 @@ export class SimulatedRelays {
 interface AppendTerms {
   /** True if a node relays the appends. */
   readonly isForwarded?: boolean;
+  /** A node of another cluster refuses the stream. */
+  readonly clusterId?: string | null;
 }
 
 export class SimulatedAppends extends EventEmitter implements ProduceBatchCall {
@@ -88,7 +90,9 @@ export class SimulatedAppends extends EventEmitter implements ProduceBatchCall {
     this.#stream = new SimulatedStream(parts, hostOf(rpcAddr));
     this.#isForwarded = terms.isForwarded === true;
     void this.#follow(
-      this.#stream.ask(async () => Promise.resolve()),
+      this.#stream.ask(async (core) =>
+        Promise.resolve(clusterRefusal(core, terms.clusterId ?? null)),
+      ),
       "metadata",
     );
   }
@@ -156,15 +160,20 @@ export class SimulatedAppends extends EventEmitter implements ProduceBatchCall {
   async #follow(asked: Promise<unknown>, event: string): Promise<void> {
     try {
       const answer = await asked;
-      if (!this.#isOver) this.emit(event, answer);
+      if (answer instanceof ProglogError) this.#fail(answer);
+      else if (!this.#isOver) this.emit(event, answer);
     } catch (cause) {
-      if (this.#isOver) return;
-      this.#isOver = true;
       const { message } = ProglogError.from(cause);
       // The requests may have been applied.
-      this.emit("error", new ProglogError("outcome-unknown", message, { cause }));
-      this.emit("status");
+      this.#fail(new ProglogError("outcome-unknown", message, { cause }));
     }
+  }
+
+  #fail(error: ProglogError): void {
+    if (this.#isOver) return;
+    this.#isOver = true;
+    this.emit("error", error);
+    this.emit("status");
   }
 
   cancel(): void {

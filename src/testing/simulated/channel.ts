@@ -16,7 +16,7 @@ import type {
   ReadRequest,
 } from "../../client/grpc/node-calls.js";
 import { operations } from "../../common/api/operations.js";
-import type { Call, Limits, Name, Operation } from "../../common/api/operations.js";
+import type { Limits, Name, Operation } from "../../common/api/operations.js";
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import type { LogRecord, RecordBatch } from "../../common/record.js";
@@ -24,7 +24,7 @@ import { SimulatedAppends } from "./appends.js";
 import { hostOf } from "./network.js";
 import { callOver, unanswered } from "./operations.js";
 import { PulledBatches } from "./pulled-batches.js";
-import { SimulatedStream } from "./stream.js";
+import { clusterRefusal, SimulatedStream } from "./stream.js";
 import type { StreamParts } from "./stream.js";
 
 /**
@@ -42,8 +42,14 @@ interface ChannelParts extends StreamParts {
 /** The result of a call at a node, as it travels over the network. */
 type Answer<T> = { readonly value: T } | { readonly error: ProglogError };
 
-async function answerOf<T>(work: Promise<T>): Promise<Answer<T>> {
-  return work.then(
+async function answerOf<T>(
+  core: NodeCore,
+  clusterId: string | null,
+  work: (core: NodeCore) => Promise<T>,
+): Promise<Answer<T>> {
+  const refusal = clusterRefusal(core, clusterId);
+  if (refusal !== undefined) return { error: refusal };
+  return work(core).then(
     (value) => ({ value }),
     (error: unknown) => ({ error: ProglogError.from(error) }),
   );
@@ -80,14 +86,16 @@ async function* batchesFrom(
 class SimulatedChannel implements NodeCalls {
   readonly address: string;
   readonly #parts: ChannelParts;
+  readonly #clusterId: () => string | null;
 
-  constructor(parts: ChannelParts, address: string) {
+  constructor(parts: ChannelParts, address: string, clusterId: () => string | null) {
+    this.#clusterId = clusterId;
     this.#parts = parts;
     this.address = address;
   }
 
   produceBatch(): ProduceBatchCall {
-    return new SimulatedAppends(this.#parts, this.address, {});
+    return new SimulatedAppends(this.#parts, this.address, { clusterId: this.#clusterId() });
   }
 
   consumeBatches(request: BatchesRequest): ConsumeBatchesCall {
@@ -101,7 +109,8 @@ class SimulatedChannel implements NodeCalls {
       return { value: { ...taken.value, records: Buffer.from(taken.value.records) } };
     };
     return new PulledBatches(
-      async () => valueOf(await stream.ask(async (core) => answerOf(next(core)))),
+      async () =>
+        valueOf(await stream.ask(async (core) => answerOf(core, this.#clusterId(), next))),
       () => stopping.abort(new ProglogError("unavailable", "The reader has stopped.")),
     );
   }
@@ -118,7 +127,7 @@ class SimulatedChannel implements NodeCalls {
     });
   }
 
-  readonly call: Call = async (name, request, limits) => {
+  readonly call: NodeCalls["call"] = async (name, request, limits) => {
     this.#parts.onCall?.(name);
     const stream = this.#open();
     return callOver(stream, { name, request, isForwarded: false }, async (work) =>
@@ -128,11 +137,12 @@ class SimulatedChannel implements NodeCalls {
 
   async #ask<T>(
     { kind, name }: { readonly kind: Operation["kind"]; readonly name: string },
-    limits: Limits,
+    limits: Limits & { readonly isForAnybody?: boolean },
     work: (core: NodeCore) => Promise<T>,
     stream = this.#open(),
   ): Promise<T> {
     const { timeoutMs, signal } = limits;
+    const clusterId = limits.isForAnybody === true ? null : this.#clusterId();
     signal?.throwIfAborted();
     return new Promise((resolve, reject) => {
       const end = (finish: () => void): void => {
@@ -147,7 +157,7 @@ class SimulatedChannel implements NodeCalls {
       });
       signal?.addEventListener("abort", abort, { once: true });
       stream
-        .ask(async (core) => answerOf(work(core)), name)
+        .ask(async (core) => answerOf(core, clusterId, work), name)
         .catch((cause: unknown) => {
           throw unanswered(kind, ProglogError.from(cause).message, cause);
         })
@@ -163,6 +173,7 @@ class SimulatedChannel implements NodeCalls {
 /** The channels of a client. They keep no connections, because each call opens its own. */
 export class SimulatedChannels implements ClientChannels {
   readonly #parts: ChannelParts;
+  #clusterId = (): string | null => null;
   #isClosed = false;
 
   constructor(parts: ChannelParts) {
@@ -171,7 +182,11 @@ export class SimulatedChannels implements ClientChannels {
 
   to(address: string): NodeCalls {
     if (this.#isClosed) throw new ProglogError("unavailable", "The client is closed.");
-    return new SimulatedChannel(this.#parts, address);
+    return new SimulatedChannel(this.#parts, address, this.#clusterId);
+  }
+
+  nameCluster(clusterId: () => string | null): void {
+    this.#clusterId = clusterId;
   }
 
   keepOnly(): void {

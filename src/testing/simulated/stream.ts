@@ -8,6 +8,8 @@
 import type { NodeCore } from "../../agent/node-core.js";
 import { sleep } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
+import { checkMeantCluster } from "../../service/cluster/meant-cluster.js";
+import { withoutStranger } from "../../wire/call-errors.js";
 import type { CallEndpoint } from "./call-endpoint.js";
 import type { Endpoint, SimulatedNetwork } from "./network.js";
 import type { SimulatedProcess } from "./process.js";
@@ -29,6 +31,16 @@ const lost = new ProglogError("unavailable", "There was no answer.");
 /** The reason with which a node aborts a call that its caller has cancelled. */
 export function callerGone(): ProglogError {
   return new ProglogError("unavailable", "The client has disconnected.");
+}
+
+/** The error of a caller that has named a cluster, if the node doesn't belong to that one. */
+export function clusterRefusal(core: NodeCore, clusterId: string | null): ProglogError | undefined {
+  try {
+    if (clusterId !== null) checkMeantCluster(clusterId, core.cluster.identify());
+    return undefined;
+  } catch (error) {
+    return withoutStranger(ProglogError.from(error));
+  }
 }
 
 export class SimulatedStream {

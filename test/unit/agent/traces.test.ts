@@ -34,6 +34,7 @@ import type { EmbeddedNode, NodeOptions } from "../../../src/index.js";
 import { silentLogger } from "../../../src/observability/logger.js";
 import type { Logger } from "../../../src/observability/logger.js";
 import { until } from "../../support/cluster/poll.js";
+import { abstaining } from "../client/fetch/fake-web.js";
 import { TraceCollector } from "../observability/trace-collector.js";
 import type { CollectedSpan } from "../observability/trace-collector.js";
 import { produceRequest } from "../rpc/loopback.js";
@@ -333,7 +334,7 @@ describe("a cluster", () => {
     const sent = vi.fn(fetch);
     const clients = [
       new Client({ servers: [follower.rpcAddr], discovery: false }),
-      new HttpClient({ servers: [`http://${follower.httpAddr}`], fetch: sent }),
+      new HttpClient({ servers: [`http://${follower.httpAddr}`], fetch: abstaining(sent) }),
     ];
     for (const client of clients) {
       onTestFinished(async () => client.close());

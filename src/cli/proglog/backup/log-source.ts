@@ -102,7 +102,7 @@ export class LogSource {
     const { servers } = this.#reads.parts;
     const { channels } = this.#client;
     await servers.learn(this.#limits());
-    const limits = { timeoutMs: identifyMs, signal: this.#signal };
+    const limits = { timeoutMs: identifyMs, signal: this.#signal, isForAnybody: true };
     const asked = servers.addresses().map(async (address) => {
       const status = await channels
         .to(address)

@@ -186,5 +186,6 @@ function lineOf(dataDir: string, { backup, clusterId, logName, checkpoint }: Res
 
 /** Says how to start the restored node. More flags may follow. */
 export function startLine(dataDir: string): string {
-  return `Start it with proglog-node --data-dir ${quoted(dataDir.replace(/^-/, "./-"))}`;
+  const join = "If it will have other nodes, give it --join with the addresses of all nodes.";
+  return `${join} Start it with proglog-node --data-dir ${quoted(dataDir.replace(/^-/, "./-"))}`;
 }

@@ -97,8 +97,18 @@ export class LogReads {
       seeds: options.servers,
       ask: async (address, timeoutMs) => channels.to(address).call("status", {}, { timeoutMs }),
       onMembers: (addresses) => channels.keepOnly(addresses),
+      channels,
+      // Ends the streams of the former cluster.
+      onReplaced: () => channels.keepOnly(new Set()),
     });
-    return new LogReads({ servers, channels: sharedStreams(channels, clock), clock, random });
+    const clusterId = (): string | null => servers.choice.id;
+    channels.nameCluster?.(clusterId);
+    return new LogReads({
+      servers,
+      channels: sharedStreams(channels, clock, clusterId),
+      clock,
+      random,
+    });
   }
 
   /** Makes the reads of any log from those of the default log. Find the log before you read. */
@@ -232,17 +242,18 @@ export class LogReads {
         // If nobody lists the members, the seeds may still answer the read.
         if (servers.members.length === 0) await servers.learn(limits).catch(() => undefined);
         else if (servers.isStale) void servers.refresh();
+        if (!servers.choice.mayCall()) await servers.choice.confirm(limits);
         const address = servers.readTarget(asked);
         asked.push(address);
         return address;
       },
       note: (address, error) => {
         if (error === undefined) servers.succeeded(address);
-        else if (!this.isFinal(error)) servers.failed(address);
+        else if (!this.isFinal(error)) servers.failed(address, error);
       },
       check: async (error, limits) => this.check(error, limits),
       pauseMs: (attempt) => {
-        if (!servers.haveAllFailed(asked)) return 0;
+        if (servers.choice.refusal === undefined && !servers.haveAllFailed(asked)) return 0;
         asked = asked.slice(-1);
         return gateway === undefined ? backoffMs(random, attempt, backoff) : Infinity;
       },

@@ -202,9 +202,24 @@ export class RangeReader {
     signal.throwIfAborted();
     if (servers.members.length === 0) await unlessAborted(servers.refresh(), signal);
     else if (servers.isStale) void servers.refresh();
+    if (!servers.choice.mayCall()) await this.#untilChosen();
     const better = this.#better;
     this.#better = undefined;
     return better ?? servers.readTarget(this.#failed);
+  }
+
+  /** Waits until a vote has chosen a cluster. A gateway leaves the waiting to its caller. */
+  async #untilChosen(): Promise<void> {
+    const { servers, clock, random, gateway } = this.#reads.parts;
+    const { signal, limit } = this.#request;
+    for (let attempt = 1; ; attempt += 1) {
+      await unlessAborted(servers.choice.settle(), signal);
+      const { refusal } = servers.choice;
+      if (refusal === undefined) return;
+      if (gateway !== undefined) throw refusal;
+      limit.failed(refusal);
+      await sleep(clock, backoffMs(random, attempt, backoff), signal);
+    }
   }
 
   /** Returns the next batch of a stream, or undefined at its end. */
@@ -362,7 +377,7 @@ export class RangeReader {
     if (!isOlder) await this.#reads.check(failure, this.#request);
     if (nodeFaults.has(failure.code)) this.#faults += 1;
     if (this.#faults >= faultsMax) throw failure;
-    servers.failed(address);
+    servers.failed(address, failure);
     this.#failed.push(address);
     this.#checkPatience(failure, openedMs);
     if (!servers.haveAllFailed(this.#failed)) return;

@@ -90,6 +90,8 @@ export class ProducerLink {
   /** Frames that wait for an answer on the stream, by the id of their message. */
   readonly #sent = new Map<number, ProduceBatch>();
   #stream: BatchStream | undefined;
+  /** The cluster that the stream has named. */
+  #clusterId: string | null = null;
   #isConnecting = false;
   /** Aborts when the link is closed. */
   readonly #closing = new AbortController();
@@ -178,7 +180,8 @@ export class ProducerLink {
       const isElsewhere = servers.leader !== undefined && servers.leader !== this.#stream.address;
       if (isElsewhere && servers.writeTarget() === servers.leader) this.#drop();
     }
-    if (this.#stream === undefined) {
+    if (this.#stream !== undefined && this.#clusterId !== servers.choice.id) this.#drop();
+    if (this.#stream === undefined || !servers.choice.mayCall()) {
       void this.#connect();
       return;
     }
@@ -207,11 +210,16 @@ export class ProducerLink {
     const { servers, channels, clock } = this.#parts;
     try {
       if (servers.leader === undefined) await servers.refresh();
+      if (!servers.choice.mayCall() && !(await this.#findCluster())) return;
       if (!(await this.#findLog())) return;
     } finally {
       this.#isConnecting = false;
     }
-    if (this.#isClosed || this.#stream !== undefined) return;
+    if (this.#isClosed || this.#stream !== undefined) {
+      this.wake();
+      return;
+    }
+    this.#clusterId = servers.choice.id;
     const channel = channels.to(servers.writeTarget());
     const isCurrent = (): boolean => this.#stream === stream;
     const waitMs = Math.min(acceptMs.maxMs, acceptMs.baseMs * 2 ** Math.min(this.#failures, 10));
@@ -228,6 +236,17 @@ export class ProducerLink {
     });
     this.#stream = stream;
     this.#beginToWait();
+  }
+
+  /** Waits for the vote between clusters. @returns False if nothing can be sent now. */
+  async #findCluster(): Promise<boolean> {
+    const { servers } = this.#parts;
+    await servers.choice.settle();
+    if (servers.choice.refusal === undefined) return true;
+    this.#lastError = servers.noAnswer({});
+    this.#failures += 1;
+    this.#restInElection();
+    return false;
   }
 
   /** Finds the id of the log. @returns False if nothing can be sent now. */
@@ -541,7 +560,7 @@ export class ProducerLink {
       return;
     }
     this.#failures += 1;
-    servers.failed(address);
+    servers.failed(address, error);
     if (error.leader !== undefined) servers.learnLeader(error.leader);
     const sent = [...this.#sent.values()];
     this.#forget(isUntaken);

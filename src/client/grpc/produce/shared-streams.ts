@@ -189,7 +189,11 @@ function sizeOf(request: BatchRequest): number {
 }
 
 /** Makes channels on which all producers that append to the same node share one stream. */
-export function sharedStreams(channels: RecordChannels, clock: Clock): RecordChannels {
+export function sharedStreams(
+  channels: RecordChannels,
+  clock: Clock,
+  clusterId?: () => string | null,
+): RecordChannels {
   const streams = new Map<string, SharedStream>();
   return {
     to: (address) => {
@@ -199,12 +203,14 @@ export function sharedStreams(channels: RecordChannels, clock: Clock): RecordCha
         consumeBatches: (request) => node.consumeBatches(request),
         read: async (request, limits) => node.read(request, limits),
         produceBatch: () => {
-          const known = streams.get(address);
+          // A stream names its cluster only when it is opened.
+          const key = `${address} ${clusterId?.() ?? ""}`;
+          const known = streams.get(key);
           if (known?.isLate === false) return known.join();
           const stream: SharedStream = new SharedStream(node.produceBatch(), clock, () => {
-            if (streams.get(address) === stream) streams.delete(address);
+            if (streams.get(key) === stream) streams.delete(key);
           });
-          streams.set(address, stream);
+          streams.set(key, stream);
           return stream.join();
         },
       };

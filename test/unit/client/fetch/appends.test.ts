@@ -18,7 +18,7 @@ import { startGateway } from "../../http/harness.js";
 import { MemoryLog } from "../../http/memory-services.js";
 import { failureOf } from "../grpc/fake-cluster.js";
 import { HandClock, turns } from "../hand-clock.js";
-import { FakeWeb } from "./fake-web.js";
+import { abstaining, FakeWeb } from "./fake-web.js";
 import { linesOf, openDesk, shown, timestampMs, watch, watchLoop } from "./http-desk.js";
 import type { Asked } from "./http-desk.js";
 import { Writing, refusal, sceneOf } from "./scene.js";
@@ -52,11 +52,11 @@ function start(answers: readonly Answer[], options: Partial<HttpClientOptions> =
   const client = new HttpClient({
     servers: web.servers.map(({ url }) => url),
     clock,
-    fetch: async (input, init) => {
+    fetch: abstaining(async (input, init) => {
       const apply = async (): Promise<Response> => web.fetch(input, init);
       const answer = left.shift();
       return answer === undefined ? apply() : answer(apply, init?.signal);
-    },
+    }),
     ...options,
   });
   onTestFinished(() => client.close());
@@ -150,7 +150,7 @@ test.each([
   ["nothing answers", async () => Promise.reject(new TypeError("fetch failed"))],
   ["a proxy answers", async () => Promise.resolve(new Response("<html>", { status: 502 }))],
 ] as const)("an append to a named log wasn't applied if %s", async (_, fetch) => {
-  const { clock, client } = start([], { fetch });
+  const { clock, client } = start([], { fetch: abstaining(fetch) });
   const failure = failureOf(client.log("orders").produce("x", { timeoutMs: 1000 }));
   await clock.advance(2000);
   expect(await failure).toMatchObject({ code: "unavailable", outcome: "not_applied" });
@@ -601,7 +601,10 @@ test("every kind of value reaches the leader through a redirect", async () => {
   });
   await once(server.listen(0, "127.0.0.1"), "listening");
   const { port } = server.address() as AddressInfo;
-  const client = new HttpClient({ servers: [`http://127.0.0.1:${port}`] });
+  const client = new HttpClient({
+    servers: [`http://127.0.0.1:${port}`],
+    fetch: abstaining(fetch),
+  });
   expect(await client.produce(Buffer.from("bytes"))).toMatchObject({ offset: 7 });
   expect(await client.produce("text")).toMatchObject({ offset: 7 });
   expect(received).toEqual(["bytes", expect.stringContaining('"message":"text"')]);
@@ -618,7 +621,7 @@ describe("an append that waits for copies", () => {
       servers: web.servers.map(({ url }) => url),
       clock,
       deliveryTimeoutMs: 3000,
-      fetch: async (input, init) => {
+      fetch: abstaining(async (input, init) => {
         const answer = await web.fetch(input, init);
         const { w, timeoutMs } = JSON.parse(init?.body as string) as Record<string, unknown>;
         if (w === undefined) return answer;
@@ -626,7 +629,7 @@ describe("an append that waits for copies", () => {
         init?.signal?.throwIfAborted();
         const problem = { code: "write-concern-timeout", outcome: "applied", offset: 0 };
         return Response.json(problem, { status: 504 });
-      },
+      }),
     });
     onTestFinished(() => client.close());
     const copied = [new Writing(client, "a", { w: "all" }), new Writing(client, "b", { w: 3 })];
@@ -666,10 +669,10 @@ describe("an append", () => {
     const client = new HttpClient({
       servers: web.servers.map(({ url }) => url),
       clock,
-      fetch: async (input, init) => {
+      fetch: abstaining(async (input, init) => {
         calls += 1;
         return calls === 1 ? Response.json({ status: "ok" }) : web.fetch(input, init);
-      },
+      }),
     });
     onTestFinished(() => client.close());
     const writing = new Writing(client, "x");
@@ -691,12 +694,12 @@ describe("an append", () => {
         servers: web.servers.map(({ url }) => url),
         clock,
         deliveryTimeoutMs: 5000,
-        fetch: async (input, init) => {
+        fetch: abstaining(async (input, init) => {
           bodies.push(init?.body as string);
           if (bodies.length > 1) return refusal();
           await web.fetch(input, init);
           return answer();
-        },
+        }),
       });
       onTestFinished(() => client.close());
       const stop = new AbortController();
@@ -716,12 +719,12 @@ describe("an append", () => {
     const web = new FakeWeb(1);
     const client = new HttpClient({
       servers: web.servers.map(({ url }) => url),
-      fetch: async (input, init) => {
+      fetch: abstaining(async (input, init) => {
         await turns();
         if (!(init?.body as string).includes("large")) return web.fetch(input, init);
         const problem = { code: "record-too-large", outcome: "not_applied", retryable: false };
         return Response.json(problem, { status: 413 });
-      },
+      }),
     });
     onTestFinished(() => client.close());
     const early = ["a", "large", "b"].map((value) => new Writing(client, value));
@@ -769,13 +772,13 @@ describe("an append", () => {
     const client = new HttpClient({
       servers: web.servers.map(({ url }) => url),
       clock,
-      fetch: async (input, init) => {
+      fetch: abstaining(async (input, init) => {
         const answer = await web.fetch(input, init);
         tries += 1;
         if (tries > 1) return answer;
         const problem = { code: "outcome-unknown", outcome: "unknown", retryable: false };
         return Response.json(problem, { status: 504 });
-      },
+      }),
     });
     onTestFinished(() => client.close());
     const writing = new Writing(client, "x");
@@ -789,10 +792,10 @@ describe("an append", () => {
     const bodies: string[] = [];
     const client = new HttpClient({
       servers: web.servers.map(({ url }) => url),
-      fetch: async (input, init) => {
+      fetch: abstaining(async (input, init) => {
         bodies.push(init?.body as string);
         return web.fetch(input, init);
-      },
+      }),
     });
     onTestFinished(() => client.close());
     const headers = { nth: "1" };
@@ -879,12 +882,12 @@ describe("an append that its caller gives up", () => {
     const client = new HttpClient({
       servers: [servers[0].url],
       clock,
-      fetch: async (input, init) => {
+      fetch: abstaining(async (input, init) => {
         if (refusals > 0) return web.fetch(input, init);
         refusals += 1;
         const problem = { code: "no-leader", detail: "", outcome: "not_applied", retryable: true };
         return Response.json(problem, { status: 503 });
-      },
+      }),
     });
     onTestFinished(() => client.close());
     const stop = new AbortController();
@@ -906,14 +909,14 @@ describe("an append that its caller gives up", () => {
     const client = new HttpClient({
       servers: web.servers.map(({ url }) => url),
       clock,
-      fetch: async (input, init) => {
+      fetch: abstaining(async (input, init) => {
         bodies.push(init?.body as string);
         if (bodies.length === 1) return refusal();
         const answer = await web.fetch(input, init);
         // The client doesn't know whether the second try was applied.
         if (bodies.length === 2) throw new TypeError("the connection broke");
         return answer;
-      },
+      }),
     });
     onTestFinished(() => client.close());
     const stop = new AbortController();

@@ -19,6 +19,7 @@ import { startNode } from "../../../../src/index.js";
 import type { RunningNode } from "../../../../src/index.js";
 import { importsOf } from "../../../repo/tidy/layers.js";
 import { read } from "../../../repo/tidy/tree.js";
+import { abstaining } from "./fake-web.js";
 
 let directory: string;
 let node: RunningNode;
@@ -62,7 +63,7 @@ test("asks for the first offset with the same consistency as for the records", a
   };
   for (const consistency of ["local", "linearizable"] as const) {
     asked.length = 0;
-    const client = clientOf({ fetch: spy });
+    const client = clientOf({ fetch: abstaining(spy) });
     await client.produce("one");
     asked.length = 0;
     await collect(client, { from: "earliest", consistency }, 1);
@@ -100,7 +101,7 @@ test("appends once and in order, even if answers are lost and a server is down",
     return response;
   };
   const servers = ["http://127.0.0.1:1", `http://${node.httpAddr}`];
-  const client = clientOf({ servers, fetch: lossy });
+  const client = clientOf({ servers, fetch: abstaining(lossy) });
   const first = await client.produce("first");
   const values = Array.from({ length: 2500 }, (_, nth) => `value ${nth}`);
   const receipts = await Promise.all(values.map(async (value) => client.produce(value)));
@@ -143,7 +144,7 @@ test("reports an unknown outcome if an answer was lost, whatever later tries say
     await fetch(input, init);
     throw new TypeError("the connection broke");
   };
-  const client = clientOf({ fetch: troubled, deliveryTimeoutMs: 1000 });
+  const client = clientOf({ fetch: abstaining(troubled), deliveryTimeoutMs: 1000 });
   await expect(client.produce("x")).rejects.toMatchObject({ outcome: "unknown" });
   expect(calls).toBeGreaterThan(1);
 });
@@ -321,11 +322,11 @@ test("makes many calls at once without a warning from Node.js, with a shared sig
 test("ends a loop at once when the caller leaves it while no record arrives", async () => {
   let isFollowing = false;
   const client = clientOf({
-    fetch: async (input, init) => {
+    fetch: abstaining(async (input, init) => {
       const response = await fetch(input, init);
       isFollowing ||= typeof input === "string" && input.includes("follow=true");
       return response;
-    },
+    }),
   });
   const records = client.consume({ from: "latest", follow: true });
   const next = records.next();

@@ -10,6 +10,7 @@ import type { HttpClientOptions, HttpCursorRecord, HttpLog } from "../../../../s
 import { startNode } from "../../../../src/index.js";
 import type { RunningNode } from "../../../../src/index.js";
 import { until } from "../../../support/cluster/poll.js";
+import { abstaining } from "./fake-web.js";
 
 let directory: string;
 let node: RunningNode;
@@ -90,7 +91,7 @@ test("an append with `after` moves the cursor, and is applied only once even if 
     throw new TypeError("fetch failed");
   };
   await logWith("in", "a", "b", "c");
-  const client = clientOf({ fetch: lossy });
+  const client = clientOf({ fetch: abstaining(lossy) });
   const out = client.log("out", { create: true });
   const values = ["text", json({ a: 1 }), new Uint8Array([0xff, 0])];
   const appended: Promise<unknown>[] = [];
@@ -158,7 +159,7 @@ test("a commit is repeated until it is answered, but a call that sets a cursor i
     throw new TypeError("fetch failed");
   };
   await logWith("lossy", "a");
-  const log = clientOf({ fetch: lossy }).log("lossy");
+  const log = clientOf({ fetch: abstaining(lossy) }).log("lossy");
   const [record] = await take(log.consume({ cursor: "till" }), 1);
   losses = 2;
   await record?.commit();

@@ -121,6 +121,8 @@ export class FakeWeb {
     signal?.throwIfAborted();
     const server = this.servers.find(({ url: own }) => own === url.origin);
     if (server === undefined || server.life === "gone") throw new TypeError("fetch failed");
+    // These servers have no cluster id, and begin to hang only after they have said so.
+    if (url.pathname === "/readyz") return Response.json({});
     if (url.pathname === "/livez") return this.#probe(server, signal);
     server.requests.push(`${init?.method ?? "GET"} ${url.pathname}${url.search}`);
     if (server.life === "hung") return this.#hang(signal);
@@ -199,4 +201,12 @@ function brokenOff({ headers }: Response): Response {
 
 function bytesOf(text: string): Uint8Array {
   return new TextEncoder().encode(text);
+}
+
+/** Keeps the client's questions for the cluster's id from a `fetch` that plays a script. */
+export function abstaining(scripted: typeof fetch): typeof fetch {
+  return async (input, init) =>
+    typeof input === "string" && input.endsWith("/readyz?verbose")
+      ? Response.json({})
+      : scripted(input, init);
 }

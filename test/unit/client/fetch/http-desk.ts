@@ -155,6 +155,7 @@ export function openDesk(options: Partial<HttpClientOptions> = {}, { givesTicket
     fetch: async (input, init = {}) => {
       init.signal?.throwIfAborted();
       const url = new URL(input instanceof Request ? input.url : input);
+      if (url.pathname === "/readyz") return Response.json({ ready: true });
       if (givesTickets && url.pathname === "/ticket") return Response.json({ ticket: "1" });
       const asked = new Asked(url, init);
       (url.pathname === "/livez" ? probes : requests).push(asked);

@@ -13,6 +13,7 @@ import type { HttpClientOptions, HttpLog } from "../../../../src/client/http.js"
 import { startNode } from "../../../../src/index.js";
 import type { RunningNode } from "../../../../src/index.js";
 import { until } from "../../../support/cluster/poll.js";
+import { abstaining } from "./fake-web.js";
 import { openDesk, shown, watch } from "./http-desk.js";
 
 let directory: string;
@@ -115,7 +116,7 @@ test("a deletion without an answer isn't repeated", async () => {
     deletions.push(input);
     throw new TypeError("fetch failed");
   };
-  const client = clientOf({ fetch: lossy });
+  const client = clientOf({ fetch: abstaining(lossy) });
   await client.createLog("lost");
   await expect(client.deleteLog("lost")).rejects.toMatchObject({ code: "outcome-unknown" });
   expect(deletions).toHaveLength(1);
@@ -167,7 +168,7 @@ test("a log that a local read has found is confirmed before other calls", async 
   };
   await client.deleteLog("twice");
   await client.createLog("twice");
-  const late = clientOf({ fetch: behind }).log("twice", { create: true });
+  const late = clientOf({ fetch: abstaining(behind) }).log("twice", { create: true });
   await late.read(0, { consistency: "local" }).catch(() => undefined);
   await expect(late.produce("b")).rejects.toMatchObject({ code: "unknown-log" });
   expect(await messagesIn(client.log("twice"))).toEqual([]);

@@ -6,7 +6,7 @@ import { startGateway } from "../../http/harness.js";
 import { MemoryNode } from "../../http/memory-services.js";
 import { failureOf, until } from "../grpc/fake-cluster.js";
 import { HandClock, turns } from "../hand-clock.js";
-import { FakeWeb } from "./fake-web.js";
+import { abstaining, FakeWeb } from "./fake-web.js";
 import { linesOf, openDesk, shown, timestamp, timestampMs, watch, watchLoop } from "./http-desk.js";
 import { Reading, Writing, sceneOf } from "./scene.js";
 
@@ -240,7 +240,9 @@ test("a loop may last for hours while records arrive", async () => {
   const headers = { "content-type": "application/x-ndjson" };
   const client = new HttpClient({
     servers: ["http://a.test"],
-    fetch: async () => Promise.resolve(new Response(new ReadableStream({ pull }), { headers })),
+    fetch: abstaining(async () =>
+      Promise.resolve(new Response(new ReadableStream({ pull }), { headers })),
+    ),
     clock,
     readTimeoutMs,
   });
@@ -340,12 +342,12 @@ test("a loop leaves a quiet stream by key only if another server has a record wi
   const client = new HttpClient({
     servers: web.servers.map(({ url }) => url),
     clock,
-    fetch: async (input, init) => {
+    fetch: abstaining(async (input, init) => {
       const { searchParams, origin } = new URL(input instanceof Request ? input.url : input);
       if (!searchParams.has("limit") || !searchParams.has("key")) return web.fetch(input, init);
       pages.push(`${origin} ${searchParams.get("key") ?? ""}`);
       return Response.json({ messages: found, next: 5 });
-    },
+    }),
   });
   onTestFinished(() => client.close());
   const next = client.consume({ key: "a", follow: true }).next();
@@ -580,11 +582,11 @@ describe("a loop that does not follow", () => {
       clock,
       readTimeoutMs: 5000,
       // The first server's stream never ends.
-      fetch: async (input, init) => {
+      fetch: abstaining(async (input, init) => {
         const url = input as string;
         const isFirst = url.startsWith(servers[0].url);
         return fetch(isFirst ? url.replace("follow=false", "follow=true") : url, init);
-      },
+      }),
     });
     onTestFinished(() => silent.close());
     client.close();
@@ -604,7 +606,7 @@ describe("a loop that does not follow", () => {
     let isCut = false;
     const client = new HttpClient({
       servers: web.servers.map(({ url }) => url),
-      fetch: async (input, init) => {
+      fetch: abstaining(async (input, init) => {
         const answer = await web.fetch(input, init);
         if (isCut || !(input as string).includes("from=0")) return answer;
         isCut = true;
@@ -618,7 +620,7 @@ describe("a loop that does not follow", () => {
         };
         const stream = new ReadableStream({ pull }, { highWaterMark: 0 });
         return new Response(stream, { headers: answer.headers });
-      },
+      }),
     });
     onTestFinished(() => client.close());
     const reading = new Reading(client, {});
@@ -678,10 +680,10 @@ test("a list of logs has those of all pages", async () => {
   const asked: string[] = [];
   const client = new HttpClient({
     servers: ["http://a.test"],
-    fetch: async (input) => {
+    fetch: abstaining(async (input) => {
       asked.push(input as string);
       return Promise.resolve(Response.json(pages[asked.length - 1]));
-    },
+    }),
   });
   onTestFinished(() => client.close());
   expect((await client.logs({ prefix: "x" })).map(({ name }) => name)).toEqual(["a", "b", "c"]);
@@ -709,7 +711,9 @@ async function timeToRead(count: number, message: string): Promise<number> {
   const headers = { "content-type": "application/x-ndjson" };
   const client = new HttpClient({
     servers: ["http://a.test"],
-    fetch: async () => Promise.resolve(new Response(new ReadableStream({ pull }), { headers })),
+    fetch: abstaining(async () =>
+      Promise.resolve(new Response(new ReadableStream({ pull }), { headers })),
+    ),
   });
   onTestFinished(() => client.close());
   const before = process.cpuUsage();
@@ -741,7 +745,9 @@ test("a loop reads only a little ahead of a slow caller", async () => {
   const headers = { "content-type": "application/x-ndjson" };
   const client = new HttpClient({
     servers: ["http://a.test"],
-    fetch: async () => Promise.resolve(new Response(new ReadableStream({ pull }), { headers })),
+    fetch: abstaining(async () =>
+      Promise.resolve(new Response(new ReadableStream({ pull }), { headers })),
+    ),
   });
   onTestFinished(() => client.close());
   const records = client.consume({ from: 0 });

@@ -1,0 +1,109 @@
+/**
+ * Keeps the requests of an HTTP client in one cluster (core/cluster-choice.ts).
+ *
+ * A write names the cluster in a header, so that another cluster refuses it. A read doesn't,
+ * because a browser would send a preflight for each URL. Its answer is checked instead.
+ */
+import type { Clock } from "../../common/clock.js";
+import { ProglogError } from "../../common/errors.js";
+import type { Outcome } from "../../common/errors.js";
+import { parseJson } from "../../common/text/parse-json.js";
+import { withoutUrlSecrets } from "../../common/text/secret-text.js";
+import { ClusterChoice } from "../core/cluster-choice.js";
+import type { Ballot } from "../core/cluster-choice.js";
+import { problemFrom } from "./errors.js";
+
+/** What to send, with the headers as a plain object. */
+export interface PlainInit extends RequestInit {
+  readonly headers?: Record<string, string>;
+}
+
+const idHeader = "x-proglog-cluster-id";
+
+export class OneCluster {
+  readonly choice: ClusterChoice;
+  readonly #fetch: typeof fetch;
+  /**
+   * Servers of another origin whose answers don't show the header. A proxy may have CORS rules of
+   * its own there, and the browser would then refuse to send a request with the header.
+   */
+  readonly #hiding = new Set<string>();
+
+  constructor(urls: readonly string[], send: typeof fetch, clock: Clock) {
+    this.#fetch = send;
+    const ask = async (server: string, signal: AbortSignal) => this.#ballotOf(server, signal);
+    this.choice = new ClusterChoice({ clock, servers: () => urls, ask });
+  }
+
+  /** True if a request to this server needn't wait for `choice.confirm`. */
+  maySend(server: string): boolean {
+    return this.choice.mayCall() && this.choice.lateAnswerOf(server) === undefined;
+  }
+
+  /**
+   * Sends a request, and returns the answer if it's a success.
+   *
+   * @throws ProglogError that the node returned, or `unavailable` if it belongs to another cluster;
+   *   what `fetch` throws.
+   */
+  async send(
+    server: string,
+    { path, init }: { readonly path: string; readonly init: PlainInit },
+    onAnswer?: (response: Response) => void,
+  ): Promise<Response> {
+    const { choice } = this;
+    const { id } = choice;
+    // Servers before release 0.5.0 ignore the header.
+    if (choice.isOutvoted(server)) throw strangerError(server, "not_applied");
+    const isWrite = (init.method ?? "GET") !== "GET";
+    const isNamed = isWrite && id !== null && !this.#hiding.has(server);
+    const sent = isNamed ? { ...init, headers: { ...init.headers, [idHeader]: id } } : init;
+    const response = await this.#fetch(server + path, sent).catch((error: unknown) => {
+      choice.noteFailure();
+      throw error;
+    });
+    if (response.status >= 500) choice.noteFailure();
+    onAnswer?.(response);
+    const problem = response.ok ? undefined : await problemFrom(response);
+    const { callerClusterId, clusterId } = problem?.fields ?? {};
+    const told = this.#idIn(server, response) ?? (callerClusterId === id ? clusterId : null);
+    if (typeof told === "string") choice.hear(server, told);
+    if (id === null || typeof told !== "string" || told === id) {
+      if (problem !== undefined) throw problem;
+      return response;
+    }
+    if (!isWrite) throw strangerError(server, null);
+    throw strangerError(server, problem?.outcome === "not_applied" ? "not_applied" : "unknown");
+  }
+
+  #idIn(server: string, { headers, type }: Response): string | null {
+    const id = headers.get(idHeader);
+    if (id === null && type === "cors") this.#hiding.add(server);
+    else this.#hiding.delete(server);
+    return id;
+  }
+
+  /** Every release tells its id at this path, without any right, and even if it isn't ready. */
+  async #ballotOf(server: string, signal: AbortSignal): Promise<Ballot | undefined> {
+    const response = await this.#fetch(`${server}/readyz?verbose`, { signal });
+    // A proxy may answer with a page of any length.
+    const isJson = /[/+]json\b/.test(response.headers.get("content-type") ?? "");
+    const text = isJson ? await response.text() : "{}";
+    const clusterId = this.#idIn(server, response) ?? idInChecks(text);
+    // Gateways and older nodes tell only a name, which needn't be unique.
+    const name = response.headers.get("x-proglog-node") ?? "";
+    const node = response.headers.get("x-proglog-node-id") ?? `${server} ${name}`;
+    return clusterId === undefined ? undefined : { clusterId, node };
+  }
+}
+
+function idInChecks(text: string): string | undefined {
+  const { checks } = Object(parseJson(text)) as { checks?: Record<string, unknown>[] };
+  const id = checks?.find(({ name, ok }) => name === "cluster" && ok === true)?.["detail"];
+  return typeof id === "string" && /^[\w-]{1,64}$/.test(id) ? id : undefined;
+}
+
+function strangerError(server: string, outcome: Outcome | null): ProglogError {
+  const detail = `${withoutUrlSecrets(server)} belongs to another cluster.`;
+  return new ProglogError("unavailable", detail, { outcome });
+}
