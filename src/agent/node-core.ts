@@ -683,6 +683,7 @@ async function openNodeReplica(parts: NodeCoreParts, bucket: NodeBucket): Promis
       ...commitLogDefaults,
       ...parts.limits?.commitLog,
       tailCacheBytes: options.tailCacheBytes,
+      compress: parts.compressBlock,
       remote: bucket.reads,
     },
     acceptsDamage: options.repair === "auto",

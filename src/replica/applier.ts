@@ -3,8 +3,8 @@
  * taken from the core's memory if it is still there. Other entries are read from disk, up to 1 MiB
  * at a time.
  *
- * The applier waits while the commit log still has too much to write to its files, and while a
- * snapshot is being installed.
+ * The applier waits while the commit log still has too much to write to its files, while a
+ * rewrite has no room (retention/rewrite-room.ts), and while a snapshot is being installed.
  *
  * Invariant: an entry that was read from disk is only applied if the log still has an entry with
  * the same index and term. The entry may have been cut during the read, and another one committed
@@ -18,6 +18,8 @@ import type { CommitLogs } from "../storage/commit-log/commit-logs.js";
 export interface ApplierParts {
   readonly raft: Pick<Raft, "entry" | "termAt">;
   readonly logs: Pick<CommitLogs, "isBehind" | "hasTrimmed">;
+  /** False while an entry must wait for room on the disk. */
+  readonly admits?: (entry: Entry) => boolean;
   readonly clock: Clock;
   /** Reads durable entries from an index on. Returns none if the log no longer has them. */
   readonly read: (from: number, bytesMax: number) => Promise<Entry[]>;
@@ -30,6 +32,7 @@ export interface ApplierParts {
   readonly onFailed: (error: Error) => void;
 }
 
+const roomRetryMs = 10;
 const readBytesMax = 1024 * 1024;
 
 export class Applier {
@@ -37,6 +40,8 @@ export class Applier {
   #machine: StateMachine;
   /** Everything up to here is committed. */
   #commitIndex: number;
+  /** Entries that were read from disk, and aren't applied yet. The next one is the last. */
+  #read: Entry[] = [];
   #isReading = false;
   #isPaused = false;
   #isStopped = false;
@@ -92,22 +97,26 @@ export class Applier {
     const from = this.#machine.appliedIndex;
     while (this.#machine.appliedIndex < this.#commitIndex) {
       if (this.#parts.logs.isBehind) {
-        this.#applyLater();
+        this.#applyLater(1);
         break;
       }
-      const entry = this.#parts.raft.entry(this.#machine.appliedIndex + 1);
+      const entry = this.#nextEntry();
       if (entry === undefined) {
         void this.#applyFromDisk();
         break;
       }
+      if (this.#parts.admits?.(entry) === false) {
+        this.#applyLater(roomRetryMs);
+        break;
+      }
+      this.#read.pop();
       this.#applyEntry(entry);
     }
     if (this.#machine.appliedIndex > from) this.#parts.onApplied();
   }
 
-  /** Tries again soon, because the commit log still has too much to write to its files. */
-  #applyLater(): void {
-    this.#behindTimer ??= this.#parts.clock.setTimer(1, () => {
+  #applyLater(delayMs: number): void {
+    this.#behindTimer ??= this.#parts.clock.setTimer(delayMs, () => {
       this.#behindTimer = undefined;
       this.#apply();
     });
@@ -120,7 +129,10 @@ export class Applier {
     const isCurrent = (): boolean => !this.#isPaused && this.#machine === machine;
     try {
       const entries = await this.#parts.read(machine.appliedIndex + 1, readBytesMax);
-      if (isCurrent() && !this.#isStopped) this.#applyRead(entries);
+      if (isCurrent() && !this.#isStopped) {
+        if (entries.length === 0) throw new Error("a committed entry is no longer in the log");
+        this.#read = entries.toReversed();
+      }
     } catch (error) {
       if (isCurrent()) this.#parts.onFailed(error as Error);
     } finally {
@@ -129,17 +141,14 @@ export class Applier {
     this.#apply();
   }
 
-  #applyRead(entries: readonly Entry[]): void {
-    if (entries.length === 0) throw new Error("a committed entry is no longer in the log");
-    for (const entry of entries) {
-      if (entry.index !== this.#machine.appliedIndex + 1 || entry.index > this.#commitIndex) {
-        continue;
-      }
-      // The entry may have been cut in the meantime, and another one committed at its index.
-      if (this.#parts.raft.termAt(entry.index) !== entry.term) break;
-      this.#applyEntry(entry);
-    }
-    this.#parts.onApplied();
+  #nextEntry(): Entry | undefined {
+    const { raft } = this.#parts;
+    const index = this.#machine.appliedIndex + 1;
+    const read = this.#read.at(-1);
+    // The entry may have been cut in the meantime, and another one committed at its index.
+    if (read?.index === index && raft.termAt(index) === read.term) return read;
+    if (read !== undefined) this.#read = [];
+    return raft.entry(index);
   }
 
   #applyEntry(entry: Entry): void {

@@ -50,6 +50,7 @@ export class Checkpointer {
   readonly #parts: CheckpointerParts;
   #bytes = 0;
   #running: Promise<void> | undefined;
+  #freeing: Promise<void> | undefined;
   #isPaused = false;
   /** True if a checkpoint is wanted because it frees disk space. */
   #isDue = false;
@@ -85,6 +86,18 @@ export class Checkpointer {
   trimmed(): void {
     this.#isDue = true;
     if (this.#running === undefined && !this.#isPaused) this.#start();
+  }
+
+  /**
+   * Runs a removal of files beside the checkpoints, because these may be waiting for its room. Like
+   * them, it never overlaps the install of a snapshot.
+   */
+  free(remove: () => Promise<void>): void {
+    if (this.#isPaused) return;
+    this.#freeing ??= remove()
+      // The next checkpoint tries the same, and reports the error.
+      .catch(() => undefined)
+      .finally(() => (this.#freeing = undefined));
   }
 
   #start(): void {
@@ -164,7 +177,7 @@ export class Checkpointer {
   async atLeast(index: number): Promise<Checkpoint | undefined> {
     await this.#ended();
     // A checkpoint can't be sent if it names segments of the default log that have been trimmed
-    // since. Trimmed segments of named logs can still be sent (`CommitLogs.hold`).
+    // since. Trimmed segments of named logs can still be sent (`FileRemoval.hold`).
     const { startOffset } = this.#parts.logs.default;
     const saved = this.#saved;
     if (saved === undefined || saved.appliedIndex < index || saved.startOffset < startOffset) {
@@ -196,6 +209,7 @@ export class Checkpointer {
   /** Waits for the checkpoint in progress, and takes no more until `resume`. */
   async pause(): Promise<void> {
     this.#isPaused = true;
+    await this.#freeing;
     await this.#ended();
   }
 

@@ -43,6 +43,7 @@ import { Proposals } from "./proposals.js";
 import { Reads } from "./reads.js";
 import { refusalError } from "./refusals.js";
 import { JournalHold } from "./retention/journal-hold.js";
+import { RewriteRoom } from "./retention/rewrite-room.js";
 import { SnapshotInstalling } from "./snapshot/snapshot-installing.js";
 import type { SnapshotPort } from "./snapshot/snapshot-installing.js";
 import type { Transport } from "./transport.js";
@@ -81,6 +82,7 @@ export class ReplicaLoop {
   readonly checkpointer: Checkpointer;
   readonly journal: JournalHold;
   readonly installing: SnapshotInstalling;
+  readonly rewriteRoom: RewriteRoom;
   readonly keptStates: KeptStates;
   /** The number of snapshots that this process has installed. */
   snapshotCount = 0;
@@ -147,6 +149,11 @@ export class ReplicaLoop {
       pendingBytes: () => this.proposals.pendingBytes,
       onFailed: this.#onFailed,
     });
+    this.rewriteRoom = new RewriteRoom({
+      logs: parts.logs,
+      segmentBytes: () => this.applier.machine.segmentBytes,
+      freeBytes: () => this.diskWatch.freeBytes,
+    });
     this.journal = new JournalHold(parts, this);
     this.checkpointer = new Checkpointer({
       ...parts,
@@ -175,7 +182,9 @@ export class ReplicaLoop {
       onEntry: (entry, applied) => {
         this.#entryApplied(entry, applied);
       },
+      admits: (entry) => this.rewriteRoom.admits(entry),
       onTrimmed: () => {
+        this.rewriteRoom.trimmed(this.applier.machine.appliedIndex);
         this.checkpointer.trimmed();
       },
       onApplied: () => {

@@ -58,6 +58,8 @@ interface Batch {
 
 /** Keeps an entry quick to apply. */
 const entryWeightMax = 2000;
+/** Beside a new segment, its index and the checkpoint need room. */
+const rewriteMargin = 1.25;
 
 export class Replica {
   readonly formats: Formats;
@@ -183,7 +185,7 @@ export class Replica {
     const checkpoint = canServe
       ? await this.#loop.checkpointer.atLeast(request.indexMin)
       : undefined;
-    const release = this.#parts.logs.hold();
+    const release = this.#parts.logs.removal.hold("snapshot");
     try {
       yield* sendSnapshot(this.#parts.logs, checkpoint, request);
     } finally {
@@ -569,7 +571,28 @@ export class Replica {
 
   /** Tries again to delete the files of trimmed segments, if an earlier attempt failed. */
   retryRemoval(): void {
-    if (!this.#loop.isStopped && this.#parts.logs.hasTrimmed) this.#loop.checkpointer.trimmed();
+    const { logs } = this.#parts;
+    if (this.#loop.isStopped || !logs.hasTrimmed) return;
+    this.#loop.checkpointer.free(async () => logs.removal.retry(this.isDiskLow));
+    this.#loop.checkpointer.trimmed();
+  }
+
+  /**
+   * Waits until a rewrite with a new segment of this size wouldn't hold up later entries here.
+   *
+   * @returns False if the disk has no room for it. @throws DiskError
+   */
+  async makeRoomFor(bytes: number): Promise<boolean> {
+    const { disk, logs } = this.#parts;
+    const hasRoom = async (): Promise<boolean> => (await disk.freeBytes()) >= rewriteMargin * bytes;
+    if (this.#loop.rewriteRoom.fits(bytes) && (await hasRoom())) return true;
+    if (logs.hasTrimmed && !this.#loop.isStopped) await this.#loop.checkpointer.tidy();
+    return hasRoom();
+  }
+
+  /** True if this node leads, and a member has been silent for no longer than a restart takes. */
+  get isAnybodyRestarting(): boolean {
+    return this.#wiping.isAnybodyRestarting;
   }
 
   /**

@@ -10,6 +10,7 @@
  */
 import { unlessAborted } from "../../common/abort.js";
 import { sleep } from "../../common/clock.js";
+import type { RaftStatus } from "../../raft/index.js";
 import { DiskError, readWholeFile, replaceFile } from "../../storage/disk/disk.js";
 import { asideDirectory } from "../../storage/damage.js";
 import type { KeyIndexes } from "../indexes/key-indexes.js";
@@ -24,7 +25,7 @@ const lookMs = 100;
 /** How often to look while a backup or a snapshot is under way, and after a fault. */
 const retryMs = 1000;
 /** How long a leader keeps old entries for followers that would otherwise need a snapshot. */
-const graceMs = 5000;
+const graceMs = 60_000;
 
 export class Wiping {
   readonly #parts: ReplicaParts;
@@ -121,8 +122,21 @@ export class Wiping {
   }
 
   #isAnybodyBelow(index: number): boolean {
-    const { followers } = this.#loop.raft.status();
-    return followers.some(({ id, matchIndex }) => matchIndex < index && this.#loop.isHeard(id));
+    return this.#expectedFollowers().some(
+      ({ matchIndex, state }) => matchIndex < index && state !== "snapshot",
+    );
+  }
+
+  /** True if this node leads, and a member has been silent for no longer than a restart takes. */
+  get isAnybodyRestarting(): boolean {
+    return this.#expectedFollowers().some(({ id }) => !this.#loop.isHeard(id));
+  }
+
+  #expectedFollowers(): RaftStatus["followers"] {
+    const { tickMs } = this.#parts.options;
+    return this.#loop.raft
+      .status()
+      .followers.filter(({ silentTicks }) => silentTicks * tickMs < graceMs);
   }
 
   /** @returns The index of a durable checkpoint that covers an entry, which must be applied. */
@@ -135,13 +149,15 @@ export class Wiping {
   }
 
   async #clearSegments(index: number): Promise<void> {
-    const { logs } = this.#parts;
-    while (logs.sweptIndex < index) {
-      await this.#until(() => (this.#obstacle = logs.holder) === undefined, retryMs);
-      logs.sweepSoon();
+    const { removal } = this.#parts.logs;
+    removal.sweepSoon(index);
+    for (;;) {
       await unlessAborted(this.#loop.checkpointer.tidy(), this.#closing.signal);
-      if (logs.sweptIndex < index && logs.holder === undefined) await this.#pause(retryMs);
+      if (removal.sweptIndex >= index) break;
+      this.#obstacle = removal.holder;
+      await this.#pause(retryMs);
     }
+    this.#obstacle = undefined;
   }
 
   async #clearIncoming(): Promise<void> {
@@ -153,8 +169,8 @@ export class Wiping {
     }
   }
 
-  async #until(holds: () => boolean, everyMs = lookMs): Promise<void> {
-    while (!holds()) await this.#pause(everyMs);
+  async #until(holds: () => boolean): Promise<void> {
+    while (!holds()) await this.#pause(lookMs);
     this.#closing.signal.throwIfAborted();
   }
 

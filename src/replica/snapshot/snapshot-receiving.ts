@@ -17,10 +17,10 @@ import type { ProducerLimits } from "../../machine/producers.js";
 import { StateMachine } from "../../machine/state-machine.js";
 import type { Logger } from "../../observability/logger.js";
 import type { Member, NodeId } from "../../raft/index.js";
-import { allSegments } from "../../storage/checkpoint/checkpoint.js";
+import { allSegments, isLocal } from "../../storage/checkpoint/checkpoint.js";
 import type { Checkpoint, CheckpointStore } from "../../storage/checkpoint/checkpoint.js";
 import type { CommitLogs } from "../../storage/commit-log/commit-logs.js";
-import { segmentPath } from "../../storage/commit-log/segment.js";
+import { bytesIn, segmentPath } from "../../storage/commit-log/segment.js";
 import type { SegmentId, SegmentRef } from "../../storage/commit-log/segment.js";
 import { DiskError } from "../../storage/disk/disk.js";
 import type { Disk } from "../../storage/disk/disk.js";
@@ -48,6 +48,20 @@ export interface SnapshotReceivingParts {
 
 /** How long to wait before writing to a full disk again. */
 const fullRetryMs = 500;
+/** A snapshot that didn't fit is asked for again after this time, because it may have shrunk. */
+const shortageMs = 10_000;
+
+/** A snapshot is larger than the room on this node's disk. */
+export class Shortage extends Error {
+  readonly neededBytes: number;
+  readonly freeBytes: number;
+
+  constructor({ neededBytes, freeBytes }: Record<"neededBytes" | "freeBytes", number>) {
+    super(`the snapshot needs ${neededBytes} free bytes, and the disk has ${freeBytes}`);
+    this.neededBytes = neededBytes;
+    this.freeBytes = freeBytes;
+  }
+}
 
 export class SnapshotReceiving implements SnapshotPort {
   readonly #parts: SnapshotReceivingParts;
@@ -56,6 +70,9 @@ export class SnapshotReceiving implements SnapshotPort {
    * them.
    */
   readonly #doubted = new Set<string>();
+  /** Set while the last snapshot that was offered doesn't fit. */
+  shortage: Shortage | undefined;
+  #askAgainMs = 0;
 
   constructor(parts: SnapshotReceivingParts) {
     this.#parts = parts;
@@ -66,18 +83,23 @@ export class SnapshotReceiving implements SnapshotPort {
    * offer.
    */
   async fetch(from: NodeId, indexMin: number): Promise<FetchedSnapshot | undefined> {
-    const { sources, logger, signal, disk } = this.#parts;
+    const { sources, logger, signal, disk, logs, clock } = this.#parts;
+    const freeBytes = await disk.freeBytes();
+    const isShort = freeBytes < (this.shortage?.neededBytes ?? 0);
+    if (isShort && clock.now() < this.#askAgainMs) return undefined;
     const isLast = ({ id }: Member): number => Number(id === from);
     const peers = [...sources(from)].sort((one, other) => isLast(one) - isLast(other));
     const incoming = await IncomingSegments.open(disk, signal);
-    for (const log of this.#parts.logs.all()) await this.#beginActive(incoming, log);
+    const activeBytes = bytesIn(logs.all().flatMap((log) => logs.stateOf(log).segments.slice(-1)));
+    for (const log of isShort || activeBytes > freeBytes / 2 ? [] : logs.all())
+      await this.#beginActive(incoming, log);
     for (const peer of peers) {
       signal.throwIfAborted();
       try {
         return await this.#fetchFrom(peer, indexMin, incoming);
       } catch (error) {
         // An error of this node's own disk would occur with every member.
-        if (error instanceof DiskError || signal.aborted) throw error;
+        if (error instanceof DiskError || error instanceof Shortage || signal.aborted) throw error;
         const fields = { from: peer.name, error: (error as Error).message };
         logger.warn(fields, "snapshot-fetch-failed");
       }
@@ -128,6 +150,7 @@ export class SnapshotReceiving implements SnapshotPort {
 
   /** Deletes the files of transfers. Must not be called during a transfer or an install. */
   async discard(): Promise<void> {
+    this.shortage = undefined;
     await this.#parts.disk.removeTree(incomingDirectory);
   }
 
@@ -147,6 +170,7 @@ export class SnapshotReceiving implements SnapshotPort {
           checkpoint = part.checkpoint;
           this.#doubt(checkpoint, own);
           await incoming.follow(checkpoint);
+          await this.#checkRoom(checkpoint, incoming);
         } else {
           bytes += part.chunk.data.length;
           onReceived(part.chunk.data.length);
@@ -161,6 +185,19 @@ export class SnapshotReceiving implements SnapshotPort {
       logger.info({ from: peer.name, bytes, ms }, "snapshot-transfer-ended");
       this.#parts.onEnd?.(ms, isWhole);
     }
+  }
+
+  /** The old segments stay until the new ones are complete. @throws Shortage */
+  async #checkRoom(checkpoint: Checkpoint, incoming: IncomingSegments): Promise<void> {
+    const { disk, clock } = this.#parts;
+    const lacking = allSegments(checkpoint).filter(
+      (ref) => isLocal(ref) && (incoming.has(ref) || !isSame(ref, this.#ownOf(ref))),
+    );
+    const neededBytes = bytesIn(lacking) - bytesIn(incoming.held());
+    const freeBytes = await disk.freeBytes();
+    this.shortage = neededBytes > freeBytes ? new Shortage({ neededBytes, freeBytes }) : undefined;
+    this.#askAgainMs = clock.now() + shortageMs;
+    if (this.shortage !== undefined) throw this.shortage;
   }
 
   /** @throws Error if this node's segments differ from those that the checkpoint names. */

@@ -68,7 +68,7 @@ export async function takeBase(parts: BasesParts): Promise<void> {
   const indexBefore = replica.appliedIndex;
   await change(parts, { type: "barrier" });
   const indexMin = replica.appliedIndex;
-  const release = replica.logs.holdAll();
+  const release = replica.logs.removal.hold("backup");
   try {
     const checkpoint = await replica.checkpoint(true);
     if (checkpoint === undefined || checkpoint.appliedIndex < indexMin) {

@@ -4,7 +4,7 @@
  *
  * Invariants: a log has one plan under way at a time, so its generations rise. Records are removed
  * in the order of their offsets, so a pass that is cut short leaves no older record of a key
- * without the newer ones.
+ * without the newer ones. Only a full disk makes a pass skip segments (compaction-pass.ts).
  * Asserted in `rewriteAt` and `#plan`.
  */
 import { assert, present } from "../../common/assert.js";
@@ -235,7 +235,7 @@ export class Rewriter {
     const { replica, signal } = this.#parts;
     let isApplied = false;
     await this.#writing.run(signal, async () => {
-      if ((replica.diskFreeBytes ?? Infinity) < 2 * change.result.bytes) {
+      if (!(await replica.makeRoomFor(change.result.bytes))) {
         throw new ProglogError("disk-full", "The leader's disk has no room for a new segment.");
       }
       isApplied = await this.change(change);

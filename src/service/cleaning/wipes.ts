@@ -26,6 +26,8 @@ const hurryMs = 60_000;
 const spacingMs = 10_000;
 /** The members are asked again after a share of the time so far, within these limits. */
 const askMs = { least: 100, share: 1 / 8, most: 10_000 };
+/** How often and how long a wipe that is due waits for a member that may be restarting. */
+const restartMs = { check: 500, most: 60_000 };
 
 const obstacleTexts: Readonly<Record<string, string>> = {
   damaged: "its directory damaged/ has to be deleted",
@@ -44,6 +46,8 @@ export class Wipes {
   #hurriedUntilMs = -Infinity;
   /** When the last wipe began, or else the term. */
   #wipedMs: number;
+  /** Since when the next wipe has been due. */
+  #dueSinceMs: number | undefined;
 
   constructor(parts: WipesParts) {
     this.#parts = parts;
@@ -86,12 +90,27 @@ export class Wipes {
     const { rewriter, clock } = this.#parts;
     if (this.#isAwaited) await this.#askMembers();
     if (this.#untilWipeMs() <= 0) {
+      if (this.#waitsForRestart()) return restartMs.check;
       await rewriter.change({ type: "wipe" });
       this.#wipedMs = clock.now();
+      this.#dueSinceMs = undefined;
     }
     const sinceMs = clock.now() - this.#wipedMs;
     const againMs = Math.min(askMs.most, Math.max(askMs.least, sinceMs * askMs.share));
     return Math.max(0, Math.min(this.#untilWipeMs(), this.#isAwaited ? againMs : Infinity));
+  }
+
+  /** A member that misses a wipe needs a snapshot, and no erasure can end without it anyway. */
+  #waitsForRestart(): boolean {
+    const { replica, clock } = this.#parts;
+    this.#dueSinceMs ??= clock.now();
+    if (!replica.isAnybodyRestarting || clock.now() - this.#dueSinceMs > restartMs.most)
+      return false;
+    const { id: own, configuration } = replica.status();
+    this.laggards = [...configuration.voters, ...configuration.learners]
+      .filter(({ id }) => id !== own && !replica.isHeard(id))
+      .map(({ name }) => `member ${name}: ${reasonOf(undefined)}`);
+    return true;
   }
 
   #untilWipeMs(): number {

@@ -59,13 +59,17 @@ export class ClusterBackups {
       throw new ProglogError("overloaded", "The node is sending too many backups.");
     }
     this.#count += 1;
-    const release = this.#parts.replica.logs.holdAll();
+    const { removal } = this.#parts.replica.logs;
+    const { brokenCount } = removal;
+    const release = removal.hold("backup");
     try {
       await this.#write(formatMax, async (bytes) => {
         for (let at = 0; at < bytes.length; at += pieceBytesMax) {
           await this.#hand(sink, bytes.subarray(at, at + pieceBytesMax));
         }
       });
+    } catch (error) {
+      throw removal.brokenCount > brokenCount ? tooFull() : error;
     } finally {
       release();
       this.#count -= 1;
@@ -99,10 +103,7 @@ export class ClusterBackups {
 
   async #hand(sink: BackupSink, piece: Buffer): Promise<void> {
     const { replica, clock } = this.#parts;
-    if (replica.isDiskLow && replica.logs.hasTrimmed) {
-      const detail = "The node's disk is too full to keep deleted records for the backup.";
-      throw new ProglogError("disk-full", detail);
-    }
+    if (replica.isDiskLow && replica.logs.hasTrimmed) throw tooFull();
     const stalled = new AbortController();
     const timer = clock.setTimer(stallMsMax, () => {
       stalled.abort(new ProglogError("unavailable", "The backup wasn't read for five minutes."));
@@ -113,6 +114,11 @@ export class ClusterBackups {
       timer.cancel();
     }
   }
+}
+
+function tooFull(): ProglogError {
+  const detail = "The node's disk is too full to keep deleted records for the backup.";
+  return new ProglogError("disk-full", detail);
 }
 
 /** The state as an older command can read it, so that its nightly backups go on after an upgrade. */

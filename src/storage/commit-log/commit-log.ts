@@ -34,6 +34,7 @@ import { DamageError, isRepairable } from "../damage.js";
 import { removeIfThere } from "../disk/disk.js";
 import type { Disk, DiskFile } from "../disk/disk.js";
 import { frameBytes, frameHeaderBytes, frameKinds, sealHeader } from "../frame.js";
+import type { CompressBlock } from "./compressed-file.js";
 import { EvictedSegments } from "./eviction/evicted-segments.js";
 import type { RemoteSegments } from "./eviction/remote-segments.js";
 import { isRewrittenIn, segmentWith } from "./obsolete-files.js";
@@ -77,6 +78,8 @@ export interface CommitLogOptions extends WriteBehindOptions {
   readonly openFilesMax: number;
   /** If true, the log opens even with damaged or missing segments, because peers have copies. */
   readonly isRepairable: boolean;
+  /** For the rewrites of compressed segments. Without it, they become plain. */
+  readonly compress?: CompressBlock | undefined;
   /** Where evicted segments are read. */
   readonly remote?: RemoteSegments | undefined;
 }
@@ -783,7 +786,7 @@ export class CommitLog {
     bytes: number,
     generation = 0,
   ): Promise<Buffer> {
-    // A snapshot or a backup may still need a segment that has left the log (`CommitLogs.hold`).
+    // A snapshot or a backup may still need a segment that has left the log (`FileRemoval.hold`).
     const segment = [this.#segmentAt(baseOffset), ...this.#trimmed].find(
       (one) => one?.baseOffset === baseOffset && one.generation === generation,
     );

@@ -16,13 +16,13 @@
 import { assert, present } from "../../common/assert.js";
 import type { Clock, Timer } from "../../common/clock.js";
 import type { RecordBatch } from "../../common/record.js";
-import type { Checkpoint, LogState, NamedLogs } from "../checkpoint/checkpoint.js";
+import type { Checkpoint, LogState } from "../checkpoint/checkpoint.js";
 import { DamageError, isRepairable } from "../damage.js";
 import { DiskError } from "../disk/disk.js";
 import type { Disk } from "../disk/disk.js";
 import { CommitLog, emptyCommitLog } from "./commit-log.js";
 import type { CommitLogOptions } from "./commit-log.js";
-import { removeObsolete } from "./obsolete-files.js";
+import { FileRemoval } from "./file-removal.js";
 import type { StoredSegment } from "./segment-ref.js";
 import { checkAtStart, checkFrames } from "./segment-check.js";
 import type { Rewrite } from "./segment-rewrites.js";
@@ -47,8 +47,6 @@ export type DamageListener = (segment: SegmentId, damage: DamageError) => void;
 export const openLogsMax = 1000;
 /** How long a log must be unused before it rests. */
 const restMs = 60_000;
-/** Maximum time that `hold` keeps files that only snapshots still need. */
-const holdMsMax = 10 * 60_000;
 
 export interface CommitLogsOptions extends CommitLogOptions {
   /** Replaces `openLogsMax`, if the process may open only few files. */
@@ -64,11 +62,10 @@ interface Ports {
 
 export class CommitLogs {
   readonly default: CommitLog;
-  /** No file that the checkpoint with this index has left behind can come back (`sweepSoon`). */
-  sweptIndex = 0;
+  /** The files that wait for deletion. */
+  readonly removal: FileRemoval;
   /** Rises when a segment is evicted. */
   evictedCount = 0;
-  #isSweepDue = false;
   readonly #ports: Ports;
   readonly #shares: CommitLogShares;
   /** The states of the named logs that are resting. */
@@ -82,16 +79,6 @@ export class CommitLogs {
   #unsynced = new Set<number>();
   /** Logs whose newest file is open for writing, or will be at their next write. */
   readonly #inUse = new Set<number>();
-  /** Logs with files of trimmed segments. */
-  readonly #trimmed = new Set<number>();
-  /** Deleted logs whose directories still exist. */
-  readonly #deleted = new Map<number, CommitLog>();
-  /** Number of snapshots that are being sent. Each needs the files that its checkpoint names. */
-  #holdCount = 0;
-  /** When `#holdCount` last rose from 0. */
-  #heldSinceMs = 0;
-  /** Number of backups that are being sent. */
-  #backupCount = 0;
   #appendedBytes = 0;
   #onDamage: DamageListener = () => undefined;
   /** Damage in named logs that was found at the start. Kept until a listener is set. */
@@ -99,11 +86,6 @@ export class CommitLogs {
   readonly #onRecords: ((log: number, batch: RecordBatch) => void)[] = [];
   readonly #onRewritten: ((ref: SegmentRef, freedBytes: number) => void)[] = [];
   #syncing: Promise<void> | undefined;
-  /**
-   * True if there may be leftover files that no log needs: after a start, and after a snapshot has
-   * replaced the logs.
-   */
-  #hasLeftovers = false;
   #restTimer: Timer | undefined;
   #isWriting = false;
   /** True if something was appended since the writing began. */
@@ -134,79 +116,26 @@ export class CommitLogs {
     });
     for (const [ref, index] of indexes) shares.indexes.set(ref, index);
     const first = await CommitLog.open(disk, clock, state, options, onFailed, shares);
-    const logs = new CommitLogs({ disk, clock, options, onFailed }, first, shares);
+    const logs = new CommitLogs({ disk, clock, options, onFailed }, first, shares, checkpoint);
     logs.#damaged = damaged;
-    await logs.#follow(named);
+    await logs.removal.removeUnknown();
     return logs;
   }
 
-  private constructor(ports: Ports, first: CommitLog, shares: CommitLogShares) {
+  private constructor(ports: Ports, first: CommitLog, shares: CommitLogShares, saved: Checkpoint) {
     this.#ports = ports;
     this.default = first;
     this.#shares = shares;
-  }
-
-  /** Adopts the states of a checkpoint's named logs, and deletes the directories of other logs. */
-  async #follow(named: NamedLogs | undefined): Promise<void> {
-    for (const { row, state } of named?.logs ?? []) this.#resting.set(row.log, state);
-    await this.#removeUnknown();
-    // A crash may have prevented the removal of trimmed segments.
-    this.#hasLeftovers = this.#resting.size > 0;
-  }
-
-  async #removeUnknown(): Promise<void> {
-    const { disk } = this.#ports;
-    for (const name of await disk.list(namedDirectory)) {
-      // Look the log up only now, because it may have been created since this call started.
-      const log = Number(name);
-      const isKnown = this.has(log) || this.#deleted.has(log);
-      if (!isKnown) await disk.removeTree(`${namedDirectory}/${name}`);
-    }
-  }
-
-  /**
-   * Deletes files that a crash or a snapshot has left behind. `named` must come from a durable
-   * checkpoint.
-   */
-  async #removeOlder(named: NamedLogs | undefined): Promise<void> {
-    await this.#removeUnknown();
-    for (const { row, state } of named?.logs ?? []) {
-      if (this.has(row.log)) await removeObsolete(this.#ports.disk, row.log, state);
-    }
-  }
-
-  /** Makes the next `removeTrimmed` look at every directory, and make all removals durable. */
-  sweepSoon(): void {
-    this.#isSweepDue = true;
-  }
-
-  /** What keeps files that no log needs any more, if anything does. */
-  get holder(): "backup" | "snapshot" | undefined {
-    if (this.#backupCount > 0) return "backup";
-    const isHeld = this.#holdCount > 0 && this.#ports.clock.now() - this.#heldSinceMs < holdMsMax;
-    return isHeld ? "snapshot" : undefined;
-  }
-
-  async #sweep(checkpoint: Checkpoint): Promise<void> {
-    const { disk, onFailed } = this.#ports;
-    const sync = async (directory: string): Promise<void> =>
-      disk.syncDirectory(directory).catch((error: unknown) => {
-        const fault = error instanceof DiskError ? error.fault : undefined;
-        if (fault === "not-found") return;
-        // After a failed sync, nobody knows what isn't durable (ADR-0004).
-        if (fault !== "full") onFailed(error as Error);
-        throw error;
-      });
-    await this.#removeUnknown();
-    const named = (checkpoint.named?.logs ?? []).map(({ row, state }) => [row.log, state] as const);
-    for (const [log, state] of [[0, checkpoint] as const, ...named]) {
-      if (state.endOffset === 0) continue;
-      await removeObsolete(disk, log, state);
-      await sync(logDirectory(log));
-    }
-    await sync(namedDirectory);
-    this.#isSweepDue = false;
-    this.sweptIndex = checkpoint.appliedIndex;
+    for (const { row, state } of saved.named?.logs ?? []) this.#resting.set(row.log, state);
+    this.removal = new FileRemoval(
+      {
+        ...ports,
+        defaultLog: first,
+        has: (log) => this.has(log),
+        awake: (log) => this.#awake.get(log),
+      },
+      saved,
+    );
   }
 
   /** The numbers of all logs, rising. */
@@ -335,7 +264,7 @@ export class CommitLogs {
     for (const { stored } of this.stateOf(log).segments) {
       if (stored !== undefined) this.#shares.retired.push(stored.name);
     }
-    this.#deleted.set(log, this.#awake.get(log) ?? this.#resume(log));
+    this.removal.noteDeleted(log, this.#awake.get(log) ?? this.#resume(log));
     this.#inUse.delete(log);
     this.#awake.delete(log);
     this.#resting.delete(log);
@@ -419,7 +348,7 @@ export class CommitLogs {
    * still name it.
    */
   #writable(log: number): CommitLog | undefined {
-    return this.#awake.get(log) ?? this.#deleted.get(log);
+    return this.#awake.get(log) ?? this.removal.deleted.get(log);
   }
 
   /** Writes what a log has in memory to its files. */
@@ -437,7 +366,7 @@ export class CommitLogs {
   trim(log: number, startOffset: number): void {
     const commitLog = this.at(log);
     commitLog.trim(startOffset);
-    if (log !== 0 && commitLog.hasTrimmed) this.#trimmed.add(log);
+    if (commitLog.hasTrimmed) this.removal.noteTrimmed(log);
   }
 
   /** Seals the active segment of a log, unless it's empty. */
@@ -452,7 +381,7 @@ export class CommitLogs {
     const { bytes } = commitLog;
     const ref = commitLog.rewrite(rewrite);
     if (ref === undefined) return false;
-    if (log !== 0) this.#trimmed.add(log);
+    this.removal.noteTrimmed(log);
     this.appended(log);
     for (const listener of this.#onRewritten) listener(ref, Math.max(0, bytes - commitLog.bytes));
     return true;
@@ -535,8 +464,7 @@ export class CommitLogs {
 
   /** True if files exist that no log needs any more. */
   get hasTrimmed(): boolean {
-    const hasTrimmed = this.default.hasTrimmed || this.#trimmed.size > 0;
-    return hasTrimmed || this.#deleted.size > 0 || this.#hasLeftovers;
+    return this.removal.hasFiles;
   }
 
   /** Makes everything that was appended so far durable. */
@@ -595,73 +523,17 @@ export class CommitLogs {
     }
   }
 
-  /**
-   * While a snapshot is being sent, keeps the named logs' files that the newest checkpoint lists.
-   * Otherwise, no snapshot of many logs would ever be complete, because something is always being
-   * trimmed.
-   *
-   * @returns A function that releases the hold.
-   */
-  hold(): () => void {
-    if (this.#holdCount === 0) this.#heldSinceMs = this.#ports.clock.now();
-    this.#holdCount += 1;
-    return () => {
-      this.#holdCount -= 1;
-    };
-  }
-
-  /**
-   * Like `hold`, for a backup, which can't continue from a newer checkpoint. It also keeps the
-   * files of the default log, and has no time limit.
-   */
-  holdAll(): () => void {
-    this.#backupCount += 1;
-    return () => {
-      this.#backupCount -= 1;
-    };
-  }
-
   /** Reads the plain bytes of a segment, even if its log was deleted just now. */
   async readRaw(id: SegmentId, position: number, bytes: number): Promise<Buffer> {
     // A snapshot can remove a log while this node is sending another snapshot or a backup.
-    if (!this.#deleted.has(id.log) && !this.has(id.log)) throw segmentTrimmed();
-    const commitLog = this.#deleted.get(id.log) ?? this.at(id.log);
+    if (!this.removal.deleted.has(id.log) && !this.has(id.log)) throw segmentTrimmed();
+    const commitLog = this.removal.deleted.get(id.log) ?? this.at(id.log);
     return commitLog.readRaw(id.baseOffset, position, bytes, id.generation);
   }
 
-  /**
-   * Deletes files that no log needs any more.
-   *
-   * @param checkpoint A durable checkpoint. After this call, no older one can be used.
-   * @throws DiskError; the call can be repeated for the remaining files.
-   */
+  /** As `FileRemoval.follow`. */
   async removeTrimmed(checkpoint: Checkpoint): Promise<void> {
-    const { startOffset, segments, named } = checkpoint;
-    if (this.#backupCount > 0) return;
-    const isHeld = this.holder !== undefined;
-    await this.default.removeTrimmed(startOffset, segments, isHeld);
-    if (this.#hasLeftovers) await this.#removeOlder(named);
-    this.#hasLeftovers = false;
-    if (isHeld || this.holder !== undefined) return;
-    if (this.#trimmed.size > 0 || this.#deleted.size > 0) await this.#removeNamed(named);
-    if (this.#isSweepDue) await this.#sweep(checkpoint);
-  }
-
-  async #removeNamed(named: NamedLogs | undefined): Promise<void> {
-    const states = new Map(named?.logs.map(({ row, state }) => [row.log, state]));
-    for (const [log, deleted] of this.#deleted) {
-      if (states.has(log)) continue;
-      await deleted.retire();
-      await this.#ports.disk.removeTree(logDirectory(log));
-      this.#deleted.delete(log);
-      this.#trimmed.delete(log);
-    }
-    for (const log of this.#trimmed) {
-      const awake = this.#awake.get(log);
-      const { startOffset = 0, segments } = states.get(log) ?? {};
-      await awake?.removeTrimmed(startOffset, segments);
-      if (awake?.hasTrimmed !== true) this.#trimmed.delete(log);
-    }
+    await this.removal.follow(checkpoint);
   }
 
   /** Sets the listener for damage in any log. */
@@ -729,7 +601,7 @@ export class CommitLogs {
       await disk.syncDirectory(namedDirectory);
       await disk.syncDirectory("");
     }
-    this.#hasLeftovers = true;
+    this.removal.noteLeftovers();
     this.#shares.replacedCount += 1;
   }
 
@@ -739,6 +611,7 @@ export class CommitLogs {
     this.#restTimer?.cancel();
     this.#retryTimer?.cancel();
     await this.default.close();
-    for (const log of [...this.#awake.values(), ...this.#deleted.values()]) await log.close();
+    for (const log of [...this.#awake.values(), ...this.removal.deleted.values()])
+      await log.close();
   }
 }

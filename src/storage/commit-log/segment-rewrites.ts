@@ -15,6 +15,8 @@ import { DamageError } from "../damage.js";
 import { DiskError, removeIfThere, syncFile, writeAll } from "../disk/disk.js";
 import type { Disk, DiskFile } from "../disk/disk.js";
 import { EntryError } from "../entry-error.js";
+import { writeCompressed } from "./compressed-file.js";
+import type { CompressBlock, CompressedSource } from "./compressed-file.js";
 import type { StoredSegment } from "./segment-ref.js";
 import { batchesOfSegment } from "./segment-reader.js";
 import type { Segment, SegmentRef } from "./segment.js";
@@ -44,7 +46,9 @@ interface Job extends Pick<Rewrite, "index"> {
 export interface SegmentRewritesParts {
   readonly disk: Disk;
   readonly clock: Clock;
-  readonly options: Pick<WriteBehindOptions, "directory" | "syncBytes" | "fullRetryMs">;
+  readonly options: Pick<WriteBehindOptions, "directory" | "syncBytes" | "fullRetryMs"> & {
+    readonly compress?: CompressBlock | undefined;
+  };
   readonly load: WriteLoad;
   /** Resolves when the old segments are in their files. */
   readonly prepare: () => Promise<void>;
@@ -52,6 +56,9 @@ export interface SegmentRewritesParts {
   readonly onEnd: (output: Segment, damage: DamageError | undefined) => void;
   readonly onFailed: (error: Error) => void;
 }
+
+/** The plain bytes of a new segment. */
+type Chunks = AsyncGenerator<Buffer[], void>;
 
 const writeBytes = 256 * 1024;
 
@@ -61,6 +68,7 @@ export class SegmentRewrites {
   readonly #closing = new AbortController();
   /** The last try of the first job. It stays rejected until the next one starts. */
   #attempt: Promise<void> = Promise.resolve();
+  #isFull = false;
   #running: Promise<void> | undefined;
 
   constructor(parts: SegmentRewritesParts) {
@@ -103,6 +111,7 @@ export class SegmentRewrites {
       this.#attempt = this.#try(job);
       try {
         await this.#attempt;
+        this.#setFull(false);
         this.#jobs.shift();
         load.rewriteCount -= 1;
         job = this.#jobs[0];
@@ -112,13 +121,18 @@ export class SegmentRewrites {
           onFailed(error as Error);
           return;
         }
-        load.fullCount += 1;
+        this.#setFull(true);
         await sleep(clock, options.fullRetryMs, signal).catch(() => undefined);
-        load.fullCount -= 1;
       }
     }
     if (signal.aborted) this.#attempt = Promise.reject(signal.reason as Error);
     this.#attempt.catch(() => undefined);
+  }
+
+  /** The disk counts as full until a try has succeeded. */
+  #setFull(isFull: boolean): void {
+    this.#parts.load.fullCount += Number(isFull) - Number(this.#isFull);
+    this.#isFull = isFull;
   }
 
   async #try(job: Job): Promise<void> {
@@ -158,32 +172,49 @@ export class SegmentRewrites {
     }
   }
 
-  async #write({ inputs, output, runs }: Job, file: DiskFile): Promise<SparseIndex> {
+  /** A compressed segment stays compressed. It would otherwise need far more room. */
+  async #write(job: Job, file: DiskFile): Promise<SparseIndex> {
+    const { inputs, output, runs } = job;
+    const { compress } = this.#parts.options;
     const frames = new SurvivorFrames(output.ref, removedBy(output.baseOffset, runs));
-    let [position, syncedTo] = [0, 0];
-    const flush = async (): Promise<void> => {
-      const from = position;
-      position = frames.bytes;
-      await writeAll(file, from, ...frames.take());
-      if (position - syncedTo < this.#parts.options.syncBytes) return;
-      // One large sync would delay the syncs of the Raft log.
-      await syncFile(file);
-      syncedTo = position;
-    };
+    const chunks = this.#chunksOf(job, frames);
+    const largest = inputs.reduce((one, other) => (other.bytes > one.bytes ? other : one));
+    if (compress !== undefined && (await largest.isCompressed())) {
+      await writeChunksCompressed(file, chunks, { bytes: output.bytes, compress });
+    } else await this.#writePlain(file, chunks);
+    if (frames.bytes === output.bytes && frames.checksum === output.checksum) return frames.index;
+    throw new DamageError(output.path, 0, "the rewritten segment differs from the leader's");
+  }
+
+  async *#chunksOf({ inputs }: Job, frames: SurvivorFrames): Chunks {
+    let takenBytes = 0;
     for (const input of inputs) {
       for await (const batches of batchesOfSegment(input)) {
         this.#closing.signal.throwIfAborted();
         for (const batch of batches) {
           frames.add(batch);
-          if (frames.bytes - position >= writeBytes) await flush();
+          if (frames.bytes - takenBytes < writeBytes) continue;
+          takenBytes = frames.bytes;
+          yield frames.take();
         }
       }
       input.pause();
     }
     frames.finish();
-    await flush();
-    if (frames.bytes === output.bytes && frames.checksum === output.checksum) return frames.index;
-    throw new DamageError(output.path, 0, "the rewritten segment differs from the leader's");
+    yield frames.take();
+  }
+
+  async #writePlain(file: DiskFile, chunks: Chunks): Promise<void> {
+    let position = 0;
+    let syncedTo = 0;
+    for await (const buffers of chunks) {
+      await writeAll(file, position, ...buffers);
+      for (const { length } of buffers) position += length;
+      if (position - syncedTo < this.#parts.options.syncBytes) continue;
+      // One large sync would delay the syncs of the Raft log.
+      await syncFile(file);
+      syncedTo = position;
+    }
   }
 
   /** Stops writing. The entries of unfinished rewrites are still in the Raft log. */
@@ -191,7 +222,32 @@ export class SegmentRewrites {
     if (this.#closing.signal.aborted) return;
     this.#closing.abort(new Error("the log is closed"));
     await this.#running;
+    this.#setFull(false);
     this.#parts.load.rewriteCount -= this.#jobs.length;
+  }
+}
+
+async function writeChunksCompressed(
+  file: DiskFile,
+  chunks: Chunks,
+  source: Omit<CompressedSource, "read">,
+): Promise<void> {
+  let rest = Buffer.alloc(0);
+  const read = async (_position: number, bytes: number): Promise<Buffer> => {
+    // This reads beyond the block, so that the last call reaches the end of the chunks.
+    while (rest.length <= bytes) {
+      const next = await chunks.next();
+      if (next.done === true) break;
+      rest = Buffer.concat([rest, ...next.value]);
+    }
+    const block = rest.subarray(0, bytes);
+    rest = rest.subarray(bytes);
+    return block;
+  };
+  try {
+    await writeCompressed(file, { ...source, read });
+  } finally {
+    await chunks.return();
   }
 }
 

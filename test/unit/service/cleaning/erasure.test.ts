@@ -100,7 +100,7 @@ test("isn't done while a member is down, has damaged/, or sends a backup", async
   expect(world.core().cleaning.facts().erasing).toMatchObject([{ log: "users", pending: 1 }]);
   expect(world.core().cleaning.facts().erasing[0]?.stuckMs).toBeGreaterThan(20_000);
   await other.restart();
-  const release = coreOf(other).replica.logs.holdAll();
+  const release = coreOf(other).replica.logs.removal.hold("backup");
   expect(await waitsFor()).toEqual([["pending", `member ${other.name}: it is sending a backup`]]);
   const disk = diskOf(other);
   await world.run(disk.makeDirectory("damaged/old"));

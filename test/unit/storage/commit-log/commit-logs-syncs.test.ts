@@ -177,7 +177,7 @@ test("a deleted log keeps its files while the checkpoint names it or any snapsho
   const older = checkpointOf(node);
   logs.delete(1);
   await logs.removeTrimmed(older);
-  const releases = [logs.hold(), logs.hold()];
+  const releases = [logs.removal.hold("snapshot"), logs.removal.hold("snapshot")];
   for (const release of releases) {
     await logs.removeTrimmed(checkpointOf(node));
     expect(await logs.readRaw(first, 0, 64)).toHaveLength(64);

@@ -252,7 +252,7 @@ test("a snapshot can be sent with segments that have been trimmed since, until t
   await logs.sync();
   const first = { log: 1, baseOffset: 0 };
   const bytes = await logs.readRaw(first, 0, 100);
-  const release = logs.hold();
+  const release = logs.removal.hold("snapshot");
   logs.trim(1, 2);
   await logs.removeTrimmed(checkpointOf(node));
   expect(await logs.readRaw(first, 0, 100)).toEqual(bytes);

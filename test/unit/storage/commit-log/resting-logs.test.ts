@@ -157,9 +157,9 @@ test.each([
   async (_, minutes, stay) => {
     const { clock, disk, logs } = await withLog();
     // An earlier snapshot has ended, and doesn't count any more.
-    logs.hold()();
+    logs.removal.hold("snapshot")();
     clock.advance(20 * minuteMs);
-    const release = logs.hold();
+    const release = logs.removal.hold("snapshot");
     logs.delete(1);
     clock.advance(minutes * minuteMs);
     await logs.removeTrimmed(checkpointOf(logs));
@@ -172,11 +172,11 @@ test.each([
 
 test("snapshots that follow each other without a break don't keep the files of deleted logs", async () => {
   const { clock, disk, logs } = await withLog();
-  let release = logs.hold();
+  let release = logs.removal.hold("snapshot");
   logs.delete(1);
   for (let minute = 0; minute < 11; minute += 1) {
     clock.advance(minuteMs);
-    const next = logs.hold();
+    const next = logs.removal.hold("snapshot");
     release();
     release = next;
   }

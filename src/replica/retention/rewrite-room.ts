@@ -1,0 +1,86 @@
+/**
+ * Bounds the room that rewrites take. Old and new segments are both on the disk until a checkpoint
+ * has given up the old ones, and that checkpoint needs all new ones. So rewrites must not get far
+ * ahead of the checkpoints, however many of them are committed.
+ *
+ * Invariant: a rewrite waits only for a checkpoint of earlier entries, which needs none of its room.
+ */
+import type { CleaningChange } from "../../machine/cleaning-table.js";
+import { decodeCommand } from "../../machine/command.js";
+import type { Entry } from "../../raft/index.js";
+import type { CommitLogs } from "../../storage/commit-log/commit-logs.js";
+import { frameKinds, readHeader } from "../../storage/frame.js";
+
+export interface RewriteRoomParts {
+  readonly logs: Pick<CommitLogs, "removal" | "onRewritten">;
+  readonly segmentBytes: () => number;
+  /** undefined if it isn't known yet. */
+  readonly freeBytes: () => number | undefined;
+}
+
+/** The new segments that no checkpoint has yet are at most this many full ones. */
+const aheadSegmentsMax = 3;
+
+export class RewriteRoom {
+  readonly #parts: RewriteRoomParts;
+  /** The entries whose old files wait for a checkpoint, and the sizes of their new segments. */
+  #ahead: { readonly index: number; readonly bytes: number }[] = [];
+  /** Of the entry that is being applied. */
+  #newBytes = 0;
+  /** An entry that waits is asked about very often. */
+  readonly #bytesOf = new WeakMap<Entry, number>();
+
+  constructor(parts: RewriteRoomParts) {
+    this.#parts = parts;
+    parts.logs.onRewritten(({ bytes, isEvicted }) => (this.#newBytes += isEvicted ? 0 : bytes));
+  }
+
+  /** Call this after each entry that has trimmed, rewritten or deleted something. */
+  trimmed(index: number): void {
+    this.#forget();
+    // Trims add nothing, so the newest one stands for those before it.
+    if (this.#ahead.at(-1)?.bytes === 0) this.#ahead.pop();
+    this.#ahead.push({ index, bytes: this.#newBytes });
+    this.#newBytes = 0;
+  }
+
+  /** True if a new segment of this size needn't wait for a checkpoint. */
+  fits(bytes: number): boolean {
+    const { segmentBytes, freeBytes } = this.#parts;
+    this.#forget();
+    if (this.#ahead.length === 0 || bytes === 0) return true;
+    const total = this.#ahead.reduce((sum, one) => sum + one.bytes, bytes);
+    // The free bytes are a moment old, so only half of them are relied on.
+    return total <= Math.min(aheadSegmentsMax * segmentBytes(), (freeBytes() ?? 0) / 2);
+  }
+
+  /** True if the entry may be applied now. */
+  admits(entry: Entry): boolean {
+    this.#forget();
+    if (this.#ahead.length === 0) return true;
+    const bytes = this.#bytesOf.get(entry) ?? newBytesOf(entry);
+    if (bytes > 0) this.#bytesOf.set(entry, bytes);
+    return this.fits(bytes);
+  }
+
+  #forget(): void {
+    if (this.#ahead.length === 0) return;
+    const { followedIndex, hasFiles } = this.#parts.logs.removal;
+    this.#ahead = this.#ahead.filter(({ index }) => hasFiles && index > followedIndex);
+  }
+}
+
+function newBytesOf({ kind, data }: Entry): number {
+  const header = kind === "command" ? readHeader(data, 0) : undefined;
+  if (header?.kind !== frameKinds.cleaning) return 0;
+  try {
+    const changes = decodeCommand(data, header) as readonly CleaningChange[];
+    const local = changes
+      .filter((change) => change.type === "rewrite")
+      .filter(({ stored }) => !stored);
+    return local.reduce((sum, { result }) => sum + result.bytes, 0);
+  } catch {
+    // The state machine fails on it too, and names the entry.
+    return 0;
+  }
+}
