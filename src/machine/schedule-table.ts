@@ -6,8 +6,9 @@
  * The planned times of a schedule's records rise. A schedule gets a new number whenever it's
  * replaced, so a run that was proposed before that adds nothing.
  *
- * A cluster that release 0.4.0 has restored or recovered counts its schedules from 1 again, so a new
- * one can overwrite another. Its entries must apply that way until format 5, which `repair` starts.
+ * A cluster that release 0.4.0 has restored or recovered counts its schedules from 1 again, so a
+ * new one can overwrite another. Its entries must apply that way until format 5, which `repair`
+ * starts.
  */
 import { assert } from "../common/assert.js";
 import { formatWithUniqueSchedules } from "../storage/checkpoint/checkpoint.js";

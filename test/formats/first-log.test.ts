@@ -1,4 +1,6 @@
-/** A data directory of release 0.1.0 gets its first named log, which leaves the default log alone. */
+/**
+ * A data directory of release 0.1.0 gets its first named log, which leaves the default log alone.
+ */
 import { mkdtemp, readFile, readdir, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

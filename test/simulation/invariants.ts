@@ -1,6 +1,6 @@
 /**
- * The invariants that must hold after every step of a run, whatever the faults. docs/internals/simulator.md
- * lists them.
+ * The invariants that must hold after every step of a run, whatever the faults.
+ * docs/internals/simulator.md lists them.
  *
  * The checker sees what nodes report about themselves, the messages they send, and the durable
  * bytes on their disks. It also remembers the past: who led each term, who voted for whom, and what

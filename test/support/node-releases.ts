@@ -11,8 +11,8 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 
 /**
- * The later lines with long-term support, and the oldest version that the package supports. They are
- * exact, so that a new release of Node.js never changes what a test run does.
+ * The later lines with long-term support, and the oldest version that the package supports. They
+ * are exact, so that a new release of Node.js never changes what a test run does.
  */
 export const nodeVersions = ["22.23.3", "24.21.0", "26.10.0", "20.19.0"];
 

@@ -3,7 +3,8 @@
  * has given up the old ones, and that checkpoint needs all new ones. So rewrites must not get far
  * ahead of the checkpoints, however many of them are committed.
  *
- * Invariant: a rewrite waits only for a checkpoint of earlier entries, which needs none of its room.
+ * Invariant: a rewrite waits only for a checkpoint of earlier entries, which needs none of its
+ * room.
  */
 import type { CleaningChange } from "../../machine/cleaning-table.js";
 import { decodeCommand } from "../../machine/command.js";

@@ -84,7 +84,9 @@ export class Comparing {
       : undefined;
   }
 
-  /** The last entry at which this node's state was compared; 0 if it hasn't been since its start. */
+  /**
+   * The last entry at which this node's state was compared; 0 if it hasn't been since its start.
+   */
   get comparedIndex(): number {
     return this.#compared.index;
   }

@@ -1,9 +1,10 @@
 /**
  * Gets the members' checksums as of one entry. It writes nothing, and holds nobody up.
  *
- * It names an entry that nobody has gone beyond, and each member keeps its state when it gets there.
- * The first try is the end of this node's log. Under load, the others have passed that already, so
- * the next try aims further ahead. If the load ends before that entry, the survey starts again.
+ * It names an entry that nobody has gone beyond, and each member keeps its state when it gets
+ * there. The first try is the end of this node's log. Under load, the others have passed that
+ * already, so the next try aims further ahead. If the load ends before that entry, the survey
+ * starts again.
  */
 import type { StateAnswer, StateRequest } from "../../common/api/comparison.js";
 import { sleep } from "../../common/clock.js";

@@ -121,7 +121,9 @@ function tooFull(): ProglogError {
   return new ProglogError("disk-full", detail);
 }
 
-/** The state as an older command can read it, so that its nightly backups go on after an upgrade. */
+/**
+ * The state as an older command can read it, so that its nightly backups go on after an upgrade.
+ */
 function inFormat(formatMax: number, checkpoint: Checkpoint): Checkpoint {
   if (formatOf(checkpoint) <= formatMax) return checkpoint;
   // Format 5 has the same rows as format 4.

@@ -17,7 +17,7 @@ import type {
   StoredRef,
 } from "../commit-log/eviction/remote-segments.js";
 import { DamageError } from "../damage.js";
-import type { DiskFile } from "../disk/disk.js";
+import type { StoredBytes } from "../commit-log/segment-bytes.js";
 import type { ByteRange } from "./bucket.js";
 import { RangeCache } from "./range-cache.js";
 import type { CachedRange } from "./range-cache.js";
@@ -73,17 +73,13 @@ export class ObjectReads implements RemoteSegments {
     this.#requests = new RangeRequests({ get, clock, cache: this.#cache, makeRoom });
   }
 
-  open(ref: StoredRef): DiskFile {
+  open(ref: StoredRef): StoredBytes {
     const { name, storeBytes } = ref.stored;
-    const refuse = (): never => {
-      throw new Error("an object is never changed");
-    };
     const part = { ref, from: 0, to: storeBytes };
     return {
-      ...{ path: name, write: refuse, sync: refuse, truncate: refuse },
+      path: name,
       read: async (position, bytes) => this.#read(part, { position, bytes }),
       size: async () => Promise.resolve(storeBytes),
-      close: async () => Promise.resolve(),
     };
   }
 

@@ -250,11 +250,8 @@ export class CommitLog {
   #unread(ref: SegmentRef, isActive: boolean): Segment {
     const index = this.#shares.indexes.get(ref);
     this.#shares.indexes.delete(ref);
-    const segment = new Segment(this.#disk, this.#options, ref.baseOffset, index).sealAs(ref);
-    segment.isSealed = !isActive;
-    segment.isSettled = !isActive;
-    segment.isUnchecked = isActive;
-    return segment;
+    const segment = new Segment(this.#disk, this.#options, ref.baseOffset, index);
+    return isActive ? segment.resumeAsActive(ref) : segment.sealAs(ref);
   }
 
   /** First offset in the log. */
@@ -384,12 +381,9 @@ export class CommitLog {
     );
     const pad = bytes - frameHeaderBytes - records.length;
     const buffers = pad === 0 ? [header, records] : [header, records, padding.subarray(0, pad)];
-    const position = segment.bytes;
-    segment.checksum = crc32After(crc32(header, segment.checksum), records, recordsCrc);
-    if (pad > 0) segment.checksum = crc32(padding.subarray(0, pad), segment.checksum);
-    segment.noteFrame(offset, position);
-    segment.bytes += bytes;
-    segment.endOffset = offset + count;
+    let checksum = crc32After(crc32(header, segment.checksum), records, recordsCrc);
+    if (pad > 0) checksum = crc32(padding.subarray(0, pad), checksum);
+    segment.add({ count, bytes, checksum });
     this.#endOffset = offset + count;
     this.#state = undefined;
     const cached = this.#tail.add({ offset, count, timestampMs, records: append.records });
@@ -409,8 +403,7 @@ export class CommitLog {
   }
 
   #startSegment(): Segment {
-    const active = this.#segments.at(-1);
-    if (active !== undefined) active.isSealed = true;
+    this.#segments.at(-1)?.seal();
     const segment = new Segment(this.#disk, this.#options, this.#endOffset, new SparseIndex());
     this.#segments.push(segment);
     this.#sealedBytes = undefined;
@@ -445,14 +438,15 @@ export class CommitLog {
     const id = segmentId(this.#options.log, baseOffset, result.generation);
     const evicted = stored && ({ stored, isEvicted: true } as const);
     const ref = { ...id, endOffset, bytes: result.bytes, checksum: result.checksum, ...evicted };
-    const output = new Segment(this.#disk, this.#options, baseOffset).sealAs(ref);
+    const output = new Segment(this.#disk, this.#options, baseOffset);
+    if (stored === undefined) this.#rewrites.add({ inputs, output, runs, index }, ref);
+    else output.sealAs(ref);
     const first = ordinalFrom(this.#segments, baseOffset);
     this.#segments = this.#segments.toSpliced(first, inputs.length, output);
     this.#generation = result.generation;
     this.#rewrittenOffset = Math.max(this.#rewrittenOffset, endOffset);
     this.#leave(inputs);
-    if (stored === undefined) this.#rewrites.add({ inputs, output, runs, index });
-    else this.#tail.trim(endOffset);
+    if (stored !== undefined) this.#tail.trim(endOffset);
     return ref;
   }
 
@@ -545,8 +539,7 @@ export class CommitLog {
       const what = "the file is shorter than its checkpoint says";
       this.#report(segment, new DamageError(segment.path, bytes, what));
     }
-    await file.truncate(segment.writtenBytes);
-    segment.isUnchecked = false;
+    await segment.cutBack();
   }
 
   /** A named log may have lost its whole directory. Makes it again, durably. */
@@ -577,7 +570,7 @@ export class CommitLog {
       if (!(error instanceof DamageError)) throw error;
       this.#noteDamage(sealed, error);
     }
-    sealed.isSettled = true;
+    sealed.settle();
     this.#open.use(sealed);
   }
 
@@ -599,8 +592,7 @@ export class CommitLog {
     const count = kept >= 0 ? kept : all;
     if (count <= 0) return;
     // The next append starts a new segment.
-    if (count === this.#segments.length)
-      for (const segment of this.#segments) segment.isSealed = true;
+    if (count === this.#segments.length) for (const segment of this.#segments) segment.seal();
     // `#segments` gets a new array, so that a running loop over the old array can finish.
     this.#leave(this.#segments.slice(0, count));
     this.#segments = this.#segments.slice(count);
@@ -955,7 +947,7 @@ export class CommitLog {
     // The cache may have records that the snapshot lacks.
     this.#tail.clear();
     await this.#restore(state, trimmed.flatMap(filesOf));
-    for (const segment of trimmed) segment.isSealed = true;
+    for (const segment of trimmed) segment.seal();
     this.#trimmed = trimmed;
     for (const segment of old) {
       this.#open.forget(segment);

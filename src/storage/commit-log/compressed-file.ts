@@ -29,7 +29,7 @@ import { assert, present } from "../../common/assert.js";
 import { DamageError, NewerFormatError } from "../damage.js";
 import { syncFile, writeAll } from "../disk/disk.js";
 import type { DiskFile } from "../disk/disk.js";
-import type { SegmentBytes } from "./segment-bytes.js";
+import type { SegmentBytes, StoredBytes } from "./segment-bytes.js";
 
 const magic = Buffer.from("PLBROTLI");
 const version = 1;
@@ -113,7 +113,7 @@ export async function writeCompressed(
 }
 
 /** True if the file starts as a compressed one does. @throws DiskError */
-export async function isCompressed(file: DiskFile): Promise<boolean> {
+export async function isCompressed(file: StoredBytes): Promise<boolean> {
   return magic.equals(await file.read(0, magic.length));
 }
 
@@ -126,13 +126,13 @@ interface Head {
 }
 
 export class CompressedFile implements SegmentBytes {
-  readonly #file: DiskFile;
+  readonly #file: StoredBytes;
   #head: Head | undefined;
   /** Plain blocks by their number. The most recently used one is last. */
   readonly #cached = new Map<number, Buffer>();
 
   /** @param file The caller closes it. */
-  constructor(file: DiskFile) {
+  constructor(file: StoredBytes) {
     this.#file = file;
   }
 

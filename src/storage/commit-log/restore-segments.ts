@@ -9,7 +9,6 @@ import { crc32 } from "node:zlib";
 
 import { assert } from "../../common/assert.js";
 import { DamageError, IntactDataError } from "../damage.js";
-import { syncFile } from "../disk/disk.js";
 import type { Disk } from "../disk/disk.js";
 import { Segment, filesOf, storeName } from "./segment.js";
 import type { SegmentPlace, SegmentRef } from "./segment.js";
@@ -49,10 +48,10 @@ export async function restoreSegments(
   for (const name of names) {
     if (!known.has(name)) await disk.remove(`${directory}/${name}`);
   }
-  await segments.at(-1)?.expand();
-  const active = await segments.at(-1)?.file();
-  await active?.truncate(segments.at(-1)?.bytes ?? 0);
-  if (active !== undefined) await syncFile(active);
+  const active = segments.at(-1);
+  await active?.expand();
+  await active?.cutBack();
+  await active?.sync();
   await disk.syncDirectory(directory);
   return segments;
 }
@@ -64,15 +63,14 @@ async function restoreSegment(
   isActive: boolean,
 ): Promise<Segment> {
   const { disk, place, accept } = parts;
-  const segment = new Segment(disk, place, ref.baseOffset);
-  if (ref.isEvicted === true) return segment.sealAs(ref);
-  segment.generation = ref.generation ?? 0;
+  const segment = new Segment(disk, place, ref.baseOffset).sealAs(ref);
+  if (ref.isEvicted === true) return segment;
   if (!names.has(storeName(ref.baseOffset, ref.generation))) {
     // If there are no files at all, perhaps a volume isn't mounted. Then the data must not be
     // replaced.
     const Fault = names.size === 0 ? IntactDataError : DamageError;
     accept(ref.baseOffset, new Fault(segment.path, 0, "the file is missing"));
-    if (!isActive) return segment.sealAs(ref);
+    if (!isActive) return segment;
     await (await disk.create(segment.path)).close();
   }
   try {
@@ -85,7 +83,7 @@ async function restoreSegment(
     await segment.close();
   }
   // Sealed segments aren't read here. Each later read checks the frames that it touches.
-  return isActive ? readActive(parts, ref) : segment.sealAs(ref);
+  return isActive ? readActive(parts, ref) : segment;
 }
 
 /** Reads the active segment up to the checkpoint, to check it and to build its index. */
@@ -93,23 +91,21 @@ async function readActive(
   { disk, place, accept }: RestoreParts,
   ref: SegmentRef,
 ): Promise<Segment> {
-  const segment = new Segment(disk, place, ref.baseOffset, new SparseIndex());
-  segment.writtenBytes = ref.bytes;
+  const index = new SparseIndex();
+  const segment = new Segment(disk, place, ref.baseOffset, index).resumeAsActive(ref);
+  let checksum = 0;
+  let endOffset = ref.baseOffset;
   try {
     for await (const { header, position, bytes } of segment.frames(0)) {
-      segment.noteFrame(header.key, position);
-      segment.checksum = crc32(bytes, segment.checksum);
-      segment.endOffset = header.key + header.count;
+      index.add(header.key - ref.baseOffset, position);
+      checksum = crc32(bytes, checksum);
+      endOffset = header.key + header.count;
     }
-    if (segment.checksum !== ref.checksum || segment.endOffset !== ref.endOffset) {
+    if (checksum !== ref.checksum || endOffset !== ref.endOffset) {
       throw new DamageError(segment.path, 0, "the segment doesn't match its checkpoint");
     }
   } catch (error) {
     accept(ref.baseOffset, error);
   }
-  segment.bytes = ref.bytes;
-  segment.syncedBytes = ref.bytes;
-  segment.checksum = ref.checksum;
-  segment.endOffset = ref.endOffset;
   return segment;
 }

@@ -15,3 +15,11 @@ export interface SegmentBytes {
   /** The number of plain bytes. @throws DiskError, DamageError */
   size(): Promise<number>;
 }
+
+/** A segment as it's stored, which may be compressed: in a file, or in an object. */
+export interface StoredBytes {
+  /** The name of the file or the object, for errors. */
+  readonly path: string;
+  read(position: number, bytes: number): Promise<Buffer>;
+  size(): Promise<number>;
+}

@@ -79,15 +79,16 @@ export class SegmentRewrites {
     return this.#jobs.length > 0;
   }
 
-  add(job: Job): void {
-    job.output.isSettled = false;
-    job.output.whenWritten = async () =>
+  /** @param ref What the job's output, which is a new object, has to become. */
+  add(job: Job, ref: SegmentRef): void {
+    job.output.rewriteAs(ref, async () =>
       this.#until(job).catch((cause: unknown) => {
         const isFull = cause instanceof DiskError && cause.fault === "full";
         const reason = isFull ? ": its disk is full" : "";
         const detail = `This node can't write these records now${reason}.`;
         throw new ProglogError("unavailable", `${detail} Ask another node.`, { cause });
-      });
+      }),
+    );
     this.#jobs.push(job);
     this.#parts.load.rewriteCount += 1;
     if (this.#jobs.length === 1) this.#running = this.#run();
@@ -150,8 +151,7 @@ export class SegmentRewrites {
       if (!(error instanceof DamageError)) throw withEntry(job, error);
       damage = error;
     }
-    output.isSettled = true;
-    output.whenWritten = undefined;
+    output.settle();
     try {
       onEnd(output, damage);
     } catch (error) {

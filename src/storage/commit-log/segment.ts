@@ -36,7 +36,7 @@ import {
 import type { FrameHeader } from "../frame.js";
 import { CompressedFile, isCompressed } from "./compressed-file.js";
 import type { RemoteSegments, StoredRef, TimeMark } from "./eviction/remote-segments.js";
-import type { SegmentBytes } from "./segment-bytes.js";
+import type { SegmentBytes, StoredBytes } from "./segment-bytes.js";
 import type { SegmentId, SegmentRef, StoredSegment } from "./segment-ref.js";
 import { SparseIndex } from "./sparse-index.js";
 
@@ -187,25 +187,28 @@ export function segmentName(id: SegmentId): string {
   return id.log === 0 ? storeName(id.baseOffset, id.generation) : segmentPath(id);
 }
 
+/**
+ * Only the methods of `Segment` change its stage:
+ *
+ *     active ──seal──▶ sealed ──settle──▶ settled ◀──settle── rewriting
+ *
+ * A segment from a checkpoint starts as settled (`sealAs`) or active (`resumeAsActive`), and that
+ * of a rewrite as rewriting (`rewriteAs`). In any stage, it can be evicted (`storeAs`) or retired.
+ */
+type Stage = "active" | "sealed" | "settled" | "rewriting";
+
 export class Segment {
   readonly baseOffset: number;
-  generation = 0;
-  /** Set while the file of a rewritten segment isn't written yet. */
-  whenWritten: (() => Promise<void>) | undefined;
-  endOffset: number;
-  /** Bytes added to the segment, written or not. */
-  bytes = 0;
-  /** Bytes that have reached the file. */
-  writtenBytes = 0;
-  /** CRC-32 of everything that was added to the segment. */
-  checksum = 0;
-  isSealed = false;
-  /** Bytes that are durable. */
-  syncedBytes = 0;
-  /** True if the segment is sealed, and its store and its index are completely written. */
-  isSettled = false;
-  /** True if the file may not match the fields of this object, because it hasn't been checked. */
-  isUnchecked = false;
+  #stage: Stage = "active";
+  #generation = 0;
+  /** Only while it's `rewriting`. */
+  #whenWritten: (() => Promise<void>) | undefined;
+  #endOffset: number;
+  #bytes = 0;
+  #writtenBytes = 0;
+  #syncedBytes = 0;
+  #checksum = 0;
+  #isUnchecked = false;
   #stored: StoredSegment | undefined;
   #isEvicted = false;
   /** Only if it's evicted: false once its file is known to be gone, or to be no use. */
@@ -215,30 +218,125 @@ export class Segment {
   readonly #disk: Disk;
   readonly #place: SegmentPlace;
   #index: SparseIndex | undefined;
+  /** What readers use: its file or its object, while that is open. */
+  #source: StoredBytes | undefined;
+  /** The same, unless it's an object. */
   #file: DiskFile | undefined;
-  #opening: Promise<DiskFile> | undefined;
-  /** The plain bytes of `#file`, once it's known how the file stores them. */
-  #bytes: SegmentBytes | undefined;
+  #opening: Promise<StoredBytes> | undefined;
+  /** The plain bytes of `#source`, once it's known how the file stores them. */
+  #plain: SegmentBytes | undefined;
   #ref: SegmentRef | undefined;
 
   constructor(disk: Disk, place: SegmentPlace, baseOffset: number, index?: SparseIndex) {
     this.#disk = disk;
     this.#place = place;
     this.baseOffset = baseOffset;
-    this.endOffset = baseOffset;
+    this.#endOffset = baseOffset;
     this.#index = index;
   }
 
-  /** Marks the segment as sealed and durable, as `ref` describes it. */
+  get generation(): number {
+    return this.#generation;
+  }
+
+  get endOffset(): number {
+    return this.#endOffset;
+  }
+
+  /** Bytes added to the segment, written or not. */
+  get bytes(): number {
+    return this.#bytes;
+  }
+
+  /** Bytes that have reached the file. */
+  get writtenBytes(): number {
+    return this.#writtenBytes;
+  }
+
+  /** CRC-32 of everything that was added to the segment. */
+  get checksum(): number {
+    return this.#checksum;
+  }
+
+  get isSealed(): boolean {
+    return this.#stage !== "active";
+  }
+
+  /** True if the segment is sealed, and its store and its index are completely written. */
+  get isSettled(): boolean {
+    return this.#stage === "settled";
+  }
+
+  /** True if its file may still have what a crash has left after the checkpoint. */
+  get isUnchecked(): boolean {
+    return this.#isUnchecked;
+  }
+
+  /** Adds a frame. @param frame `checksum` is that of the segment with this frame. */
+  add(frame: Readonly<Record<"count" | "bytes" | "checksum", number>>): void {
+    assert(this.#stage === "active", "only an active segment grows");
+    this.#index?.add(this.#endOffset - this.baseOffset, this.#bytes);
+    this.#endOffset += frame.count;
+    this.#bytes += frame.bytes;
+    this.#checksum = frame.checksum;
+  }
+
+  noteWritten(bytes: number): void {
+    this.#writtenBytes += bytes;
+    assert(this.#writtenBytes <= this.#bytes, "only bytes that were added are written");
+  }
+
+  /** Makes the written bytes durable. @throws DiskError */
+  async sync(): Promise<void> {
+    const bytes = this.#writtenBytes;
+    await syncFile(await this.file());
+    this.#syncedBytes = bytes;
+  }
+
+  /** Cuts off what a crash has left after the checkpoint. @throws DiskError */
+  async cutBack(): Promise<void> {
+    await (await this.file()).truncate(this.#writtenBytes);
+    this.#isUnchecked = false;
+  }
+
+  /** Nothing more is added. That may be so already. */
+  seal(): void {
+    if (this.#stage === "active") this.#stage = "sealed";
+  }
+
+  /** Its files are complete. */
+  settle(): void {
+    assert(this.#stage !== "active", "a segment is sealed before it's settled");
+    this.#stage = "settled";
+    this.#whenWritten = undefined;
+  }
+
+  /** Starts as sealed and durable, as `ref` describes it. */
   sealAs(ref: SegmentRef): this {
-    this.generation = ref.generation ?? 0;
-    this.endOffset = ref.endOffset;
-    this.bytes = ref.bytes;
-    this.writtenBytes = ref.bytes;
-    this.syncedBytes = ref.bytes;
-    this.checksum = ref.checksum;
-    this.isSealed = true;
-    this.isSettled = true;
+    return this.#startAs("settled", ref);
+  }
+
+  /** Starts as the active segment of a checkpoint. Call `cutBack` before the first write. */
+  resumeAsActive(ref: SegmentRef): this {
+    this.#isUnchecked = true;
+    return this.#startAs("active", ref);
+  }
+
+  /** Starts as the result of a rewrite. Readers wait for its file. */
+  rewriteAs(ref: SegmentRef, whenWritten: () => Promise<void>): this {
+    this.#whenWritten = whenWritten;
+    return this.#startAs("rewriting", ref);
+  }
+
+  #startAs(stage: Stage, ref: SegmentRef): this {
+    assert(this.#stage === "active" && this.#bytes === 0, "only a new segment takes over a ref");
+    this.#stage = stage;
+    this.#generation = ref.generation ?? 0;
+    this.#endOffset = ref.endOffset;
+    this.#bytes = ref.bytes;
+    this.#writtenBytes = ref.bytes;
+    this.#syncedBytes = ref.bytes;
+    this.#checksum = ref.checksum;
     return this.storeAs(ref);
   }
 
@@ -265,15 +363,15 @@ export class Segment {
   /** Of its file, or the name of the object that it's read from. */
   get path(): string {
     if (this.isRemote && this.#stored) return this.#stored.name;
-    return `${this.#directory}/${storeName(this.baseOffset, this.generation)}`;
+    return `${this.#directory}/${storeName(this.baseOffset, this.#generation)}`;
   }
 
   get #indexPath(): string {
-    return `${this.#directory}/${indexName(this.baseOffset, this.generation)}`;
+    return `${this.#directory}/${indexName(this.baseOffset, this.#generation)}`;
   }
 
   get id(): SegmentId {
-    return segmentId(this.#place.log, this.baseOffset, this.generation);
+    return segmentId(this.#place.log, this.baseOffset, this.#generation);
   }
 
   get #directory(): string {
@@ -300,37 +398,43 @@ export class Segment {
     return this.#file;
   }
 
-  /** Adds the newest frame of an active segment to the index. */
-  noteFrame(offset: number, position: number): void {
-    this.#index?.add(offset - this.baseOffset, position);
-  }
-
   /**
    * Creates the store of a new segment. Starts again if a full disk interrupted an earlier call.
    */
   async create(): Promise<DiskFile> {
-    assert(this.writtenBytes === 0, "a store with records is never created again");
+    assert(this.#writtenBytes === 0, "a store with records is never created again");
     await removeIfThere(this.#disk, this.path);
     this.#file = await this.#disk.create(this.path);
-    this.#bytes = this.#file;
+    this.#source = this.#file;
+    this.#plain = this.#file;
     return this.#file;
   }
 
   /** The file itself, to write to it. */
   async file(): Promise<DiskFile> {
-    if (this.#file !== undefined) return this.#file;
+    // A pause may close the file again before this goes on.
+    while (this.#file === undefined) {
+      await this.#openSource();
+      assert(!this.isRemote, "an object is never written to");
+    }
+    return this.#file;
+  }
+
+  async #openSource(): Promise<StoredBytes> {
+    if (this.#source !== undefined) return this.#source;
     this.#opening ??= this.#open();
     return this.#opening;
   }
 
-  async #open(): Promise<DiskFile> {
+  async #open(): Promise<StoredBytes> {
     try {
-      if (this.whenWritten !== undefined) await this.whenWritten();
+      if (this.#whenWritten !== undefined) await this.#whenWritten();
       const file = this.#mayHaveFile ? await this.#openLocal() : undefined;
-      if (file !== undefined) return (this.#file = file);
+      this.#file = file;
+      if (file !== undefined) return (this.#source = file);
       this.#mayHaveFile = false;
       const [remote, ref] = this.#remote();
-      return (this.#file = remote.open(ref));
+      return (this.#source = remote.open(ref));
     } finally {
       this.#opening = undefined;
     }
@@ -386,16 +490,16 @@ export class Segment {
   }
 
   /** The plain bytes of the file. */
-  async #bytesOf(file: DiskFile): Promise<SegmentBytes> {
-    if (this.#file === file && this.#bytes !== undefined) return this.#bytes;
+  async #bytesOf(file: StoredBytes): Promise<SegmentBytes> {
+    if (this.#source === file && this.#plain !== undefined) return this.#plain;
     // If the disk can't read the start of a plain file, it may still read the rest.
     const isPacked = this.isRemote
       ? this.#stored?.isCompressed
       : await isCompressed(file).catch(() => undefined);
     const bytes = isPacked === true ? new CompressedFile(file) : file;
-    if (this.#file !== file || isPacked === undefined) return bytes;
-    this.#bytes ??= bytes;
-    return this.#bytes;
+    if (this.#source !== file || isPacked === undefined) return bytes;
+    this.#plain ??= bytes;
+    return this.#plain;
   }
 
   /** True if the file is compressed. @throws DamageError, DiskError */
@@ -424,8 +528,8 @@ export class Segment {
     await removeIfThere(this.#disk, draft);
     const file = await this.#disk.create(draft);
     try {
-      for (let position = 0; position < this.writtenBytes; position += readBytes) {
-        const bytes = Math.min(readBytes, this.writtenBytes - position);
+      for (let position = 0; position < this.#writtenBytes; position += readBytes) {
+        const bytes = Math.min(readBytes, this.#writtenBytes - position);
         const plain = await this.readRaw(position, bytes).catch((error: unknown) => {
           if (isRepairable(error)) return Buffer.alloc(bytes);
           throw error;
@@ -448,7 +552,7 @@ export class Segment {
 
   /** Closes the file of a segment at rest. The next read or write opens it again. */
   release(): void {
-    const isAtRest = this.isSealed || this.syncedBytes === this.bytes;
+    const isAtRest = this.isSealed || this.#syncedBytes === this.#bytes;
     assert(isAtRest && !this.isBeingRead, "only a segment at rest is released");
     this.#index = undefined;
     void this.#closeFile();
@@ -462,7 +566,8 @@ export class Segment {
   async #closeFile(): Promise<void> {
     const file = this.#file;
     this.#file = undefined;
-    this.#bytes = undefined;
+    this.#source = undefined;
+    this.#plain = undefined;
     await file?.close();
   }
 
@@ -486,7 +591,7 @@ export class Segment {
 
   /** True if the segment is settled and durable. */
   get isAtRest(): boolean {
-    return this.isSettled && this.syncedBytes === this.bytes;
+    return this.isSettled && this.#syncedBytes === this.#bytes;
   }
 
   async close(): Promise<void> {
@@ -513,7 +618,7 @@ export class Segment {
   }
 
   async #loadIndex(): Promise<SparseIndex | undefined> {
-    if (this.#isEvicted) await this.file();
+    if (this.#isEvicted) await this.#openSource();
     if (this.isRemote) {
       const [remote, ref] = this.#remote();
       return (await remote.indexOf(ref)).index;
@@ -557,7 +662,7 @@ export class Segment {
         isWanted: ({ bodyBytes }) => bytes === 0 || bytes + bodyBytes <= bytesMax,
       };
       const from = index.floor(offset - this.baseOffset);
-      for await (const frame of this.#frames(await this.file(), from, plan)) {
+      for await (const frame of this.#frames(await this.#openSource(), from, plan)) {
         if (frame.header.key + frame.header.count <= offset) continue;
         bytes += frame.header.bodyBytes;
         yield frame;
@@ -585,10 +690,10 @@ export class Segment {
     });
   }
 
-  async #reading<T>(read: (file: DiskFile) => Promise<T>): Promise<T> {
+  async #reading<T>(read: (file: StoredBytes) => Promise<T>): Promise<T> {
     this.#readerCount += 1;
     try {
-      return await read(await this.file());
+      return await read(await this.#openSource());
     } finally {
       this.#readerCount -= 1;
       this.#closeIfRetired();
@@ -600,12 +705,17 @@ export class Segment {
   }
 
   /** Bytes that the disk can't read count as damaged. */
-  async #read(file: DiskFile, position: number, bytes: number, isFresh = false): Promise<Buffer> {
+  async #read(
+    file: StoredBytes,
+    position: number,
+    bytes: number,
+    isFresh = false,
+  ): Promise<Buffer> {
     try {
       return await (await this.#bytesOf(file)).read(position, bytes, isFresh);
     } catch (error) {
       if (!(error instanceof DiskError) || error.fault !== "io") throw error;
-      if (this.#file !== file) {
+      if (this.#source !== file) {
         // The file was closed during the read, so the disk isn't at fault.
         const detail = "The node is stopping or installing a snapshot. Retry.";
         throw new ProglogError("unavailable", detail, { cause: error });
@@ -614,10 +724,10 @@ export class Segment {
     }
   }
 
-  async #positionBefore(file: DiskFile, timestampMs: number): Promise<number> {
+  async #positionBefore(file: StoredBytes, timestampMs: number): Promise<number> {
     const index = await this.#usableIndex();
     let low = 0;
-    let high = index.countBelow(this.writtenBytes);
+    let high = index.countBelow(this.#writtenBytes);
     while (low < high) {
       const middle = (low + high) >> 1;
       const position = index.positionAt(middle);
@@ -636,7 +746,7 @@ export class Segment {
   async *frames(from: number): AsyncGenerator<LocatedFrame, void, undefined> {
     this.#readerCount += 1;
     try {
-      yield* this.#frames(await this.file(), from, {
+      yield* this.#frames(await this.#openSource(), from, {
         bytesAt: () => readBytes,
         isFresh: from === 0,
       });
@@ -647,14 +757,14 @@ export class Segment {
   }
 
   async *#frames(
-    file: DiskFile,
+    file: StoredBytes,
     from: number,
     { bytesAt, isWanted, isFresh }: ReadPlan,
   ): AsyncGenerator<LocatedFrame, void, undefined> {
     let chunk: Buffer = Buffer.alloc(0);
     let chunkPosition = from;
     let position = from;
-    while (position < this.writtenBytes) {
+    while (position < this.#writtenBytes) {
       const at = position - chunkPosition;
       const header = readHeader(chunk, at);
       if (header !== undefined && isWanted?.(header) === false) return;
@@ -668,7 +778,7 @@ export class Segment {
       const wanted = Math.max(bytesAt(position), header === undefined ? 0 : frameBytesOf(header));
       if (
         located !== undefined ||
-        chunk.length - at >= Math.min(wanted, this.writtenBytes - position)
+        chunk.length - at >= Math.min(wanted, this.#writtenBytes - position)
       ) {
         if (!isOfNewerVersion(chunk, at)) {
           throw new DamageError(this.path, position, "a frame is damaged");
@@ -676,7 +786,7 @@ export class Segment {
         throw new NewerFormatError(this.path, position, "a frame");
       }
       // Stored in a variable, because the segment may grow during the read.
-      const readable = Math.min(wanted, this.writtenBytes - position);
+      const readable = Math.min(wanted, this.#writtenBytes - position);
       chunk = await this.#read(file, position, readable, isFresh);
       chunkPosition = position;
       if (chunk.length < readable) throw this.#tooShort(position + chunk.length);

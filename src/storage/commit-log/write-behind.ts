@@ -10,7 +10,7 @@
  * Invariant: frames reach their files in the order in which they were added.
  */
 import type { Clock, Timer } from "../../common/clock.js";
-import { DiskError, gathered, syncFile } from "../disk/disk.js";
+import { DiskError, gathered } from "../disk/disk.js";
 import type { Disk, DiskCallback, DiskFile } from "../disk/disk.js";
 import type { Segment } from "./segment.js";
 
@@ -293,7 +293,7 @@ export class WriteBehind {
         this.#setFull(false);
         this.#addUnwritten(-bytes);
       }
-      segment.writtenBytes += bytes;
+      segment.noteWritten(bytes);
       this.#unsyncedBytes += bytes;
       this.#unsynced.add(segment);
       this.#writtenCount += group.length;
@@ -349,10 +349,7 @@ export class WriteBehind {
     this.#isDirectoryNew = false;
     const syncs = async (): Promise<void> => {
       for (const segment of segments) {
-        if (segment.isRetired) continue;
-        const { writtenBytes } = segment;
-        await syncFile(await segment.file());
-        segment.syncedBytes = writtenBytes;
+        if (!segment.isRetired) await segment.sync();
       }
       if (isDirectoryNew) await this.#parts.disk.syncDirectory(this.#parts.options.directory);
     };

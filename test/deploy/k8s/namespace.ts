@@ -101,7 +101,10 @@ export class Namespace {
     return this.run([...words, ...valueFlags(values)]);
   }
 
-  /** Waits until the controller reports that the set has only pods that are up to date and available. */
+  /**
+   * Waits until the controller reports that the set has only pods that are up to date and
+   * available.
+   */
   async untilRolledOut(): Promise<void> {
     const ask = async (): Promise<true> => {
       const { metadata, spec, status } = await this.statefulSet();

@@ -55,8 +55,8 @@ export function secretValue(secrets: Secrets, name: string, key: string): string
 }
 
 /**
- * The environment of a container, with fields, Secrets and `$(NAME)` references to earlier variables
- * resolved.
+ * The environment of a container, with fields, Secrets and `$(NAME)` references to earlier
+ * variables resolved.
  */
 function environmentOf(
   container: Container,

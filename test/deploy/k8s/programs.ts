@@ -41,7 +41,9 @@ export interface RunOptions {
   readonly input?: string;
 }
 
-/** Runs a program to its end. It doesn't get this machine's variables, so it knows no other cluster. */
+/**
+ * Runs a program to its end. It doesn't get this machine's variables, so it knows no other cluster.
+ */
 export async function run(
   program: string,
   words: readonly string[],

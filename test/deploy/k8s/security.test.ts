@@ -1,6 +1,6 @@
 /**
- * A running release turns on TLS and tokens, by the steps of docs/operate/kubernetes.md. Clients write
- * meanwhile. The pods run on a real Docker engine, as in cluster.test.ts.
+ * A running release turns on TLS and tokens, by the steps of docs/operate/kubernetes.md. Clients
+ * write meanwhile. The pods run on a real Docker engine, as in cluster.test.ts.
  */
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from "vitest";
 

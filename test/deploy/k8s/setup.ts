@@ -1,6 +1,6 @@
 /**
- * Lets all files of test/deploy/k8s share one API server. Vitest runs this before any suite, so the server
- * only starts when the first file asks for it.
+ * Lets all files of test/deploy/k8s share one API server. Vitest runs this before any suite, so the
+ * server only starts when the first file asks for it.
  */
 import { once } from "node:events";
 import { createServer } from "node:http";

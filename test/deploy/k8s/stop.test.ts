@@ -1,6 +1,6 @@
 /**
- * When the chart's preStop hook, deploy/helm/proglog/files/stop.mjs, lets a node stop. The node is a
- * small server that describes a cluster.
+ * When the chart's preStop hook, deploy/helm/proglog/files/stop.mjs, lets a node stop. The node is
+ * a small server that describes a cluster.
  */
 import { once } from "node:events";
 import { createServer } from "node:http";

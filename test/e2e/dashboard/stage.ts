@@ -50,8 +50,8 @@ export class Stage {
   }
 
   /**
-   * Creates a log with the queue `senders` and the cursor `billing` at offset 4. The jobs 0 to 3 are
-   * dead, and 4 to 7 are delayed.
+   * Creates a log with the queue `senders` and the cursor `billing` at offset 4. The jobs 0 to 3
+   * are dead, and 4 to 7 are delayed.
    */
   async makeQueue(log: string, { error = "no such address", workerName = "mailer" } = {}) {
     const queue = `logs/${log}/queues/senders`;

@@ -1,6 +1,6 @@
 /**
- * Runs the commands of README.md and docs/reference/http.md as printed, against the cluster that the README's
- * own command starts. Only ports, directories, the process id and leases are replaced.
+ * Runs the commands of README.md and docs/reference/http.md as printed, against the cluster that
+ * the README's own command starts. Only ports, directories, the process id and leases are replaced.
  *
  * If the document prints an answer, the real answer must have the same fields, with values of the
  * same types. Values that don't depend on the time must be equal.

@@ -1,6 +1,6 @@
 /**
- * The commands of docs/guide/tutorial.md, typed in their order as a reader would, in a directory that
- * looks like a clone. Only ports and the process id are replaced.
+ * The commands of docs/guide/tutorial.md, typed in their order as a reader would, in a directory
+ * that looks like a clone. Only ports and the process id are replaced.
  *
  * Each command must print what the page shows, apart from ids, times, terms and which node leads.
  */

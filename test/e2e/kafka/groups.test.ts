@@ -1,4 +1,6 @@
-/** Consumer groups of real clients: rebalances, offsets as cursors, admin calls and dying leaders. */
+/**
+ * Consumer groups of real clients: rebalances, offsets as cursors, admin calls and dying leaders.
+ */
 import { execFile } from "node:child_process";
 import { join } from "node:path";
 import { promisify } from "node:util";

@@ -89,7 +89,9 @@ export function needPython(context: TestContext, source: (typeof pythonSources)[
   return join(place, "bin", "python");
 }
 
-/** Runs a program with this input, and returns its output. Rejects with what it complained about. */
+/**
+ * Runs a program with this input, and returns its output. Rejects with what it complained about.
+ */
 export async function outputOf(
   program: string,
   words: readonly string[],

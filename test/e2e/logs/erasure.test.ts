@@ -1,6 +1,6 @@
 /**
- * An erasure on real processes and disks. Each test goes on with the directories that the one before
- * it has left.
+ * An erasure on real processes and disks. Each test goes on with the directories that the one
+ * before it has left.
  */
 import { readFileSync, readdirSync, statSync } from "node:fs";
 import { join, relative } from "node:path";

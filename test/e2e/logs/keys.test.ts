@@ -3,8 +3,9 @@
  * Each record says how many records of its order the writer had seen. In the end, none may have
  * missed one.
  *
- * PROGLOG_KEYS_SECONDS sets how long they write (default 8). From 30 seconds on, leaders are also cut
- * off. The nodes then reach each other through proxies in this process, which needs an idle machine.
+ * PROGLOG_KEYS_SECONDS sets how long they write (default 8). From 30 seconds on, leaders are also
+ * cut off. The nodes then reach each other through proxies in this process, which needs an idle
+ * machine.
  */
 import { afterEach, expect, test } from "vitest";
 

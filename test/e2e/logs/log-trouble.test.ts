@@ -1,6 +1,6 @@
 /**
- * Nodes whose standard output is a full disk, a pipe that nobody reads, or a closed pipe: they serve,
- * and they stop when they are asked to.
+ * Nodes whose standard output is a full disk, a pipe that nobody reads, or a closed pipe: they
+ * serve, and they stop when they are asked to.
  */
 import { execFileSync, spawn } from "node:child_process";
 import type { ChildProcess } from "node:child_process";

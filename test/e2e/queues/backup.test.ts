@@ -1,4 +1,6 @@
-/** What operators do with work queues on real nodes: scrape them, back them up, and restore them. */
+/**
+ * What operators do with work queues on real nodes: scrape them, back them up, and restore them.
+ */
 import { execFile } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";

@@ -1,6 +1,6 @@
 /**
- * Calls the routes of a node's OpenAPI description, with values that follow its schemas. A new route
- * or field needs nothing here. A case in `#meaningful` only makes more of its calls succeed.
+ * Calls the routes of a node's OpenAPI description, with values that follow its schemas. A new
+ * route or field needs nothing here. A case in `#meaningful` only makes more of its calls succeed.
  */
 import type { TestCluster } from "../../support/cluster/harness.js";
 import { ask } from "../../support/cluster/http-client.js";

@@ -19,7 +19,9 @@ const tailCount = 1_000;
 const recordCount = 200;
 const openedAtOnce = 100;
 const rpcConnectionCount = 4;
-/** The memory for a reader that keeps up (docs/operate/start.md), plus normal changes of the heap. */
+/**
+ * The memory for a reader that keeps up (docs/operate/start.md), plus normal changes of the heap.
+ */
 const grownMebibytesMax = tailCount * 0.3 + 150;
 
 let cluster: TestCluster;

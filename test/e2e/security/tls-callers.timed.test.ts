@@ -1,6 +1,6 @@
 /**
- * The programs that docs/operate/security.md uses to reach a node that requires TLS. The certificates, the
- * access file and the commands are those of the page.
+ * The programs that docs/operate/security.md uses to reach a node that requires TLS. The
+ * certificates, the access file and the commands are those of the page.
  *
  * The page's host, a.example, leads to 127.0.0.1, and its ports to those of the node.
  */

@@ -1,6 +1,6 @@
 /**
- * Compares docs/reference/errors.md with the table of codes in src/common/errors.ts: each code has one row
- * with the same values, and a section that says when it occurs and what to do.
+ * Compares docs/reference/errors.md with the table of codes in src/common/errors.ts: each code has
+ * one row with the same values, and a section that says when it occurs and what to do.
  */
 import { describe, expect, test } from "vitest";
 

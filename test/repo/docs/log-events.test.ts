@@ -1,4 +1,6 @@
-/** docs/reference/log-events.md lists every event that a node or a gateway can log, and no others. */
+/**
+ * docs/reference/log-events.md lists every event that a node or a gateway can log, and no others.
+ */
 import { beforeAll, expect, test } from "vitest";
 
 import { findLogEvents } from "./log-calls.js";

@@ -1,9 +1,11 @@
 /**
  * Compares what clients were told with what the log contains, for simulated and real clusters.
  *
- * Offsets are the order of the operations, so no search is needed (docs/internals/checker.md explains why):
+ * Offsets are the order of the operations, so no search is needed (docs/internals/checker.md
+ * explains why):
  *
- * - Offsets start at 0, or at the offset to which all nodes have trimmed the log, and have no gaps. All nodes have
+ * - Offsets start at 0, or at the offset to which all nodes have trimmed the log, and have no gaps.
+ * All nodes have
  *   the same value at each offset.
  * - An acknowledged value is at its offset and nowhere else, or was there before it was trimmed.
  *   The value of an unknown append is in the log at most once. Values that were rejected or never

@@ -3,8 +3,8 @@
  *
  * An acknowledgement, a record that was read or an end that was read proves how far the log reached
  * at that moment. Operations that begin later must not contradict it: an append must be at or after
- * that end, and a linearizable miss must not return a lower one. docs/internals/checker.md explains why these
- * checks are enough. They take two sorts and one pass.
+ * that end, and a linearizable miss must not return a lower one. docs/internals/checker.md explains
+ * why these checks are enough. They take two sorts and one pass.
  */
 import type { AppendAttempt, History, ReadOperation } from "./history.js";
 import { nameOf, nameOfRead } from "./violations.js";

@@ -1,7 +1,7 @@
 /**
- * Appends on a disk of the size that docs/operate/storage.md recommends, scaled down. Writes in a burst may
- * be refused, but enough space must stay free to delete old segments. Steady writes must never be
- * refused.
+ * Appends on a disk of the size that docs/operate/storage.md recommends, scaled down. Writes in a
+ * burst may be refused, but enough space must stay free to delete old segments. Steady writes must
+ * never be refused.
  */
 import { expect, test } from "vitest";
 

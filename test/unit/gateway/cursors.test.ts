@@ -23,7 +23,9 @@ const described: CursorDescription = {
   movedAt: "",
 };
 
-/** A gateway to three members. `changeCursor` is what a member does when it is asked for a change. */
+/**
+ * A gateway to three members. `changeCursor` is what a member does when it is asked for a change.
+ */
 async function begin(changeCursor: NonNullable<Answers["changeCursor"]>) {
   const world = new GatewayWorld(3);
   const common = { channels: world, clock: systemClock, random: systemRandom };

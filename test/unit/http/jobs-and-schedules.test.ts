@@ -1,6 +1,6 @@
 /**
- * Jobs' states, limits and schedules over REST and through both clients, at a leader, a follower and
- * a gateway in this process.
+ * Jobs' states, limits and schedules over REST and through both clients, at a leader, a follower
+ * and a gateway in this process.
  */
 import { once } from "node:events";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";

@@ -1,4 +1,6 @@
-/** The delay of the event loop is sampled with few wake-ups, and no metric of the process is lost. */
+/**
+ * The delay of the event loop is sampled with few wake-ups, and no metric of the process is lost.
+ */
 import { collectDefaultMetrics, Registry } from "prom-client";
 import { expect, test } from "vitest";
 

@@ -1,6 +1,6 @@
 /**
- * What a node remembers from one campaign to the next, whom it gives its vote, and what it tells its
- * host about changes of its role.
+ * What a node remembers from one campaign to the next, whom it gives its vote, and what it tells
+ * its host about changes of its role.
  */
 import { describe, expect, test } from "vitest";
 

@@ -1,6 +1,6 @@
 /**
- * A leader in rare orders of proposals, answers and reads from its disk: what it counts, and what it
- * sends.
+ * A leader in rare orders of proposals, answers and reads from its disk: what it counts, and what
+ * it sends.
  */
 import { describe, expect, test } from "vitest";
 

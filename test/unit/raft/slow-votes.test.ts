@@ -1,6 +1,6 @@
 /**
- * A node campaigns early after a refused vote, and if it's told to, after a start. But it never does
- * so twice in a row, so votes from slow disks have time to arrive.
+ * A node campaigns early after a refused vote, and if it's told to, after a start. But it never
+ * does so twice in a row, so votes from slow disks have time to arrive.
  */
 import { expect, test } from "vitest";
 

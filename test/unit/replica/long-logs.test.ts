@@ -1,4 +1,6 @@
-/** What a cluster does for long logs: compression, times of segments, and work that doesn't grow. */
+/**
+ * What a cluster does for long logs: compression, times of segments, and work that doesn't grow.
+ */
 import { expect, onTestFinished, test, vi } from "vitest";
 
 import { readingOf } from "../../../src/agent/node-metrics.js";

@@ -1,4 +1,6 @@
-/** Members compare their state, in virtual time. A change behind Raft's back stands in for a bug. */
+/**
+ * Members compare their state, in virtual time. A change behind Raft's back stands in for a bug.
+ */
 import { expect, onTestFinished, test } from "vitest";
 
 import type { NodeCore } from "../../../src/agent/node-core.js";

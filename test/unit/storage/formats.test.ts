@@ -1,6 +1,6 @@
 /**
- * Compares the byte tables of docs/reference/formats.md with the bytes that the code writes. Each row's
- * position and type must give the value that was written.
+ * Compares the byte tables of docs/reference/formats.md with the bytes that the code writes. Each
+ * row's position and type must give the value that was written.
  */
 import { readFileSync } from "node:fs";
 import { crc32 } from "node:zlib";

@@ -1,6 +1,6 @@
 /**
- * Runs the snippets of docs/guide/testing-your-program.md as printed, and checks that its tables name
- * every method that a test can call.
+ * Runs the snippets of docs/guide/testing-your-program.md as printed, and checks that its tables
+ * name every method that a test can call.
  */
 import { expect, test } from "vitest";
 

@@ -1,6 +1,6 @@
 /**
- * A pipe from one log to another is killed again and again, while leaders crash. The output has each
- * record once and in order.
+ * A pipe from one log to another is killed again and again, while leaders crash. The output has
+ * each record once and in order.
  *
  * PROGLOG_PIPE_KILLS sets the number of kills for each seed (default 12).
  */

@@ -1,6 +1,6 @@
 /**
- * A `TlsListener` in front of a server that says who called it: "nobody", "plain", the common name of the
- * certificate, or what is wrong with it. The text that the caller sent follows.
+ * A `TlsListener` in front of a server that says who called it: "nobody", "plain", the common name
+ * of the certificate, or what is wrong with it. The text that the caller sent follows.
  */
 import { connect, createServer } from "node:net";
 import type { AddressInfo, Server, Socket } from "node:net";

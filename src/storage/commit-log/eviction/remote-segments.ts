@@ -1,9 +1,9 @@
 /**
- * Where the bytes of an evicted segment are: in an object, which a commit log only knows as a file
+ * Where the bytes of an evicted segment are: in an object, which a commit log only knows as bytes
  * that can be read. storage/bucket implements this.
  */
 import type { ByteRange } from "../../bucket/bucket.js";
-import type { DiskFile } from "../../disk/disk.js";
+import type { StoredBytes } from "../segment-bytes.js";
 import type { SparseIndex } from "../sparse-index.js";
 import type { SegmentRef, StoredSegment } from "../segment-ref.js";
 
@@ -29,8 +29,8 @@ export interface RemoteIndex {
  * object is missing, too short or damaged. They never throw a DiskError.
  */
 export interface RemoteSegments {
-  /** The segment as its object stores it. Opening makes no request, and writing is impossible. */
-  open(ref: StoredRef): DiskFile;
+  /** The segment as its object stores it. Opening makes no request. */
+  open(ref: StoredRef): StoredBytes;
   indexOf(ref: StoredRef): Promise<RemoteIndex>;
   /** Reads from the object's keys. The result is shorter only at their end. */
   readKeys(ref: StoredRef, range: ByteRange): Promise<Buffer>;

@@ -1,6 +1,6 @@
 /**
- * Checks the leases that leaders have given out: they keep the queue's limits, and none is for a job
- * that was cancelled or replaced. runs.ts checks `activeMax` again, as the handlers see it.
+ * Checks the leases that leaders have given out: they keep the queue's limits, and none is for a
+ * job that was cancelled or replaced. runs.ts checks `activeMax` again, as the handlers see it.
  */
 import type { Scene } from "../feature.js";
 import type { Grant } from "./grant-ledger.js";
@@ -41,9 +41,9 @@ function isInPeriod({ world }: Scene, queue: TrueQueue, first: Grant, last: Gran
 }
 
 /**
- * True if the first attempt of a job starts although the leader must have seen a newer one. A record
- * that arrives while the leader looks may be missed, so only two kinds count: those that came with
- * the job, and those that are older than the queue.
+ * True if the first attempt of a job starts although the leader must have seen a newer one. A
+ * record that arrives while the leader looks may be missed, so only two kinds count: those that
+ * came with the job, and those that are older than the queue.
  */
 function wasReplaced(queue: TrueQueue, { offset, at }: Grant): boolean {
   const { log, settings, createdAt } = queue;

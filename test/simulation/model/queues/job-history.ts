@@ -150,7 +150,9 @@ export class JobHistory {
     );
   }
 
-  /** The newest job of a key is never dropped, and neither is one that runs or waits for a retry. */
+  /**
+   * The newest job of a key is never dropped, and neither is one that runs or waits for a retry.
+   */
   #isReplaced({ queue, record, before, event, runs }: Change): boolean {
     const { key, offset } = record;
     const { haveRightSpeed } = this.#scene.world.wallClocks;

@@ -124,7 +124,9 @@ export class Runs {
     if (other !== undefined) this.#violate("job-overlap", run, `while ${nameOf(other)}`);
   }
 
-  /** A lease that still holds was in force at each later grant, and counted for that one's limit. */
+  /**
+   * A lease that still holds was in force at each later grant, and counted for that one's limit.
+   */
   #checkRoom(run: Run): void {
     const held = [...this.all, run]
       .filter(

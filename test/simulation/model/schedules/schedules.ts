@@ -1,7 +1,7 @@
 /**
  * Schedules, which all programs declare again and again, and sometimes change or delete. Their
- * records are jobs like any other. planned-times.ts checks them. After the faults, each schedule must
- * run, and is then deleted, so that the cluster can come to rest.
+ * records are jobs like any other. planned-times.ts checks them. After the faults, each schedule
+ * must run, and is then deleted, so that the cluster can come to rest.
  */
 import type { Call } from "../call.js";
 import type { Feature, Scene } from "../feature.js";

@@ -1,4 +1,6 @@
-/** `proglog` on a simulated cluster: files as people save them, and commands that change nothing. */
+/**
+ * `proglog` on a simulated cluster: files as people save them, and commands that change nothing.
+ */
 import { PassThrough, Readable } from "node:stream";
 
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";

@@ -1,6 +1,6 @@
 /**
- * Runs a property for many seeds. `PROGLOG_FUZZ_SECONDS` makes each property run for that long, with
- * new seeds, and limits the memory of the process. `PROGLOG_FUZZ_SEED` chooses the first seed.
+ * Runs a property for many seeds. `PROGLOG_FUZZ_SECONDS` makes each property run for that long,
+ * with new seeds, and limits the memory of the process. `PROGLOG_FUZZ_SEED` chooses the first seed.
  */
 import { setImmediate } from "node:timers/promises";
 

@@ -1,8 +1,8 @@
 /**
  * Runs every script in this directory against the core, and compares its exact output.
  *
- * `npx vitest run test/unit/raft/traces -u` writes the new output. Read the difference before you commit it,
- * because a trace specifies a detail of the core's behaviour.
+ * `npx vitest run test/unit/raft/traces -u` writes the new output. Read the difference before you
+ * commit it, because a trace specifies a detail of the core's behaviour.
  */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";

@@ -1,4 +1,6 @@
-/** Calls between nodes: every field reaches the other node's service, and every answer comes back. */
+/**
+ * Calls between nodes: every field reaches the other node's service, and every answer comes back.
+ */
 import { expect, onTestFinished, test, vi } from "vitest";
 
 import type { ClusterChange } from "../../../../src/common/api/cluster-change.js";

@@ -1,7 +1,8 @@
 /**
  * Random schedules for a Raft log (raft-log-schedule.ts).
  *
- * `RAFT_LOG_SEED=42 npx vitest run test/unit/storage/raft-log/raft-log-schedule.test.ts` repeats one seed.
+ * `RAFT_LOG_SEED=42 npx vitest run test/unit/storage/raft-log/raft-log-schedule.test.ts` repeats
+ * one seed.
  */
 import { expect, test } from "vitest";
 
