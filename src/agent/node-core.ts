@@ -228,6 +228,7 @@ export class NodeCore {
   readonly #autopilot: Autopilot;
   readonly #watch: MembershipWatch;
   #repair: SegmentRepair | undefined;
+  #receiving: SnapshotReceiving | undefined;
   #scrub: Scrub | undefined;
   #trims: LogTrims | undefined;
   #compression: Compression | undefined;
@@ -287,8 +288,7 @@ export class NodeCore {
     this.groupResets = new GroupResets(ofGroups);
     this.tickets = new Tickets(replica);
     this.history = new MembershipHistory(parts.clock.wallNow());
-    const confirm = async (): Promise<void> => this.logs.confirm();
-    this.catchUp = new CatchUp({ ...parts.options, replica, clock: parts.clock, confirm });
+    this.catchUp = this.#openCatchUp();
     this.comparing = this.#openComparing(outvoted);
     this.cluster = this.#openCluster(votes);
     const otherLeader = (): LeaderHint | undefined =>
@@ -350,7 +350,8 @@ export class NodeCore {
 
   /** Starts the node. It joins a cluster, or makes sure that the members know its address. */
   start(): void {
-    this.replica.start(this.#snapshotReceiving());
+    this.#receiving = this.#snapshotReceiving();
+    this.replica.start(this.#receiving);
     this.#autopilot.start();
     this.#watch.start();
     this.comparing.start();
@@ -404,6 +405,17 @@ export class NodeCore {
       options;
     const { withObject } = this.bucket;
     return new Cleaning({ ...this.#parts, replica, logs, bytesPerSecond, memoryBytes, withObject });
+  }
+
+  #openCatchUp(): CatchUp {
+    const { options, clock } = this.#parts;
+    return new CatchUp({
+      ...options,
+      replica: this.replica,
+      clock,
+      confirm: async () => this.logs.confirm(),
+      shortage: () => this.#receiving?.shortage,
+    });
   }
 
   #openComparing(outvoted: Difference | undefined): Comparing {

@@ -356,6 +356,11 @@ export class Replica {
     return this.#loop.proposals.pendingBytes;
   }
 
+  /** True while the disk has no room for the Raft log's next file. */
+  get isRaftLogFull(): boolean {
+    return this.#parts.raftLog.isFull;
+  }
+
   get isDiskLow(): boolean {
     const { logs, raftLog } = this.#parts;
     return this.#loop.diskWatch.isLow || logs.isFull || raftLog.isFull;

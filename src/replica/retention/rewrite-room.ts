@@ -19,9 +19,6 @@ export interface RewriteRoomParts {
   readonly freeBytes: () => number | undefined;
 }
 
-/** The new segments that no checkpoint has yet are at most this many full ones. */
-const aheadSegmentsMax = 3;
-
 export class RewriteRoom {
   readonly #parts: RewriteRoomParts;
   /** The entries whose old files wait for a checkpoint, and the sizes of their new segments. */
@@ -45,14 +42,14 @@ export class RewriteRoom {
     this.#newBytes = 0;
   }
 
-  /** True if a new segment of this size needn't wait for a checkpoint. */
+  /** True if a new segment needn't wait: all new ones together are at most one full segment. */
   fits(bytes: number): boolean {
     const { segmentBytes, freeBytes } = this.#parts;
     this.#forget();
     if (this.#ahead.length === 0 || bytes === 0) return true;
     const total = this.#ahead.reduce((sum, one) => sum + one.bytes, bytes);
     // The free bytes are a moment old, so only half of them are relied on.
-    return total <= Math.min(aheadSegmentsMax * segmentBytes(), (freeBytes() ?? 0) / 2);
+    return total <= Math.min(segmentBytes(), (freeBytes() ?? 0) / 2);
   }
 
   /** True if the entry may be applied now. */

@@ -8,6 +8,7 @@
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import type { Replica } from "../../replica/replica.js";
+import type { Shortage } from "../../replica/snapshot/snapshot-receiving.js";
 import { waitForCall } from "../waiting.js";
 
 /** A leader has caught up if fewer committed entries than this wait to be applied. */
@@ -17,6 +18,7 @@ const leaderBehindMax = 1000;
  * just started expects a leader.
  */
 const patienceTimeouts = 5;
+const mebibyte = 1024 * 1024;
 
 export interface CatchUpParts {
   readonly replica: Replica;
@@ -24,6 +26,8 @@ export interface CatchUpParts {
   readonly electionTimeoutMs: number;
   /** Waits until this node has everything that was acknowledged before the call. */
   readonly confirm: () => Promise<void>;
+  /** Set while the snapshot that this node needs doesn't fit on its disk. */
+  readonly shortage?: () => Shortage | undefined;
 }
 
 export class CatchUp {
@@ -55,6 +59,21 @@ export class CatchUp {
     return replica.isLeader
       ? this.entriesLeft < leaderBehindMax
       : replica.lag.ms <= this.#patienceMs;
+  }
+
+  /** Why this follower can't keep up until it gets more room; undefined if it can. */
+  get obstacle(): string | undefined {
+    const { replica, shortage } = this.#parts;
+    if (replica.isLeader) return undefined;
+    const isBehind = this.entriesLeft > 0 && !this.isDone;
+    const { neededBytes, freeBytes = 0 } = (isBehind ? shortage?.() : undefined) ?? {};
+    if (neededBytes !== undefined) {
+      const needed = `it needs a snapshot of ${Math.ceil(neededBytes / mebibyte)} MiB`;
+      return `${needed}, and its disk has only ${Math.floor(freeBytes / mebibyte)} MiB free`;
+    }
+    return replica.logs.isFull || (isBehind && replica.isRaftLogFull)
+      ? "its disk is full"
+      : undefined;
   }
 
   /** How long this node has lacked committed entries; Infinity if it has since its start. */

@@ -178,14 +178,14 @@ export class Cluster implements ClusterService, ClusterChanges {
   readiness(): Readiness {
     const { replica, clusterId, catchUp } = this.#parts;
     const { leaderId } = replica.status();
-    const { entriesLeft: behind, isDone: isCaughtUp } = catchUp;
+    const { entriesLeft: behind, isDone: isCaughtUp, obstacle } = catchUp;
     const leader = leaderId === null ? "the leader is not known" : "known";
     const isTold = isCaughtUp || (leaderId !== null && behind > 0);
     const lag = isTold ? `${String(behind)} entries behind` : "not known to have caught up";
     const checks = [
       { name: "cluster", ok: clusterId() !== null, detail: clusterId() ?? "not joined yet" },
       { name: "leader", ok: leaderId !== null, detail: leader },
-      { name: "caught-up", ok: isCaughtUp, detail: lag },
+      { name: "caught-up", ok: isCaughtUp && obstacle === undefined, detail: obstacle ?? lag },
     ];
     const detail = "its state differs from that of most members";
     if (replica.isOutvoted) checks.push({ name: "same-state", ok: false, detail });

@@ -65,6 +65,8 @@ export interface ExplainFacts {
   readonly bucket?: BucketView | undefined;
   /** The entries that this node must apply before it's ready. */
   readonly catchUpCount?: number;
+  /** Why it can't apply them. */
+  readonly obstacle?: string | undefined;
   /** Only meaningful on the leader. */
   readonly promotionBlock: (learnerId: string) => PromotionBlock;
 }
@@ -207,20 +209,24 @@ function explainSelf(facts: ExplainFacts): Finding[] {
         "its log says why. If this happens again and again, its disk is failing.",
     });
   }
-  const { catchUpCount = 0 } = facts;
-  const behind = Math.max(catchUpCount, status.commitIndex - status.appliedIndex);
-  if (catchUpCount > 0 || behind >= behindCountMax) {
-    findings.push({
-      code: "catching-up",
-      severity: "info",
-      member,
-      detail:
-        `${member.name} has ${counted(behind, "committed entry", "committed entries")} ` +
-        "left to apply.",
-      action: "Wait: it is catching up.",
-    });
+  return [...findings, ...explainCatchUp(facts)];
+}
+
+function explainCatchUp({ status, obstacle, catchUpCount = 0 }: ExplainFacts): Finding[] {
+  const { node: member } = status;
+  if (obstacle !== undefined) {
+    const detail = `${member.name} is stuck: ${obstacle}.`;
+    const action =
+      "Give it more room. Or stop it, remove it, and start it with an empty directory and " +
+      "--join. Don't stop another voter meanwhile.";
+    return [{ code: "member-stuck", severity: "error", member, detail, action }];
   }
-  return findings;
+  const behind = Math.max(catchUpCount, status.commitIndex - status.appliedIndex);
+  if (catchUpCount === 0 && behind < behindCountMax) return [];
+  const left = counted(behind, "committed entry", "committed entries");
+  const detail = `${member.name} has ${left} left to apply.`;
+  const action = "Wait: it is catching up.";
+  return [{ code: "catching-up", severity: "info", member, detail, action }];
 }
 
 /** Reports that timestamps stand still, because this leader's clock is behind the newest record. */
@@ -529,6 +535,17 @@ function ifStopped(facts: ExplainFacts, { id, name }: MemberStatus): IfStopped {
       `Writes would stop until an election that depends on the outdated disk of ${who}, which ` +
       `can lose acknowledged records. Replace ${who} first, as member-forgot says.`;
     return { member, writes: "stop", detail };
+  }
+  const needsSnapshot = (voter: MemberStatus): boolean =>
+    facts.raft.followers.some((one) => one.id === voter.id && one.state === "snapshot");
+  const lacking = voters.filter((voter) => voter.alive && voter.id !== id && needsSnapshot(voter));
+  if (spare < lacking.length) {
+    const who = joined(lacking.map((voter) => voter.name));
+    return {
+      member,
+      writes: "stop",
+      detail: `Writes would stop until a snapshot has reached ${who}.`,
+    };
   }
   if (status.leader?.id === id) {
     const detail = "Another voter would take over. Writes would pause for about a second.";

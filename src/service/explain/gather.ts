@@ -55,7 +55,7 @@ export interface ExplainingParts {
 
 export interface ExplainerParts extends ExplainingParts {
   readonly replica: Replica;
-  readonly catchUp: Pick<CatchUp, "isDone" | "entriesLeft">;
+  readonly catchUp: Pick<CatchUp, "isDone" | "entriesLeft" | "obstacle">;
   readonly clock: Clock;
   readonly peers: Pick<PeerCalls, "call">;
   readonly status: () => ClusterStatus;
@@ -103,7 +103,7 @@ export class Explaining {
       this.#parts.readers?.(),
       sleep(clock, waitingMs),
     ]);
-    const { isDone, entriesLeft } = this.#parts.catchUp;
+    const { isDone, entriesLeft, obstacle } = this.#parts.catchUp;
     return explainLocally({
       votersMax,
       promotionBlock,
@@ -122,6 +122,7 @@ export class Explaining {
       unindexed: replica.keys
         .building()
         .map(({ log, lag }) => ({ lag, log: replica.logTable.nameOf(log) ?? "" })),
+      obstacle,
       catchUpCount: isDone ? 0 : entriesLeft,
       clockOffMs: clock.wallNow() - replica.nowMs(),
       timestampsAheadMs: replica.timestampsAheadMs,
@@ -215,6 +216,7 @@ const ownCodes: ReadonlySet<string> = new Set([
   "clock-ignored",
   "certificate-expires",
   "catching-up",
+  "member-stuck",
   "index-building",
   "bucket-failing",
   "bucket-unused",
@@ -236,8 +238,11 @@ export function combineExplanations(own: Explanation, answers: readonly Answer[]
   const base = further.reduce((best, next) => (next.term > best.term ? next : best), first ?? own);
   const hasLeader = first !== undefined;
   const answered = new Set(said.map(({ node }) => node.id));
+  const stuck = all.flatMap(ownFindings).filter(({ code }) => code === "member-stuck");
   const findings = [
     ...base.findings.filter(({ code, member }) => {
+      // The leader would advise to wait.
+      if (code === "member-lags") return !stuck.some((one) => one.member?.id === member?.id);
       // A learner doesn't talk to this node while there is no leader. But the learner has answered,
       // so it is running.
       const isThere = member !== null && answered.has(member.id);
@@ -254,6 +259,9 @@ export function combineExplanations(own: Explanation, answers: readonly Answer[]
     answered: explanation !== undefined,
   }));
   const sorted = bySeverity(findings);
+  const isSame =
+    findings.length === base.findings.length &&
+    findings.every((one) => base.findings.includes(one));
   const { leader, term } = base;
   return {
     ...base,
@@ -261,7 +269,7 @@ export function combineExplanations(own: Explanation, answers: readonly Answer[]
     source: hasLeader ? "leader" : "local",
     findings: sorted,
     refusals: combineRefusals(all),
-    summary: findings.length === base.findings.length ? base.summary : resummarized(base, sorted),
+    summary: isSame ? base.summary : resummarized(base, sorted),
     leader,
     term,
     asked,

@@ -28,6 +28,7 @@ export const findingTable = {
   "clock-ignored": "a node's clock is far from the cluster's time, so it isn't used",
   "certificate-expires": "a node's certificate expires soon, or has expired",
   "catching-up": "a node has many entries left to apply",
+  "member-stuck": "a member can't catch up, because its disk is full or too small for a snapshot",
   "index-building": "a node is still building an index by key, so calls by key are slow",
   "member-silent": "a member hasn't been heard from recently",
   "member-forgot": "a member lacks entries that it had confirmed: its disk is an old copy",

@@ -97,11 +97,16 @@ export class RaftFilePool {
       }
       try {
         const bytes = covered?.bytes ?? Math.max(this.#options.fileBytes, bytesMin);
-        const file = await this.#make(sequence, bytes, isReused);
-        this.#isFull = false;
-        return file;
+        // A file that can't be completed must not take the last bytes, which a checkpoint needs.
+        if (covered !== undefined || (await this.#disk.freeBytes()) >= bytes) {
+          const file = await this.#make(sequence, bytes, isReused);
+          this.#isFull = false;
+          return file;
+        }
       } catch (error) {
         if (!(error instanceof DiskError) || error.fault !== "full") throw error;
+        // If this fails too, the next try writes over the draft.
+        if (covered === undefined) await this.#disk.remove(this.#draft).catch(() => undefined);
       }
       this.#isFull = true;
       if (this.#isClosed) return undefined;

@@ -2,8 +2,8 @@
  * `npm run test:mutants`: plants one mutant after another, and runs the simulator until a seed
  * fails. Then the unchanged code must pass the same seeds.
  *
- * A mutant first gets the seed that found it last time (kill-cache.ts), and then seeds from 1 on until
- * its time is up. The exit code is 1 if a mutant survives or the unchanged code fails.
+ * A mutant first gets the seed that found it last time (kill-cache.ts), and then seeds from 1 on
+ * until its time is up. The exit code is 1 if a mutant survives or the unchanged code fails.
  */
 import { availableParallelism } from "node:os";
 import { parseArgs } from "node:util";

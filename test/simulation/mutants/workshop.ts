@@ -10,8 +10,8 @@ import type { Edit } from "./mutant.js";
 const seedSecondsMax = 60;
 
 /**
- * Where a seed runs: in a family of the simulator, on cores alone (test/unit/raft/simulation.ts), or
- * on a Raft log and its disk (test/unit/storage/raft-log/raft-log-schedule.ts).
+ * Where a seed runs: in a family of the simulator, on cores alone (test/unit/raft/simulation.ts),
+ * or on a Raft log and its disk (test/unit/storage/raft-log/raft-log-schedule.ts).
  */
 export type Arena = FamilyName | "cores" | "raft-log";
 

@@ -126,7 +126,8 @@ export class Succession {
     const { network, nodes } = this.#world;
     for (let tries = 1; ; tries += 1) {
       network.heal();
-      // That doesn't stop a leader that is the only voter, so later tries also lock the programs out.
+      // That doesn't stop a leader that is the only voter, so later tries also lock the programs
+      // out.
       const programs = tries > 2 ? (this.#world.plan.model?.programs ?? []) : [];
       for (const program of programs) for (const { host } of nodes) network.cut(program, host);
       await sleep(this.#clock, tries * intervalMs);

@@ -4,7 +4,7 @@
  */
 import { expect, test } from "vitest";
 
-import { systemClock } from "../../../src/common/system.js";
+import { systemBudget, systemClock } from "../../../src/common/system.js";
 import { Raft, raftDefaults } from "../../../src/raft/index.js";
 import type { Entry, Message } from "../../../src/raft/index.js";
 import { frameOf } from "../../../src/replica/entry-frame.js";
@@ -91,6 +91,7 @@ function follower(
     machine,
     transport,
     clock: systemClock,
+    budget: systemBudget,
     random,
     options: { ...testReplicaOptions, tickMs: 15 },
     raftLog: { ...calm, close: later, ...raftLog },
