@@ -44,6 +44,8 @@ const untraced = formatTraceparent({
 });
 /** Maximum bytes that a member sends ahead of a slow reader. */
 const readerWindowBytes = 256 * 1024;
+/** A gateway has no logs, and no other ports. */
+const noFiles = { rpc: 0, kafka: 0, logs: 0 };
 
 /**
  * Starts a gateway. Resolves when it answers requests, which may be before it has found a member.
@@ -55,8 +57,7 @@ export async function startGateway(
   logger: Logger,
 ): Promise<RunningGateway> {
   const [clock, budget] = [systemClock, systemBudget];
-  const wanted = { http: options.httpConnectionsMax, rpc: 0, kafka: 0, logs: 0 };
-  const files = shareOpenFiles(wanted, logger);
+  const files = shareOpenFiles({ ...noFiles, http: options.httpConnectionsMax }, logger);
   const security = openSecurity(options, clock);
   await security.verify();
   const { access, tls, credentials } = security;

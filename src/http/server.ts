@@ -108,7 +108,7 @@ export class HttpServer {
       requireHostHeader: false,
     });
     server.maxConnections = options.connectionsMax;
-    server.on("drop", (dropped) => {
+    server.on("drop", (dropped?: DropArgument) => {
       this.#port.noteFull(dropped ?? {}, options.connectionsMax);
       this.#makeRoom();
     });
