@@ -140,9 +140,12 @@ export interface Checkpoint extends Rows {
   readonly clusterId: string;
   /**
    * Only if a restore or a recovery has founded the cluster: the position of its first new record,
-   * and the number that it adds to a term to get Kafka's leader epoch.
+   * and the number that it adds to a term to get Kafka's leader epoch. From format 5 on, it also has
+   * the id of the cluster whose state it took.
    */
-  readonly restored?: { readonly position: number; readonly leaderEpoch: number } | undefined;
+  readonly restored?:
+    | { readonly position: number; readonly leaderEpoch: number; readonly fromClusterId?: string }
+    | undefined;
   /**
    * The cluster that this state belonged to before a recovery. The recovery takes effect with this
    * checkpoint. If the node's identity still names the former cluster, the node updates its
