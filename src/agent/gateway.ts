@@ -21,6 +21,7 @@ import { MembershipHistory } from "../service/cluster/membership-history.js";
 import type { MembershipView } from "../service/cluster/membership-history.js";
 import { MembershipWatch, remoteView } from "../service/cluster/membership-watch.js";
 import { formatAddress } from "../wire/addresses.js";
+import type { ConnectionParts } from "../wire/node-connection.js";
 import { logEvents } from "./membership-log.js";
 import { appendBytesMax, membershipLookMs } from "./node-core.js";
 import { shareOpenFiles } from "./open-files.js";
@@ -61,33 +62,36 @@ export async function startGateway(
   const security = openSecurity(options, clock);
   await security.verify();
   const { access, tls, credentials } = security;
-  const messageBytesMax = Math.max(8 * mebibyte, appendBytesMax(options) + mebibyte);
-  const clusterId = (): string | null => members.clusterId;
-  const peers = new GrpcPeerCalls({ clock, clusterId, credentials, options: { messageBytesMax } });
-  const limits = { messageBytesMax, windowBytes: readerWindowBytes };
   const tracer = await openTracer(options, clock, logger);
-  const traceparent = (): string | undefined => (tracer === undefined ? undefined : untraced);
-  const channels = new Channels({ clock, clusterId, credentials, limits, traceparent });
-  const { nodeName, requestTimeoutMs, join } = options;
-  const ports = { channels, clock, budget, random: systemRandom };
-  const onLeaderLost = ({ rpcAddr }: LeaderHint): void => void peers.leaveIfSilent(rpcAddr);
-  const members: GatewayMembers = new GatewayMembers({ ...ports, join, logger, onLeaderLost });
+  const { nodeName, join } = options;
+  const history = new MembershipHistory(clock.wallNow());
+  history.onEvent(logEvents(logger));
+  let formerClosed: Promise<unknown> = Promise.resolve();
+  // Nothing that the gateway knows about one cluster is true of another, so it starts over.
+  const onReplaced = (addresses: readonly string[]): void => {
+    formerClosed = Promise.all([formerClosed, served.close()]);
+    // The same servers must vote again, or the former cluster could win.
+    served = serveCluster(parts, [...new Set([...join, ...addresses])]);
+    http.switchTo(served.services);
+    served.start();
+  };
+  const parts = {
+    options,
+    logger,
+    credentials,
+    history,
+    onReplaced,
+    isTraced: tracer !== undefined,
+  };
+  let served = serveCluster(parts, join);
   const metrics = new GatewayMetrics(() => {
-    const { count, answeringCount, hasQuorum, endOffset, leader } = members;
+    const { count, answeringCount, hasQuorum, endOffset, leader } = served.members;
     const certificateExpiresMs = tls?.validity.toMs;
     const hasLeader = leader !== undefined;
     return { count, answeringCount, hasQuorum, endOffset, hasLeader, certificateExpiresMs };
   });
-  const history = new MembershipHistory(clock.wallNow());
-  const cluster = new GatewayCluster({ members, peers, name: nodeName, history });
-  const look = async (): Promise<MembershipView | undefined> => remoteView(cluster);
-  const watch = new MembershipWatch({ look, history, clock, lookMs: membershipLookMs });
-  history.onEvent(logEvents(logger));
-  const logs = new GatewayLogs({ ...ports, members, peers, nodeName, requestTimeoutMs });
   const http = new HttpServer({
-    logs,
-    call: gatewayCall({ logs, cluster, members, peers }),
-    cluster,
+    ...served.services,
     metrics: async () => metrics.text(),
     clock,
     budget,
@@ -101,17 +105,14 @@ export async function startGateway(
   let closed: Promise<void> | undefined;
   const close = async (): Promise<void> => {
     stopWatching();
-    watch.stop();
     // Requests under way still need the connections to the members, so close HTTP first.
     await http.close();
-    members.close();
-    await Promise.all([peers.close(), channels.close(), tracer?.close(lastSpansMs)]);
+    await Promise.all([served.close(), formerClosed, tracer?.close(lastSpansMs)]);
   };
   try {
     const at = await bindable(options.httpAddr);
     const bound = await listenAt("--http-addr", at, async (host, port) => http.listen(host, port));
-    members.start();
-    watch.start();
+    served.start();
     return {
       name: nodeName,
       httpAddr: formatAddress(bound),
@@ -121,4 +122,51 @@ export async function startGateway(
     await close();
     throw error;
   }
+}
+
+interface ServingParts extends Pick<ConnectionParts, "credentials"> {
+  readonly options: GatewayOptions;
+  readonly logger: Logger;
+  readonly history: MembershipHistory;
+  readonly isTraced: boolean;
+  readonly onReplaced: (addresses: readonly string[]) => void;
+}
+
+/** Makes the parts of a gateway that belong to one cluster. */
+function serveCluster(parts: ServingParts, join: readonly string[]) {
+  const { options, logger, credentials, history, isTraced, onReplaced } = parts;
+  const { nodeName, requestTimeoutMs } = options;
+  const clock = systemClock;
+  const messageBytesMax = Math.max(8 * mebibyte, appendBytesMax(options) + mebibyte);
+  const clusterId = (): string | null => members.clusterId;
+  const peers = new GrpcPeerCalls({ clock, clusterId, credentials, options: { messageBytesMax } });
+  const limits = { messageBytesMax, windowBytes: readerWindowBytes };
+  const traceparent = (): string | undefined => (isTraced ? untraced : undefined);
+  const channels = new Channels({ clock, clusterId, credentials, limits, traceparent });
+  const ports = { channels, clock, budget: systemBudget, random: systemRandom };
+  const onLeaderLost = ({ rpcAddr }: LeaderHint): void => void peers.leaveIfSilent(rpcAddr);
+  const members: GatewayMembers = new GatewayMembers({
+    ...ports,
+    join,
+    logger,
+    onLeaderLost,
+    onReplaced,
+  });
+  const cluster = new GatewayCluster({ members, peers, name: nodeName, history });
+  const look = async (): Promise<MembershipView | undefined> => remoteView(cluster);
+  const watch = new MembershipWatch({ look, history, clock, lookMs: membershipLookMs });
+  const logs = new GatewayLogs({ ...ports, members, peers, nodeName, requestTimeoutMs });
+  return {
+    members,
+    services: { logs, cluster, call: gatewayCall({ logs, cluster, members, peers }) },
+    start(): void {
+      members.start();
+      watch.start();
+    },
+    async close(): Promise<void> {
+      watch.stop();
+      members.close();
+      await Promise.all([peers.close(), channels.close()]);
+    },
+  };
 }

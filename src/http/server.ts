@@ -61,7 +61,7 @@ const pipelinedMax = 1024;
 const quietMsMin = 10_000;
 
 export class HttpServer {
-  readonly #host: ExchangeHost;
+  #host: ExchangeHost;
   readonly #routes: RouteTable;
   readonly #server: Server;
   readonly #port: TlsListener;
@@ -88,6 +88,13 @@ export class HttpServer {
   /** The number of open streams. */
   get streams(): number {
     return this.#host.streams.size;
+  }
+
+  /** Serves another cluster from now on. Requests under way keep the old one, and streams end. */
+  switchTo(services: Pick<HttpServices, "logs" | "call" | "cluster">): void {
+    const former = this.#host;
+    this.#host = createHost({ ...former, ...services }, former.options, former.isClosing);
+    for (const stream of former.streams) stream.abort(stopping());
   }
 
   #createServer(): Server {

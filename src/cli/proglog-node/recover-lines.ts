@@ -166,6 +166,6 @@ export function doneLines(dataDir: string, recovered: Recovered): string[] {
     ...bucketLines(recovered),
     ...keptLines(dataDir, recovered),
     "Start the node, with the other nodes in --join. Then empty their directories, and start them",
-    "with --join too. Restart all gateways, because they still look for the old cluster.",
+    "with --join too. Restart gateways before release 0.5.0, which keep to the old cluster.",
   ];
 }
