@@ -248,7 +248,7 @@ export function combineExplanations(own: Explanation, answers: readonly Answer[]
       const isThere = member !== null && answered.has(member.id);
       return !(code === "member-silent" && isThere && !hasLeader);
     }),
-    ...all.filter((one) => one !== base).flatMap((one) => ownFindings(one)),
+    ...all.filter((one) => one !== base).flatMap((one) => ownFindings(one, base)),
     ...furtherDifferences(base, all),
     ...(hasLeader ? all.filter((one) => isCutOff(one, base)).map(cutOff) : []),
     ...strangers.map(addressTaken),
@@ -283,8 +283,12 @@ function resummarized(base: Explanation, findings: readonly Finding[]): string {
   return `${opening}. ${rest.slice(rest.indexOf(". ") + 2)}`;
 }
 
-function ownFindings({ findings, node }: Explanation): Finding[] {
-  return findings.filter(({ code, member }) => ownCodes.has(code) && member?.id === node.id);
+function ownFindings({ findings, node }: Explanation, base: Explanation): Finding[] {
+  const isAboutIt = ({ member }: Finding): boolean => member?.id === node.id;
+  const own = findings.filter((one) => ownCodes.has(one.code) && isAboutIt(one));
+  // Such a member believes that it's catching up, but it never will.
+  const hasForgotten = base.findings.some((one) => one.code === "member-forgot" && isAboutIt(one));
+  return hasForgotten ? own.filter(({ code }) => code !== "catching-up") : own;
 }
 
 /** Any member may have found a difference that the leader doesn't know of. */

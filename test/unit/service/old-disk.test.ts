@@ -1,8 +1,9 @@
 /** The leader doesn't count on a member whose disk was put back from an older snapshot. */
 import { expect, test } from "vitest";
 
+import { combineExplanations } from "../../../src/service/explain/gather.js";
 import { settled } from "../storage/simulated.js";
-import { ClusterWorld } from "./cluster-world.js";
+import { ClusterWorld, memberOf } from "./cluster-world.js";
 
 function withOldDisk(): ClusterWorld {
   const world = new ClusterWorld();
@@ -38,4 +39,15 @@ test("the other members don't leave the cluster to it", async () => {
   clock.advance(1000);
   expect((await leaving).map(({ status }) => status)).toEqual(["rejected", "rejected"]);
   expect(changes).toEqual([]);
+});
+
+test("explain doesn't advise to wait until it has caught up", async () => {
+  const { cluster, clock } = withOldDisk();
+  const explaining = cluster.localExplanation();
+  clock.advance(1000);
+  const own = await explaining;
+  const member = memberOf("b");
+  const wait = { code: "catching-up", severity: "info", member, detail: "", action: "" } as const;
+  const explanation = { ...own, node: member, findings: [wait] };
+  expect(combineExplanations(own, [{ member, explanation }]).findings).toEqual(own.findings);
 });
