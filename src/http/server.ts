@@ -8,7 +8,7 @@
 import { createServer } from "node:http";
 import type { IncomingMessage, Server, ServerResponse } from "node:http";
 import { Socket } from "node:net";
-import type { AddressInfo } from "node:net";
+import type { AddressInfo, DropArgument } from "node:net";
 import type { Duplex } from "node:stream";
 
 import type { Caller } from "../common/caller.js";
