@@ -13,6 +13,7 @@ test("a seed of each family passes", async () => {
     if (failure !== undefined) failures.push(failure);
   });
   expect(failures.join("\n\n")).toBe("");
+  expect(summary.text()).toContain("members-compared");
   expect(summary.text()).toContain("clusters from a");
 });
 

@@ -142,7 +142,14 @@ const kibibyte = 1024;
 export function basePlan(seed: number, random: SeededRandom, nodeCount?: number): Plan {
   const plan = withDepartures(withScrub(withCopies(withMore(swarmPlan(seed, nodeCount)))));
   const stormy = random.chance(stormRate) ? stormPlan(plan, random, nodeCount) : plan;
-  return withTightLimits(withRetention(stormy));
+  return withComparisons(withTightLimits(withRetention(stormy)));
+}
+
+/** In most seeds, the members compare their state so often that faults meet the comparisons. */
+function withComparisons(plan: Plan): Plan {
+  const random = new SeededRandom(plan.seed, "comparisons");
+  if (random.chance(0.3)) return plan;
+  return { ...plan, limits: { ...plan.limits, compareMs: random.pick([100, 300, 1000]) } };
 }
 
 /**

@@ -245,6 +245,7 @@ export class World {
     return {
       debug: (fields, event) => {
         this.bucket?.noteEvent(event, fields);
+        if (event === "members-compared") this.count(event);
         if (event === "segment-compressed") this.compressedCount += 1;
       },
       info: say("info"),

@@ -127,8 +127,8 @@ export const hostMutants: readonly Mutant[] = [
     rule: "R-S4",
     why: "a snapshot is fetched into the files of another snapshot, which is being installed",
     file: "src/replica/snapshot/snapshot-installing.ts",
-    find: "if (this.#installing !== undefined) {\n      this.#parts.dispatch",
-    replace: "if (false) {\n      this.#parts.dispatch",
+    find: "this.#installing !== undefined || this.#isRefused",
+    replace: "this.#isRefused",
     tuning: keepNothing,
   },
   {

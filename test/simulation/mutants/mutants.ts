@@ -8,6 +8,7 @@
 import type { FamilyName } from "../families.js";
 import { badDayMutants } from "./bad-day-mutants.js";
 import { bucketMutants } from "./bucket-mutants.js";
+import { comparisonMutants } from "./comparison-mutants.js";
 import { coreMutants } from "./core-mutants.js";
 import { hostMutants } from "./host-mutants.js";
 import { kafkaMutants } from "./kafka-mutants.js";
@@ -37,4 +38,5 @@ export const mutants: readonly Mutant[] = [
   ...inFamily("removal", removalMutants),
   ...inFamily("bucket", bucketMutants),
   ...inFamily("restore", restoreMutants),
+  ...inFamily("schedules", comparisonMutants),
 ];

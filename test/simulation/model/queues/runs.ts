@@ -40,6 +40,18 @@ export class Runs {
     this.#scene = scene;
   }
 
+  /** The runs whose leases still hold. A restored or recovered cluster knows of no older lease. */
+  #heldBeside({ queue, grant }: Run): Run[] {
+    return this.all.filter(
+      (each) =>
+        each.heldUntil === Infinity &&
+        each.queue === queue &&
+        each.grant.clusterId === grant.clusterId &&
+        // A handler may go on after its own result has finished the job.
+        !this.hasResult(each),
+    );
+  }
+
   /**
    * When a record's job is due, as its producer meant it; 0 without a delay.
    *
@@ -113,13 +125,8 @@ export class Runs {
   #checkAlone(run: Run): void {
     const { queue, record } = run;
     const isKeyed = isOrdered(queue) && record.key !== undefined;
-    const other = this.all.find(
-      (each) =>
-        each.heldUntil === Infinity &&
-        each.queue === queue &&
-        (each.record === record || (isKeyed && each.record.key === record.key)) &&
-        // A handler may go on after its own result has finished the job.
-        !this.hasResult(each),
+    const other = this.#heldBeside(run).find(
+      (each) => each.record === record || (isKeyed && each.record.key === record.key),
     );
     if (other !== undefined) this.#violate("job-overlap", run, `while ${nameOf(other)}`);
   }
@@ -128,11 +135,9 @@ export class Runs {
    * A lease that still holds was in force at each later grant, and counted for that one's limit.
    */
   #checkRoom(run: Run): void {
-    const held = [...this.all, run]
-      .filter(
-        (each) => each.heldUntil === Infinity && each.queue === run.queue && !this.hasResult(each),
-      )
-      .sort((one, other) => one.grant.nth - other.grant.nth);
+    const held = [...this.#heldBeside(run), run].sort(
+      (one, other) => one.grant.nth - other.grant.nth,
+    );
     for (const [nth, each] of held.entries()) {
       const { activeMax } = each.grant.limits;
       if (activeMax > 0 && nth >= activeMax)
