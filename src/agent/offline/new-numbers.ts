@@ -58,11 +58,16 @@ export function withNewNumbers(checkpoint: Checkpoint, random: Random, wallMs: n
     epoch: (counter) => Math.max(counter + epochSkip, Math.floor((wallMs - epochZeroMs) / 1000)),
   };
   const named = checkpoint.named ?? { ...nothingNamed, position: checkpoint.endOffset };
+  const fromClusterId = checkpoint.formerClusterId ?? checkpoint.clusterId;
   let state: Inherited = {
     ...checkpoint,
     format: formatVersionMax,
     named: { ...named, nextLog: skip.number(named.nextLog) },
-    restored: { position: named.position, leaderEpoch: nextLeaderEpoch(checkpoint, wallMs) },
+    restored: {
+      position: named.position,
+      leaderEpoch: nextLeaderEpoch(checkpoint, wallMs),
+      ...(fromClusterId !== "" && { fromClusterId }),
+    },
     // Older formats don't say which producers they have forgotten.
     floors: checkpoint.floors ?? { epoch: 0, position: named.position, queue: 0 },
   };

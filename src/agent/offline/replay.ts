@@ -7,7 +7,8 @@
  */
 import type { Clock } from "../../common/clock.js";
 import type { BucketChange } from "../../machine/bucket-table.js";
-import { decodeCommand, encodeParts } from "../../machine/command.js";
+import type { RewriteChange } from "../../machine/cleaning-table.js";
+import { decodeCommand, encodeCommand, encodeParts } from "../../machine/command.js";
 import { StateMachine } from "../../machine/state-machine.js";
 import type { Entry } from "../../raft/index.js";
 import { inputOf } from "../../replica/applier.js";
@@ -25,6 +26,10 @@ export interface ReplayParts {
   readonly clock: Clock;
   /** Only for a restore, which deletes files as early as it can to stay within this room. */
   readonly room?: RestoreRoom;
+  /** True if a restore keeps the files of the segments that the entries evict. */
+  readonly isLocal?: boolean | undefined;
+  /** True if some segments lack their bytes. A rewrite of those then leaves no file. */
+  readonly lacksSegments?: boolean;
 }
 
 /** The erasure of a key in the cluster that is restored. */
@@ -62,6 +67,7 @@ export async function replayed(
 /** The methods throw an EntryError, a DamageError, a DiskError, or ProglogError `disk-full`. */
 export class Replay {
   readonly #room: RestoreRoom | undefined;
+  readonly #isLocal: boolean;
   readonly #logs: CommitLogs;
   readonly #failing: Failing;
   readonly #machine: StateMachine;
@@ -72,13 +78,18 @@ export class Replay {
   /** @param base Its segments are in their files. Its segment size decides where new ones end. */
   static async open(parts: ReplayParts, base: Checkpoint): Promise<Replay> {
     const failing = new Failing();
-    const options = { ...commitLogDefaults, tailCacheBytes: 0 };
+    const options = {
+      ...commitLogDefaults,
+      tailCacheBytes: 0,
+      isRepairable: parts.lacksSegments === true,
+    };
     const logs = await CommitLogs.open(parts.disk, parts.clock, base, options, failing.onFailed);
     return new Replay(parts, base, logs, failing);
   }
 
   private constructor(parts: ReplayParts, base: Checkpoint, logs: CommitLogs, failing: Failing) {
     this.#room = parts.room;
+    this.#isLocal = parts.isLocal === true;
     this.#logs = logs;
     this.#failing = failing;
     this.#machine = new StateMachine(logs, base, parts.clock);
@@ -87,6 +98,10 @@ export class Replay {
 
   get index(): number {
     return this.#machine.appliedIndex;
+  }
+
+  logs(): readonly number[] {
+    return this.#logs.all();
   }
 
   has(log: number): boolean {
@@ -98,7 +113,7 @@ export class Replay {
     this.#machine.apply(inputOf(entry));
     this.#term = entry.term;
     for (const change of bucketChangesIn(entry)) {
-      if (change.type === "evict") this.#evicted.push(change.id);
+      if (change.type === "evict" && !this.#isLocal) this.#evicted.push(change.id);
     }
     this.#unsyncedBytes += entry.data.length;
     return this.#unsyncedBytes < syncBytes && !this.#logs.isBehind ? undefined : this.#settle();
@@ -107,6 +122,12 @@ export class Replay {
   /** Appends a tombstone as `erase` does. The first leader removes the key's records. */
   async erase({ log, tombstone: records, atMs }: LaterErasure): Promise<void> {
     const data = encodeParts([{ log, appends: [{ log, records, count: 1, erases: true }] }], atMs);
+    await this.apply({ index: this.index + 1, term: this.#term, kind: "command", data });
+  }
+
+  /** Removes records as a leader does, so that queues finish their jobs. */
+  async rewrite(change: RewriteChange, atMs: number): Promise<void> {
+    const data = encodeCommand(frameKinds.cleaning, [change], atMs);
     await this.apply({ index: this.index + 1, term: this.#term, kind: "command", data });
   }
 

@@ -32,7 +32,11 @@ function withoutObject({ stored: _, isEvicted: _isEvicted, ...ref }: SegmentRef)
   return ref;
 }
 
-function withSegments(checkpoint: Checkpoint, map: (ref: SegmentRef) => SegmentRef): Checkpoint {
+/** The state with other descriptions of its segments. */
+export function withSegments(
+  checkpoint: Checkpoint,
+  map: (ref: SegmentRef) => SegmentRef,
+): Checkpoint {
   const { named } = checkpoint;
   const logs = named?.logs.map(({ row, state }) => ({
     row,

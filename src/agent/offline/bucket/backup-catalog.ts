@@ -1,17 +1,22 @@
 /**
- * Finds the clusters in a bucket and their bases, and opens a base. A base counts only if it has
- * its end marker and all its parts.
+ * Finds the clusters in a bucket, makes the plan of a cluster's backup (restore-plan.ts), and opens
+ * a base. `restore`, `bucket list` and `bucket check` all start here.
  */
 import { parseJson } from "../../../common/text/parse-json.js";
 import { checkpointIn } from "../../../service/logs/cluster-backups.js";
 import { BackupReader } from "../../../storage/backup-file.js";
-import { baseName, basePartOf } from "../../../storage/bucket/objects.js";
+import { basePartOf } from "../../../storage/bucket/objects.js";
 import type { BaseEnd, BaseId } from "../../../storage/bucket/objects.js";
+import { Inventory, partNamesOf, planRestore } from "../../../storage/bucket/restore-plan.js";
+import type { RestorePlan } from "../../../storage/bucket/restore-plan.js";
 import type { Checkpoint } from "../../../storage/checkpoint/checkpoint.js";
 import { DamageError } from "../../../storage/damage.js";
 import { UsageError } from "../../options/usage-error.js";
-import { asDamage, MissingObject } from "./bucket-calls.js";
+import { asDamage, MissingObject, objectOf } from "./bucket-calls.js";
 import type { BucketCalls, ClusterObject } from "./bucket-calls.js";
+import { ForkSearch } from "./histories.js";
+import type { Fork } from "./histories.js";
+import { journalOf } from "./journal-reading.js";
 import { workAhead } from "./work-ahead.js";
 
 /** The backup can't give the state at the wanted time. The message says which time it can give. */
@@ -27,14 +32,19 @@ export interface Base extends BaseId {
 }
 
 /** A base whose end marker can't be read, or that lacks a part. */
-export interface BrokenBase extends BaseId {
+interface BrokenBase extends BaseId {
   readonly damage: DamageError;
 }
 
-export interface Bases {
+export interface Catalog {
   /** Oldest first. */
   readonly whole: readonly Base[];
   readonly broken: readonly BrokenBase[];
+  /** Of the journal and the bases. */
+  readonly inventory: Inventory;
+  readonly plan: RestorePlan<Base>;
+  /** Oldest first. */
+  readonly forks: readonly Fork[];
 }
 
 /** A time in the form that `--until` takes. */
@@ -71,32 +81,47 @@ export async function chooseCluster(calls: BucketCalls, wanted?: string): Promis
   throw new UsageError(`${calls.address} has ${fault}. ${remedy}: ${ids.join(", ")}. ${times}`);
 }
 
-/** The bases that have an end marker. The others are still being written, or never will be. */
-export async function basesOf(calls: BucketCalls, clusterId: string): Promise<Bases> {
-  const objects = new Map<string, ClusterObject>();
-  for await (const object of calls.objectsOf(clusterId, "bases/")) objects.set(object.name, object);
-  const ends = [...objects.values()].flatMap((end) => {
-    const id = basePartOf(end.name);
-    return id?.part === "end" ? [{ ...end, id: { index: id.index, term: id.term } }] : [];
-  });
-  const [whole, broken]: [Base[], BrokenBase[]] = [[], []];
-  const read = async ({ id, ...end }: (typeof ends)[number]) =>
-    ({ id, end, contents: await calls.contentsOf(end).catch(asDamage) }) as const;
-  for await (const { id, end, contents } of workAhead(ends, read)) {
+/**
+ * Lists a cluster's backup. A base without an end marker is still being written, or never will be.
+ */
+export async function catalogOf(calls: BucketCalls, clusterId: string): Promise<Catalog> {
+  const [inventory, search] = [new Inventory(), new ForkSearch(calls)];
+  for await (const object of journalOf(calls, clusterId)) {
+    inventory.add(object);
+    await search.add(object);
+  }
+  // After the journal, because a cluster deletes a base before the entries that follow it.
+  const ends: (ClusterObject & BaseId)[] = [];
+  for await (const object of calls.objectsOf(clusterId, "bases/")) {
+    const id = basePartOf(object.name);
+    if (id?.part === "end") ends.push({ ...object, ...id });
+    else inventory.add(object);
+  }
+  const bases: (Base & BaseEnd & { readonly damage?: DamageError })[] = [];
+  const read = async (end: (typeof ends)[number]) =>
+    ({ end, contents: await calls.contentsOf(end).catch(asDamage) }) as const;
+  for await (const { end, contents } of workAhead(ends, read)) {
     // A living cluster has deleted it since the listing.
     if (contents instanceof MissingObject) continue;
+    const id = { index: end.index, term: end.term, end };
     if (contents instanceof DamageError) {
-      broken.push({ ...id, damage: contents });
+      bases.push({ ...id, atMs: 0, partCount: 0, parts: [], damage: contents });
       continue;
     }
-    const { partCount, atMs } = parseJson(contents.toString()) as BaseEnd;
-    const names = Array.from({ length: partCount }, (_, part) => baseName(id, part));
-    const missing = names.find((name) => !objects.has(name));
-    const parts = names.flatMap((name) => objects.get(name) ?? []);
-    if (missing === undefined) whole.push({ ...id, atMs, end, parts });
-    else broken.push({ ...id, damage: new MissingObject(`${clusterId}/${missing}`) });
+    inventory.add(end);
+    const marker = parseJson(contents.toString()) as BaseEnd;
+    const names = partNamesOf(id, marker.partCount);
+    const parts = names.map((name) => objectOf(clusterId, name, inventory.bytesOf(name) ?? 0));
+    bases.push({ ...marker, ...id, parts });
   }
-  return { whole, broken };
+  const plan = planRestore(inventory, { bases });
+  const broken = plan.brokenBases.map(({ base, missing }) => ({
+    ...base,
+    damage: base.damage ?? new MissingObject(`${clusterId}/${missing}`),
+  }));
+  const whole = plan.starts.map(({ base }) => base);
+  const forks = search.forks.filter(({ last }) => last >= (whole[0]?.index ?? 0));
+  return { whole, broken, inventory, plan, forks };
 }
 
 export interface OpenBase {

@@ -1,24 +1,36 @@
 /**
  * Reads every object of a cluster, and finds what is damaged or missing. It changes nothing.
  *
+ * Invariant: if it finds no fault, a restore of the newest entry has every object that it needs.
+ *
  * The cluster may be alive, and delete or add objects meanwhile. So something counts as missing
  * only if a second look doesn't find it either, and the base that needs it is still there.
  */
+import type { CleaningChange } from "../../../machine/cleaning-table.js";
+import { decodeCommand } from "../../../machine/command.js";
+import type { Entry } from "../../../raft/index.js";
 import { baseName, basePartOf, journalRangeOf } from "../../../storage/bucket/objects.js";
 import type { BaseId } from "../../../storage/bucket/objects.js";
+import { Inventory, planRestore } from "../../../storage/bucket/restore-plan.js";
+import { objectBytesOf } from "../../../storage/bucket/segment-object.js";
 import { allSegments } from "../../../storage/checkpoint/checkpoint.js";
+import type { StoredRef } from "../../../storage/commit-log/eviction/remote-segments.js";
+import type { StoredSegment } from "../../../storage/commit-log/segment-ref.js";
 import { DamageError } from "../../../storage/damage.js";
-import { basesOf, openBase } from "./backup-catalog.js";
-import type { Base, Bases } from "./backup-catalog.js";
+import { frameKinds, readHeader } from "../../../storage/frame.js";
+import { bucketChangesIn } from "../replay.js";
+import { catalogOf, openBase } from "./backup-catalog.js";
+import type { Base, Catalog } from "./backup-catalog.js";
 import { asDamage, checkedBytesMax, MissingObject, objectOf } from "./bucket-calls.js";
 import type { BucketCalls, ClusterObject } from "./bucket-calls.js";
-import { addToRuns } from "./describe-cluster.js";
-import type { JournalRun } from "./describe-cluster.js";
-import { entriesIn, journalOf } from "./journal-reading.js";
+import { forkText } from "./histories.js";
+import { entriesIn } from "./journal-reading.js";
 import type { JournalObject } from "./journal-reading.js";
-import { bucketChangesIn } from "../replay.js";
-import { isStored, segmentStemOf } from "./segment-objects.js";
+import { downloadSegment, isStored } from "./segment-objects.js";
 import { workAhead } from "./work-ahead.js";
+
+/** The fault of a cluster that has neither a base nor a journal. */
+export const noBackup = "there is no backup, so the check can't tell whether segments are missing";
 
 export interface BucketFault {
   /** Below the bucket's prefix. */
@@ -39,8 +51,9 @@ export interface BucketCheck {
 interface Need {
   /** The newest such base, which is the last to be deleted. */
   readonly base: Base;
-  /** If false, any object of the segment will do. */
-  readonly isEvicted: boolean;
+  readonly stored: StoredSegment;
+  /** Only if the segment isn't evicted. Any good object of it will do then. */
+  readonly local?: StoredRef | undefined;
 }
 
 /** @param onProgress Gets the bytes that were read so far. */
@@ -60,8 +73,11 @@ class Checker {
   /** By name. */
   readonly #needs = new Map<string, Need>();
   /** The objects that the journal gives to segments, with the base before that entry. */
-  readonly #stored = new Map<string, Base>();
-  readonly #sources = new Set<string>();
+  readonly #stored = new Map<string, Need>();
+  /** The objects that a base knows to have left their logs. */
+  readonly #retired = new Set<string>();
+  /** The former clusters, in which a restore of the newest entry looks for segments too. */
+  #sources: readonly string[] = [];
   /** For each base that can be read: the entry after which its journal began. */
   readonly #starts = new Map<number, number>();
   /** The bases that the journal tells of. */
@@ -75,31 +91,46 @@ class Checker {
 
   async run(onProgress?: (bytes: number) => void): Promise<BucketCheck> {
     const clusterId = this.#clusterId;
-    this.#bases = (await basesOf(this.#calls, clusterId)).whole;
-    // Reading all objects finds the damage again, and names the part.
-    for (const base of this.#bases) await this.#noteBase(base).catch(asDamage);
-    const segments = new Set<string>();
+    this.#bases = (await catalogOf(this.#calls, clusterId)).whole;
+    for (const base of this.#bases) await this.#report(base, this.#noteBase(base));
+    const segments = new Inventory();
     let [objectCount, bytes] = [0, 0];
     for await (const { object, result } of workAhead(this.#objects(), this.#read)) {
       if (result instanceof MissingObject) continue;
       if (result instanceof DamageError) this.#faults.set(object.key, result.what);
       else result?.();
-      if (object.name.startsWith("segments/")) segments.add(object.name);
+      if (object.name.startsWith("segments/")) segments.add(object);
       [objectCount, bytes] = [objectCount + 1, bytes + object.bytes];
       onProgress?.(bytes);
     }
-    for (const [name, need] of this.#needs) if (!segments.has(name)) await this.#miss(name, need);
+    const wanted = Array.from(this.#needs.values(), ({ stored }) => stored);
+    for (const { name } of planRestore(segments, { bases: [], segments: wanted }).missingSegments) {
+      const need = this.#needs.get(name);
+      if (need !== undefined) await this.#report(need.base, this.#lookAgain(need));
+    }
     const gapCount = await this.#checkChain();
     const faults = [...this.#faults].map(([key, what]) => ({ key, what }));
     return { clusterId, objectCount, bytes, faults, gapCount };
   }
 
+  /** Notes the damage that a read finds, unless the base that needs the object has expired. */
+  async #report(base: Base, reading: Promise<void>): Promise<void> {
+    try {
+      await reading;
+    } catch (error) {
+      const { file, what } = asDamage(error);
+      if (await this.#exists(base.end)) this.#faults.set(file, what);
+    }
+  }
+
   async #noteBase(base: Base): Promise<void> {
     const { checkpoint } = await openBase(this.#calls, base);
-    for (const { stored, isEvicted } of allSegments(checkpoint).filter(isStored)) {
-      this.#needs.set(stored.name, { base, isEvicted: isEvicted === true });
+    for (const ref of allSegments(checkpoint).filter(isStored)) {
+      const { stored, isEvicted } = ref;
+      this.#needs.set(stored.name, { base, stored, local: isEvicted === true ? undefined : ref });
     }
-    for (const source of checkpoint.bucket?.sources ?? []) this.#sources.add(source);
+    for (const { name } of checkpoint.retired) this.#retired.add(name);
+    this.#sources = checkpoint.bucket?.sources ?? [];
     this.#starts.set(base.index, checkpoint.bucket?.journal?.startIndex ?? 0);
   }
 
@@ -123,29 +154,48 @@ class Checker {
 
   /** @returns What notes the object's bases and evictions. Call it in the order of the journal. */
   async #readJournal(object: JournalObject): Promise<() => void> {
-    const changes = (await entriesIn(this.#calls, object)).flatMap((entry) =>
-      bucketChangesIn(entry).map((change) => ({ change, index: entry.index })),
-    );
+    const entries = await entriesIn(this.#calls, object);
     return () => {
-      for (const { change, index } of changes) {
-        const base = this.#bases.findLast((one) => one.index < index);
-        if (change.type === "based") this.#recorded.push(change.base);
-        if (change.type === "stored" && base) this.#stored.set(change.stored.name, base);
-        if (change.type !== "evict") continue;
-        // An eviction has no effect after a trim. Its object stays as long as this base does.
-        const keeper = this.#needs.get(change.name)?.base ?? this.#stored.get(change.name);
-        if (keeper) this.#needs.set(change.name, { base: keeper, isEvicted: true });
-      }
+      for (const entry of entries) this.#noteEntry(entry);
     };
   }
 
-  async #miss(name: string, { base, isEvicted }: Need): Promise<void> {
-    const start = isEvicted ? name : segmentStemOf(name);
-    for (const owner of [this.#clusterId, ...this.#sources]) {
-      if ((await this.#calls.objectsOf(owner, start).next()).done !== true) return;
+  #noteEntry(entry: Entry): void {
+    const base = this.#bases.findLast(({ index }) => index < entry.index);
+    for (const change of bucketChangesIn(entry)) {
+      if (change.type === "based") this.#recorded.push(change.base);
+      if (change.type === "copied") this.#sources = [];
+      if (change.type === "stored" && base) {
+        this.#stored.set(change.stored.name, { base, stored: change.stored });
+      }
+      if (change.type !== "evict") continue;
+      // An eviction has no effect after a trim. Its object stays as long as this base does.
+      const need = this.#needs.get(change.name) ?? this.#stored.get(change.name);
+      if (need) this.#needs.set(change.name, { ...need, local: undefined });
     }
-    const { key } = objectOf(this.#clusterId, name, 0);
-    if (await this.#exists(base.end)) this.#faults.set(key, new MissingObject(key).what);
+    for (const stored of rewrittenIn(entry)) {
+      // Only a later base can show that a rewrite had no effect.
+      const isUsed = base === this.#bases.at(-1) || this.#retired.has(stored.name);
+      if (base && isUsed && !this.#needs.has(stored.name)) {
+        this.#needs.set(stored.name, { base, stored });
+      }
+    }
+  }
+
+  /** Looks for a segment wherever a restore would. @throws DamageError */
+  async #lookAgain({ stored, local }: Need): Promise<void> {
+    const owners = [this.#clusterId, ...this.#sources] as const;
+    if (local !== undefined) {
+      await downloadSegment(this.#calls, owners, local);
+      return;
+    }
+    for (const owner of owners) {
+      const object = objectOf(owner, stored.name, objectBytesOf(stored));
+      const damage = await this.#calls.check(object).catch(asDamage);
+      if (damage === undefined) return;
+      if (!(damage instanceof MissingObject)) throw damage;
+    }
+    throw new MissingObject(`${this.#clusterId}/${stored.name}`);
   }
 
   async #exists({ name }: Pick<ClusterObject, "name">): Promise<boolean> {
@@ -153,7 +203,7 @@ class Checker {
   }
 
   /** A late request can leave an end marker without parts. No entry records such a base. */
-  #checkBases({ whole, broken }: Bases): void {
+  #checkBases({ whole, broken }: Catalog): void {
     for (const id of this.#recorded) {
       const isIt = ({ index, term }: BaseId): boolean => index === id.index && term === id.term;
       // The oldest bases may have expired.
@@ -166,26 +216,33 @@ class Checker {
 
   /** Finds missing parts of bases and holes in the journal. @returns The number of gaps. */
   async #checkChain(): Promise<number> {
-    const runs: JournalRun[] = [];
-    for await (const object of journalOf(this.#calls, this.#clusterId)) addToRuns(runs, object);
-    // After the journal, because a cluster deletes a base before the entries that follow it.
-    const { whole, broken } = await basesOf(this.#calls, this.#clusterId);
-    this.#checkBases({ whole, broken });
-    let [reached, gapCount] = [whole[0]?.index ?? Infinity, 0];
-    for (const { first, last } of runs) {
-      const next = whole.find(({ index }) => index >= first - 1);
+    const catalog = await catalogOf(this.#calls, this.#clusterId);
+    const { plan, broken, forks } = catalog;
+    this.#checkBases(catalog);
+    let gapCount = 0;
+    for (const { first, last, nextBase } of plan.holes) {
       // A base that has come since the start of the check may follow a gap.
-      const isGap = next !== undefined && (this.#starts.get(next.index) ?? Infinity) >= first - 1;
-      if (first > reached + 1 && isGap) gapCount += 1;
-      else if (first > reached + 1) {
-        const what = `the entries ${reached + 1} to ${first - 1} are missing`;
-        this.#faults.set(`${this.#clusterId}/journal/${reached + 1}`, what);
+      if (nextBase && (this.#starts.get(nextBase.index) ?? Infinity) >= last) gapCount += 1;
+      else {
+        const what = `the entries ${first} to ${last} are missing`;
+        this.#faults.set(`${this.#clusterId}/journal/${first}`, what);
       }
-      reached = Math.max(reached, last);
     }
-    if (whole.length === 0 && runs.length > 0) {
-      this.#faults.set(`${this.#clusterId}/bases/`, "the journal has no complete base");
+    const { damage } = broken.find(({ index }) => index === plan.lastIndex) ?? {};
+    if (!plan.reachesEnd && damage !== undefined) this.#faults.set(damage.file, damage.what);
+    if (plan.starts.length === 0 || this.#bases.length === 0) {
+      const what = plan.lastIndex > 0 ? "the journal has no complete base" : noBackup;
+      this.#faults.set(`${this.#clusterId}/bases/`, what);
     }
+    for (const fork of forks) this.#faults.set(fork.keys[1], forkText(fork));
     return gapCount;
   }
+}
+
+/** The objects with which an entry replaces evicted segments. */
+function rewrittenIn({ data }: Entry): StoredSegment[] {
+  const header = readHeader(data, 0);
+  if (header?.kind !== frameKinds.cleaning) return [];
+  const changes = decodeCommand(data, header) as CleaningChange[];
+  return changes.flatMap((change) => (change.type === "rewrite" ? (change.stored ?? []) : []));
 }

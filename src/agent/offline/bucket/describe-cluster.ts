@@ -3,16 +3,19 @@
  *
  * It goes by the names of the objects, and reads only a few of them. check-bucket.ts reads all.
  */
-import { journalRangeOf } from "../../../storage/bucket/objects.js";
+import { planRestore } from "../../../storage/bucket/restore-plan.js";
+import type { JournalRun } from "../../../storage/bucket/restore-plan.js";
+import { allSegments } from "../../../storage/checkpoint/checkpoint.js";
+import type { Checkpoint } from "../../../storage/checkpoint/checkpoint.js";
 import { DamageError } from "../../../storage/damage.js";
-import { basesOf } from "./backup-catalog.js";
-import { asDamage } from "./bucket-calls.js";
-import type { BucketCalls } from "./bucket-calls.js";
+import { catalogOf, clustersIn, openBase } from "./backup-catalog.js";
+import type { Catalog } from "./backup-catalog.js";
+import { asDamage, objectOf } from "./bucket-calls.js";
+import type { BucketCalls, ClusterObject } from "./bucket-calls.js";
+import { isInFork } from "./histories.js";
+import type { Fork } from "./histories.js";
 import { entriesIn, stampOf } from "./journal-reading.js";
-import type { JournalObject } from "./journal-reading.js";
-
-/** The last objects of a journal may have only entries without a time, from elections. */
-const tailCountMax = 16;
+import { segmentStemOf } from "./segment-objects.js";
 
 /** Every time in it can be restored. */
 export interface TimeSpan {
@@ -26,65 +29,119 @@ export interface ClusterDescription {
   readonly spans: readonly TimeSpan[];
   /** The newest time in the backup, even if it can't be restored. */
   readonly newestMs: number | undefined;
+  /** The cluster that it was restored or recovered from. Releases before 0.5.0 didn't note it. */
+  readonly fromClusterId: string | undefined;
+  /** Only without a base: the clusters that have the same segments, as after a restore. */
+  readonly sharesWith: readonly string[];
+  /** The former clusters whose objects it hasn't all copied yet. */
+  readonly needs: readonly string[];
+  /** How many segments of the newest base have no object below this cluster's id. */
+  readonly missingCount: number;
+  readonly forks: readonly Fork[];
   readonly baseCount: number;
   readonly objectCount: number;
   readonly bytes: Readonly<Record<"all" | "segments" | "journal" | "bases", number>>;
-}
-
-/** Objects of the journal without a hole between them. */
-export interface JournalRun {
-  readonly first: number;
-  last: number;
-  /** The ones that reach furthest, in that order. */
-  readonly tail: JournalObject[];
-}
-
-/** Adds the next object of a listing. */
-export function addToRuns(runs: JournalRun[], object: JournalObject): void {
-  const run = runs.at(-1);
-  if (run === undefined || object.first > run.last + 1) {
-    runs.push({ first: object.first, last: object.last, tail: [object] });
-  } else if (object.last > run.last) {
-    run.last = object.last;
-    if (run.tail.push(object) > tailCountMax) run.tail.shift();
-  }
 }
 
 export async function describeCluster(
   calls: BucketCalls,
   clusterId: string,
 ): Promise<ClusterDescription> {
-  const { whole } = await basesOf(calls, clusterId);
   const bytes = { all: 0, segments: 0, journal: 0, bases: 0 };
-  const runs: JournalRun[] = [];
   let objectCount = 0;
-  for await (const object of calls.objectsOf(clusterId)) {
+  const count = (object: ClusterObject): void => {
     objectCount += 1;
     bytes.all += object.bytes;
     const [folder] = object.name.split("/");
     if (folder === "segments" || folder === "journal" || folder === "bases") {
       bytes[folder] += object.bytes;
     }
-    const range = journalRangeOf(object.name);
-    if (range !== undefined) addToRuns(runs, { ...object, ...range });
+  };
+  const catalog = await catalogOf(calls, clusterId);
+  const { whole, inventory, forks } = catalog;
+  /** The newest object of each segment. A leader replaces one that is lost. */
+  const names = new Map<string, string>();
+  for await (const object of calls.objectsOf(clusterId)) {
+    count(object);
+    if (!object.name.startsWith("segments/")) continue;
+    inventory.add(object);
+    names.set(segmentStemOf(object.name), object.name);
   }
+  const state = await newestStateOf(calls, catalog);
+  const segments = state && allSegments(state).flatMap(({ stored }) => stored ?? []);
+  const { length: missingCount } = planRestore(inventory, {
+    bases: [],
+    segments,
+  }).missingSegments.filter(({ name }) => (names.get(segmentStemOf(name)) ?? name) === name);
+  const { sources = [] } = state?.bucket ?? {};
+  const timeOf = async (run: JournalRun | undefined) => lastTimeOf(calls, clusterId, run);
+  const spans = await spansOf(catalog, timeOf);
+  const newestMs = Math.max(await timeOf(inventory.runs.at(-1)), spans.at(-1)?.toMs ?? 0);
+  return {
+    clusterId,
+    spans,
+    newestMs: newestMs > 0 ? newestMs : undefined,
+    fromClusterId: state?.restored?.fromClusterId ?? sources[0],
+    sharesWith: whole.length === 0 ? await sharersOf(calls, clusterId) : [],
+    needs: missingCount > 0 ? sources : [],
+    missingCount,
+    forks,
+    baseCount: whole.length,
+    objectCount,
+    bytes,
+  };
+}
+
+/** The other clusters that have this one's newest segment. Copies keep their names. */
+export async function sharersOf(calls: BucketCalls, clusterId: string): Promise<string[]> {
+  let last: string | undefined;
+  for await (const { name } of calls.objectsOf(clusterId, "segments/")) last = name;
+  const sharers: string[] = [];
+  for (const id of last === undefined ? [] : await clustersIn(calls)) {
+    if (id !== clusterId && (await calls.objectsOf(id, last).next()).done !== true)
+      sharers.push(id);
+  }
+  return sharers;
+}
+
+async function newestStateOf(
+  calls: BucketCalls,
+  { whole }: Catalog,
+): Promise<Checkpoint | undefined> {
+  for (const base of whole.toReversed()) {
+    const opened = await openBase(calls, base).catch(asDamage);
+    if (!(opened instanceof DamageError)) return opened.checkpoint;
+  }
+  return undefined;
+}
+
+async function spansOf(
+  { plan, forks }: Catalog,
+  timeOf: (run: JournalRun | undefined) => Promise<number>,
+): Promise<TimeSpan[]> {
   const spans: TimeSpan[] = [];
   let reached = -1;
-  for (const { index, atMs } of whole) {
+  for (const { base, run, lastIndex } of plan.starts) {
+    const { index, atMs } = base;
+    if (isInFork(forks, index)) continue;
     const before = index <= reached ? spans.pop() : undefined;
-    const run = runs.find(({ first, last }) => first <= index + 1 && index < last);
-    const endMs = before?.toMs ?? (await lastTimeOf(calls, run));
+    // Before a fork, only the base's time is known without reading the journal.
+    const fork = forks.find(({ first }) => index < first && first <= lastIndex);
+    const endMs = before?.toMs ?? (fork === undefined ? await timeOf(run) : atMs);
     spans.push({ fromMs: Math.min(atMs, before?.fromMs ?? atMs), toMs: Math.max(atMs, endMs) });
-    reached = Math.max(reached, run?.last ?? index);
+    reached = Math.max(reached, fork?.first ?? lastIndex);
   }
-  const newestMs = Math.max(await lastTimeOf(calls, runs.at(-1)), spans.at(-1)?.toMs ?? 0);
-  const counts = { baseCount: whole.length, objectCount };
-  return { clusterId, spans, newestMs: newestMs > 0 ? newestMs : undefined, ...counts, bytes };
+  return spans;
 }
 
 /** @returns 0 if no time is found. */
-async function lastTimeOf(calls: BucketCalls, run: JournalRun | undefined): Promise<number> {
-  for (const object of run?.tail.toReversed() ?? []) {
+async function lastTimeOf(
+  calls: BucketCalls,
+  clusterId: string,
+  run: JournalRun | undefined,
+): Promise<number> {
+  for (const listed of run?.tail.toReversed() ?? []) {
+    const object = { ...listed, ...objectOf(clusterId, listed.name, listed.bytes) };
     const entries = await entriesIn(calls, object).catch(asDamage);
     if (entries instanceof DamageError) continue;
     const lastMs = entries.reduce((latest, entry) => Math.max(latest, stampOf(entry)), 0);

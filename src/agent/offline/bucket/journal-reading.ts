@@ -26,7 +26,10 @@ export interface Hole {
   readonly damage?: DamageError | undefined;
 }
 
-export type JournalPiece = Hole | { readonly kind: "entries"; readonly entries: readonly Entry[] };
+export type JournalPiece =
+  | Hole
+  /** An object that wasn't read gives no entries. */
+  | { readonly kind: "entries"; readonly entries: readonly Entry[]; readonly last: number };
 
 /** The objects of a journal, by their first entry. */
 export async function* journalOf(
@@ -55,11 +58,16 @@ export function stampOf({ data }: Entry): number {
   return readHeader(data, 0)?.timestampMs ?? 0;
 }
 
-/** The journal from an entry on. The pieces follow each other without gaps or overlaps. */
+/**
+ * The journal from an entry on. The pieces follow each other without gaps or overlaps.
+ *
+ * @param isNeeded Is asked about each object, in their order, before that object is read.
+ */
 export async function* journalFromEntry(
   calls: BucketCalls,
   clusterId: string,
   firstIndex: number,
+  isNeeded: (range: JournalRange) => boolean,
 ): AsyncGenerator<JournalPiece, void, undefined> {
   let next = firstIndex;
   /** Of the damaged objects so far, the one that reaches furthest. */
@@ -72,7 +80,7 @@ export async function* journalFromEntry(
     for await (const object of journalOf(calls, clusterId)) if (object.last >= next) yield object;
   }
   const read = async (object: JournalObject) =>
-    [object, await entriesIn(calls, object).catch(asDamage)] as const;
+    [object, isNeeded(object) ? await entriesIn(calls, object).catch(asDamage) : []] as const;
   for await (const [{ first, last }, entries] of workAhead(wanted(), read)) {
     if (last < next) continue;
     if (first > next) {
@@ -83,7 +91,7 @@ export async function* journalFromEntry(
       if (last > (bad?.last ?? 0)) bad = { last, damage: entries };
       continue;
     }
-    yield { kind: "entries", entries: entries.slice(next - first) };
+    yield { kind: "entries", entries: entries.slice(next - first), last };
     next = last + 1;
   }
   if (bad !== undefined && bad.last >= next) yield holeTo(bad.last);

@@ -4,6 +4,9 @@
  * The journal has the tombstone of each erasure. If the journal has a hole, later bases list the
  * erasures in it. But only its tombstone has the key, and that is removed after a while. A base
  * also forgets the erasures of a log that was deleted.
+ *
+ * Later bases also say which entries have erasures, so most of the journal before the newest base
+ * isn't read.
  */
 import { present } from "../../../common/assert.js";
 import { cutOut, isHole } from "../../../common/record.js";
@@ -15,12 +18,12 @@ import { batchesIn } from "../../../storage/commit-log/survivors.js";
 import { DamageError } from "../../../storage/damage.js";
 import { frameBytesOf, frameKinds, readHeader } from "../../../storage/frame.js";
 import { openBase } from "./backup-catalog.js";
-import type { Base, Bases } from "./backup-catalog.js";
+import type { Base, Catalog } from "./backup-catalog.js";
 import { asDamage } from "./bucket-calls.js";
 import type { BucketCalls } from "./bucket-calls.js";
 import type { Hole, JournalPiece } from "./journal-reading.js";
 import type { LaterErasure, Replay } from "../replay.js";
-import { downloadSegment, isStored } from "./segment-objects.js";
+import { downloadSegment, isStored, ownersOf } from "./segment-objects.js";
 
 export interface RepeatedErasures {
   readonly repeatedCount: number;
@@ -33,43 +36,59 @@ export interface RepeatedErasures {
 export interface LaterErasuresParts {
   readonly calls: BucketCalls;
   readonly clusterId: string;
-  readonly bases: Bases;
+  readonly catalog: Catalog;
   readonly replay: Replay;
   /** An entry that can't be applied. Its erasure may be the reason, so it isn't repeated. */
   readonly beforeEntry?: number | undefined;
 }
+
+type Range = Pick<Hole, "first" | "last">;
 
 export class LaterErasures {
   readonly #parts: LaterErasuresParts;
   readonly #holes: Hole[] = [];
   /** For each erasure in a hole, by log and offset: true once it's repeated. */
   readonly #inHoles = new Map<string, boolean>();
+  /** The entries that are still to be read. The earliest are last. */
+  readonly #ranges: Range[];
   #index: number;
   #count = 0;
-  #hasSkipped = false;
+  #hasSkipped: boolean;
 
   /** Call this when the replay has reached its time. */
-  constructor(parts: LaterErasuresParts) {
+  static async open(parts: LaterErasuresParts): Promise<LaterErasures> {
+    return new LaterErasures(parts, await rangesToRead(parts));
+  }
+
+  private constructor(parts: LaterErasuresParts, ranges: readonly Range[]) {
     this.#parts = parts;
     this.#index = parts.replay.index;
+    this.#ranges = ranges.toSorted((one, other) => other.first - one.first);
+    // Of two versions of an entry, only one is read.
+    this.#hasSkipped = parts.catalog.forks.some(({ last }) => last > this.#index);
+  }
+
+  /** True if an object may have an erasure. Ask in the order of the journal. */
+  needs({ first, last }: Range): boolean {
+    while ((this.#ranges.at(-1)?.last ?? Infinity) < first) this.#ranges.pop();
+    return (this.#ranges.at(-1)?.first ?? 0) <= last;
   }
 
   /** Takes the next piece of the journal. */
   async add(piece: JournalPiece): Promise<void> {
+    this.#index = piece.last;
     if (piece.kind === "hole") {
       this.#holes.push(piece);
-      this.#index = piece.last;
       return;
     }
     for (const entry of piece.entries) {
       for (const erasure of this.#repeatableIn(entry)) await this.#repeat(erasure);
     }
-    this.#index = piece.entries.at(-1)?.index ?? this.#index;
   }
 
   /** Call this after the last piece. */
   async finish(): Promise<RepeatedErasures> {
-    const { whole } = this.#parts.bases;
+    const { whole } = this.#parts.catalog;
     const last = whole.at(-1)?.index ?? 0;
     if (last > this.#index) this.#holes.push({ kind: "hole", first: this.#index + 1, last });
     for (const base of whole) {
@@ -112,7 +131,7 @@ export class LaterErasures {
     for (const row of rows) this.#inHoles.set(idOf(row), false);
     const open = rows.filter(({ purged }) => purged === undefined);
     if (open.length === 0) return;
-    const owners = [clusterId, ...(checkpoint.bucket?.sources ?? [])] as const;
+    const owners = ownersOf(clusterId, checkpoint);
     for (const ref of allSegments(checkpoint)) {
       const here = open.filter(
         ({ log, offset }) => log === ref.log && ref.baseOffset <= offset && offset < ref.endOffset,
@@ -128,6 +147,27 @@ export class LaterErasures {
       }
     }
   }
+}
+
+/** The entries after the replay that may have an erasure in one of its logs. */
+async function rangesToRead({ calls, catalog, replay }: LaterErasuresParts): Promise<Range[]> {
+  const ranges: Range[] = [];
+  let [first, logs] = [replay.index + 1, replay.logs()];
+  const forkIndex = catalog.forks.find(({ last }) => last >= first)?.first ?? Infinity;
+  for (const base of catalog.whole.filter(({ index }) => first <= index && index < forkIndex)) {
+    const opened = await openBase(calls, base).catch(asDamage);
+    if (opened instanceof DamageError) continue;
+    const { erasures, named, bucket } = opened.checkpoint;
+    const alive = new Set([0, ...(named?.logs ?? []).map(({ row }) => row.log)]);
+    // A base may also have forgotten erasures that are done.
+    const mayLackSome = logs.some((log) => !alive.has(log)) || (bucket?.cleanIndex ?? 0) >= first;
+    if (mayLackSome) ranges.push({ first, last: base.index });
+    for (const { log, index } of erasures) {
+      if (index >= first && replay.has(log)) ranges.push({ first: index, last: index });
+    }
+    [first, logs] = [base.index + 1, logs.filter((log) => alive.has(log))];
+  }
+  return [...ranges, { first, last: Infinity }];
 }
 
 /** The append of a tombstone has no other condition, so it takes effect if its log exists. */

@@ -4,79 +4,63 @@
  *
  * Invariants:
  * - The result is the whole cluster at one entry, plus a tombstone for each later erasure.
+ * - It never joins two histories (histories.ts).
  * - It never ends earlier than was asked for, unless the backup itself ends there.
  * - The new cluster has its own copies of the objects that it needs, because the original may be
  *   alive and delete them. Nothing is written or deleted outside the new cluster's id.
  */
-import { present } from "../../../common/assert.js";
-import type { Entry } from "../../../raft/index.js";
 import { withInheritedObjects } from "../../../storage/bucket/bucket-state.js";
+import type { Bucket } from "../../../storage/bucket/bucket.js";
 import { basePartOf } from "../../../storage/bucket/objects.js";
-import { allSegments, isLocal } from "../../../storage/checkpoint/checkpoint.js";
+import { allSegments } from "../../../storage/checkpoint/checkpoint.js";
 import type { Checkpoint } from "../../../storage/checkpoint/checkpoint.js";
-import { bytesIn, isEvicted, logDirectory } from "../../../storage/commit-log/segment.js";
-import { namedDirectory } from "../../../storage/commit-log/segment.js";
+import { isEvicted } from "../../../storage/commit-log/segment.js";
 import type { SegmentRef } from "../../../storage/commit-log/segment.js";
 import { DamageError } from "../../../storage/damage.js";
 import { badEntryPage, badEntryText, EntryError } from "../../../storage/entry-error.js";
 import { foundCluster, founded, whileLocked } from "../founding.js";
 import type { FoundingParts, RestoredIds } from "../founding.js";
 import type { RestoreRoom } from "../restore-room.js";
-import { writeCluster } from "../restore-writing.js";
-import { basesOf, chooseCluster, openBase, timeText, UnreachableTime } from "./backup-catalog.js";
-import type { Base, Bases } from "./backup-catalog.js";
-import { asDamage, BucketCalls } from "./bucket-calls.js";
+import { catalogOf, chooseCluster, timeText, UnreachableTime } from "./backup-catalog.js";
+import type { Base, Catalog } from "./backup-catalog.js";
+import { BucketCalls } from "./bucket-calls.js";
 import type { BucketCallsParts } from "./bucket-calls.js";
 import { forgetCluster } from "./forget-cluster.js";
-import { journalFromEntry, stampOf } from "./journal-reading.js";
-import type { Hole } from "./journal-reading.js";
-import { LaterErasures } from "./later-erasures.js";
-import type { RepeatedErasures } from "./later-erasures.js";
-import { Replay } from "../replay.js";
-import { copySegments, downloadSegment, isStored } from "./segment-objects.js";
-import { workAhead } from "./work-ahead.js";
+import { forkText, isInFork } from "./histories.js";
+import type { Fork } from "./histories.js";
+import { givenUp } from "./missing-files.js";
+import type { Reached, RestoreGoal } from "./replay-journal.js";
+import { restoreLogs } from "./restore-logs.js";
+import { copySegments, ownersOf } from "./segment-objects.js";
 
-/** Stamps may fall by this much when another member starts to lead. */
-const clocksApartMsMax = 5000;
+const damageRemedy = "to restore all other records, add --accept-damage";
 
-/** `base` counts bytes, `copies` objects, and the others bytes of the journal. */
-export type RestoreStep = "base" | "journal" | "erasures" | "copies";
-
-export interface BucketRestoreParts extends FoundingParts, BucketCallsParts {
+export interface BucketRestoreParts extends FoundingParts, BucketCallsParts, RestoreGoal {
   /** May be missing if the bucket has only one cluster. */
   readonly clusterId?: string | undefined;
-  /** The restore stops before the first entry that is stamped later. */
-  readonly untilMs?: number | undefined;
-  /** The restore stops before the entry with this index at the latest. */
-  readonly beforeEntry?: number | undefined;
   /** The segment size of the new cluster. Default: that of the original. */
   readonly segmentBytes?: number | undefined;
-  /** True to restore even if objects of evicted segments are lost. */
+  /** True to restore even if objects of segments are lost. */
   readonly acceptsDamage?: boolean | undefined;
   /** True to copy the objects of evicted segments without reading them. */
   readonly skipsCheck?: boolean | undefined;
-  readonly onProgress?: ((step: RestoreStep, done: number, all?: number) => void) | undefined;
+  /** True to download evicted segments too. Nothing is written to any bucket then. */
+  readonly isLocal?: boolean | undefined;
+  /** Gets the copies of evicted segments. Its `copy` reads from `bucket`, which is the default. */
+  readonly target?: Bucket | undefined;
 }
 
-interface Replayed {
+export interface RestoredFromBucket extends RestoredIds, Reached {
   readonly checkpoint: Checkpoint;
-  /** The last entry of the original that the state has. */
-  readonly index: number;
-  /** The time of that entry or of the base, whichever is later. */
-  readonly atMs: number;
-  /** True if the backup has nothing later. */
-  readonly isNewest: boolean;
-  /** True if entries that were left out have earlier stamps, because a clock was set back. */
-  readonly hasEarlierStamps: boolean;
-  readonly erasures: RepeatedErasures;
-}
-
-export interface RestoredFromBucket extends RestoredIds, Replayed {
   readonly sourceClusterId: string;
   /** Why an older base was used. */
   readonly passedOver: readonly DamageError[];
   /** The objects of evicted segments that are missing or damaged. Their records are lost. */
   readonly lost: readonly string[];
+  /** The segments that should have got a file, but have no good object. They are holes now. */
+  readonly holes: readonly SegmentRef[];
+  /** Where the histories parted, if the result is the one of two that went further. */
+  readonly fork: Fork | undefined;
 }
 
 /**
@@ -86,39 +70,51 @@ export interface RestoredFromBucket extends RestoredIds, Replayed {
  *   DamageError; BucketError; ProglogError `disk-full`; DiskError; the signal's reason.
  */
 export async function restoreFromBucket(parts: BucketRestoreParts): Promise<RestoredFromBucket> {
-  const { disk, random, skipsCheck = false } = parts;
+  const { disk, random, skipsCheck = false, target = parts.bucket } = parts;
   const calls = new BucketCalls(parts);
   const clusterId = await chooseCluster(calls, parts.clusterId);
-  const bases = await basesOf(calls, clusterId);
-  const usable = basesWithout(basesBefore(bases, parts.untilMs ?? Infinity), parts);
+  const catalog = await catalogOf(calls, clusterId);
+  const usable = outsideForks(
+    catalog,
+    basesWithout(basesBefore(catalog, parts.untilMs ?? Infinity), parts),
+  );
   const ids = { nodeId: random.uuid(), clusterId: random.uuid() };
   const copies = { hasBegun: false };
   const write = async (room: RestoreRoom) => {
-    const source = { ...parts, calls, clusterId, bases, room };
-    const { checkpoint: state, ...replayed } = await fromAny(source, usable);
+    const source = { ...parts, calls, clusterId, catalog, room };
+    const { base, lost: bad, ...replayed } = await restoreLogs(source, usable);
     await checkNotForgotten(calls, clusterId);
+    let state = replayed.checkpoint;
+    if (bad[0] !== undefined) {
+      const { file, what } = bad[0].damage;
+      const fault = `${what}, and ${bad.length} of ${allSegments(state).length} segments are lost`;
+      if (parts.acceptsDamage !== true) throw new DamageError(file, 0, `${fault}; ${damageRemedy}`);
+      state = await givenUp(source, state, bad);
+    }
     const refs = allSegments(state).filter(isEvicted);
     copies.hasBegun = refs.length > 0;
-    const owners = [clusterId, ...(state.bucket?.sources ?? [])] as const;
+    const owners = ownersOf(clusterId, state);
     const onCopied = (count: number): void => parts.onProgress?.("copies", count, refs.length);
-    const wanted = { owners, clusterId: ids.clusterId, refs, skipsCheck, onCopied };
+    const to = target === parts.bucket ? calls : new BucketCalls({ ...parts, bucket: target });
+    const wanted = { to, owners, clusterId: ids.clusterId, refs, skipsCheck, onCopied };
     const lost = copies.hasBegun ? await copySegments(calls, wanted) : [];
     parts.signal?.throwIfAborted();
     if (lost[0] !== undefined && parts.acceptsDamage !== true) {
       const count = `${lost.length} of ${refs.length} evicted segments are missing or damaged`;
-      const remedy = "to restore all other records, add --accept-damage";
-      throw new DamageError(`${clusterId}/${lost[0]}`, 0, `${count}; ${remedy}`);
+      throw new DamageError(`${clusterId}/${lost[0]}`, 0, `${count}; ${damageRemedy}`);
     }
     const { segmentBytes = state.segmentBytes } = parts;
     const checkpoint = founded(parts, ids, { ...withInheritedObjects(state), segmentBytes });
-    return { ...replayed, checkpoint, lost, sourceClusterId: clusterId };
+    const fork = catalog.forks.findLast(({ last }) => last < base.index);
+    const holes = bad.map(({ ref }) => ref);
+    return { ...replayed, checkpoint, lost, holes, fork, sourceClusterId: clusterId };
   };
   try {
     const found = async () => foundCluster(parts, { ids, bytes: 0 }, write);
     return await whileLocked(disk, undefined, found);
   } catch (error) {
-    const { bucket, clock } = parts;
-    const cleaning = new BucketCalls({ bucket, clock, random, patienceMs: 10_000 });
+    const { clock } = parts;
+    const cleaning = new BucketCalls({ bucket: target, clock, random, patienceMs: 10_000 });
     // Why the restore failed matters more. `bucket list` shows what is left.
     if (copies.hasBegun) await forgetCluster(cleaning, ids.clusterId).catch(() => undefined);
     if (!(error instanceof EntryError)) throw error;
@@ -127,6 +123,13 @@ export async function restoreFromBucket(parts: BucketRestoreParts): Promise<Rest
       cause: error,
     });
   }
+}
+
+/** The bases whose history is clear. @throws UnreachableTime without any. */
+function outsideForks({ forks }: Catalog, bases: readonly Base[]): Base[] {
+  const usable = bases.filter(({ index }) => !isInFork(forks, index));
+  if (usable.length > 0 || forks[0] === undefined) return usable;
+  throw new UnreachableTime(`The backup has two histories: ${forkText(forks[0])}.`);
 }
 
 /** The bases that don't include the entry to leave out. @throws UnreachableTime without any. */
@@ -142,7 +145,7 @@ function basesWithout(
 }
 
 /** The bases from which a time can be reached, best first. @throws Without any. */
-function basesBefore({ whole, broken }: Bases, untilMs: number): Base[] {
+function basesBefore({ whole, broken }: Catalog, untilMs: number): Base[] {
   // A base from a clock that was behind has entries that are later than its time.
   const dated = whole.filter(({ atMs }, at) => {
     const beforeMs = whole[at - 1]?.atMs ?? -Infinity;
@@ -170,143 +173,4 @@ async function checkNotForgotten(calls: BucketCalls, clusterId: string): Promise
     if (basePartOf(name)?.part === "end") return;
   }
   throw new UnreachableTime("The backup was deleted during the restore.");
-}
-
-interface Source extends BucketRestoreParts {
-  readonly calls: BucketCalls;
-  readonly clusterId: string;
-  readonly bases: Bases;
-  readonly room: RestoreRoom;
-}
-
-/** Tries one base after the other. The journal has what lies between them. */
-async function fromAny(source: Source, usable: readonly Base[]) {
-  const { disk, bases } = source;
-  const passedOver: DamageError[] = [];
-  for (const base of usable) {
-    const result = await fromBase(source, base).catch((error: unknown) => {
-      if (!(error instanceof UnreachableTime) || passedOver[0] === undefined)
-        return asDamage(error);
-      throw new UnreachableTime(
-        `A base can't be used (${passedOver[0].message}). ${error.message}`,
-      );
-    });
-    if (!(result instanceof DamageError)) {
-      const isPassed = ({ index }: Pick<Base, "index">) =>
-        base.index < index && index <= result.index;
-      const broken = bases.broken.filter(isPassed).map(({ damage }) => damage);
-      return { ...result, passedOver: [...passedOver, ...broken] };
-    }
-    passedOver.push(result);
-    for (const directory of [logDirectory(0), namedDirectory]) await disk.removeTree(directory);
-  }
-  throw present(passedOver[0], "a base was tried");
-}
-
-async function fromBase(source: Source, base: Base): Promise<Replayed> {
-  const replay = await Replay.open(source, await writeBase(source, base));
-  try {
-    const reached = await replayJournal(source, replay, base);
-    return { ...reached, checkpoint: await replay.finish() };
-  } finally {
-    await replay.close();
-  }
-}
-
-/** Writes the local segments of a base. @returns Its state. */
-async function writeBase(source: Source, base: Base): Promise<Checkpoint> {
-  const { calls, disk, signal, onProgress } = source;
-  const { backup, checkpoint } = await openBase(calls, base);
-  const local = allSegments(checkpoint).filter(isLocal);
-  const all = bytesIn(local);
-  source.room.check(all);
-  const owners = [source.clusterId, ...(checkpoint.bucket?.sources ?? [])] as const;
-  const downloads = workAhead(local.filter(isStored), async (ref) =>
-    downloadSegment(calls, owners, ref),
-  );
-  async function* downloaded(): AsyncGenerator<Buffer, void, undefined> {
-    const next = await downloads.next();
-    if (next.done !== true) yield next.value;
-  }
-  const bytesOf = (ref: SegmentRef) => (isStored(ref) ? downloaded() : backup.segment(ref));
-  let done = 0;
-  const beforeWrite = (bytes: number): void => {
-    signal?.throwIfAborted();
-    done += bytes;
-    onProgress?.("base", done, all);
-  };
-  await writeCluster({ disk, bytesOf, beforeWrite }, checkpoint);
-  await backup.finish();
-  return checkpoint;
-}
-
-/** Applies the journal up to the time, and then the erasures in the rest of it. */
-async function replayJournal(source: Source, replay: Replay, base: Base) {
-  const { calls, clusterId, untilMs = Infinity, beforeEntry, signal, onProgress } = source;
-  let [index, atMs, bytes] = [replay.index, base.atMs, 0];
-  let later: LaterErasures | undefined;
-  let hasEarlierStamps = false;
-  const isEarlier = (entry: Entry): boolean =>
-    untilMs < Infinity &&
-    entry.index < (beforeEntry ?? Infinity) &&
-    stampOf(entry) > 0 &&
-    stampOf(entry) < untilMs - clocksApartMsMax;
-  for await (const piece of journalFromEntry(calls, clusterId, index + 1)) {
-    signal?.throwIfAborted();
-    if (piece.kind === "hole") {
-      if (later === undefined) checkReached(source, { index, atMs }, piece);
-      later ??= new LaterErasures({ ...source, replay });
-      await later.add(piece);
-      continue;
-    }
-    for (const entry of later === undefined ? piece.entries : []) {
-      const stampMs = stampOf(entry);
-      if (stampMs > untilMs || entry.index === beforeEntry) {
-        later = new LaterErasures({ ...source, replay });
-        break;
-      }
-      const pause = replay.apply(entry);
-      if (pause !== undefined) await pause;
-      [index, atMs] = [entry.index, Math.max(atMs, stampMs)];
-    }
-    const entries = piece.entries.filter((entry) => entry.index > index);
-    await later?.add({ ...piece, entries });
-    hasEarlierStamps ||= entries.some(isEarlier);
-    for (const { data } of piece.entries) bytes += data.length;
-    onProgress?.(later === undefined ? "journal" : "erasures", bytes);
-  }
-  // Even a base that can't be used shows that the cluster has come that far.
-  const { whole, broken } = source.bases;
-  const last = Math.max(whole.at(-1)?.index ?? 0, broken.at(-1)?.index ?? 0);
-  const isNewest = later === undefined && last <= index;
-  // An entry that has stopped the leader was never uploaded, so the backup may end just before it.
-  if (isNewest && beforeEntry !== undefined && beforeEntry > index + 1) {
-    const fact = `the backup's last entry is ${index}`;
-    throw new UnreachableTime(`--before-entry can't be ${beforeEntry}, because ${fact}.`);
-  }
-  if (later === undefined && !isNewest) {
-    const { damage } = broken.find((one) => one.index === last) ?? {};
-    checkReached(source, { index, atMs }, { kind: "hole", first: index + 1, last, damage });
-  }
-  const erasures = await (later ?? new LaterErasures({ ...source, replay })).finish();
-  return { index, atMs, isNewest, hasEarlierStamps, erasures };
-}
-
-/** @throws UnreachableTime unless the entries before a hole reach the wanted time. */
-function checkReached(
-  { bases, untilMs = Infinity, beforeEntry }: Source,
-  { index, atMs }: Pick<Replayed, "index" | "atMs">,
-  { first, last, damage }: Hole,
-): void {
-  // A base shows that nothing happened between its last entry and its own time.
-  const times = bases.whole.filter((base) => base.index <= index).map((base) => base.atMs);
-  const reachedMs = Math.max(atMs, ...times);
-  if (untilMs <= reachedMs || first === beforeEntry) return;
-  const why = damage === undefined ? "" : ` (${damage.file}: ${damage.what})`;
-  const next = bases.whole.find((base) => base.index > index && base.atMs > untilMs);
-  const then = next === undefined ? "" : `, and the next one is ${timeText(next.atMs)}`;
-  throw new UnreachableTime(
-    `The backup lacks the entries ${first} to ${last}${why}. The last time before them that ` +
-      `can be restored is ${timeText(reachedMs)}${then}. Choose a time with --until.`,
-  );
 }

@@ -4,8 +4,9 @@
  */
 import { crc32 } from "node:zlib";
 
-import { isNotFound } from "../../../storage/bucket/bucket.js";
+import { BucketError, isNotFound } from "../../../storage/bucket/bucket.js";
 import { objectBytesOf } from "../../../storage/bucket/segment-object.js";
+import type { Checkpoint } from "../../../storage/checkpoint/checkpoint.js";
 import { CompressedFile, isCompressed } from "../../../storage/commit-log/compressed-file.js";
 import type { StoredRef } from "../../../storage/commit-log/eviction/remote-segments.js";
 import type { SegmentRef } from "../../../storage/commit-log/segment.js";
@@ -17,6 +18,10 @@ import { workAhead } from "./work-ahead.js";
 
 /** The cluster that is restored, and then those whose objects it may not have copied yet. */
 export type Owners = readonly [own: string, ...sources: string[]];
+
+export function ownersOf(clusterId: string, { bucket }: Checkpoint): Owners {
+  return [clusterId, ...(bucket?.sources ?? [])];
+}
 
 export function isStored(ref: SegmentRef): ref is StoredRef {
   return ref.stored !== undefined;
@@ -75,6 +80,8 @@ function fileOf(path: string, contents: Buffer): DiskFile {
 }
 
 export interface SegmentCopies {
+  /** The place that gets the copies. */
+  readonly to: BucketCalls;
   readonly owners: Owners;
   /** The cluster that gets the copies, under the same names. */
   readonly clusterId: string;
@@ -85,19 +92,19 @@ export interface SegmentCopies {
 }
 
 /**
- * Copies objects inside the bucket, and reads the copies to check them. When this settles, no
+ * Copies objects inside the store, and reads the copies to check them. When this settles, no
  * request is under way.
  *
  * @returns The names of the objects that are missing or damaged.
  */
 export async function copySegments(calls: BucketCalls, copies: SegmentCopies): Promise<string[]> {
-  const { owners, clusterId, refs, skipsCheck, onCopied } = copies;
+  const { to, owners, clusterId, refs, skipsCheck, onCopied } = copies;
   const sizes = new Map(refs.map(({ stored }) => [stored.name, objectBytesOf(stored)]));
   const damaged = new Set<string>();
   const copyAndCheck = async (copy: ClusterObject): Promise<void> => {
     const from = owners.map((owner) => objectOf(owner, copy.name, copy.bytes));
-    await copyAny(calls, from, copy.key);
-    const damage = skipsCheck ? undefined : await calls.check(copy).catch(asDamage);
+    await copyAny({ calls, to }, from, copy.key);
+    const damage = skipsCheck ? undefined : await to.check(copy).catch(asDamage);
     if (damage !== undefined) damaged.add(copy.name);
   };
   const items = Array.from(sizes, ([name, bytes]) => ({
@@ -116,19 +123,29 @@ export async function copySegments(calls: BucketCalls, copies: SegmentCopies): P
   } finally {
     await Promise.allSettled(running);
   }
-  for await (const { name, bytes } of calls.objectsOf(clusterId, "segments/")) {
+  for await (const { name, bytes } of to.objectsOf(clusterId, "segments/")) {
     if (sizes.get(name) === bytes && !damaged.has(name)) sizes.delete(name);
   }
   return [...sizes.keys()];
 }
 
-async function copyAny(calls: BucketCalls, from: readonly ClusterObject[], to: string) {
+async function copyAny(
+  { calls, to }: Readonly<Record<"calls" | "to", BucketCalls>>,
+  from: readonly ClusterObject[],
+  key: string,
+): Promise<void> {
   for (const object of from) {
     try {
-      await calls.copy(object, to);
+      await to.copy(object, key);
       return;
     } catch (error) {
-      if (!isNotFound(error)) throw error;
+      if (isNotFound(error)) continue;
+      if (!(error instanceof BucketError)) throw error;
+      // A store may be unable to copy an object because it's damaged.
+      if ((await calls.check(object).catch(asDamage)) !== undefined) continue;
+      const fact = `The offloaded records can't be copied to ${to.address}.`;
+      const remedy = "To download them, add --local. To copy them elsewhere, use --to-bucket.";
+      throw new BucketError(error.fault, `${fact} ${error.message} ${remedy}`);
     }
   }
 }

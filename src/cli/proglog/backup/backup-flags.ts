@@ -43,6 +43,8 @@ const restoreFlags = {
   "before-entry": { ...text, describe: "From a bucket: the first entry to leave out" },
   "accept-damage": { boolean: true, describe: "From a bucket: go on without lost old segments" },
   "skip-check": { boolean: true, describe: "From a bucket: copy old segments unread" },
+  local: { boolean: true, describe: "From a bucket: download offloaded records too" },
+  "to-bucket": { ...text, describe: "From a bucket: where to copy offloaded records" },
   ...bucketFlags,
   json: { boolean: true, describe: "Print the result as JSON" },
 } as const satisfies Readonly<Record<string, Options>>;
@@ -101,6 +103,8 @@ export const restoreCommand: ProglogCommand = {
       "before-entry",
       "accept-damage",
       "skip-check",
+      "local",
+      "to-bucket",
       ...Object.keys(bucketFlags),
     ];
     const stray = forBuckets.find((flag) => flag in split);

@@ -8,11 +8,12 @@ import { openBucket } from "../../../agent/bucket/open-bucket.js";
 import { chooseCluster, clustersIn } from "../../../agent/offline/bucket/backup-catalog.js";
 import { timeText } from "../../../agent/offline/bucket/backup-catalog.js";
 import { BucketCalls } from "../../../agent/offline/bucket/bucket-calls.js";
-import { checkBucket } from "../../../agent/offline/bucket/check-bucket.js";
+import { checkBucket, noBackup } from "../../../agent/offline/bucket/check-bucket.js";
 import type { BucketCheck } from "../../../agent/offline/bucket/check-bucket.js";
-import { describeCluster } from "../../../agent/offline/bucket/describe-cluster.js";
+import { describeCluster, sharersOf } from "../../../agent/offline/bucket/describe-cluster.js";
 import type { ClusterDescription } from "../../../agent/offline/bucket/describe-cluster.js";
 import { forgetCluster } from "../../../agent/offline/bucket/forget-cluster.js";
+import { forkText } from "../../../agent/offline/bucket/histories.js";
 import { UsageError } from "../../../agent/options/usage-error.js";
 import { bucketLimits } from "../../../service/bucket/limits.js";
 import { counted } from "../../../service/explain/types.js";
@@ -103,8 +104,30 @@ function linesOf(cluster: ClusterDescription): string[] {
   return [
     clusterId,
     ...(times.length > 0 ? times : [noBase]),
+    ...remarksOn(cluster),
     `  size     ${roundBytes(bytes.all)} in ${counted(objectCount, "object")}: ${sizes.join(", ")}`,
   ];
+}
+
+function* remarksOn(cluster: ClusterDescription): Generator<string, void, undefined> {
+  const { fromClusterId, sharesWith, needs, missingCount, forks } = cluster;
+  if (fromClusterId !== undefined) yield `  origin   restored or recovered from ${fromClusterId}`;
+  if (sharesWith.length > 0) yield `  origin   has the same segments as ${sharesWith.join(", ")}`;
+  const segments = counted(missingCount, "segment");
+  if (needs.length > 0) yield `  needs    ${segments} of ${needs.join(", ")}`;
+  else if (missingCount > 0) yield `  fault    lacks ${segments}; run proglog bucket check`;
+  for (const fork of forks) yield `  fault    ${forkText(fork)}`;
+}
+
+/** True for what a restore has copied from an intact backup, if no node has run with it. */
+async function isUnusedCopy(
+  { calls }: Run,
+  one: BucketCheck,
+  all: readonly BucketCheck[],
+): Promise<boolean> {
+  if (one.faults.length !== 1 || one.faults[0]?.what !== noBackup) return false;
+  const sharers = await sharersOf(calls, one.clusterId);
+  return all.some(({ clusterId, faults }) => faults.length === 0 && sharers.includes(clusterId));
 }
 
 async function check(run: Run): Promise<Result> {
@@ -117,8 +140,11 @@ async function check(run: Run): Promise<Result> {
     const onProgress = (bytes: number): void => progress.at(`Checking ${id}`, bytes, undefined);
     checks.push(await checkBucket(calls, id, onProgress));
   }
+  const copies = new Set<string>();
+  for (const one of checks) if (await isUnusedCopy(run, one, checks)) copies.add(one.clusterId);
   const lines = checks.flatMap(({ clusterId, objectCount, bytes, faults, gapCount }) => {
     const read = `${counted(objectCount, "object")}, ${roundBytes(bytes)}`;
+    if (copies.has(clusterId)) return `${clusterId}: ${read}, copies without a backup of their own`;
     const verdict = faults.length === 0 ? "intact" : counted(faults.length, "fault");
     const gaps = gapCount === 0 ? "" : `; ${counted(gapCount, "gap")}, which bucket list shows`;
     return [
@@ -126,7 +152,9 @@ async function check(run: Run): Promise<Result> {
       `${clusterId}: ${read}, ${verdict}${gaps}`,
     ];
   });
-  const isIntact = checks.every(({ faults }) => faults.length === 0);
+  const isIntact = checks.every(
+    ({ clusterId, faults }) => faults.length === 0 || copies.has(clusterId),
+  );
   return [checks, lines, isIntact ? exitCodes.done : exitCodes.couldNot];
 }
 

@@ -7,12 +7,12 @@ import { resolve } from "node:path";
 import { openBucket } from "../../../agent/bucket/open-bucket.js";
 import type { BucketPlace } from "../../../agent/bucket/open-bucket.js";
 import { timeText } from "../../../agent/offline/bucket/backup-catalog.js";
+import { forkText } from "../../../agent/offline/bucket/histories.js";
+import type { RestoreStep } from "../../../agent/offline/bucket/replay-journal.js";
 import { restoreFromBucket } from "../../../agent/offline/bucket/restore-from-bucket.js";
-import type {
-  RestoredFromBucket,
-  RestoreStep,
-} from "../../../agent/offline/bucket/restore-from-bucket.js";
+import type { RestoredFromBucket } from "../../../agent/offline/bucket/restore-from-bucket.js";
 import { UsageError } from "../../../agent/options/usage-error.js";
+import { defaultLogName } from "../../../machine/log-table.js";
 import { counted } from "../../../service/explain/types.js";
 import { countsOf } from "../../../service/logs/cluster-backups.js";
 import { allSegments, isLocal } from "../../../storage/checkpoint/checkpoint.js";
@@ -30,6 +30,7 @@ const stepNames: Readonly<Record<RestoreStep, string>> = {
   base: "Restoring the base",
   journal: "Replaying the journal",
   erasures: "Looking for later erasures",
+  downloads: "Downloading segments",
   copies: "Copying evicted segments",
 };
 
@@ -40,6 +41,9 @@ export interface BucketRestoreOptions extends RestoreOptions {
   readonly beforeEntry: number | undefined;
   readonly acceptsDamage: boolean;
   readonly skipsCheck: boolean;
+  readonly isLocal: boolean;
+  /** The bucket of the new cluster, if it's another one. */
+  readonly toAddress: string | undefined;
 }
 
 /** Adds the flags that only a restore from a bucket has. @throws UsageError */
@@ -61,7 +65,20 @@ export function bucketRestoreOptions(
   const skipsCheck = split["skip-check"] === true;
   const clusterId = textOf(split, "cluster");
   const beforeEntry = integerOf(split, "before-entry", { min: 1, max: Number.MAX_SAFE_INTEGER });
-  return { ...options, place, clusterId, untilMs, beforeEntry, acceptsDamage, skipsCheck };
+  const target = { isLocal: split["local"] === true, toAddress: textOf(split, "to-bucket") };
+  if (target.isLocal && (skipsCheck || target.toAddress !== undefined)) {
+    throw new UsageError("--local copies nothing; use it without --to-bucket and --skip-check.");
+  }
+  return {
+    ...options,
+    ...target,
+    place,
+    clusterId,
+    untilMs,
+    beforeEntry,
+    acceptsDamage,
+    skipsCheck,
+  };
 }
 
 /**
@@ -78,10 +95,15 @@ export async function restoreBucket(
   const { print, note } = surroundings;
   const { place, clusterId, untilMs, beforeEntry, acceptsDamage, skipsCheck, ...plain } = options;
   const bucket = await openBucket(place);
+  const { toAddress: address } = options;
+  const target =
+    address === undefined ? bucket : await openBucket({ ...place, address }, place.address);
   const restored = await intoDirectory(plain, surroundings, async (parts, progress) =>
     restoreFromBucket({
       ...parts,
       bucket,
+      target,
+      isLocal: options.isLocal,
       clusterId,
       untilMs,
       beforeEntry,
@@ -98,9 +120,16 @@ export async function restoreBucket(
 
 /** Notes about results that the user may not expect. */
 function* notesOf(
-  { checkpoint, passedOver, isNewest, hasEarlierStamps, atMs, erasures, lost }: RestoredFromBucket,
+  restored: RestoredFromBucket,
   options: BucketRestoreOptions,
 ): Generator<string, void, undefined> {
+  const { checkpoint, passedOver, isNewest, hasEarlierStamps, atMs, erasures, lost } = restored;
+  for (const { log, from, to } of holesOf(restored)) {
+    yield `The records ${from} to ${to - 1} of the log ${log} are lost. Their offsets are holes now.`;
+  }
+  if (restored.fork !== undefined) {
+    yield `In the backup, ${forkText(restored.fork)}. This is the history that went further.`;
+  }
   for (const { file, what } of passedOver) yield `An older base was used. ${file}: ${what}.`;
   if (lost[0] !== undefined) {
     const reads = "Reads of their records get data-damaged, until retention removes them.";
@@ -129,24 +158,36 @@ function* notesOf(
   if (options.skipsCheck && !isAllLocal) {
     yield "The evicted segments weren't read. To find damage in them, run proglog bucket check.";
   }
+  if (options.isLocal) return;
   yield isAllLocal
     ? "Start every node with the same --bucket, or the new cluster has no backup."
     : "Start every node with the same --bucket, because some records are only there.";
+}
+
+/** The offsets that were given up, each from `from` up to before `to`. */
+function holesOf({ checkpoint, holes }: RestoredFromBucket) {
+  const names = new Map(checkpoint.named?.logs.map(({ row }) => [row.log, row.name]));
+  return holes.map(({ log, baseOffset: from, endOffset: to }) => ({
+    log: names.get(log) ?? defaultLogName,
+    from,
+    to,
+  }));
 }
 
 function jsonOf(restored: RestoredFromBucket, { dataDir }: BucketRestoreOptions): string {
   const { clusterId, nodeId, checkpoint, sourceClusterId, atMs, erasures } = restored;
   const source = { backupClusterId: sourceClusterId, takenAt: timeText(atMs), erasures };
   const own = { dataDir: resolve(dataDir), clusterId, nodeId };
-  return JSON.stringify({ ...own, ...countsOf(checkpoint), ...source });
+  return JSON.stringify({ ...own, ...countsOf(checkpoint), ...source, holes: holesOf(restored) });
 }
 
-function lineOf(restored: RestoredFromBucket, { dataDir, place }: BucketRestoreOptions): string {
+function lineOf(restored: RestoredFromBucket, options: BucketRestoreOptions): string {
+  const { dataDir, place, toAddress: address = place.address } = options;
   const { clusterId, checkpoint, atMs } = restored;
-  const { address, endpoint, region } = place;
+  const { endpoint, region } = place;
   const flags = { bucket: address, "bucket-endpoint": endpoint, "bucket-region": region };
   const words = Object.entries(flags).flatMap(([flag, value]) =>
-    value === undefined ? [] : [`--${flag}`, quoted(value)],
+    value === undefined || options.isLocal ? [] : [`--${flag}`, quoted(value)],
   );
   const what = `${countsText(countsOf(checkpoint))}, as of ${timeText(atMs)}`;
   const next = [startLine(dataDir), ...words].join(" ");

@@ -3,6 +3,7 @@ import { BucketCalls } from "../../../../../src/agent/offline/bucket/bucket-call
 import { restoreFromBucket } from "../../../../../src/agent/offline/bucket/restore-from-bucket.js";
 import type { BucketRestoreParts } from "../../../../../src/agent/offline/bucket/restore-from-bucket.js";
 import { present } from "../../../../../src/common/assert.js";
+import type { Clock } from "../../../../../src/common/clock.js";
 import type { LogSettings } from "../../../../../src/common/api/log-description.js";
 import type { Disk } from "../../../../../src/storage/disk/disk.js";
 import { SeededRandom } from "../../../../../src/testing/seeded-random.js";
@@ -87,7 +88,7 @@ export async function startSource(settings: LogSettings = {}, given: BucketClust
 /** Starts a cluster of one node whose directory `write` fills. */
 export async function startWith<Result>(
   store: SimulatedStore | undefined,
-  write: (disk: Disk) => Promise<Result>,
+  write: (disk: Disk, clock: Clock) => Promise<Result>,
 ) {
   let isWritten = false;
   const optionsOf = () => (isWritten && store ? {} : { bucket: undefined });
@@ -97,7 +98,7 @@ export async function startWith<Result>(
   const { disk } = present(nodes.get("n1"), "the cluster has a node");
   const emptied = async (): Promise<Result> => {
     for (const name of await disk.list("")) await disk.removeTree(name);
-    return write(disk);
+    return write(disk, time.clock);
   };
   const restored = await time.wait(emptied());
   isWritten = true;
