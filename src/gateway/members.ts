@@ -5,10 +5,10 @@
  * addition, a gateway regularly asks each member for its local status. The answers may be outdated.
  * If a request goes to the wrong member as a result, that member says so.
  *
- * Invariants: this object serves one cluster, the first that a vote has chosen (ADR-0057). All calls
- * name that cluster, and nodes of other clusters refuse the calls. If another cluster wins a later
- * vote, the gateway starts over with a new object. Apart from votes, at most one status request per
- * address is in flight.
+ * Invariants: this object serves one cluster, the first that a vote has chosen (ADR-0057). All
+ * calls name that cluster, and nodes of other clusters refuse the calls. If another cluster wins a
+ * later vote, the gateway starts over with a new object. Apart from votes, at most one status
+ * request per address is in flight.
  */
 import type { ClientChannels } from "../client/grpc/node-calls.js";
 import { Servers } from "../client/grpc/servers.js";

@@ -323,7 +323,9 @@ export class Servers {
     return new ProglogError("unavailable", detail, options);
   }
 
-  /** Asks a node for the members. @throws ProglogError, also if its cluster isn't the chosen one. */
+  /**
+   * Asks a node for the members. @throws ProglogError, also if its cluster isn't the chosen one.
+   */
   async #listAt(address: string, timeoutMs: number): Promise<ServerList> {
     const { ask } = this.#parts;
     const list = await ask(address, timeoutMs).catch(async (error: unknown) => {

@@ -95,7 +95,7 @@ export class CompactionPass {
     const first = Math.max(from, replica.logs.boundsOf(log).startOffset - 1);
     const keysReached = this.reached;
     for (let next = first; next < to;) {
-      next = await rewriter.rewriteAt(log, next, choice);
+      next = await rewriter.rewriteOrMakeRoom(log, { from: next, to }, choice);
       this.reached =
         keysReached + (offset - keysReached) * Math.min(1, (next - first) / (to - first));
     }

@@ -4,7 +4,7 @@
  *
  * Invariants: a log has one plan under way at a time, so its generations rise. Records are removed
  * in the order of their offsets, so a pass that is cut short leaves no older record of a key
- * without the newer ones. Only a full disk makes a pass skip segments (compaction-pass.ts).
+ * without the newer ones. Only a full disk makes a pass skip segments (`rewriteOrMakeRoom`).
  * Asserted in `rewriteAt` and `#plan`.
  */
 import { assert, present } from "../../common/assert.js";
@@ -130,6 +130,34 @@ export class Rewriter {
     await ending;
     if (this.#planning.get(log) === ending) this.#planning.delete(log);
     return rewriting;
+  }
+
+  /**
+   * Like `rewriteAt`. If the disk has no room for the new segment, it first rewrites the later ones
+   * of the range, which may be outdated and need none. Their tombstones stay, because older records
+   * of their keys are still there.
+   */
+  async rewriteOrMakeRoom(
+    log: number,
+    { from, to }: Readonly<Record<"from" | "to", number>>,
+    choice: Choice,
+  ): Promise<number> {
+    const tryAt = async (offset: number, chosen: Choice): Promise<number | undefined> =>
+      this.rewriteAt(log, offset, chosen).catch((error: unknown) => {
+        if (error instanceof ProglogError && error.code === "disk-full") return undefined;
+        throw error;
+      });
+    const reached = await tryAt(from, choice);
+    if (reached !== undefined) return reached;
+    const { logs } = this.#parts.replica;
+    const after = (offset: number): number =>
+      (logs.has(log) ? logs.sealedFrom(log, offset + 1, 1)[0]?.baseOffset : undefined) ?? to;
+    const judge: Choice["judge"] = (...record) =>
+      choice.judge(...record) === "remove" ? "remove" : "keep";
+    for (let next = after(from); next < to;) {
+      next = (await tryAt(next, { settings: choice.settings, judge })) ?? after(next);
+    }
+    return this.rewriteAt(log, from, choice);
   }
 
   async #rewriteAt(log: number, offset: number, choice: Choice): Promise<number> {

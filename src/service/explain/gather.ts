@@ -238,7 +238,7 @@ export function combineExplanations(own: Explanation, answers: readonly Answer[]
   const base = further.reduce((best, next) => (next.term > best.term ? next : best), first ?? own);
   const hasLeader = first !== undefined;
   const answered = new Set(said.map(({ node }) => node.id));
-  const stuck = all.flatMap(ownFindings).filter(({ code }) => code === "member-stuck");
+  const stuck = all.flatMap((one) => one.findings).filter(({ code }) => code === "member-stuck");
   const findings = [
     ...base.findings.filter(({ code, member }) => {
       // The leader would advise to wait.

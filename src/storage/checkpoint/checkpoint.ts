@@ -140,8 +140,8 @@ export interface Checkpoint extends Rows {
   readonly clusterId: string;
   /**
    * Only if a restore or a recovery has founded the cluster: the position of its first new record,
-   * and the number that it adds to a term to get Kafka's leader epoch. From format 5 on, it also has
-   * the id of the cluster whose state it took.
+   * and the number that it adds to a term to get Kafka's leader epoch. From format 5 on, it also
+   * has the id of the cluster whose state it took.
    */
   readonly restored?:
     | { readonly position: number; readonly leaderEpoch: number; readonly fromClusterId?: string }

@@ -139,3 +139,12 @@ test("a follower without room for a rewrite isn't ready, and isn't said to catch
     detail: "its disk is full",
   });
 });
+
+test("compaction frees outdated segments first if the oldest one has no room", async () => {
+  const keyOf = (at: number): string => `k${at < 60 ? at : at % 3}`;
+  const { node, set, compact, read } = await filled({ nodes: 1, keyOf });
+  leaveRoom(node, 0.7);
+  await set({ compact: true });
+  await compact();
+  expect(await read()).toHaveLength(60);
+});
