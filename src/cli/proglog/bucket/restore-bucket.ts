@@ -93,9 +93,9 @@ export async function restoreBucket(
   timeoutMs: number,
 ): Promise<void> {
   const { print, note } = surroundings;
-  const { place, clusterId, untilMs, beforeEntry, acceptsDamage, skipsCheck, ...plain } = options;
+  const { place, clusterId, untilMs, beforeEntry, acceptsDamage, skipsCheck, ...rest } = options;
+  const { isLocal, toAddress: address, ...plain } = rest;
   const bucket = await openBucket(place);
-  const { toAddress: address } = options;
   const target =
     address === undefined ? bucket : await openBucket({ ...place, address }, place.address);
   const restored = await intoDirectory(plain, surroundings, async (parts, progress) =>
@@ -103,7 +103,7 @@ export async function restoreBucket(
       ...parts,
       bucket,
       target,
-      isLocal: options.isLocal,
+      isLocal,
       clusterId,
       untilMs,
       beforeEntry,
