@@ -19,7 +19,7 @@ import type { Deadline } from "./retries.js";
 export const defaultLogName = "default";
 
 /** The part of a description that a table needs. */
-export type Removals = Pick<LogDescription, "compact" | "purgeCount">;
+export type Removals = Pick<LogDescription, "compact" | "purgeCount" | "tombstoneMs">;
 
 export class LogLookup {
   readonly name: string;

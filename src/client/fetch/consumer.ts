@@ -158,12 +158,12 @@ export class HttpConsumer {
 
   async *#fromNext(loop: CursorLoop | undefined): Groups {
     const { servers, clock, random } = this.#parts;
-    const { signal, limit } = this.#range;
+    const { signal, limit, purgeCount } = this.#range;
     let better: string | undefined;
     const failed = new Set<string>();
     for (;;) {
       limit.start(this.#next);
-      const isConfirmed = this.#failures === 0 || this.#range.follow;
+      const isConfirmed = this.#failures === 0 || this.#range.follow || purgeCount !== undefined;
       const consistency = isConfirmed ? this.#range.consistency : "local";
       const stream = this.#open(better ?? servers.untried(failed), consistency);
       better = undefined;

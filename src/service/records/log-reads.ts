@@ -253,7 +253,9 @@ export class LogReads {
     // If the start doesn't depend on the end, records are served at once, even if nobody can
     // confirm the end. But a node that lags could still have the start of a key's erased history.
     const isHistory = !follow && match !== undefined && needsIndex(match) && "key" in match;
-    if (startsFromEnd(request) || isHistory) await untilEndKnown();
+    // A table's load and a backup must not see records that were removed before they began.
+    const isLoad = !follow && request.purgeCount !== undefined;
+    if (startsFromEnd(request) || isHistory || isLoad) await untilEndKnown();
     else untilEndKnown().catch(() => undefined);
     let offset = await this.#startOf(request);
     if (offset < this.#log.records.startOffset) offset = this.#startAgain(request.from, offset);

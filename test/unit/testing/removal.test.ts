@@ -123,3 +123,23 @@ test.each([undefined, "k"])("a table that lags loads again (prefix: %s)", async 
     expect(table.size).toBe(3);
   });
 });
+
+test("a table loads while tombstones keep expiring", async () => {
+  await TestCluster.run({ nodes: 1, seed: 1 }, async (cluster) => {
+    const log = cluster.client().log("people", { create: { keys: true, tombstoneMs: 12_000 } });
+    for (let nth = 0; nth < 40; nth += 1)
+      await log.produce("x".repeat(200_000), { key: `k${nth}` });
+    for (let nth = 0; nth < 40; nth += 1) {
+      await log.erase(`visitor-${nth}`);
+      await cluster.advance(300);
+    }
+    cluster.network({ delayMs: [40, 40] });
+    const table = await log.table();
+    await table.close();
+    expect(table.size).toBe(40);
+    expect([await log.read(40), await log.read(79)].map(({ isRemoved }) => isRemoved)).toEqual([
+      true,
+      undefined,
+    ]);
+  });
+});

@@ -22,7 +22,7 @@ import type { Consistency, ConsumeOptions } from "../../../client/core/options/r
 import type { RecordLoop } from "../../../client/grpc/client-log.js";
 import type { ConsumedRecord } from "../../../client/grpc/record.js";
 import { containsBytesMax } from "../../../common/api/keys.js";
-import { topicOf } from "../../../common/api/log-description.js";
+import { partitionName, topicOf } from "../../../common/api/log-description.js";
 import { withDetails } from "../../../common/api/record-details.js";
 import { isStub } from "../../../common/api/removal.js";
 import { present } from "../../../common/assert.js";
@@ -211,6 +211,7 @@ class Consumption {
     await this.#committed;
     if (failure === undefined) {
       this.#tellIfNone();
+      await this.#tellIfCompacted();
       return exitCodes.done;
     }
     this.#tellHowToContinue();
@@ -274,7 +275,8 @@ class Consumption {
     const { topic, cursor, exclusive, follow } = this.#plan;
     const loops = this.#ranges.map((range) => {
       const place = cursor === undefined ? { from: range.from } : { cursor, exclusive };
-      const to = range.bounds?.end;
+      // Compaction may replace a record with one beyond the end. Without `to`, the node reads on.
+      const to = follow || range.hasOwnEnd === true ? range.bounds?.end : undefined;
       return this.#loop(range, { ...place, to, follow: follow && topic === undefined });
     });
     const old = byTime(loops, () => this.#patience.resume());
@@ -303,6 +305,22 @@ class Consumption {
     if (this.#plan.search === undefined) return `${this.#count} records written`;
     const { passed, all } = countsOf(this.#ranges);
     return `${passed} of ${all} ${this.#unit} searched, ${this.#count} found`;
+  }
+
+  /** A range lacks the keys whose records compaction has replaced with ones beyond its end. */
+  async #tellIfCompacted(): Promise<void> {
+    const { logName, timeoutMs, surroundings } = this.#session;
+    const { topic = logName, consistency, limit } = this.#plan;
+    const cut = this.#ranges.filter(({ hasOwnEnd }) => hasOwnEnd === true);
+    if (cut.length === 0 || this.#count >= limit) return;
+    const waitMs = consistency === "local" ? leaderlessMs : timeoutMs;
+    const logs = await logsWithHoles(topic, { ...this.#session, timeoutMs: waitMs });
+    const mayLackKeys = ({ partition = 0, bounds }: Range): boolean => {
+      const now = logs.get(partitionName(topic, partition));
+      return now?.compact === true && bounds !== undefined && now.endOffset > bounds.end;
+    };
+    if (!cut.some(mayLackKeys)) return;
+    surroundings.complain("The log is compacted, so keys with a later record may be missing.");
   }
 
   /** Without a word, a search that finds nothing would look like one that hasn't run. */
@@ -387,7 +405,9 @@ async function rangesOf(
   return fewAtOnce(ranges, async (given, at) => {
     const known = { ...given, hasHoles: holed?.has(names[at] ?? "") === true };
     const range = { ...known, from: await pastHoles(known, known.from, limits) };
-    return isBounded ? bounded(range, tos?.[at] ?? "latest", limits) : range;
+    const to = tos?.[at] ?? "latest";
+    const hasOwnEnd = to !== "latest" || isCountFromEnd(given.from);
+    return isBounded ? bounded({ ...range, hasOwnEnd }, to, limits) : range;
   });
 }
 

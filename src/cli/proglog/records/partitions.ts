@@ -4,6 +4,7 @@
  * Both use the list of logs, which every release with topics has.
  */
 import { partitionName, topicOf } from "../../../common/api/log-description.js";
+import type { LogDescription } from "../../../common/api/log-description.js";
 import { mayHaveHoles } from "../../../common/api/record-count.js";
 import { ProglogError } from "../../../common/errors.js";
 import type { Session } from "../command.js";
@@ -40,14 +41,17 @@ export async function partitionsOf(
 }
 
 /** The logs of a topic that may have holes, by name. Empty if the cluster can't list them. */
-export async function logsWithHoles(topic: string, session: Session): Promise<Set<string>> {
+export async function logsWithHoles(
+  topic: string,
+  session: Session,
+): Promise<Map<string, LogDescription>> {
   const { client, timeoutMs, stopping: signal } = session;
   try {
     const logs = await client.logs({ prefix: topic, timeoutMs, signal });
-    return new Set(logs.filter(mayHaveHoles).map(({ name }) => name));
+    return new Map(logs.filter(mayHaveHoles).map((log) => [log.name, log]));
   } catch (error) {
     // The command still works without a leader. It then counts offsets.
-    if (error instanceof ProglogError) return new Set();
+    if (error instanceof ProglogError) return new Map();
     throw error;
   }
 }

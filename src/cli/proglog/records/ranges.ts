@@ -30,6 +30,8 @@ export interface Range {
   readonly hasHoles?: boolean;
   /** The offsets at which the range starts and ends; undefined if they weren't looked up. */
   readonly bounds?: { readonly start: number; readonly end: number };
+  /** True if the user has chosen the end, or a number of records before it. */
+  readonly hasOwnEnd?: boolean;
   /** The offset from which to continue, once it's known. */
   next: number | undefined;
 }

@@ -2,7 +2,9 @@
  * The newest record of each key of a log, in memory, kept current by a loop that follows the log.
  *
  * A table that lags can miss a tombstone, because tombstones are removed after some time. The nodes
- * then end its loop with `tombstones-purged`, and the table loads the log again.
+ * then end its loop with `tombstones-purged`, and the table loads the log again. A load itself goes
+ * on while it is younger than `tombstoneMs`: a tombstone outlives its key's records by that time,
+ * so the load never saw them.
  *
  * Invariants: a table never serves old records without a word. Once its loop has failed, reading
  * the table throws the loop's error. It never serves a state that is only partly loaded.
@@ -139,18 +141,34 @@ export class Table<Row> {
   async #loadOnce(limits: CallOptions, newsFrom: number): Promise<Loaded<Row>> {
     const parts = this.#parts;
     const [rows, changed] = [new Map<string, () => Row>(), new Set<string>()];
-    let next = await parts.endOffset(limits);
-    const { compact = false, purgeCount = 0 } = await parts.describe(limits);
-    this.#isCompacted = compact;
-    const range = { keyPrefix: this.#keyPrefix, ...limits };
-    for await (const record of parts.consume(range, { purgeCount })) {
-      const { key, offset } = record;
-      next = Math.max(next, offset + 1);
-      if (key === undefined) continue;
-      this.#put(rows, key, record);
-      if (offset >= newsFrom) changed.add(key);
+    const ageMs = stopwatch(parts.clock);
+    const end = await parts.endOffset(limits);
+    const first = await parts.describe(limits);
+    this.#isCompacted = first.compact === true;
+    // Without the setting, tombstones go at most once an hour, and starting again is good enough.
+    let { purgeCount = 0, tombstoneMs = 0 } = first;
+    let next = 0;
+    const onProgress = (offset: number): void => void (next = Math.max(next, offset));
+    for (;;) {
+      const range = { keyPrefix: this.#keyPrefix, ...limits, ...(next > 0 && { from: next }) };
+      try {
+        for await (const record of parts.consume(range, { purgeCount, onProgress })) {
+          const { key, offset } = record;
+          next = offset + 1;
+          if (key === undefined) continue;
+          this.#put(rows, key, record);
+          if (offset >= newsFrom) changed.add(key);
+        }
+        return { rows, changed, next: Math.max(next, end), purgeCount };
+      } catch (error) {
+        if (!hasCode(error, "tombstones-purged") || ageMs() >= tombstoneMs) throw error;
+        const { purgeCount: count = 0, tombstoneMs: keptMs = 0 } = await parts.describe(limits);
+        tombstoneMs = Math.min(tombstoneMs, keptMs);
+        // The count doesn't rise if the cause is a restore.
+        if (count <= purgeCount || ageMs() >= tombstoneMs) throw error;
+        purgeCount = count;
+      }
     }
-    return { rows, changed, next, purgeCount };
   }
 
   /** Number of keys. @throws the error that has stopped the table. */
@@ -353,6 +371,13 @@ export class Table<Row> {
       (thrown) => printError("a table's onError", thrown),
     );
   }
+}
+
+/** Measures with both clocks, because the monotonic one may stand still while a laptop sleeps. */
+function stopwatch(clock: Clock): () => number {
+  const startMs = clock.now();
+  const wallMs = clock.wallNow();
+  return () => Math.max(clock.now() - startMs, clock.wallNow() - wallMs);
 }
 
 function checkFunction(given: unknown, what: string): void {

@@ -94,7 +94,7 @@ export class RecordSearch {
     for (let [rest] = this.#rests; rest !== undefined && !this.isFull; [rest] = this.#rests) {
       const text = await this.#page(rest, signal);
       if (signal.aborted) return;
-      this.#take(rest.log, text);
+      this.#take(rest, text);
       onProgress();
     }
   }
@@ -109,7 +109,7 @@ export class RecordSearch {
     }
   }
 
-  #take(log: LogDescription, text: string): void {
+  #take({ log, to: asked }: Rest, text: string): void {
     const { records, next, from, to } = pageOf(text);
     if (next === null || from === undefined || to === undefined) {
       throw new Error("it doesn't say how far the search has come");
@@ -121,7 +121,8 @@ export class RecordSearch {
     this.#characters += sumOf(texts, ({ length }) => length);
     this.searched += Math.min(next, to) - from;
     this.#rests.shift();
-    if (next < to) this.#rests.push({ log, from: next, to });
+    // Compaction may replace a record with one beyond the end that the first page has found.
+    if (next < to) this.#rests.push({ log, from: next, to: log.compact === true ? asked : to });
   }
 
   /** The matches as the JSON Lines that `proglog produce --records` reads. */
