@@ -7,8 +7,14 @@
  */
 import { isUtf8 } from "node:buffer";
 
-import { erasedHeader, removedHeader } from "./api/removal.js";
-import { encodeRecords, isHole, recordAttributes } from "./record.js";
+import { erasedHeader, erasesKey, removedHeader } from "./api/removal.js";
+import {
+  decodeRecord,
+  encodeRecords,
+  isHole,
+  nextRecordPosition,
+  recordAttributes,
+} from "./record.js";
 import type { RecordBatch } from "./record.js";
 
 const nothing = Buffer.alloc(0);
@@ -33,6 +39,28 @@ const stub = marker(removedHeader);
 /** The tombstone with which an erasure starts. The key has at most 65 535 bytes. */
 export function erasureTombstone(key: Uint8Array): Buffer {
   return marker(erasedHeader, key);
+}
+
+/** Finds the tombstones of erasures in a well-formed batch. `end` is the position after each. */
+export function erasuresAmong(records: Buffer): Record<"ordinal" | "end", number>[] {
+  const { hasKey, hasKeyBytes, hasHeaders, isNull } = recordAttributes;
+  const found = [];
+  for (let at = 0, ordinal = 0; at < records.length; ordinal += 1) {
+    const end = nextRecordPosition(records, at);
+    const mayErase = ((records[at + 4] ?? 0) & ~hasKeyBytes) === (hasKey | hasHeaders | isNull);
+    if (mayErase && erasesKey(decodeRecord(records, at))) found.push({ ordinal, end });
+    at = end;
+  }
+  return found;
+}
+
+/** Returns a writer's batch. In exact copies of an erasure's tombstone, `true` becomes `copy`. */
+export function withoutErasures(records: Buffer): Buffer {
+  const found = erasuresAmong(records);
+  if (found.length === 0) return records;
+  const changed = Buffer.from(records);
+  for (const { end } of found) changed.write("copy", end - "true".length);
+  return changed;
 }
 
 /** Yields a batch itself, or else a stub for each offset of a hole, some at a time. */

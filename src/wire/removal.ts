@@ -14,15 +14,15 @@ export function eraseToWire({ log, logId, key }: EraseRequest): wire.EraseReques
 }
 
 export function erasureToWire(erasure: Erasure): wire.Erasure {
-  return { ...erasure, waitsFor: [...erasure.waitsFor] };
+  return { ...erasure, waitsFor: [...erasure.waitsFor], unseenBy: [...(erasure.unseenBy ?? [])] };
 }
 
 /** A state that this release doesn't know counts as `pending`. @throws ProglogError */
 export function erasureFromWire(erasure: wire.Erasure | undefined): Erasure {
   if (erasure === undefined) throw new ProglogError("internal", "The answer has no erasure.");
-  const { offset, startedAt, waitsFor } = erasure;
+  const { offset, startedAt, waitsFor, unseenBy } = erasure;
   const state = erasureStates.find((known) => known === erasure.state) ?? "pending";
-  return { offset, state, startedAt, waitsFor };
+  return { offset, state, startedAt, waitsFor, ...(unseenBy.length > 0 && { unseenBy }) };
 }
 
 export function pageToWire({ erasures, next }: ErasuresPage): wire.ListErasuresResponse {

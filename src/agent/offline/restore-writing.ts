@@ -6,6 +6,7 @@
  */
 import { assert, present } from "../../common/assert.js";
 import type { Clock } from "../../common/clock.js";
+import { erasuresAmong } from "../../common/holes.js";
 import { defaultLogName } from "../../machine/log-table.js";
 import type { BackupReader, SavedLog } from "../../storage/backup-file.js";
 import { isLocal } from "../../storage/checkpoint/checkpoint.js";
@@ -67,7 +68,8 @@ async function writeSegments(
 }
 
 /**
- * Writes the records of one log. They are durable when this resolves.
+ * Writes the records of one log. They are durable when this resolves. Each erasure whose tombstone
+ * is among them starts again, because the backup may still have the key's records.
  *
  * @param start A state with new numbers, and without records in this log.
  * @returns That state with the log.
@@ -88,6 +90,7 @@ export async function writeLog(
     let { position } = named;
     let { timestampMs: newestMs } = start;
     let unsynced = 0;
+    const erasures = [...start.erasures];
     for await (const { header, frame } of backup.frames()) {
       beforeWrite(frame.length);
       const { count, timestampMs, bodyCrc: recordsCrc } = header;
@@ -96,6 +99,14 @@ export async function writeLog(
       const offset = logs.at(log).append(append, start.segmentBytes);
       assert(offset === header.key, "a restored record keeps its offset");
       logs.appended(log);
+      for (const { ordinal } of erasuresAmong(records)) {
+        erasures.push({
+          log,
+          offset: offset + ordinal,
+          index: start.appliedIndex,
+          atMs: timestampMs,
+        });
+      }
       position += count;
       newestMs = Math.max(newestMs, timestampMs);
       unsynced += frame.length;
@@ -104,7 +115,7 @@ export async function writeLog(
       unsynced = 0;
     }
     await failing.unless(logs.sync());
-    const end = { ...start, timestampMs: newestMs, named: { ...named, position } };
+    const end = { ...start, erasures, timestampMs: newestMs, named: { ...named, position } };
     return withLog(end, saved, logs.stateOf(log));
   } finally {
     await logs.close();

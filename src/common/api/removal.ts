@@ -33,9 +33,25 @@ export function isStub(record: Marked): boolean {
   return isMarked(record, removedHeader) && record.key === undefined;
 }
 
-/** True if the record says that its key was erased. */
+/** True for the tombstone of an erasure, and for a writer's copy of one. Neither has any data. */
 export function isErasure(record: Marked): boolean {
   return isMarked(record, erasedHeader);
+}
+
+/** The parts of a record that tell an erasure's tombstone from a copy. */
+export interface TombstoneForm extends Pick<Marked, "headers"> {
+  readonly isNull?: true | undefined;
+  readonly producedAtMs?: unknown;
+  readonly headerList?: unknown;
+}
+
+/**
+ * True if the record's key was erased in this log. Only an erasure stores this exact form: a null
+ * value, one header, and no time of a producer (ADR-0062).
+ */
+export function erasesKey({ isNull, producedAtMs, headerList, headers }: TombstoneForm): boolean {
+  if (isNull !== true || producedAtMs !== undefined || headerList !== undefined) return false;
+  return headers?.[erasedHeader] === "true" && Object.keys(headers).length === 1;
 }
 
 /** With `logId`, the call fails with `unknown-log` if another log has the name now. */
@@ -83,6 +99,8 @@ export interface Erasure {
   readonly startedAt: string;
   /** What has to happen before its next state, in words. Empty once it is done. */
   readonly waitsFor: readonly string[];
+  /** In a listing: up to 10 cursors that haven't passed its tombstone. Missing if all have. */
+  readonly unseenBy?: readonly string[];
 }
 
 export interface ErasuresRequest extends InLog {

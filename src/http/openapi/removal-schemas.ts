@@ -34,10 +34,19 @@ export const removalSchemas = {
     progress: { type: "number", minimum: 0, maximum: 1 },
     bytes: { ...integer, description: "The log's size now" },
   }),
-  Erasure: objectOf({
-    offset: { ...integer, description: "The offset of its tombstone, which names the erasure" },
-    state: { enum: erasureStates },
-    startedAt: timestamp,
-    waitsFor: { type: "array", items: text, description: "What its next state waits for" },
-  }),
+  Erasure: objectOf(
+    {
+      offset: { ...integer, description: "The offset of its tombstone, which names the erasure" },
+      state: { enum: erasureStates },
+      startedAt: timestamp,
+      waitsFor: { type: "array", items: text, description: "What its next state waits for" },
+    },
+    {
+      unseenBy: {
+        type: "array",
+        items: text,
+        description: "Up to 10 cursors that haven't passed its tombstone",
+      },
+    },
+  ),
 } as const;

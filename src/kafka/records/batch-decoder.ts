@@ -4,6 +4,7 @@
  * Invariants: the result is well-formed, and a record has the attributes for a binary key or a list
  * of headers only if it needs them. Bad input throws a KafkaError and nothing else.
  */
+import { withoutErasures } from "../../common/holes.js";
 import { isUtf8 } from "node:buffer";
 
 import type { Steps, Lane } from "../../common/work-budget.js";
@@ -48,6 +49,8 @@ export interface Conversion {
   readonly keepsTime: boolean;
   /** The times that records may have. By default, any. */
   readonly times?: TimeRange | undefined;
+  /** The time for a key's empty value that comes without one. */
+  readonly nowMs?: number;
   /** The limit of the decompressed records, and of the converted ones. */
   readonly bytesMax: number;
   readonly lane: Lane;
@@ -56,6 +59,7 @@ export interface Conversion {
 /** The time of a batch's first record, and the range for the times of all. */
 interface Times extends TimeRange {
   readonly firstMs: number;
+  readonly emptyMs: number | undefined;
 }
 
 export function refusedTransaction(): KafkaError {
@@ -88,6 +92,7 @@ export async function decodeRecords(
   {
     keepsTime,
     times: { fromMs, toMs } = { fromMs: 0, toMs: Infinity },
+    nowMs,
     bytesMax,
     lane,
   }: Conversion,
@@ -98,8 +103,10 @@ export async function decodeRecords(
     throw malformed("its count is wrong");
   const firstMs = keepsTime ? Number(batch.readBigInt64BE(batchAt.firstTime)) : -Infinity;
   const sink = new Sink({ expected: plain.length + growthBytes * count, max: bytesMax });
-  await lane.run(convertAll(new Source(plain), sink, { count, times: { firstMs, fromMs, toMs } }));
-  return sink.written;
+  const times = { firstMs, fromMs, toMs, emptyMs: keepsTime ? nowMs : undefined };
+  await lane.run(convertAll(new Source(plain), sink, { count, times }));
+  // The append does this too, but a retry is compared with the stored records before that.
+  return withoutErasures(sink.written);
 }
 
 function* checkCrc(batch: Buffer): Steps<void> {
@@ -164,6 +171,10 @@ function convert(source: Source, sink: Sink, times: Times): void {
   if (source.left > 0) throw malformed("a record has bytes after its end");
   // A negative time means that the producer gave none.
   if (timeMs >= 0) attributes |= writeTime(sink, timeMs, times);
+  else if (valueBytes === 0 && keyBytes !== -1 && times.emptyMs !== undefined) {
+    // The time tells compaction that this is Kafka's empty value, which isn't a tombstone.
+    attributes |= writeTime(sink, times.emptyMs, times);
+  }
   if (valueBytes === -1) attributes |= isNull;
   else {
     source.at = valueAt;

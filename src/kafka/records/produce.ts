@@ -193,10 +193,11 @@ class ProduceCall {
     const bytesMax = limits.appendBytesMax;
     if (header.codec !== codecs.none)
       await this.#call.reserve(Math.min(bytesMax, reservedBytesMax));
-    const { keepsTime, times } = rules;
+    const { keepsTime, times, nowMs } = rules;
     const records = await decodeRecords(batch, header, {
       keepsTime,
       times,
+      nowMs,
       bytesMax,
       lane: this.#lane,
     });

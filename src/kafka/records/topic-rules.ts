@@ -20,6 +20,7 @@ export class TopicRules {
   readonly keepsTime: boolean;
   /** The times that records may have; undefined for any. */
   readonly times: TimeRange | undefined;
+  readonly nowMs: number;
   readonly #parts: RecordParts;
   readonly #batchBytesMax: number;
   /** Undefined if the commit makes enough copies. */
@@ -32,8 +33,9 @@ export class TopicRules {
     this.#parts = parts;
     this.#batchBytesMax = rules.batchBytesMax;
     this.keepsTime = rules.keepsTime;
-    if (!parts.brokers.isUpgraded) return;
     const nowMs = replica.nowMs();
+    this.nowMs = Math.floor(nowMs);
+    if (!parts.brokers.isUpgraded) return;
     this.times = { fromMs: nowMs - rules.beforeMsMax, toMs: nowMs + rules.afterMsMax };
     if (acks !== -1 || rules.replicasMin === 1) return;
     // A topic that was made for a larger cluster still works on a smaller one.

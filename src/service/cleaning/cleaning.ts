@@ -21,7 +21,7 @@ import { waitForCall } from "../waiting.js";
 import { bytesBetween, Compactor } from "./compactor.js";
 import { Dates } from "./dates.js";
 import { Eraser } from "./eraser.js";
-import { describeErasures, erasingFacts } from "./erasure-states.js";
+import { cursorsBefore, describeErasures, erasingFacts } from "./erasure-states.js";
 import type { ErasingFacts, LeaderView } from "./erasure-states.js";
 import { Rewriter } from "./rewriter.js";
 import type { RewriterParts } from "./rewriter.js";
@@ -35,6 +35,8 @@ export interface CleaningParts {
   readonly logger: Pick<Logger, "info" | "warn">;
   readonly bytesPerSecond: number;
   readonly memoryBytes: number;
+  /** The node's retention, which new logs inherit. */
+  readonly options: Readonly<Record<"retentionBytes" | "retentionMs", number>>;
   readonly withObject: RewriterParts["withObject"];
 }
 
@@ -47,6 +49,8 @@ export interface CleaningFacts {
     readonly newBytes: number;
     readonly dueMs: number;
     readonly error: string | undefined;
+    /** True if the log has a limit of retention from the node. Set once for each topic. */
+    readonly hasNodeRetention?: boolean;
   }[];
   /** Each log with erasures that aren't done. */
   readonly erasing: readonly ErasingFacts[];
@@ -58,7 +62,7 @@ interface Work extends LeaderView {
   readonly signal: AbortSignal;
 }
 
-/** Maximum number of erasures that aren't done, in all logs. */
+/** Maximum number of erasures that aren't done, in one topic. All topics have twice as many. */
 const unfinishedMax = 100_000;
 const keyBytesMax = 0xffff;
 
@@ -165,10 +169,7 @@ export class Cleaning {
     replica.formats.require(formatWithHoles);
     // Nobody knows in which partition producers have put the key.
     const others = logTable.partitionsOf(log).slice(1);
-    if (cleaning.unfinishedCount + others.length >= unfinishedMax) {
-      const detail = `The cluster has ${unfinishedMax} erasures that aren't done. Retry later.`;
-      throw new ProglogError("overloaded", detail);
-    }
+    checkRoom(replica, log, others.length + 1);
     if (work.signal.aborted) throw noLeaderError(replica);
     const append = {
       records: erasureTombstone(key),
@@ -207,7 +208,9 @@ export class Cleaning {
     const hasChanged = (): boolean => !isOpen || replica.cleaning.wipes.doneIndex !== doneIndex;
     await this.#until(led, hasChanged, { waitMs, signal });
     const rows = rowsFrom();
-    const erasures = rows.slice(0, limit).map(describeErasures(replica, work, log));
+    const describe = describeErasures(replica, work, log);
+    const cursorsOf = cursorsBefore(replica, log);
+    const erasures = rows.slice(0, limit).map((row) => ({ ...describe(row), ...cursorsOf(row) }));
     return { erasures, next: rows[limit]?.offset ?? null };
   }
 
@@ -228,12 +231,42 @@ export class Cleaning {
         bytes: logs.bytesOf(log),
         newBytes: bytesBetween(replica, log, cleaning.compactionOf(log).offset, Infinity),
         ...(this.#work?.compactor.troubleOf(log) ?? { dueMs: 0, error: undefined }),
+        ...(this.#hasNodeRetention(log) && { hasNodeRetention: true }),
       }));
     const erasing = cleaning
       .erasedLogs()
       .flatMap((log) => erasingFacts(replica, this.#work, log) ?? []);
     return { compacted, erasing };
   }
+
+  /** A new log stores a copy of the node's limits, so only their values show where they're from. */
+  #hasNodeRetention(log: number): boolean {
+    const { replica, options } = this.#parts;
+    if (replica.logTable.firstPartitionOf(log) !== log) return false;
+    const own = replica.logTable.settingsOf(log);
+    const isInherited = (name: keyof typeof options, kafkaName: string): boolean =>
+      options[name] > 0 &&
+      (own?.[name] ?? options[name]) === options[name] &&
+      own?.config?.[kafkaName] === undefined;
+    return (
+      isInherited("retentionMs", "retention.ms") || isInherited("retentionBytes", "retention.bytes")
+    );
+  }
+}
+
+/**
+ * A topic may have only as many erasures as it leaves room for, so it never shuts out the others.
+ *
+ * @throws ProglogError `overloaded`
+ */
+function checkRoom({ cleaning, logTable }: Replica, log: number, addedCount: number): void {
+  const allCount = cleaning.unfinishedCount + addedCount;
+  if (allCount <= unfinishedMax) return;
+  const partitions = new Set([log, ...logTable.partitionsOf(logTable.firstPartitionOf(log))]);
+  const count = [...partitions].reduce((sum, one) => sum + cleaning.unfinishedOf(one).length, 0);
+  if (count + addedCount <= 2 * unfinishedMax - allCount) return;
+  const detail = `The log has ${count} erasures that aren't done, and no room for more.`;
+  throw new ProglogError("overloaded", `${detail} Retry later.`);
 }
 
 /** @throws ProglogError `invalid-request` */

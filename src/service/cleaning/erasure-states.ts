@@ -5,11 +5,15 @@
  */
 import { erasureStates } from "../../common/api/removal.js";
 import type { Erasure } from "../../common/api/removal.js";
+import { present } from "../../common/assert.js";
 import type { Replica } from "../../replica/replica.js";
 import type { ErasureRow } from "../../storage/checkpoint/rows.js";
 import type { Dates } from "./dates.js";
 import type { Eraser } from "./eraser.js";
 import type { Wipes } from "./wipes.js";
+
+/** Keeps a page of a thousand erasures small. */
+const cursorNamesMax = 10;
 
 /** What only a leader knows. */
 export interface LeaderView {
@@ -91,6 +95,52 @@ export function describeErasures(
       waitsFor,
     };
   };
+}
+
+/**
+ * Returns a function that names the cursors that haven't passed an erasure's tombstone, the slowest
+ * first. As with its state, the earlier erasures in a topic's other partitions count too.
+ */
+export function cursorsBefore(
+  { cleaning, cursors, logTable }: Replica,
+  log: number,
+): (row: ErasureRow) => Pick<Erasure, "unseenBy"> {
+  const logs = [log, ...logTable.partitionsOf(log).slice(1)];
+  const rows = new Map(logs.map((one) => [one, [...cleaning.erasuresOf(one).values()]]));
+  const behind = cursors.rows().flatMap((cursor) => {
+    const unseen = firstFrom(rows.get(cursor.log) ?? [], cursor.offset);
+    if (unseen === undefined) return [];
+    return {
+      name: cursor.name,
+      index: unseen.index,
+      offset: cursor.log === log ? unseen.offset : 0,
+    };
+  });
+  type Place = Pick<ErasureRow, "index" | "offset">;
+  const compare = (one: Place, other: Place): number =>
+    one.index - other.index || one.offset - other.offset;
+  const slowest = new Map<string, Place>();
+  for (const cursor of behind.sort(compare)) {
+    if (slowest.size < cursorNamesMax && !slowest.has(cursor.name))
+      slowest.set(cursor.name, cursor);
+  }
+  return (row) => {
+    const unseenBy = [...slowest].flatMap(([name, place]) =>
+      compare(place, row) <= 0 ? name : [],
+    );
+    return unseenBy.length === 0 ? {} : { unseenBy };
+  };
+}
+
+/** The first erasure at or after an offset. @param rows By rising offset. */
+function firstFrom(rows: readonly ErasureRow[], offset: number): ErasureRow | undefined {
+  let low = 0;
+  for (let high = rows.length; low < high;) {
+    const middle = (low + high) >>> 1;
+    if (present(rows[middle], "the middle is in the list").offset < offset) low = middle + 1;
+    else high = middle;
+  }
+  return rows[low];
 }
 
 /** undefined if all erasures of the log are done. */

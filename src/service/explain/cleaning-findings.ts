@@ -22,7 +22,14 @@ export function explainCleaning({ compacted, erasing }: CleaningFacts): Finding[
     erasing.filter(({ stuckMs }) => stuckMs >= stuckWarnedMs),
     "stuckMs",
   );
+  const expiring = compacted.filter(({ hasNodeRetention }) => hasNodeRetention === true);
   return [
+    ...warning("compaction-with-retention", expiring, ({ log }) => [
+      `Compaction is on in ${namesOf(expiring)}, but the node's retention applies too. ` +
+        "It deletes even the newest record of a key.",
+      `To keep every key, run proglog logs set ${log} --retention-ms 0 --retention-bytes 0. ` +
+        "If keys should expire, give the log limits that differ from the node's.",
+    ]),
     ...warning("compaction-behind", behind, ({ dueMs }) => {
       const { log, error } = behind.find((one) => one.error !== undefined) ?? {};
       const detail = `Compaction has been due for up to ${timeText(dueMs)} in ${namesOf(behind)}.`;

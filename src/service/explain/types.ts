@@ -51,6 +51,7 @@ export const findingTable = {
   "jobs-not-counted": "the leader couldn't count the waiting jobs in time",
   "retention-held": "retention keeps expired records, because a queue hasn't finished them",
   "schedule-late": "the run of a schedule is more than a minute late",
+  "compaction-with-retention": "a compacted log has the node's retention, which deletes live keys",
   "compaction-behind": "a log's compaction has been due for a quarter of an hour, or fails",
   "erasure-stuck": "an erasure hasn't moved on for an hour, and the finding says why",
   "bucket-failing": "a node's requests fail, because the bucket is down, full or refuses them",

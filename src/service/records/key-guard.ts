@@ -18,7 +18,7 @@
  */
 import { keyConditionsMax } from "../../common/api/keys.js";
 import type { KeyCondition } from "../../common/api/keys.js";
-import { isErasure } from "../../common/api/removal.js";
+import { erasesKey, isErasure } from "../../common/api/removal.js";
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import type { Lane } from "../../common/work-budget.js";
@@ -117,18 +117,27 @@ export class KeyGuard {
         continue;
       }
       const last = verdict.fields["lastOffset"];
-      if (typeof last !== "number" || !(await this.#isVoid(log, last))) throw verdict;
+      if (typeof last !== "number") throw verdict;
+      const isVoid = await this.#isVoid(log, last).catch((cause: unknown) => {
+        throw uncheckable(cause);
+      });
+      if (!isVoid) throw verdict;
       voids.add(last);
     }
     propose(this.#follow(append, done));
   }
 
   async #isVoid(log: number, offset: number): Promise<boolean> {
-    const reading = this.#replica.logs.at(log).read(offset, 1);
-    const [batch] = await reading.catch((cause: unknown) => {
-      throw uncheckable(cause);
-    });
-    return batch !== undefined && (isHole(batch) || isErasure(decodeRecord(batch.records, 0)));
+    const { logs, keys } = this.#replica;
+    const [batch] = await logs.at(log).read(offset, 1);
+    if (batch === undefined) return false;
+    if (isHole(batch)) return true;
+    const record = decodeRecord(batch.records, 0);
+    if (erasesKey(record)) return true;
+    if (!isErasure(record) || record.key === undefined) return false;
+    // Clients of 0.4.0 take a copy of a tombstone for an erasure. That's right if it hides nothing.
+    const { startOffset } = logs.boundsOf(log);
+    return (await keys.find(log)?.firstFrom(rawKeyOf(record.key), startOffset)) === offset;
   }
 
   /**

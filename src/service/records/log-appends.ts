@@ -5,6 +5,7 @@
  * Invariant: a leader confirms that it still leads before it refuses an append without an entry.
  */
 import { ProglogError } from "../../common/errors.js";
+import { withoutErasures } from "../../common/holes.js";
 import { formatWithDetails } from "../../common/older-records.js";
 import { countRecords } from "../../common/record.js";
 import type { Append } from "../../machine/command.js";
@@ -249,8 +250,9 @@ function checkMove({ from, to, epoch = 0 }: CursorMove): void {
 
 /** What is proposed for a request, once its log, cursor and job are known. */
 function appendOf(
-  { records, expectedOffset, producer, schedule, erases }: AppendRequest,
+  { records: given, hasDetails, expectedOffset, producer, schedule, erases }: AppendRequest,
   { log, count, cursor, job }: Pick<Append, "log" | "count" | "cursor" | "job">,
 ): Append {
+  const records = hasDetails === true && erases !== true ? withoutErasures(given) : given;
   return { log, records, count, expectedOffset, producer, cursor, job, schedule, erases };
 }

@@ -4,6 +4,7 @@ import { expect, onTestFinished, test, vi } from "vitest";
 import { boundedReadingOf, readingOf } from "../../../src/agent/node-metrics.js";
 import { explainCleaning } from "../../../src/service/explain/cleaning-findings.js";
 import { TestCluster } from "../../../src/testing/index.js";
+import { start } from "./cleaning/world.js";
 
 const minuteMs = 60_000;
 
@@ -63,4 +64,17 @@ test("an erasure that waits for a member is reported, and its jobs aren't lost o
   await down.restart();
   await cluster.until(async () => (await log.erasures())[0]?.state === "values-removed");
   expect(await findings()).toEqual([]);
+});
+
+test.each(["users", "default"])("the compacted log %s shouldn't inherit retention", async (log) => {
+  const world = await start(
+    { compact: true },
+    { nodes: 1, log, options: { retentionMs: minuteMs } },
+  );
+  const codes = () => explainCleaning(world.core().cleaning.facts()).map(({ code }) => code);
+  expect(codes()).toEqual(["compaction-with-retention"]);
+  for (const retentionMs of [0, 2 * minuteMs]) {
+    await world.set({ retentionMs });
+    expect(codes()).toEqual([]);
+  }
 });

@@ -1,12 +1,13 @@
 /**
  * `npm run bench -- --compaction`: compacts a large log on three nodes, with and without other
- * load, and erases a key in such a log.
+ * load, and erases keys in such a log. It also counts the bytes that this work writes.
  */
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 
+import { present } from "../../../../src/common/assert.js";
 import { encodeRecords } from "../../../../src/common/record.js";
 import { Client } from "../../../../src/index.js";
 import type { NodeProcess } from "../../../../test/support/cluster/harness.js";
@@ -14,7 +15,7 @@ import { until } from "../../../../test/support/cluster/poll.js";
 import { expectCount, mebibyte, patienceMs, Stage, times } from "../../limits/stage.js";
 import { Meter } from "../../loads/load.js";
 import { RpcLoad } from "../../loads/rpc-load.js";
-import { batchesOf, filesIn, fill, patience, untilZero } from "./nodes.js";
+import { batchesOf, filesIn, fill, patience, trafficOf, untilZero } from "./nodes.js";
 import { spaced } from "./trial.js";
 import type { Figure, Row, Trial } from "./trial.js";
 
@@ -27,6 +28,14 @@ const rate = { name: "full load, rate of appends during a pass ÷ without", aim:
 const loadTurn = { name: "full load, longest turn during a pass, ms", aim: { most: 100 } };
 const erasureTime = { name: "erasure, time until `done`, s" };
 const erasureTurn = { name: "erasure, longest turn, ms", aim: { most: 100 } };
+const sharedWrites = {
+  name: "60 erasures in a minute, bytes written ÷ the log's",
+  aim: { most: 3 },
+};
+const keysWrites = {
+  name: "ten times the keys, bytes that a pass writes ÷ before",
+  aim: { most: 15 },
+};
 
 const logName = "prices";
 const keyCount = 10_000;
@@ -186,8 +195,67 @@ async function measureErasure({ stage, client }: Filled): Promise<Figure[]> {
   return [{ row: erasureTime, value: seconds, detail: "with `tombstoneMs` of 1 s" }, turn];
 }
 
+/** Each key has records in every segment. The figure has all writes of a follower. */
+async function measureErasures({ stage, client }: Filled): Promise<Figure[]> {
+  const { bytes } = await client.createLog(logName, { keys: true });
+  const log = client.log(logName);
+  const { nodes } = stage.cluster;
+  await until("the index", async () => log.stream(keyOf(0)).last(), patience);
+  for (const node of nodes) await untilZero(node, "proglog_key_index_lag_records");
+  const leader = await stage.cluster.leader();
+  const follower = present(
+    nodes.find((node) => node !== leader),
+    "three nodes have a follower",
+  );
+  const areRemoved = async () =>
+    (await log.erasures()).every(({ state }) => state !== "pending") || undefined;
+  const { writtenBytes } = await trafficOf(follower, async () => {
+    const startMs = performance.now();
+    for (let nth = 0; nth < 60; nth += 1) {
+      await pause(Math.max(0, startMs + 1000 * nth - performance.now()));
+      await log.erase(keyOf(nth));
+    }
+    await until("the erasures", areRemoved, patience);
+  });
+  return [
+    { row: sharedWrites, value: writtenBytes / bytes, detail: `${spaced(writtenBytes)} bytes` },
+  ];
+}
+
+/** What a node with little memory writes in a pass, after half of the keys have got new values. */
+async function passWrites(count: number, within: string): Promise<number> {
+  const flags = ["--compaction-memory-bytes", "4MiB"];
+  const stage = new Stage({ flags, limits: [] }, within);
+  try {
+    await stage.addNode();
+    const node = await stage.cluster.leader();
+    await using client = new Client({ servers: [node.rpcAddr], readTimeoutMs: patienceMs });
+    const { id } = await client.createLog(logName);
+    const value = Buffer.alloc(32, 0x61);
+    const keyAt = (at: number): string => keyOf(at < count ? at : (at * 7919) % count);
+    const encode = (first: number, length: number): Buffer =>
+      encodeRecords(times(length, (at) => ({ key: keyAt(first + at), value })));
+    await fill(node, batchesOf({ log: id, total: 1.5 * count, countMax: 1000 }, encode));
+    return (await trafficOf(node, async () => compact(client))).writtenBytes;
+  } finally {
+    await stage.close();
+  }
+}
+
+const keysTrial: Trial = {
+  rows: [keysWrites],
+  async *measure({ within }) {
+    const few = await passWrites(100_000, within);
+    const many = await passWrites(1_000_000, within);
+    const detail = `${spaced(few)} and ${spaced(many)} bytes, with 4 MiB for keys`;
+    yield { row: keysWrites, size: "1 000 000 keys", value: many / few, detail };
+  },
+};
+
 export const compactionTrials: readonly Trial[] = [
   trialOf([size, unequal, changed, passTime, passTurn], measurePass),
   trialOf([rate, loadTurn], measureLoad),
   trialOf([erasureTime, erasureTurn], measureErasure),
+  trialOf([sharedWrites], measureErasures),
+  keysTrial,
 ];

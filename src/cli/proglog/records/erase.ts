@@ -67,10 +67,12 @@ export const erasuresCommand: ProglogCommand = {
 };
 
 function erasureLines(erasures: readonly Erasure[]): string[] {
-  const rows = erasures.map(({ offset, state, startedAt, waitsFor }) => {
-    return [String(offset), state, startedAt, waitsFor.join("; ") || "-"];
+  const rows = erasures.map(({ offset, state, startedAt, waitsFor, unseenBy = ["-"] }) => {
+    return [String(offset), state, startedAt, waitsFor.join("; ") || "-", unseenBy.join(", ")];
   });
-  return tableLines([["OFFSET", "STATE", "STARTED", "WAITS FOR"], ...rows]);
+  const table = [["OFFSET", "STATE", "STARTED", "WAITS FOR", "UNSEEN BY"], ...rows];
+  const hasCursors = erasures.some(({ unseenBy }) => unseenBy !== undefined);
+  return tableLines(hasCursors ? table : table.map((row) => row.slice(0, -1)));
 }
 
 /** A wrong key would succeed too, and leave the right one's records. @throws UsageError */

@@ -5,6 +5,7 @@
  * Invariant: when `update` appends something, `decide` has seen exactly the earlier records of the
  * key. An erasure's tombstone, and the records before it, count as never written.
  */
+import { erasesKey } from "../../../common/api/removal.js";
 import { sleep } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
 import { backoffMs } from "../../../common/random.js";
@@ -21,7 +22,7 @@ import { checkTimeout } from "../options/read-options.js";
 import type { RecordInput } from "../options/record-input.js";
 import type { JobRecords } from "../queues/worker.js";
 import type { KeyLock } from "./key-lock.js";
-import { erasesKey } from "./markers.js";
+import { tellsOfErasure } from "./markers.js";
 import type { Markable } from "./markers.js";
 
 /** The records of a key, and the offset of the newest one. */
@@ -150,7 +151,7 @@ export class KeyStream<Item extends Placed, Value, Terms extends KeyTerms> {
    */
   async read(options: KeyReadOptions = {}): Promise<KeyState<Item>> {
     const records = await this.#read(options);
-    return { records, lastOffset: records.at(-1)?.offset ?? null };
+    return { records: this.#shown(records), lastOffset: records.at(-1)?.offset ?? null };
   }
 
   /**
@@ -165,7 +166,14 @@ export class KeyStream<Item extends Placed, Value, Terms extends KeyTerms> {
       if (!hasCode(error, "invalid-request") || error.fields["field"] !== "last") throw error;
       return this.#read(options);
     });
-    return records.at(-1);
+    if (records.length === 0) return undefined;
+    return this.#shown(records).at(-1) ?? (await this.read(options)).records.at(-1);
+  }
+
+  /** A typed stream passes over the copies of erasures' tombstones, as a typed loop does. */
+  #shown(records: readonly Item[]): readonly Item[] {
+    const isTyped = this.#parts.transport.addData !== undefined;
+    return isTyped ? records.filter((record) => !tellsOfErasure(record)) : records;
   }
 
   async #read(options: KeyReadOptions, last?: number): Promise<readonly Item[]> {

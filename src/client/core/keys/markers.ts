@@ -21,6 +21,7 @@ export function standsForRemoved(record: Markable): boolean {
   return isMarked(record, removedHeader) && record.key === undefined;
 }
 
-export function erasesKey(record: Markable): boolean {
+/** True for the tombstone of an erasure, and for a copy of one. No schema fits either. */
+export function tellsOfErasure(record: Markable): boolean {
   return isMarked(record, erasedHeader);
 }

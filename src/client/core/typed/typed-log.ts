@@ -9,7 +9,7 @@ import { ProglogError } from "../../../common/errors.js";
 import { invalid } from "../errors.js";
 import { failAppend } from "../keys/key-stream.js";
 import type { KeyTerms } from "../keys/key-stream.js";
-import { erasesKey, standsForRemoved } from "../keys/markers.js";
+import { standsForRemoved, tellsOfErasure } from "../keys/markers.js";
 import type { Markable } from "../keys/markers.js";
 import type { Keyed } from "../keys/table.js";
 import { LogBase, partsOf } from "../log-base.js";
@@ -118,7 +118,7 @@ function typed<Item extends Kinds["item"], Input, Output, Terms extends KeyTerms
   values: Values<Input, Output>,
 ): RecordTransport<WithData<Item, Output>, Input, Terms> {
   const withData = (record: Item): WithData<Item, Output> =>
-    standsForRemoved(record) || erasesKey(record)
+    standsForRemoved(record) || tellsOfErasure(record)
       ? withoutData(record)
       : Object.assign(record, { data: values.decode(record) });
   return {
@@ -151,7 +151,7 @@ function* typedGroups<Item extends Kinds["item"], Typed>(
   const each = function* (): Generator<Typed, void> {
     try {
       for (let item = items.next(); item.done !== true; item = items.next()) {
-        if (erasesKey(item.value)) return void stops.push({ next: item.value.offset + 1 });
+        if (tellsOfErasure(item.value)) return void stops.push({ next: item.value.offset + 1 });
         yield withData(item.value);
       }
     } catch (error) {

@@ -1213,6 +1213,8 @@ export interface Erasure {
   startedAt: string;
   /** What has to happen before its next state, in words. */
   waitsFor: string[];
+  /** In a listing: up to 10 cursors that haven't passed its tombstone. */
+  unseenBy: string[];
 }
 
 export interface EraseRequest {
@@ -8916,7 +8918,7 @@ export const CompactLogResponse: MessageFns<CompactLogResponse> = {
 };
 
 function createBaseErasure(): Erasure {
-  return { offset: 0, state: "", startedAt: "", waitsFor: [] };
+  return { offset: 0, state: "", startedAt: "", waitsFor: [], unseenBy: [] };
 }
 
 export const Erasure: MessageFns<Erasure> = {
@@ -8935,6 +8937,9 @@ export const Erasure: MessageFns<Erasure> = {
     }
     for (const v of message.waitsFor) {
       writer.uint32(34).string(v!);
+    }
+    for (const v of message.unseenBy) {
+      writer.uint32(42).string(v!);
     }
     return writer;
   },
@@ -8982,6 +8987,14 @@ export const Erasure: MessageFns<Erasure> = {
             }
 
             message.waitsFor.push(reader.string());
+            continue;
+          }
+          case 5: {
+            if (tag !== 42) {
+              break;
+            }
+
+            message.unseenBy.push(reader.string());
             continue;
           }
         }

@@ -8,7 +8,7 @@ import { webClock } from "../../../client/core/web-system.js";
 import type { LogDescription } from "../../../common/api/log-description.js";
 import { startOfLast } from "../../../common/api/record-count.js";
 import type { Offsets } from "../../../common/api/record-count.js";
-import { erasedHeader } from "../../../common/api/removal.js";
+import { erasesKey } from "../../../common/api/removal.js";
 import { pathOf } from "./address.js";
 import type { Parameters } from "./address.js";
 import type { RatedLog } from "./attention.js";
@@ -122,14 +122,9 @@ export function neighboursOf(log: LogDescription, offset: number): Load<[number,
   };
 }
 
-/** True for the tombstone of an erasure. The header counts only on a record without a value. */
-export function isErased({ message, headers }: ShownRecord): boolean {
-  return message === "" && headers?.[erasedHeader] !== undefined;
-}
-
 /** An open page must not keep showing what has been erased. */
 function withoutErased(records: readonly ShownRecord[]): ShownRecord[] {
-  const tombstones = records.filter(isErased);
+  const tombstones = records.filter(erasesKey);
   const erases = (tombstone: ShownRecord, { offset, key, keyBytes }: ShownRecord): boolean =>
     offset < tombstone.offset && key === tombstone.key && keyBytes === tombstone.keyBytes;
   return records.filter((record) => !tombstones.some((tombstone) => erases(tombstone, record)));

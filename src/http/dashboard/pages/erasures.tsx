@@ -47,7 +47,12 @@ const columns: readonly Column<Erasure>[] = [
   {
     title: "Waits for",
     kind: "long",
-    cell: ({ waitsFor }) => visible(waitsFor.join("; "), 1000) || "–",
+    cell: ({ waitsFor, unseenBy }) => (
+      <>
+        {visible(waitsFor.join("; "), 1000) || "–"}
+        {unseenBy && <span class="sub">Not yet seen by {visible(unseenBy.join(", "), 1000)}</span>}
+      </>
+    ),
   },
 ];
 

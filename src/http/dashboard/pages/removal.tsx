@@ -21,7 +21,9 @@ export function Removal({ name }: { readonly name: string }): VNode {
   const isAtWork = partitions.some(({ compact, erasing }) => (compact ?? erasing) !== undefined);
   return (
     <>
-      {isAtWork && <Findings codes={["compaction-behind", "erasure-stuck"]} />}
+      {isAtWork && (
+        <Findings codes={["compaction-behind", "compaction-with-retention", "erasure-stuck"]} />
+      )}
       <CompactionCard log={log} partitions={partitions} refusal={refusal} />
       <Erasures log={log} partitions={partitions} refusal={refusal} />
     </>

@@ -5,11 +5,12 @@
 import type { VNode } from "preact";
 import { useEffect, useMemo, useRef } from "preact/hooks";
 
+import { erasesKey } from "../../../common/api/removal.js";
 import type { LogDescription } from "../../../common/api/log-description.js";
 import { mayHaveHoles } from "../../../common/api/record-count.js";
 import { address, linkWith } from "../data/address.js";
 import { count, counted, fullTime, size } from "../data/format.js";
-import { isErased, neighboursOf, recordsPath } from "../data/logs.js";
+import { neighboursOf, recordsPath } from "../data/logs.js";
 import { usePoll } from "../data/poll.js";
 import { formatted, hexDump, hexOfBase64, recordOf, visible } from "../data/record-text.js";
 import type { Header, ShownRecord } from "../data/record-text.js";
@@ -51,7 +52,7 @@ function Bytes({ base64, max }: { readonly base64: string; readonly max: number 
 export function Preview({ record }: OfRecord): VNode {
   const { message, form } = record;
   if (record.isRemoved) return <Chip tone="warn">removed</Chip>;
-  if (isErased(record)) return <Chip tone="warn">key erased</Chip>;
+  if (erasesKey(record)) return <Chip tone="warn">key erased</Chip>;
   if (form === "null") return <Chip>no value</Chip>;
   if (form === "bytes") return <Bytes base64={message} max={16} />;
   if (message === "") return <span class="note">empty</span>;
@@ -129,7 +130,7 @@ function Whole({ record, path }: OfRecord & { readonly path: string }): VNode {
   return (
     <div class="card-body">
       <Facts as="list" facts={facts} />
-      {isErased(record) && (
+      {erasesKey(record) && (
         <p class="note">
           This is the tombstone of an erasure, which removes the key's earlier records. Later, it is
           removed too.

@@ -13,7 +13,7 @@ import { nodeOptions } from "../../../../src/agent/options/options.js";
 import { UsageError } from "../../../../src/agent/options/usage-error.js";
 import type { In, Name } from "../../../../src/common/api/operations.js";
 import { sleep } from "../../../../src/common/clock.js";
-import { holeOf } from "../../../../src/common/holes.js";
+import { erasureTombstone, holeOf } from "../../../../src/common/holes.js";
 import { decodeBatch, encodeRecords } from "../../../../src/common/record.js";
 import type { LogRecord, RecordBatch } from "../../../../src/common/record.js";
 import { everyLog } from "../../../../src/security/log-scope.js";
@@ -687,4 +687,17 @@ describe("a log that is added to a restored directory", () => {
     expect(found.without).toBeGreaterThan(10);
     expect(found.whole).toBeGreaterThan(0);
   });
+});
+
+test("the restore of one log finishes an erasure that was under way", async () => {
+  const records = erasureTombstone(Buffer.from("key 1"));
+  const backup = await backupOf([
+    batchAt(0, 3, 1000),
+    { offset: 3, count: 1, timestampMs: 1000, records },
+  ]);
+  const disk = quickDisk();
+  await restored(disk, { backup });
+  const copy = await startOn(disk);
+  await settled(copy, sleep(copy.life.process, 5000));
+  expect((await recordsOf(copy)).map(({ offset }) => offset)).toEqual([0, 2, 3]);
 });

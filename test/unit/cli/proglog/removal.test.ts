@@ -1,7 +1,7 @@
 /** Compaction and erasure from the command line, and reading the logs that they leave. */
 import { PassThrough, Readable } from "node:stream";
 
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, beforeAll, expect, test, vi } from "vitest";
 
 import { runProglog } from "../../../../src/cli/proglog/command-line.js";
 import { exitCodes } from "../../../../src/cli/proglog/exit-codes.js";
@@ -127,4 +127,44 @@ test("erase --wait ends when it is done, and its stub never becomes a record", a
   expect((await run("produce --log copy --records", exported + stubs.join(""))).complaints).toEqual(
     ["1 record is in the log, at offset 0."],
   );
+});
+
+test.each(["--topic stock", "--log stock --contains v", "--log stock --to latest"])(
+  "consume %s has a key whose record is replaced after the command has found the end",
+  async (flags) => {
+    const client = cluster.client();
+    const log = client.log("stock", { create: { compact: true } });
+    await log.produceBatch(["a", "b"].map((key) => ({ key, value: `v-${key}` })));
+    await log.compact();
+    const consume = log.consume.bind(log);
+    vi.spyOn(client, "log").mockReturnValue(log as never);
+    vi.spyOn(log, "consume").mockImplementation(async function* (options) {
+      await log.produce("v-new", { key: "b" });
+      await log.compact();
+      yield* consume(options);
+    });
+    const stdout = new PassThrough();
+    await runProglog(["consume", ...flags.split(" ")], surroundingsOf(client, [], stdout));
+    expect(String(stdout.read())).toBe("v-a\nv-new\n");
+  },
+);
+
+test("a range that ends early says that it may lack keys", async () => {
+  expect((await run("consume --log prices --to 100")).complaints).toEqual([
+    expect.stringContaining("may be missing"),
+  ]);
+});
+
+test("an imported tombstone of an erasure hides no record", async () => {
+  const [source, copy] = ["source", "mirror"].map((name) =>
+    cluster.client().log(name, { create: { keys: true } }),
+  );
+  await source?.produce("there", { key: "bob" });
+  await source?.erase("ann");
+  await copy?.produce("here", { key: "ann" });
+  await run("produce --log mirror --records", (await run("consume --log source --json")).printed);
+  expect((await copy?.stream("ann").read())?.records).toMatchObject([
+    { offset: 0 },
+    { isNull: true, headers: { "proglog-erased": "copy" } },
+  ]);
 });

@@ -121,6 +121,30 @@ describe.each(["Client", "HttpClient"])("%s", (kind) => {
     expect((await typed.stream("a").read()).records).toHaveLength(2);
   });
 
+  test("a copy of an erasure's tombstone hides no record", async () => {
+    const { log, typed } = await logWith("a", {});
+    const headers = { "proglog-erased": "true" };
+    for (const key of ["a", "b"]) await log.produce("", { key, headers });
+    expect((await log.stream("a").read()).records).toMatchObject([{ offset: 0 }, { headers }]);
+    expect(await typed.stream("a").read()).toMatchObject({ records: [{ data: 0 }], lastOffset: 1 });
+    expect(await typed.stream("a").last()).toMatchObject({ data: 0 });
+    expect(await offsets(typed.consume())).toEqual([0]);
+    const appendFirst = async (key: string) => typed.stream(key).append(1, { lastOffset: null });
+    await expect(appendFirst("a")).rejects.toHaveProperty("code", "key-changed");
+    expect(await appendFirst("b")).toMatchObject({ offset: 3 });
+    expect(await typed.stream("a").update(() => 2)).toMatchObject({ offset: 4 });
+  });
+
+  test("lists the cursors that haven't seen an erasure", async () => {
+    const { log } = await logWith("ab", {});
+    for (const key of ["x", "y", "z"]) await log.erase(key);
+    for (const to of [3, 4, 5]) {
+      for await (const record of log.consume({ cursor: `at-${to}`, to })) await record.commit();
+    }
+    const names = (await log.erasures()).map(({ unseenBy }) => unseenBy);
+    expect(names).toEqual([undefined, ["at-3"], ["at-3", "at-4"]]);
+  });
+
   test("sets local limits, and describes the local part only of a log that has some", async () => {
     const { name } = await logWith("a", {});
     const plain = await client().createLog(name, {});

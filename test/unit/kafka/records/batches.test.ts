@@ -5,7 +5,12 @@ import { gzipSync } from "node:zlib";
 import { expect, onTestFinished, test, vi } from "vitest";
 
 import { WorkBudget } from "../../../../src/common/work-budget.js";
-import { countStoredRecords, decodeBatch, encodeRecords } from "../../../../src/common/record.js";
+import {
+  countStoredRecords,
+  decodeRecord,
+  decodeBatch,
+  encodeRecords,
+} from "../../../../src/common/record.js";
 import type { RecordBatch } from "../../../../src/common/record.js";
 import { systemClock } from "../../../../src/common/system.js";
 import { decodeRecords, readBatchHeader } from "../../../../src/kafka/records/batch-decoder.js";
@@ -201,4 +206,13 @@ test("writes whole records up to the limit, and the first one only if it is owed
     recordsIn(encode(records, { bytesMax: limit, takesFirst })).length;
   expect([76, 77, 85].map((limit) => countWith(limit, false))).toEqual([1, 2, 3]);
   expect([countWith(0, true), countWith(68, false)]).toEqual([1, 0]);
+});
+
+test("a key's empty value always has a time, so that it can't pass for a tombstone", async () => {
+  const batch = batchOf([
+    { key: Buffer.from("a"), value: Buffer.alloc(0), timeMs: -1, headers: [] },
+  ]);
+  const terms = { keepsTime: true, nowMs: 5, bytesMax, lane };
+  const records = await decodeRecords(batch, readBatchHeader(batch), terms);
+  expect(decodeRecord(records, 0)).toMatchObject({ key: "a", producedAtMs: 5 });
 });

@@ -37,13 +37,13 @@ export function diskOf(node: TestNode): SimulatedDisk {
 
 export async function start(
   settings: LogSettings,
-  { nodes = 3, log = "users", seed = 1, memoryBytes = 2 ** 26 } = {},
+  { nodes = 3, log = "users", seed = 1, memoryBytes = 2 ** 26, options = {} } = {},
   startCluster = async (): Promise<TestCluster> => TestCluster.start({ nodes, seed }),
 ) {
   const opening = vi.spyOn(NodeCore, "open").mockImplementation(async (parts) => {
     const opened = await open({
       ...parts,
-      options: { ...parts.options, compactionMemoryBytes: memoryBytes },
+      options: { ...parts.options, ...options, compactionMemoryBytes: memoryBytes },
     });
     disks.set(opened, parts.directory.disk);
     return opened;
