@@ -22,6 +22,7 @@ async function filled({ nodes = 3, compress = false, keyOf = (at: number) => `k$
     );
   }
   await world.cluster.advance(6000);
+  for (const node of world.cluster.nodes) await world.run(coreOf(node).replica.checkpoint(true));
   const isLevel = (node: TestNode): boolean =>
     node.status().appliedIndex === world.core().replica.appliedIndex;
   const remove = async (key: string): Promise<void> => {
@@ -142,9 +143,10 @@ test("a follower without room for a rewrite isn't ready, and isn't said to catch
 
 test("compaction frees outdated segments first if the oldest one has no room", async () => {
   const keyOf = (at: number): string => `k${at < 60 ? at : at % 3}`;
-  const { node, set, compact, read } = await filled({ nodes: 1, keyOf });
+  const { node, set, call, read } = await filled({ nodes: 1, keyOf });
   leaveRoom(node, 0.7);
   await set({ compact: true });
-  await compact();
+  const { isDone } = await call("compactLog", { log: "users", waitMs: 30_000 });
+  expect(isDone).toBe(true);
   expect(await read()).toHaveLength(60);
 });
