@@ -14,6 +14,8 @@ export interface ChoresParts {
   /** Aborts when the term ends. */
   readonly signal: AbortSignal;
   readonly placesMax: number;
+  /** Logs of the same group share two places, so that a large group leaves room for the others. */
+  readonly groupOf?: (log: number) => number;
   /** @returns The time until the chore should run again, or Infinity if nothing is due. */
   readonly run: (log: number) => Promise<number>;
   /** Called for the first error after a success. The chore is tried again. */
@@ -34,12 +36,15 @@ interface Chore {
 
 /** The cluster's time may be corrected, so no wait for a date is longer than this. */
 const waitMsMax = 5 * 60_000;
+const groupPlaces = { placesMax: 2, waitingMax: Infinity };
 const retry = { firstMs: 500, maxMs: 30_000 };
 
 export class Chores {
   readonly #parts: ChoresParts;
   readonly #chores = new Map<number, Chore>();
   readonly #places: ConcurrencyLimit;
+  /** The groups with active chores, and how many each has. */
+  readonly #groups = new Map<number, { readonly places: ConcurrencyLimit; count: number }>();
 
   constructor(parts: ChoresParts) {
     this.#parts = parts;
@@ -84,8 +89,20 @@ export class Chores {
     chore.timer = clock.setTimer(Math.max(0, Math.ceil(chore.dueMs - clock.now())), () => {
       assert(!chore.isActive, "a chore never runs twice at once");
       [chore.isActive, chore.waitsSinceMs] = [true, clock.now()];
-      void this.#places.run(undefined, async () => this.#run(log, chore));
+      void this.#runInTurn(log, chore);
     });
+  }
+
+  async #runInTurn(log: number, chore: Chore): Promise<void> {
+    const id = this.#parts.groupOf?.(log) ?? log;
+    const group = this.#groups.get(id) ?? { places: new ConcurrencyLimit(groupPlaces), count: 0 };
+    this.#groups.set(id, group);
+    group.count += 1;
+    await group.places.run(undefined, async () =>
+      this.#places.run(undefined, async () => this.#run(log, chore)),
+    );
+    group.count -= 1;
+    if (group.count === 0) this.#groups.delete(id);
   }
 
   /** Never rejects. */

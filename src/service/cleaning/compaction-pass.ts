@@ -3,6 +3,9 @@
  * and then removes the older records of these keys, oldest segment first. It also removes the
  * tombstones that have expired.
  *
+ * If the keys don't fit in memory, the pass takes them in rounds. Each round but the last only
+ * marks the records that its keys replace, so a segment is still written once (ADR-0062).
+ *
  * Invariants: a record is removed only if a later one has its key, or if it's a tombstone whose
  * key's earlier records were removed `tombstoneMs` ago. The log's last record, records without a
  * key, and the tombstones of erasures stay.
@@ -11,7 +14,12 @@
  * even in a quiet log".
  */
 import { present } from "../../common/assert.js";
-import { nextRecordPosition, recordAttributes, valuePosition } from "../../common/record.js";
+import {
+  detailAttributes,
+  nextRecordPosition,
+  recordAttributes,
+  valuePosition,
+} from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
 import type { RemovalSettings } from "../../machine/cleaning-table.js";
 import type { Replica } from "../../replica/replica.js";
@@ -19,19 +27,34 @@ import type { CompactionRow } from "../../storage/checkpoint/rows.js";
 import { isTrimmedError } from "../../storage/commit-log/trimmed.js";
 import type { Dates } from "./dates.js";
 import { hasKeyAt, KeyOffsets } from "./key-offsets.js";
+import { OffsetMarks } from "./offset-marks.js";
+import { SettingsChanged } from "./rewriter.js";
 import type { Rewriter, Verdict } from "./rewriter.js";
 
 export interface PassParts {
   readonly replica: Replica;
   readonly rewriter: Rewriter;
   readonly dates: Dates;
-  /** For the keys of one pass. */
+  /** For the keys and the marks of one pass. */
   readonly memoryBytes: number;
 }
+
+type Range = Readonly<Record<"from" | "to", number>>;
+
+/** As many keys as fit in memory, from the records before `offset`. */
+interface Round {
+  readonly keys: KeyOffsets;
+  readonly offset: number;
+}
+
+/** Which values of our own writers delete their key. A null value always does. */
+type TombstoneRule = "none" | "json-null" | "json-null-or-empty";
 
 const readBytes = 256 * 1024;
 /** The share of reading the keys in the time of a pass. */
 const keysShare = 0.3;
+/** The share of the marks in the memory of a pass. */
+const marksShare = 1 / 4;
 /** If there are more, the oldest passes count as the one after them. */
 const passesMax = 32;
 
@@ -59,8 +82,9 @@ export class CompactionPass {
   readonly #row: CompactionRow;
   readonly #settings: RemovalSettings;
   readonly #expired: CompactionRow["passes"];
-  /** Kafka's programs store empty values that mean something. */
-  readonly #isNullOnly: boolean;
+  readonly #rule: TombstoneRule;
+  /** The records that the keys of earlier rounds replace. */
+  readonly #replaced: OffsetMarks;
   readonly #lastOffset: number;
   /** The lowest tombstone that stays, and the highest one that could go later. */
   readonly #kept = { lowest: Infinity, highest: -1 };
@@ -72,7 +96,8 @@ export class CompactionPass {
     this.#row = cleaning.compactionOf(log);
     this.#settings = cleaning.settingsOf(log);
     this.#expired = expiredPasses(parts, log);
-    this.#isNullOnly = configOf(parts.replica, log)["cleanup.policy"]?.includes("compact") === true;
+    this.#rule = tombstoneRuleOf(configOf(parts.replica, log));
+    this.#replaced = new OffsetMarks(parts.memoryBytes * marksShare);
     this.#lastOffset = logs.boundsOf(log).endOffset - 1;
     this.reached = this.#row.offset;
   }
@@ -87,7 +112,7 @@ export class CompactionPass {
     const { replica, rewriter } = this.#parts;
     const [log, row] = [this.#log, this.#row];
     const { generation } = replica.logs.at(log);
-    const { keys, offset } = await this.#readKeys(Math.max(row.offset, wanted));
+    const { keys, offset } = await this.#readInRounds(Math.max(row.offset, wanted));
     const expiredBelow = this.#expired.at(-1)?.offset ?? 0;
     const [from, to] = offset > row.offset ? [0, offset] : [row.tombstoneOffset, expiredBelow];
     const judge = this.#judge(keys, { offset, expiredBelow });
@@ -108,30 +133,59 @@ export class CompactionPass {
     await rewriter.change({ type: "passed", log, offset, tombstoneOffset, passes });
   }
 
-  /** @returns The keys of the new records below `offset`, which is `to` unless memory is short. */
-  async #readKeys(to: number): Promise<{ readonly keys: KeyOffsets; readonly offset: number }> {
-    const { replica, rewriter, memoryBytes: bytesMax } = this.#parts;
-    const { logs } = replica;
-    const [log, from] = [this.#log, this.#row.offset];
-    const keyBytes = logs.bytesOf(log);
-    const count = Math.min(to - from, keyBytes);
+  /** @returns The last round. It ends at `to`, unless even the marks don't fit in memory. */
+  async #readInRounds(to: number): Promise<Round> {
+    for (let from = this.#row.offset; ;) {
+      const { keys, offset } = await this.#readKeys({ from, to });
+      if (offset === to) return { keys, offset };
+      await this.#eachKeyed({ from: 0, to: offset }, (at, records, position) => {
+        if (keys.get(records, position) > at) this.#replaced.add(at);
+        return !this.#replaced.isFull;
+      });
+      if (this.#replaced.isFull) return { keys, offset };
+      from = offset;
+    }
+  }
+
+  async #readKeys(range: Range): Promise<Round> {
+    const { replica, memoryBytes } = this.#parts;
+    const bytesMax = memoryBytes * (1 - marksShare);
+    const keyBytes = replica.logs.bytesOf(this.#log);
+    const count = Math.min(range.to - range.from, keyBytes);
     const keys = new KeyOffsets({ bytesMax, count, keyBytes }, replica.appliedIndex);
-    let [offset, end] = [from, to];
-    const add = ({ offset: first, count: length, records }: RecordBatch): void => {
+    const start = this.#row.offset;
+    const offset = await this.#eachKeyed(range, (at, records, position) => {
+      this.reached = start + (at - start) * keysShare;
+      return keys.set(records, position, at);
+    });
+    return { keys, offset };
+  }
+
+  /** Visits the records with keys. @returns The offset at which `visit` said false, or `to`. */
+  async #eachKeyed(
+    { from, to }: Range,
+    visit: (offset: number, records: Buffer, position: number) => boolean,
+  ): Promise<number> {
+    const { replica, rewriter } = this.#parts;
+    const { logs, cleaning } = replica;
+    const log = this.#log;
+    let offset = from;
+    let end = to;
+    const add = ({ offset: first, count, records }: RecordBatch): void => {
       for (let at = 0, next = first; at < records.length && next < end; next += 1) {
-        if (hasKeyAt(records, at) && !keys.set(records, at, next)) end = next;
+        if (hasKeyAt(records, at) && !visit(next, records, at)) end = next;
         at = nextRecordPosition(records, at);
       }
-      offset = first + length;
+      offset = first + count;
     };
     while ((offset = Math.max(offset, logs.boundsOf(log).startOffset)) < end) {
+      if (!cleaning.hasSettings(log, this.#settings)) throw new SettingsChanged();
       for (const batch of await logs.at(log).read(offset, readBytes).catch(noneIfTrimmed)) {
         const pause = rewriter.paced(batch, add);
         if (pause !== undefined) await pause;
       }
-      this.reached = from + (Math.min(offset, end) - from) * keysShare;
     }
-    return { keys, offset: end };
+    return end;
   }
 
   #judge(keys: KeyOffsets, below: Record<"offset" | "expiredBelow", number>) {
@@ -140,8 +194,8 @@ export class CompactionPass {
     return (offset: number, records: Buffer, position: number): Verdict => {
       if (offset >= below.offset || !hasKeyAt(records, position)) return "keep";
       if (erasures.size > 0 && erasures.has(offset)) return "keep";
-      if (keys.get(records, position) > offset) return "remove";
-      if (!isTombstone(records, position, this.#isNullOnly)) return "keep";
+      if (keys.get(records, position) > offset || this.#replaced.has(offset)) return "remove";
+      if (!isTombstone(records, position, this.#rule)) return "keep";
       const isLast = offset === this.#lastOffset;
       if (offset < below.expiredBelow && !isLast) return "purge";
       kept.lowest = Math.min(kept.lowest, offset);
@@ -162,16 +216,23 @@ export class CompactionPass {
   }
 }
 
-/** True if the value is null. Unless only that counts, it may also be empty, or JSON's null. */
-function isTombstone(records: Buffer, position: number, isNullOnly: boolean): boolean {
+function tombstoneRuleOf(config: Readonly<Record<string, string>>): TombstoneRule {
+  if (config["cleanup.policy"]?.includes("compact") === true) return "none";
+  // Kafka's records have no time of their own there, so they look like ours.
+  return config["message.timestamp.type"] === "LogAppendTime" ? "json-null" : "json-null-or-empty";
+}
+
+/** Kafka's programs store empty values that mean something. Only their records have details. */
+function isTombstone(records: Buffer, position: number, rule: TombstoneRule): boolean {
   const attributes = present(records[position + 4], "a record has attributes");
   if ((attributes & recordAttributes.isNull) !== 0) return true;
-  if (isNullOnly) return false;
+  if (rule === "none") return false;
   const end = nextRecordPosition(records, position);
   const start = valuePosition(records, position, end);
   const isJson = (attributes & recordAttributes.isJson) !== 0;
-  if (!isJson || end - start > 64) return start === end;
-  return /^(?:\s*null\s*)?$/.test(records.toString("latin1", start, end));
+  const isOurs = rule === "json-null-or-empty" && (attributes & detailAttributes) === 0;
+  if (!isJson) return isOurs && start === end;
+  return end - start <= 64 && /^(?:\s*null\s*)?$/.test(records.toString("latin1", start, end));
 }
 
 function noneIfTrimmed(error: unknown): RecordBatch[] {

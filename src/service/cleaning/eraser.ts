@@ -1,6 +1,7 @@
 /**
  * Takes the records of erased keys out of their logs, and later the tombstones, for one term of a
- * leader. One pass serves all erasures of a log that wait.
+ * leader. One pass serves all erasures of a log that wait. After passes have rewritten much of a
+ * log, the next one waits for more erasures. Logs take turns, segment by segment (ADR-0062).
  *
  * Invariant: only its own erasure removes a tombstone, because nothing else has the key.
  * Tested in `test/unit/service/cleaning/erasure.test.ts`: "neither compaction nor a later erasure
@@ -8,6 +9,7 @@
  */
 import { present } from "../../common/assert.js";
 import type { Clock } from "../../common/clock.js";
+import { ConcurrencyLimit } from "../../common/concurrency-limit.js";
 import { ProglogError } from "../../common/errors.js";
 import { eachKey, isHole, nextRecordPosition } from "../../common/record.js";
 import type { Logger } from "../../observability/logger.js";
@@ -30,6 +32,12 @@ export interface EraserParts extends Omit<PassParts, "memoryBytes"> {
 /** The limits of one pass. */
 const erasuresMax = 10_000;
 const keysBytesMax = 4 * 1024 * 1024;
+/** Each pass holds its keys in memory. */
+const passesMax = 16;
+/** A pass waits this long for each erasure that it has gathered, because more are then likely. */
+const gatherMs = { each: 5000, most: 60_000 };
+/** Fewer bytes aren't worth a wait. */
+const gatherBytesMin = 1024 * 1024;
 
 /** The erasures that a pass serves. */
 interface Wanted {
@@ -45,15 +53,25 @@ interface Wanted {
 export class Eraser {
   readonly #parts: EraserParts;
   readonly #chores: Chores;
+  /** A plan can hold a whole segment in memory. */
+  readonly #planning = new ConcurrencyLimit({ placesMax: 2, waitingMax: passesMax });
+  /** For each log: what passes in close succession have rewritten, and when the last one ended. */
+  readonly #recent = new Map<number, { readonly bytes: number; readonly endMs: number }>();
 
   constructor(parts: EraserParts) {
     this.#parts = parts;
-    this.#chores = new Chores({ ...parts, placesMax: 2, run: async (log) => this.#look(log) });
+    this.#chores = new Chores({
+      ...parts,
+      placesMax: passesMax,
+      groupOf: (log) => parts.replica.logTable.firstPartitionOf(log),
+      run: async (log) => this.#look(log),
+    });
   }
 
   /** Call this for each log at the start, and when it has a new erasure or other settings. */
   follow(log: number): void {
     if (this.#parts.replica.cleaning.erasuresOf(log).size > 0) this.#chores.plan(log, 0);
+    else this.#recent.delete(log);
   }
 
   /** Why the last pass over a log has failed, if it has. */
@@ -73,21 +91,42 @@ export class Eraser {
     const { replica, dates } = this.#parts;
     const open = (): ErasureRow[] =>
       [...replica.cleaning.erasuresOf(log).values()].filter(({ purged }) => purged === undefined);
+    const fresh = (): ErasureRow[] =>
+      open()
+        .filter(({ removed }) => removed === undefined)
+        .slice(0, erasuresMax);
     try {
-      const fresh = open().filter(({ removed }) => removed === undefined);
-      if (fresh.length > 0) await this.#removeRecords(log, fresh.slice(0, erasuresMax));
+      if (this.#startOf(fresh()) <= dates.nowMs()) await this.#removeRecords(log, fresh());
       const expired = open().filter((row) => this.expiryOf(row) <= dates.nowMs());
       if (expired.length > 0) await this.#removeTombstones(log, expired.slice(0, erasuresMax));
     } catch (error) {
       if (!(error instanceof SettingsChanged) && replica.logs.has(log)) throw error;
     }
-    const dueMsOf = (row: ErasureRow): number => (row.removed ? this.expiryOf(row) : 0);
-    const nextMs = open().reduce((first, row) => Math.min(first, dueMsOf(row)), Infinity);
+    const startMs = this.#startOf(fresh());
+    const nextMs = open().reduce((first, row) => Math.min(first, this.expiryOf(row)), startMs);
     return Math.max(0, nextMs - dates.nowMs());
   }
 
+  /** When the pass for these erasures of a log is due; Infinity if there are none. */
+  #startOf(rows: readonly ErasureRow[]): number {
+    const { replica, dates } = this.#parts;
+    const [first] = rows;
+    if (first === undefined) return Infinity;
+    const freeBytes = Math.max(gatherBytesMin, replica.logs.bytesOf(first.log) / 2);
+    if (this.#bytesBefore(first) < freeBytes || rows.length === erasuresMax) return 0;
+    return dates.believed(first.atMs) + Math.min(gatherMs.most, gatherMs.each * rows.length);
+  }
+
+  /** How many bytes the passes shortly before an erasure have rewritten. */
+  #bytesBefore({ log, atMs }: ErasureRow): number {
+    const recent = this.#recent.get(log);
+    return recent && this.#parts.dates.believed(atMs) < recent.endMs + gatherMs.most
+      ? recent.bytes
+      : 0;
+  }
+
   async #removeRecords(log: number, rows: readonly ErasureRow[]): Promise<void> {
-    const { replica, rewriter, logger } = this.#parts;
+    const { replica, rewriter, dates, logger } = this.#parts;
     const wanted = await this.#readTombstones(log, rows);
     const { offsets, keys, trimmedOffset } = wanted;
     const tombstones = new Set(replica.cleaning.erasuresOf(log).keys());
@@ -95,7 +134,14 @@ export class Eraser {
       const isOfKey = hasKeyAt(records, position) && keys.get(records, position) > offset;
       return (isOfKey || offset < trimmedOffset) && !tombstones.has(offset) ? "remove" : "keep";
     };
+    const { appliedIndex } = replica;
     await this.#rewrite(log, await this.#placesOf(log, wanted), { settings: {}, judge });
+    const before = this.#bytesBefore(present(rows[0], "a pass serves an erasure"));
+    const written = replica.logs
+      .stateOf(log)
+      .segments.filter(({ generation = 0 }) => generation > appliedIndex);
+    const bytes = written.reduce((sum, segment) => sum + segment.bytes, before);
+    this.#recent.set(log, { bytes, endMs: dates.nowMs() });
     await rewriter.change({ type: "removed", log, offsets });
     logger.info({ log: replica.logTable.nameOf(log), count: offsets.length }, "keys-erased");
   }
@@ -165,7 +211,9 @@ export class Eraser {
     let next = 0;
     for (const { from, to } of places) {
       while (Math.max(next, from) < to) {
-        next = await this.#parts.rewriter.rewriteAt(log, Math.max(next, from), choice);
+        await this.#planning.run(undefined, async () => {
+          next = await this.#parts.rewriter.rewriteAt(log, Math.max(next, from), choice);
+        });
       }
     }
   }

@@ -1,7 +1,7 @@
 /** Compaction in a simulated cluster: which records go, when, and that all nodes agree. */
 import { describe, expect, test } from "vitest";
 
-import { encodeRecords } from "../../../../src/common/record.js";
+import { encodeRecords, recordAttributes, recordTimeBytes } from "../../../../src/common/record.js";
 import { segmentPath } from "../../../../src/storage/commit-log/segment.js";
 import type { TestNode } from "../../../../src/testing/index.js";
 import { coreOf, diskOf, hourMs, recordOf, start } from "./world.js";
@@ -227,4 +227,17 @@ test("a clock that was a year ahead doesn't keep tombstones for a year", async (
   expect(await world.read()).toEqual(["1:a=", "2:b=1"]);
   await world.cluster.advance(2 * hourMs);
   expect(await world.read()).toEqual(["2:b=1"]);
+});
+
+test("an empty value from Kafka stays, whereas one of our own deletes its key", async () => {
+  const world = await start({ compact: true, tombstoneMs: 1000 }, { nodes: 1 });
+  const attributes = recordAttributes.hasKey | recordAttributes.hasTime;
+  const records = encodeRecords([
+    { attributes, key: "kafka", value: Buffer.alloc(recordTimeBytes) },
+  ]);
+  await world.run(world.core().logs.records(world.id).produce({ records, hasDetails: true }));
+  await world.add("ours=", "last=1");
+  await world.compact();
+  await world.cluster.advance(5000);
+  expect(await world.read()).toEqual(["0:kafka=", "2:last=1"]);
 });
