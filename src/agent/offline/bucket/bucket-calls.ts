@@ -1,6 +1,9 @@
 /**
  * The calls that a command makes to a bucket. Each try has a time limit, and a call is repeated for
  * two minutes while its fault may pass by itself.
+ *
+ * A store may answer the read of a damaged object with an error, or reset the connection as Garage
+ * does. So an object counts as damaged if its reads keep failing while other requests work.
  */
 import { unlessAborted } from "../../../common/abort.js";
 import { sleep } from "../../../common/clock.js";
@@ -8,7 +11,12 @@ import type { Clock } from "../../../common/clock.js";
 import { backoffMs } from "../../../common/random.js";
 import type { Random } from "../../../common/random.js";
 import { bucketLimits } from "../../../service/bucket/limits.js";
-import { BucketError, isNotFound } from "../../../storage/bucket/bucket.js";
+import {
+  BucketError,
+  BusyStore,
+  isNotFound,
+  StaleCredentials,
+} from "../../../storage/bucket/bucket.js";
 import type { Bucket, ByteRange, ListRequest } from "../../../storage/bucket/bucket.js";
 import type { ListedObject } from "../../../storage/bucket/bucket.js";
 import { checksumBytes, contentsOf } from "../../../storage/bucket/objects.js";
@@ -16,6 +24,10 @@ import { ObjectChecksum, wrongChecksum } from "../../../storage/bucket/objects.j
 import { DamageError, isDamage } from "../../../storage/damage.js";
 
 const retry = { baseMs: 100, maxMs: 5000 };
+/** An object is damaged after this many such reads in a row, if they took this long. */
+const unreadable = { countMin: 6, msMin: 5000 };
+/** A refusal makes the adapter load its credentials again, so it's repeated for this long. */
+const refusedMs = 3000;
 /** A call may be this slow. The bandwidth is shared by the calls that run at the same time. */
 const bytesPerMsMin = 64;
 /** `check` reads this much at a time. */
@@ -54,7 +66,7 @@ export function asDamage(error: unknown): DamageError {
   throw error;
 }
 
-/** The methods throw a BucketError or the signal's reason, and reads also throw MissingObject. */
+/** The methods throw a BucketError or the signal's reason, and reads also throw a DamageError. */
 export class BucketCalls {
   readonly #parts: BucketCallsParts;
   /** The tries under way. They share a listener, because a signal warns of more than ten. */
@@ -62,6 +74,10 @@ export class BucketCalls {
   readonly #abort = (): void => {
     for (const one of this.#tries) one.abort(this.#parts.signal?.reason);
   };
+  /** The keys of the objects that the store can't deliver. */
+  readonly #unreadable = new Set<string>();
+  /** An object that the store has delivered. Small ones may be kept apart from the others. */
+  #largest: ListedObject | undefined;
   #hasAnswered = false;
 
   constructor(parts: BucketCallsParts) {
@@ -74,12 +90,38 @@ export class BucketCalls {
 
   /** Reads an object or a range of it, without a check. */
   async get({ key, bytes }: ListedObject, range?: ByteRange): Promise<Buffer> {
+    const { bucket, clock } = this.#parts;
+    const damage = () => new DamageError(key, 0, "the store can't deliver the object");
+    if (this.#unreadable.has(key)) throw damage();
+    let failedMs: readonly number[] = [];
+    const read: Try<Buffer> = async (end) => {
+      try {
+        return await bucket.get(key, range, end);
+      } catch (error) {
+        if (isNotFound(error)) throw new MissingObject(key);
+        const isFault = error instanceof BucketError && error.fault === "unavailable";
+        const isOwn =
+          isFault && !(error instanceof BusyStore) && (await this.#servesOthers(key, end));
+        failedMs = isOwn ? [...failedMs, clock.now()] : [];
+        const isLong = clock.now() - (failedMs[0] ?? Infinity) >= unreadable.msMin;
+        if (!isLong || failedMs.length < unreadable.countMin) throw error;
+        this.#unreadable.add(key);
+        throw damage();
+      }
+    };
+    const contents = await this.#call(range?.bytes ?? bytes, read);
+    if (bytes > (this.#largest?.bytes ?? 0)) this.#largest = { key, bytes };
+    return contents;
+  }
+
+  async #servesOthers(key: string, end: AbortSignal): Promise<boolean> {
     const { bucket } = this.#parts;
-    try {
-      return await this.#call(range?.bytes ?? bytes, async (end) => bucket.get(key, range, end));
-    } catch (error) {
-      throw isNotFound(error) ? new MissingObject(key) : error;
-    }
+    const other = this.#largest?.key ?? key;
+    const asking: Promise<unknown> =
+      other === key
+        ? bucket.list({ prefix: key }, end)
+        : bucket.get(other, { position: 0, bytes: 1 }, end);
+    return asking.then(() => true, isNotFound);
   }
 
   /** Reads an object, and returns it without its checksum. @throws DamageError */
@@ -136,8 +178,7 @@ export class BucketCalls {
   }
 
   async #call<T>(bytes: number, run: Try<T>, isStoppable = true): Promise<T> {
-    const { clock, random, signal, patienceMs = 120_000, firstPatienceMs } = this.#parts;
-    const limitMs = this.#hasAnswered ? patienceMs : (firstPatienceMs ?? patienceMs);
+    const { clock, random, signal } = this.#parts;
     let failedMs: number | undefined;
     for (let attempt = 0; ; attempt += 1) {
       signal?.throwIfAborted();
@@ -146,9 +187,9 @@ export class BucketCalls {
         this.#hasAnswered = true;
         return result;
       } catch (error) {
-        if (!(error instanceof BucketError) || error.fault !== "unavailable") throw error;
+        if (!(error instanceof BucketError)) throw error;
         failedMs ??= clock.now();
-        if (clock.now() - failedMs >= limitMs) throw error;
+        if (clock.now() - failedMs >= this.#patienceFor(error)) throw error;
       }
       const pause = new AbortController();
       const delayMs = backoffMs(random, attempt, retry);
@@ -156,10 +197,17 @@ export class BucketCalls {
     }
   }
 
+  #patienceFor(error: BucketError): number {
+    const { patienceMs = 120_000, firstPatienceMs = patienceMs } = this.#parts;
+    if (error.fault === "unavailable") return this.#hasAnswered ? patienceMs : firstPatienceMs;
+    if (error.fault !== "refused" || !this.#hasAnswered) return 0;
+    return error instanceof StaleCredentials ? patienceMs : refusedMs;
+  }
+
   async #try<T>(bytes: number, run: Try<T>, isStoppable: boolean): Promise<T> {
     const end = new AbortController();
     const timer = this.#parts.clock.setTimer(bucketLimits.requestMs + bytes / bytesPerMsMin, () => {
-      end.abort(new BucketError("unavailable", `The bucket ${this.address} doesn't answer.`));
+      end.abort(new BusyStore(`The bucket ${this.address} doesn't answer.`));
     });
     try {
       const running = unlessAborted(run(end.signal), end.signal);
