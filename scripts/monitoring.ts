@@ -227,11 +227,18 @@ const rows: Readonly<Record<string, readonly Panel[]>> = {
       lines: { "{{instance}}": `proglog_bucket_failing_seconds{${nodes}}` },
     },
     {
+      title: "Time since the backup was found whole",
+      unit: "s",
+      lines: { age: `time() - max(proglog_backup_verified_timestamp_seconds{${cluster}})` },
+    },
+    {
       title: "Faults of the bucket",
       description: "Above 0, run proglog status --explain.",
       unit: "short",
       lines: {
         "missing objects": `max(proglog_bucket_missing_objects{${cluster}})`,
+        "damaged backup": `max(proglog_backup_is_damaged{${cluster}})`,
+        "objects of a copy": `max(proglog_bucket_foreign_objects{${cluster}})`,
         "unused by the leader": `max(proglog_bucket_is_unused{${cluster}})`,
       },
     },

@@ -260,6 +260,42 @@ groups:
           summary: "Offloaded segments of {{ $labels.job }} that the bucket lacks: {{ $value }}"
           description: Their records can't be read. Put the objects back, and find out what deletes them.
           runbook_url: docs/troubleshooting.md#the-bucket-fails
+      - alert: ProglogBackupDamaged
+        expr: max by (namespace, job) (max_over_time(proglog_backup_is_damaged[2m])) == 1
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: The backup of {{ $labels.job }} has lost an object, and has no new base yet.
+          description: A restore may fail. proglog status --explain says what holds the base up.
+          runbook_url: docs/troubleshooting.md#the-backup-is-in-doubt
+      - alert: ProglogBackupUnverified
+        expr: time() - max by (namespace, job) (max_over_time(proglog_backup_verified_timestamp_seconds[2m])) > 70 * 86400
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: The backup of {{ $labels.job }} was last found whole over 70 days ago.
+          description: Run proglog status --explain and proglog bucket check.
+          runbook_url: docs/troubleshooting.md#the-backup-is-in-doubt
+      - alert: ProglogBackupKeepLowered
+        expr: max by (namespace, job) (max_over_time(proglog_backup_keep_is_lowered[2m])) == 1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: The nodes of {{ $labels.job }} have a lower --backup-keep-ms.
+          description: If that is a mistake, correct it within a day. Otherwise run proglog bucket expire.
+          runbook_url: docs/troubleshooting.md#the-backup-is-in-doubt
+      - alert: ProglogBucketForeignObjects
+        expr: max by (namespace, job) (max_over_time(proglog_bucket_foreign_objects[2m])) > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: A copy of {{ $labels.job }} may have written to its bucket.
+          description: Deletions and erasures wait. proglog status --explain says what to do.
+          runbook_url: docs/troubleshooting.md#the-backup-is-in-doubt
       - alert: ProglogBucketUnused
         expr: max by (namespace, job) (max_over_time(proglog_bucket_is_unused[2m])) == 1
         for: 5m

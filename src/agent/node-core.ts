@@ -619,14 +619,9 @@ export class NodeCore {
 
   /**
    * Hands leadership to another member before the node stops. Clients then wait for milliseconds
-   * instead of an election timeout. Afterwards, it uploads the entries that the backup lacks.
+   * instead of an election timeout.
    */
   async handOver(): Promise<void> {
-    await this.#transfer();
-    await this.bucket.flush();
-  }
-
-  async #transfer(): Promise<void> {
     const { role, configuration } = this.replica.status();
     if (role !== "leader" || configuration.voters.length < 2) return;
     try {

@@ -84,15 +84,19 @@ function cleaningReadingOf({ cleaning }: NodeCore): CleaningReading {
 
 function bucketReadingOf({ bucket, replica }: NodeCore): BucketReading | undefined {
   const { address, clusterAddress, failure, isForked, ...facts } = bucket.facts();
-  if ((address ?? clusterAddress) === undefined) return undefined;
-  const { backupLagMs, intervalMs, pendingBytes, missingCount } = facts;
+  if ((address ?? clusterAddress) === undefined && facts.hasEvicted !== true) return undefined;
+  const { backupLagMs, intervalMs, pendingBytes, missingCount, checks } = facts;
   return {
     backupLagMs,
     intervalMs,
     pendingBytes,
     missingCount,
     failingMs: failure?.forMs ?? 0,
-    isUnused: replica.isLeader && (address !== clusterAddress || isForked),
+    isUnused: replica.isLeader && (address === undefined || address !== clusterAddress || isForked),
+    wholeMs: checks?.wholeMs,
+    isDamaged: checks?.isBroken,
+    foreignCount: checks && (checks.strangers?.count ?? 0),
+    isKeepLowered: checks && checks.keep?.lowering !== undefined,
   };
 }
 

@@ -141,6 +141,7 @@ function stopError(error: Error, disk: NodeDisk): Error {
 
 class Node implements RunningNode {
   readonly failed: Promise<Error>;
+  backupFault: string | undefined;
   readonly #options: NodeOptions;
   readonly #logger: Logger;
   readonly #ports: Ports;
@@ -417,6 +418,10 @@ class Node implements RunningNode {
       busyShare: () => load.busyShare,
     });
     this.#undo.push(async () => core.replica.close());
+    // The servers have closed by then, so no append is acknowledged after the last upload.
+    this.#undo.push(async () => {
+      if (this.#stopByMs < Infinity) this.backupFault = await core.bucket.flush(this.#drainMsMax());
+    });
     this.#undo.push(async () => peers.close());
     onLeaderLost(core.replica, (former) => void peers.leaveIfSilent(former.rpcAddr));
     transport.onPeerAddress((member) => {

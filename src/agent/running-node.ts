@@ -41,4 +41,6 @@ export interface RunningNode {
   close(): Promise<void>;
   /** Resolves with the reason if the node can't go on, for example after a failed fsync. */
   readonly failed: Promise<Error>;
+  /** After `close()`: what the backup in the bucket lacks, if the last uploads have failed. */
+  readonly backupFault?: string | undefined;
 }

@@ -6,7 +6,12 @@
  * evicted segments of a log are its oldest ones.
  */
 import { assert } from "../common/assert.js";
-import type { BaseRow, BucketState, Checkpoint } from "../storage/checkpoint/checkpoint.js";
+import type {
+  BaseRow,
+  BucketNotes,
+  BucketState,
+  Checkpoint,
+} from "../storage/checkpoint/checkpoint.js";
 import type { RetiredRow, Rows } from "../storage/checkpoint/rows.js";
 import type { CommitLogs } from "../storage/commit-log/commit-logs.js";
 import type { StoredSegment } from "../storage/commit-log/segment-ref.js";
@@ -32,6 +37,8 @@ export type BucketChange =
   | { readonly type: "expired"; readonly index: number }
   | { readonly type: "deleted"; readonly names: readonly string[] }
   | { readonly type: "swept"; readonly cleanIndex: number }
+  /** Replaces these fields of the notes. Only from format 5 on. */
+  | { readonly type: "noted"; readonly notes: BucketNotes }
   | { readonly type: "forked" | "copied" };
 
 export interface BucketTableParts {
@@ -130,6 +137,8 @@ export class BucketTable {
           sweptMs: atMs,
           cleanIndex: Math.max(state.cleanIndex, change.cleanIndex),
         };
+      case "noted":
+        return { ...state, notes: { ...state.notes, ...change.notes } };
       case "forked":
         return { ...state, isForked: true };
       case "copied": {

@@ -21,6 +21,7 @@ import type {
   LogChanges,
   LogsService,
 } from "./api.js";
+import type { NodeBucket } from "./bucket/node-bucket.js";
 import type { Cleaning } from "./cleaning/cleaning.js";
 import type { CatchUp } from "./cluster/catch-up.js";
 import type { Comparing } from "./comparing/comparing.js";
@@ -63,6 +64,7 @@ export interface NodeServices extends LogSources {
   readonly cursors: CursorsService;
   readonly queues: Queues;
   readonly schedules: Schedules;
+  readonly bucket: Pick<NodeBucket, "report" | "task">;
   readonly cleaning: Cleaning;
   readonly comparing: Pick<Comparing, "answer">;
   readonly tickets: Tickets;
@@ -115,6 +117,8 @@ const handlers: Handlers<NodeServices> = {
   erase: async ({ cleaning }, request) => cleaning.erase(request),
   listErasures: async ({ cleaning }, request, { signal }) => cleaning.erasures(request, signal),
   wipeState: async ({ cleaning }) => cleaning.wipeState(),
+  bucketReport: async ({ bucket }) => Promise.resolve(bucket.report()),
+  bucketTask: async ({ bucket }, request) => bucket.task(request),
   compareState: async ({ comparing }, request) => comparing.answer(request),
   async changeTopic({ topics }, { log, before, isTrial, ...settings }) {
     let isChanged = false;
@@ -212,6 +216,7 @@ const aboutMembers: ReadonlySet<Name> = new Set<Name>([
   "explain",
   "compareState",
   "wipeState",
+  "bucketReport",
   "takeTicket",
   "addMember",
   "removeMember",

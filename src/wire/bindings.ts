@@ -206,6 +206,8 @@ export const bindings: { readonly [N in Name]: Binding<In<N>, Out<N>> } = {
     [removal.pageToWire, removal.pageFromWire],
   ),
   wipeState: bind(cluster.getWipeState, [same, same], [same, same]),
+  bucketReport: bind(cluster.getBucketReport, [same, same], [same, same]),
+  bucketTask: bind(cluster.runBucketTask, [same, same], [same, same]),
   compareState: bind(cluster.compareState, [same, same], [same, same]),
   changeTopic: bind(cluster.changeTopic, [topicToWire, topicFromWire], [same, same]),
   createTopic: bind(cluster.createTopic, [topicToWire, topicFromWire], [same, same]),

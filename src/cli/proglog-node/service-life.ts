@@ -35,6 +35,8 @@ export interface Started {
   /** The fields of the log event that reports the start. */
   readonly fields: object;
   readonly close: () => Promise<void>;
+  /** After `close`: what the service has left undone, if anything. */
+  readonly closeFault?: () => string | undefined;
   /** Resolves with the reason if the service has to stop by itself. */
   readonly failed?: Promise<Error>;
 }
@@ -127,7 +129,11 @@ class Ending {
     }
     await started.close();
     this.#logger.info({}, `${what}-stopped`);
-    return typeof end === "string" ? exitCodes.asAsked : exitCodes.couldNotRun;
+    const fault = started.closeFault?.();
+    if (fault !== undefined) complain(fault);
+    return typeof end === "string" && fault === undefined
+      ? exitCodes.asAsked
+      : exitCodes.couldNotRun;
   }
 
   async #force(): Promise<number> {

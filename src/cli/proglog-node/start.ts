@@ -28,6 +28,7 @@ export async function start(
         return {
           fields: { nodeId: id, clusterId, name, httpAddr, rpcAddr, kafkaAddr, dataDirectory },
           close: async () => node.close(),
+          closeFault: () => node.backupFault,
           failed: node.failed,
         };
       },

@@ -34,6 +34,8 @@ export interface CallOptions {
 export type ClientName = Exclude<
   Name,
   | "leave"
+  | "bucketReport"
+  | "bucketTask"
   | "wipeState"
   | "compareState"
   | "changeTopic"

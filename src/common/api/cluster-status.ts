@@ -102,6 +102,8 @@ export interface BucketStatus {
   readonly backupLagMs: number | null;
   /** Bytes of the sealed segments that aren't uploaded yet; null if unknown. */
   readonly pendingBytes: number | null;
+  /** When the last full read-back began that found the bucket whole, in ISO 8601. */
+  readonly verifiedAt?: string;
 }
 
 /** What `GET /cluster/explain` returns. */

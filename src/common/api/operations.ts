@@ -5,6 +5,7 @@
  * The tables in wire/bindings.ts and service/handlers.ts have the same keys, so the compiler finds
  * a missing row. Browsers load this file, so it must never import gRPC or a module of Node.
  */
+import type { BucketProgress, BucketReport, BucketTask } from "./bucket-calls.js";
 import type { AddedMember } from "./cluster-change.js";
 import type { ClusterStatus, Explanation } from "./cluster-status.js";
 import type { StateAnswer, StateRequest } from "./comparison.js";
@@ -89,6 +90,8 @@ interface Shapes {
   erase: [removal.EraseRequest & Ticketed, removal.Erasure];
   listErasures: [removal.ErasuresRequest, removal.ErasuresPage];
   wipeState: [object, removal.WipeState];
+  bucketReport: [object, BucketReport];
+  bucketTask: [BucketTask, BucketProgress];
   compareState: [StateRequest, StateAnswer];
   /** Replaces a topic's settings, if they are still those that `before` stands for. */
   changeTopic: [TopicRequest & { readonly before: string }, { readonly isChanged: boolean }];
@@ -194,6 +197,8 @@ export const operations: { readonly [N in Name]: Operation<N> } = {
   erase: { ...admin, repeat: "safe", isSlow: true, isNewer: true, subject: theKey },
   listErasures: { ...leaderRead, right: "admin", isNewer: true, waitMs: askedWaitMs },
   wipeState: { ...read, right: "node", isNewer: true },
+  bucketReport: { ...read, right: "node", isNewer: true },
+  bucketTask: { ...admin, repeat: "safe", isSlow: true, isNewer: true },
   compareState: { ...read, right: "node", isSlow: true, isNewer: true },
   changeTopic: forKafka,
   createTopic: forKafka,

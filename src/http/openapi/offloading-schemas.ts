@@ -17,8 +17,14 @@ export const localFields = {
 } as const;
 
 /** The optional field of an explanation. */
-export const bucketStatus = objectOf({
-  address: text,
-  backupLagMs: { type: ["integer", "null"], description: "Null if the leader reports no backup" },
-  pendingBytes: { type: ["integer", "null"], description: "Sealed segments that aren't uploaded" },
-});
+export const bucketStatus = objectOf(
+  {
+    address: text,
+    backupLagMs: { type: ["integer", "null"], description: "Null if the leader reports no backup" },
+    pendingBytes: {
+      type: ["integer", "null"],
+      description: "Sealed segments that aren't uploaded",
+    },
+  },
+  { verifiedAt: { ...text, description: "When the bucket was last found whole" } },
+);

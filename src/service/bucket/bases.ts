@@ -13,39 +13,58 @@ import { baseName, withChecksumInSteps } from "../../storage/bucket/objects.js";
 import type { BaseEnd } from "../../storage/bucket/objects.js";
 import { checkpointTexts } from "../../storage/checkpoint/checkpoint-text.js";
 import { allSegments } from "../../storage/checkpoint/checkpoint.js";
-import type { BaseRow, BucketState, Checkpoint } from "../../storage/checkpoint/checkpoint.js";
+import type { BaseRow, Checkpoint } from "../../storage/checkpoint/checkpoint.js";
+import type { BucketLimits } from "./limits.js";
 import { readChecked } from "./offloading.js";
-import { change, pause } from "./term.js";
+import { change, keepMsOf, pause } from "./term.js";
 import type { TermParts } from "./term.js";
 
 export interface BasesParts extends TermParts {
   readonly rateLimit: RateLimit;
 }
 
+interface Keep {
+  readonly limits: BucketLimits;
+  readonly keepMs: number;
+  /** True if an operator has asked for the expiry, which then goes by the clock alone. */
+  readonly trustsClock?: boolean;
+}
+
 /** The time between two bases. */
-export function basePeriodMs({ limits, keepMs }: Pick<TermParts, "limits" | "keepMs">): number {
+export function basePeriodMs({ limits, keepMs }: Keep): number {
   return Math.min(limits.baseMs, Math.max(keepMs, limits.lookMs));
 }
 
-/** True if no base leads up to the journal, so that a restore can't reach the newest entries. */
-export function lacksBase({ journal, bases }: BucketState): boolean {
-  return (bases.at(-1)?.index ?? -1) < (journal?.startIndex ?? Infinity);
+/** True if a backup is kept, but no base leads up to the newest entries. */
+export function lacksBase(parts: TermParts): boolean {
+  const { journal, bases = [] } = parts.replica.bucket.state ?? {};
+  const { gapIndex = 0, replacedIndex = 0 } = parts.notes.now;
+  const indexMin = Math.max(journal?.startIndex ?? Infinity, gapIndex, replacedIndex);
+  return keepMsOf(parts) > 0 && (bases.at(-1)?.index ?? -1) < indexMin;
 }
 
 /**
- * The oldest base that is needed to go back by `keepMs`. The time between two bases counts as two
- * periods at most, so that neither a wrong clock nor a long stop makes the whole backup expire.
+ * The oldest base that is needed to go back by `keepMs`.
+ *
+ * More than two periods without a base mean a long stop or a wrong clock. Such a leap counts only
+ * as much as the time that has passed after it, and as two periods at most.
  */
 export function oldestNeeded(
-  parts: Pick<TermParts, "limits" | "keepMs">,
+  keep: Keep,
   bases: readonly BaseRow[],
   nowMs: number,
 ): BaseRow | undefined {
+  // A base from the future has no age, and no base is older than the one before it.
+  let latestMs = -Infinity;
+  const dated = bases
+    .filter(({ atMs }) => atMs <= nowMs)
+    .map((base) => ({ base, atMs: (latestMs = Math.max(latestMs, base.atMs)) }));
+  const stepMsMax = keep.trustsClock === true ? Infinity : 2 * basePeriodMs(keep);
   let [ageMs, laterMs] = [0, nowMs];
-  for (const base of bases.toReversed()) {
-    ageMs += Math.min(Math.max(0, laterMs - base.atMs), 2 * basePeriodMs(parts));
-    if (ageMs >= parts.keepMs) return base;
-    laterMs = base.atMs;
+  for (const { base, atMs } of dated.toReversed()) {
+    ageMs += laterMs - atMs <= stepMsMax ? laterMs - atMs : Math.min(ageMs, stepMsMax);
+    if (ageMs >= keep.keepMs) return base;
+    laterMs = atMs;
   }
   return bases[0];
 }
@@ -76,6 +95,10 @@ export async function takeBase(parts: BasesParts): Promise<void> {
     }
     const base = { index: checkpoint.appliedIndex, term, atMs: replica.nowMs() };
     assert(base.index > indexBefore, "each try to write a base has an index of its own");
+    // A copy of this cluster may have got to the same index in the same term.
+    if (await parts.access.hasAny(baseName(base, 0), parts.signal)) {
+      throw new Error(`another history has written ${baseName(base, 0)}`);
+    }
     const bytes = await writeBase(parts, base, checkpoint);
     await change(parts, { type: "based", base });
     logger.info({ index: base.index, bytes }, "backup-base-taken");

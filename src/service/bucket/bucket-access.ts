@@ -9,9 +9,11 @@
 import { unlessAborted } from "../../common/abort.js";
 import { assert } from "../../common/assert.js";
 import type { Clock } from "../../common/clock.js";
+import type { Random } from "../../common/random.js";
 import type { Logger } from "../../observability/logger.js";
 import { BucketError, isNotFound, listAll, removeAll } from "../../storage/bucket/bucket.js";
 import type { Bucket, BucketFault, ByteRange } from "../../storage/bucket/bucket.js";
+import { probeName, withChecksum } from "../../storage/bucket/objects.js";
 import type { BucketFacts } from "./facts.js";
 import type { BucketLimits } from "./limits.js";
 
@@ -19,6 +21,7 @@ export interface BucketAccessParts {
   readonly bucket: Bucket;
   readonly clusterId: () => string;
   readonly clock: Clock;
+  readonly random: Random;
   readonly logger: Pick<Logger, "info" | "warn">;
   readonly limits: BucketLimits;
 }
@@ -30,7 +33,19 @@ export interface NamedObject {
 
 type Action = "put" | "get" | "list" | "copy" | "remove";
 
+interface Request {
+  readonly action: Action;
+  /**
+   * For calls that only a leader makes: what they are for. Only a success with the same purpose
+   * ends a failure, because a store may take small objects, and refuse large ones.
+   */
+  readonly purpose?: string | undefined;
+  readonly bytes?: number;
+  readonly signal: AbortSignal;
+}
+
 interface Failure {
+  readonly purpose: string | undefined;
   readonly fault: BucketFault;
   readonly message: string;
   readonly firstMs: number;
@@ -41,16 +56,20 @@ interface Failure {
 const bytesPerMsMin = 256;
 /** If a caller gives up after this long, the bucket is at fault. */
 const patienceMs = 4000;
+const neighborsMax = 10;
 
 export class BucketAccess {
   readonly #parts: BucketAccessParts;
   /** The kinds of calls whose last one has failed. The newest failure is last. */
-  readonly #failures = new Map<Action, Failure>();
+  readonly #failures = new Map<string, Failure>();
+  /** Always the same, so that probes don't pile up if they can't be deleted. */
+  readonly #probeName: string;
   /** True once the bucket has taken an object. */
   hasWritten = false;
 
   constructor(parts: BucketAccessParts) {
     this.#parts = parts;
+    this.#probeName = probeName(parts.random);
   }
 
   get address(): string {
@@ -64,10 +83,12 @@ export class BucketAccess {
     return fault && { fault, message, forMs: this.#parts.clock.now() - sinceMs };
   }
 
-  /** True if a kind of call has failed, and nobody has tried it again for this long. */
+  /** True if a call that a probe makes has failed, and nobody has tried it again for this long. */
   hasFailureOlderThan(ms: number): boolean {
     const nowMs = this.#parts.clock.now();
-    return [...this.#failures.values()].some(({ lastMs }) => nowMs - lastMs > ms);
+    return [...this.#failures.values()].some(
+      ({ purpose, lastMs }) => purpose === undefined && nowMs - lastMs > ms,
+    );
   }
 
   #keyOf(name: string, clusterId = this.#parts.clusterId()): string {
@@ -77,7 +98,8 @@ export class BucketAccess {
 
   async put(name: string, buffers: readonly Buffer[], signal: AbortSignal): Promise<void> {
     const bytes = buffers.reduce((sum, { length }) => sum + length, 0);
-    await this.#call({ action: "put", bytes, signal }, async (bucket, limit) =>
+    const purpose = name === this.#probeName ? undefined : /^segments\/\d+|^\w+/.exec(name)?.[0];
+    await this.#call({ action: "put", purpose, bytes, signal }, async (bucket, limit) =>
       bucket.put(this.#keyOf(name), buffers, limit),
     );
     this.hasWritten = true;
@@ -123,29 +145,78 @@ export class BucketAccess {
   /** Copies an object of a former cluster. */
   async copy(name: string, formerId: string, signal: AbortSignal): Promise<void> {
     const bytes = 64 * 2 ** 20;
-    await this.#call({ action: "copy", bytes, signal }, async (bucket, limit) =>
+    await this.#call({ action: "copy", purpose: "copy", bytes, signal }, async (bucket, limit) =>
       bucket.copy(this.#keyOf(name, formerId), this.#keyOf(name), limit),
     );
   }
 
   async remove(names: readonly string[], signal: AbortSignal): Promise<void> {
+    const purpose = names.every((name) => name === this.#probeName) ? undefined : "deletion";
     const remove: Bucket["remove"] = async (keys) =>
-      this.#call({ action: "remove", signal }, async (bucket, limit) => bucket.remove(keys, limit));
+      this.#call({ action: "remove", purpose, signal }, async (bucket, limit) =>
+        bucket.remove(keys, limit),
+      );
     const keys = names.map((name) => this.#keyOf(name));
     await removeAll({ remove }, keys, signal);
   }
 
-  /** Forgets the failures of the calls that only a leader makes. */
-  forgetCopies(): void {
-    this.#succeeded("copy");
+  /** The ids of the other clusters at this address. */
+  async neighbors(signal: AbortSignal): Promise<string[]> {
+    const list: Bucket["list"] = async (request) =>
+      this.#call({ action: "list", signal }, async (bucket, limit) => bucket.list(request, limit));
+    const ids: string[] = [];
+    for await (const { key } of listAll({ list }, { prefix: "", isShallow: true }, signal)) {
+      if (!/^[0-9a-f-]{36}\/$/.test(key) || key === this.#keyOf("")) continue;
+      if (ids.push(key.slice(0, -1)) === neighborsMax) break;
+    }
+    return ids;
+  }
+
+  /** Tries each kind of call. A failure to delete shows only in `failure`. @throws BucketError */
+  async probe(signal: AbortSignal): Promise<void> {
+    const name = this.#probeName;
+    await this.put(name, withChecksum(name, []), signal);
+    const results = await Promise.allSettled([
+      this.get(name, { position: 0, bytes: 1 }, signal),
+      this.hasAny("probes/", signal),
+    ]);
+    await this.remove([name], signal).catch(() => signal.throwIfAborted());
+    for (const result of results) if (result.status === "rejected") throw result.reason;
+  }
+
+  /** True if nothing fails but deletions, which the store refuses. */
+  get refusesOnlyDeletions(): boolean {
+    const isDeletion = (kind: string): boolean => kind === "remove" || kind === "deletion";
+    const isRefused = this.#failures.get("remove")?.fault === "refused";
+    return isRefused && [...this.#failures.keys()].every(isDeletion);
+  }
+
+  /** Forgets the failures of a leader's work that is done. @param start Of their purposes. */
+  forget(start: "segments" | "bases" | "journal" | "deletion"): void {
+    for (const [kind, { purpose }] of this.#failures) {
+      if (purpose?.startsWith(start) === true) this.#succeeded(kind);
+    }
+  }
+
+  /** After a term, nothing repeats the leader's calls. The next probe ends their failures. */
+  endTerm(): void {
+    for (const [kind, failure] of [...this.#failures]) {
+      if (failure.purpose === undefined) continue;
+      this.#failures.delete(kind);
+      this.#failures.set(kind === "deletion" ? "remove" : "put", {
+        ...failure,
+        purpose: undefined,
+      });
+    }
   }
 
   /** @throws BucketError; the signal's reason. */
   async #call<Result>(
-    { action, bytes = 0, signal }: { action: Action; bytes?: number; signal: AbortSignal },
+    request: Request,
     call: (bucket: Bucket, signal: AbortSignal) => Promise<Result>,
   ): Promise<Result> {
     const { bucket, clock, limits } = this.#parts;
+    const { action, purpose, bytes = 0, signal } = request;
     signal.throwIfAborted();
     const [limit, startMs] = [new AbortController(), clock.now()];
     const silence = (): BucketError => {
@@ -159,13 +230,13 @@ export class BucketAccess {
     signal.addEventListener("abort", abort, { once: true });
     try {
       const result = await unlessAborted(call(bucket, limit.signal), limit.signal);
-      this.#succeeded(action);
+      this.#succeeded(purpose ?? action);
       return result;
     } catch (error) {
-      if (isNotFound(error)) this.#succeeded(action);
-      else if (error instanceof BucketError) this.#failed(action, error, startMs);
+      if (isNotFound(error)) this.#succeeded(purpose ?? action);
+      else if (error instanceof BucketError) this.#failed(request, error, startMs);
       else if (action === "get" && clock.now() - startMs >= patienceMs) {
-        this.#failed(action, silence(), startMs);
+        this.#failed(request, silence(), startMs);
       }
       throw error;
     } finally {
@@ -174,16 +245,23 @@ export class BucketAccess {
     }
   }
 
-  #succeeded(action: Action): void {
-    if (!this.#failures.delete(action) || this.#failures.size > 0) return;
+  #succeeded(kind: string): void {
+    if (!this.#failures.delete(kind) || this.#failures.size > 0) return;
     this.#parts.logger.info({ bucket: this.address }, "bucket-recovered");
   }
 
-  #failed(action: Action, { fault, message }: BucketError, startMs: number): void {
+  #failed({ action, purpose }: Request, { fault, message }: BucketError, startMs: number): void {
     const { clock, logger } = this.#parts;
-    const [before, lastMs] = [this.#failures.get(action), clock.now()];
-    this.#failures.delete(action);
-    this.#failures.set(action, { fault, message, firstMs: before?.firstMs ?? startMs, lastMs });
+    const kind = purpose ?? action;
+    const [before, lastMs] = [this.#failures.get(kind), clock.now()];
+    this.#failures.delete(kind);
+    this.#failures.set(kind, {
+      purpose,
+      fault,
+      message,
+      firstMs: before?.firstMs ?? startMs,
+      lastMs,
+    });
     if (before?.fault === fault) return;
     logger.warn({ bucket: this.address, action, fault, error: message }, "bucket-failed");
   }

@@ -1,5 +1,6 @@
 /**
- * Deletes the objects that nothing needs, for one term of a leader.
+ * Deletes the objects that nothing needs, for one term of a leader. Every deletion is part of a
+ * sweep, which lists all objects first, and deletes nothing if a second history wrote any of them.
  *
  * Invariant: an object is deleted only if a committed state shows that no later state, no kept base
  * and no journal after such a base can name it. So a deposed leader's late deletion does no harm.
@@ -7,118 +8,120 @@
  * its successor's objects for orphans", "retention never reads the bucket, and objects stay while a
  * base needs them".
  */
-import { present } from "../../common/assert.js";
-import { baseName, basePartOf, journalRangeOf } from "../../storage/bucket/objects.js";
-import type { BaseRow, BucketState } from "../../storage/checkpoint/checkpoint.js";
-import type { CommitLogs } from "../../storage/commit-log/commit-logs.js";
-import type { SegmentRef } from "../../storage/commit-log/segment.js";
+import { BucketError } from "../../storage/bucket/bucket.js";
 import { Dates } from "../cleaning/dates.js";
 import { oldestNeeded } from "./bases.js";
 import type { Journal } from "./journal.js";
-import type { Offloading } from "./offloading.js";
-import { change, stateOf } from "./term.js";
-import type { TermParts } from "./term.js";
+import { floorOf, survey } from "./survey.js";
+import type { Survey, SurveyParts } from "./survey.js";
+import { change, keepMsOf, stateOf } from "./term.js";
 
-export interface DeletionParts extends TermParts {
-  readonly offloading: Pick<Offloading, "underWay" | "lose">;
-  readonly journal: Pick<Journal, "index">;
+export interface DeletionParts extends SurveyParts {
+  readonly journal: SurveyParts["journal"] & Pick<Journal, "end">;
+  /** When this node started, by its monotonic clock. */
+  readonly startedMs: number;
+  /** Gets each listing, before anything is deleted. */
+  readonly onSurvey: (found: Survey) => Promise<void>;
 }
 
 /** Retired objects are deleted together, this many times in `retiredMs`. */
 const waveCount = 10;
 const entryNamesMax = 1000;
-
-/** No restore starts before this entry. Until the first base is recorded, any may be needed. */
-function floorOf({ bases, journal }: BucketState): number {
-  return bases[0]?.index ?? (journal === undefined ? Infinity : 0);
-}
-
-/** The segments of all logs that have an object, by its name. */
-export function storedSegments(logs: CommitLogs): Map<string, SegmentRef> {
-  const named = new Map<string, SegmentRef>();
-  for (const log of logs.all()) {
-    for (const ref of logs.sealedFrom(log, 0)) if (ref.stored) named.set(ref.stored.name, ref);
-  }
-  return named;
-}
+/** After this many failed deletions in a row, the next try waits for `retiredMs`. */
+const quickTriesMax = 5;
 
 export class Deletion {
-  /** The evicted segments whose objects the last sweep didn't find. */
-  missing: readonly SegmentRef[] = [];
+  /** The last entry before the newest sweep of this term that has ended. */
+  sweptIndex = 0;
   readonly #parts: DeletionParts;
   readonly #dates: Dates;
   #waveMs = -Infinity;
-  #isSweepDue = false;
+  /** When the last sweep of this term has ended, or was refused. */
+  #sweptMs = -Infinity;
+  /** A term starts with a sweep, because its leader may have another store than the one before. */
+  #isSweepDue = true;
+  /** What the last sweep has left to do. With `all`, another one wouldn't help soon. */
+  #left: "nothing" | "orphans" | "all" = "nothing";
   /** The highest `cleanIndex` that a sweep of this term has tried to reach. */
   #triedIndex = 0;
-  /** The last base that was the newest one when a sweep didn't find it. */
-  #lostBaseIndex = -1;
+  #failedCount = 0;
 
   constructor(parts: DeletionParts) {
     this.#parts = parts;
     this.#dates = new Dates(() => parts.replica.nowMs());
   }
 
-  /** True if the bucket has lost the newest base, such as because somebody has emptied it. */
-  get hasLostBase(): boolean {
-    return this.#parts.replica.bucket.state?.bases.at(-1)?.index === this.#lostBaseIndex;
-  }
-
-  /** Finds a lost backup at the start of the term, without the cost of a sweep. */
-  async lookForBase(): Promise<void> {
-    const { access, signal } = this.#parts;
-    const base = stateOf(this.#parts).bases.at(-1);
-    if (base && !(await access.hasAny(baseName(base, "end"), signal))) this.sweepSoon();
-  }
-
-  /** Does what is due. Without that, it makes no request. */
+  /** Sweeps if that is due. Otherwise, it makes no request. */
   async round(): Promise<void> {
-    const { replica, clock, limits } = this.#parts;
-    await this.#expire();
-    const isWave = clock.now() - this.#waveMs >= limits.retiredMs / waveCount;
-    if (isWave || this.#isSweepDue) {
-      await this.#deleteRetired();
-      this.#waveMs = clock.now();
-    }
-    const { sweptMs = -Infinity } = stateOf(this.#parts);
-    const isTime = Math.abs(replica.nowMs() - sweptMs) >= limits.sweepMs;
-    if (!isTime && !this.#isSweepDue && !(isWave && this.#helpsErasure())) return;
-    await this.#sweep();
-    this.#isSweepDue = false;
-  }
-
-  async #expire(): Promise<void> {
-    const { replica, keepMs } = this.#parts;
-    const { bases, journal } = stateOf(this.#parts);
-    const oldest = oldestNeeded(this.#parts, bases, replica.nowMs());
-    const isOff = keepMs === 0 && journal !== undefined;
-    if (!isOff && oldest === bases[0]) return;
+    if (!this.#isSweepDue && !this.#isTime()) return;
     this.#isSweepDue = true;
-    if (isOff) await change(this.#parts, { type: "journal", isKept: false });
-    else
-      await change(this.#parts, { type: "expired", index: present(oldest, "a base stays").index });
+    const due = this.#dueRetired();
+    const reachable = this.#reachableIndex(new Set(due));
+    const found = await survey(this.#parts);
+    await this.#parts.onSurvey(found);
+    await this.#noteNeighbors();
+    try {
+      this.#left = found.foreign.length > 0 ? "all" : await this.#delete(found, due, reachable);
+      this.sweptIndex = found.index;
+      this.#failedCount = 0;
+    } catch (error) {
+      // Each try makes entries, and so adds objects that can't be deleted either.
+      if (!(error instanceof BucketError)) throw error;
+      this.#failedCount += 1;
+      if (error.fault !== "refused" && this.#failedCount < quickTriesMax) throw error;
+      this.#left = "all";
+    }
+    this.#isSweepDue = false;
+    this.#sweptMs = this.#parts.clock.now();
+    this.#waveMs = this.#sweptMs;
   }
 
-  async #deleteRetired(): Promise<void> {
-    const { replica, access, limits, signal } = this.#parts;
+  #isTime(): boolean {
+    const { replica, notes, clock, limits } = this.#parts;
+    const { missing = [], damaged = [], strangers } = notes.now;
+    const isAmiss = this.#left !== "nothing" || missing.length + damaged.length > 0 || !!strangers;
+    if (isAmiss && clock.now() - this.#sweptMs >= limits.retiredMs) return true;
+    if (this.#left === "all") return false;
+    const { sweptMs = -Infinity } = stateOf(this.#parts);
+    if (Math.abs(replica.nowMs() - sweptMs) >= limits.sweepMs) return true;
+    if (clock.now() - this.#waveMs < limits.retiredMs / waveCount) return false;
+    this.#waveMs = clock.now();
+    return this.#dueRetired().length > 0 || this.#helpsErasure();
+  }
+
+  /** Gives up the bases that are too old. The next sweep deletes them. */
+  async expire({ trustsClock }: { readonly trustsClock: boolean }): Promise<void> {
+    const { replica, limits } = this.#parts;
+    const { bases, journal } = stateOf(this.#parts);
+    const keepMs = keepMsOf(this.#parts);
+    const oldest = oldestNeeded({ limits, keepMs, trustsClock }, bases, replica.nowMs());
+    if (keepMs === 0 && journal !== undefined) {
+      this.#isSweepDue = true;
+      await this.#parts.journal.end();
+    } else if (oldest !== undefined && oldest !== bases[0]) {
+      this.#isSweepDue = true;
+      await change(this.#parts, { type: "expired", index: oldest.index });
+    }
+  }
+
+  #dueRetired(): string[] {
+    const { replica, limits, signal } = this.#parts;
     signal.throwIfAborted();
     const [floor, nowMs] = [floorOf(stateOf(this.#parts)), replica.nowMs()];
     const due = [...replica.bucket.retired.values()].filter(
       ({ index, atMs }) => index <= floor && this.#dates.believed(atMs) + limits.retiredMs <= nowMs,
     );
-    for (let from = 0; from < due.length; from += entryNamesMax) {
-      const names = due.slice(from, from + entryNamesMax).map(({ name }) => name);
-      await access.remove(names, signal);
-      await change(this.#parts, { type: "deleted", names });
-    }
+    return due.map(({ name }) => name);
   }
 
   /** The most that a sweep could make of `cleanIndex` now. */
-  #reachableIndex(): number {
+  #reachableIndex(deleted?: ReadonlySet<string>): number {
     const { replica, journal } = this.#parts;
     const state = stateOf(this.#parts);
     let index = Math.min(replica.appliedIndex, floorOf(state));
-    for (const row of replica.bucket.retired.values()) index = Math.min(index, row.index - 1);
+    for (const row of replica.bucket.retired.values()) {
+      if (deleted?.has(row.name) !== true) index = Math.min(index, row.index - 1);
+    }
     return state.journal === undefined ? index : Math.min(index, journal.index);
   }
 
@@ -130,77 +133,41 @@ export class Deletion {
     return Math.min(this.#reachableIndex(), cleaning.wipes.index) > reached;
   }
 
-  /** Deletes what the state doesn't name, and finds what it names in vain. */
-  async #sweep(): Promise<void> {
-    const { replica, access, offloading, signal } = this.#parts;
-    signal.throwIfAborted();
-    const [reachable, unseen] = [this.#reachableIndex(), storedSegments(replica.logs)];
-    const backup = await this.#listBackup();
-    const listed: string[] = [];
-    for await (const name of access.names("segments/", signal)) {
-      if (!unseen.delete(name)) listed.push(name);
-    }
-    const settled = listed.filter((name) => !offloading.underWay.has(name));
-    // After this entry, whatever was proposed for these objects is applied, or never will be. And
-    // none of them is from a later leader, because this one has led since before the listing.
-    await change(this.#parts, { type: "barrier" });
-    const named = storedSegments(replica.logs);
-    const orphans = settled.filter((name) => !named.has(name) && !replica.bucket.retired.has(name));
-    const missing = [...unseen.keys()].flatMap((name) => named.get(name) ?? []);
+  /** @returns What is left to delete. */
+  async #delete(
+    backup: Survey,
+    due: readonly string[],
+    reachable: number,
+  ): Promise<"nothing" | "orphans"> {
+    const { access, notes, clock, startedMs, limits, signal } = this.#parts;
+    // If this node was copied during an upload, that object looks like an orphan here, although the
+    // original has named it. So the original gets time to show itself.
+    const isYoung = clock.now() - startedMs < limits.retiredMs;
+    const orphans = backup.orphans.filter((name) => !isYoung || notes.isOfThisTerm(name));
     await access.remove([...backup.needless, ...orphans], signal);
-    await this.#noteMissing(missing);
-    await change(this.#parts, {
+    for (let from = 0; from < due.length; from += entryNamesMax) {
+      const names = due.slice(from, from + entryNamesMax);
+      await access.remove(names, signal);
+      await change(this.#parts, { type: "deleted", names });
+    }
+    access.forget("deletion");
+    const isClean = orphans.length === backup.orphans.length && backup.unknown.length === 0;
+    const swept = {
       type: "swept",
       cleanIndex: Math.min(reachable, backup.firstIndex),
-    });
+    } as const;
+    await change(this.#parts, isClean ? swept : { ...swept, cleanIndex: 0 });
     this.#triedIndex = reachable;
+    return isClean ? "nothing" : "orphans";
   }
 
-  /** @returns What is needless once a barrier is applied, and the first entry of what stays. */
-  async #listBackup(): Promise<{ readonly needless: string[]; readonly firstIndex: number }> {
-    const { access, signal } = this.#parts;
-    const state = stateOf(this.#parts);
-    const floor = floorOf(state);
-    // A base that a deposed leader has finished stays until a later one is recorded.
-    const last = state.bases.at(-1);
-    const newest = last?.index ?? floor;
-    const keptTerms = new Map(state.bases.map(({ index, term }) => [index, term]));
-    let isLastThere = false;
-    const [ends, others]: [string[], string[]] = [[], []];
-    for await (const name of access.names("bases/", signal)) {
-      const { index = Infinity, term, part } = basePartOf(name) ?? {};
-      const isKept = keptTerms.get(index) === term;
-      isLastThere ||= isKept && index === newest && part === "end";
-      if (part !== undefined && !isKept && index <= newest)
-        (part === "end" ? ends : others).push(name);
-    }
-    if (last !== undefined && !isLastThere) this.#noteLost(last);
-    for await (const name of access.names("probes/", signal)) others.push(name);
-    let firstIndex = Infinity;
-    for await (const name of access.names("journal/", signal)) {
-      const range = journalRangeOf(name);
-      if (range === undefined) continue;
-      if (range.last <= floor) others.push(name);
-      else firstIndex = Math.min(firstIndex, range.first);
-      if (range.first > floor) break;
-    }
-    return { needless: [...ends, ...others], firstIndex };
-  }
-
-  #noteLost(base: BaseRow): void {
-    this.#lostBaseIndex = base.index;
-    this.#parts.logger.warn({ object: baseName(base, "end") }, "bucket-object-lost");
-  }
-
-  async #noteMissing(missing: readonly SegmentRef[]): Promise<void> {
-    const { offloading, logger } = this.#parts;
-    const isCopying = stateOf(this.#parts).sources !== undefined;
-    for (const ref of missing) if (ref.isEvicted !== true) await offloading.lose(ref);
-    this.missing = isCopying ? [] : missing.filter(({ isEvicted }) => isEvicted);
-    const [first] = this.missing;
-    if (first === undefined) return;
-    const fields = { object: first.stored?.name, count: this.missing.length };
-    logger.error(fields, "bucket-object-missing");
+  /** No erasure reaches the objects of a former cluster, or of one that was restored from this. */
+  async #noteNeighbors(): Promise<void> {
+    const { replica, access, notes, signal } = this.#parts;
+    const hasErased = replica.logs.all().some((log) => replica.cleaning.erasuresOf(log).size > 0);
+    if (!hasErased && (notes.now.neighbors ?? []).length === 0) return;
+    const neighbors = await access.neighbors(signal);
+    await notes.update(() => ({ neighbors }));
   }
 
   /** Makes the next round list all objects. */

@@ -3,6 +3,34 @@
  * so asking never waits.
  */
 import type { BucketFault } from "../../storage/bucket/bucket.js";
+import type { BucketNotes } from "../../storage/checkpoint/checkpoint.js";
+
+export interface KeepFacts {
+  /** How far back the cluster keeps its backup. */
+  readonly keepMs: number;
+  /** Each voter's `--backup-keep-ms`, if it has told it. */
+  readonly voters: readonly { readonly name: string; readonly keepMs: number | undefined }[];
+  /** A lower value of all voters. `leftMs` is Infinity if only an operator can apply it. */
+  readonly lowering?: { readonly keepMs: number; readonly leftMs: number };
+}
+
+/** What the leaders' checks have found. */
+export interface CheckFacts {
+  /** The objects of evicted segments that are missing or damaged. */
+  readonly lost: readonly string[];
+  /** True if an object that the newest base needs is lost, until there is a new base. */
+  readonly isBroken: boolean;
+  /** Some times before this one can't be restored, although they should be kept. */
+  readonly gapBeforeMs: number | undefined;
+  readonly strangers: NonNullable<BucketNotes["strangers"]> | undefined;
+  /** Once a key was erased: other clusters at the same address. */
+  readonly neighbors: readonly string[];
+  /** When the last full read-back that has ended began, and the last entry at that time. */
+  readonly readBack: BucketNotes["read"];
+  /** When the last one began after which the newest state could be restored. */
+  readonly wholeMs: number | undefined;
+  readonly keep: KeepFacts | undefined;
+}
 
 export interface BucketFacts {
   /** This node's `--bucket`. */
@@ -25,8 +53,12 @@ export interface BucketFacts {
   readonly intervalMs: number;
   /** Only on a leader: bytes of the sealed segments that have no object yet. */
   readonly pendingBytes: number | undefined;
-  /** The number of evicted segments whose objects this leader's last listing didn't find. */
+  /** On a leader: the number of evicted segments whose objects are missing or damaged. */
   readonly missingCount: number;
   /** True until the leader has copied the objects of the cluster that was recovered. */
   readonly isCopying: boolean;
+  /** True if some records are only in a bucket. */
+  readonly hasEvicted?: boolean;
+  /** Only on a leader. */
+  readonly checks?: CheckFacts | undefined;
 }

@@ -3,7 +3,7 @@
  * done, readers fall back on the originals. It never deletes those.
  */
 import { isNotFound } from "../../storage/bucket/bucket.js";
-import { storedSegments } from "./deletion.js";
+import { storedSegments } from "./survey.js";
 import { change, stateOf } from "./term.js";
 import type { TermParts } from "./term.js";
 

@@ -11,6 +11,7 @@ import { sleep } from "../../common/clock.js";
 import type { Timer } from "../../common/clock.js";
 import { decodeEntries } from "../../replica/entry-frame.js";
 import { BucketError } from "../../storage/bucket/bucket.js";
+import type { ByteRange } from "../../storage/bucket/bucket.js";
 import {
   checksumBytes,
   contentsOf,
@@ -19,14 +20,18 @@ import {
   journalRangeOf,
   withChecksumInSteps,
 } from "../../storage/bucket/objects.js";
+import type { JournalRange } from "../../storage/bucket/objects.js";
 import { DamageError } from "../../storage/damage.js";
 import { readHeader } from "../../storage/frame.js";
 import type { NamedObject } from "./bucket-access.js";
-import { change, pause, stateOf } from "./term.js";
+import { change, keepMsOf, pause, stateOf } from "./term.js";
 import type { TermParts } from "./term.js";
+import { readRange } from "./verifying.js";
 
 export interface JournalParts extends TermParts {
   readonly intervalMs: number;
+  /** Aborts only when the term ends. A node that stops still acknowledges appends for a moment. */
+  readonly leading: AbortSignal;
 }
 
 const readBytes = 1024 * 1024;
@@ -49,6 +54,8 @@ export class Journal {
   #unmarked = { bytes: 0, count: 0 };
   /** Bytes that were uploaded in this term. */
   bytes = 0;
+  #isFound = false;
+  #stepping: Promise<void> | undefined;
   #wake: (() => void) | undefined;
 
   constructor(parts: JournalParts) {
@@ -57,10 +64,8 @@ export class Journal {
     [this.#startIndex, this.#appliedIndex] = [replica.appliedIndex, replica.appliedIndex];
     this.#waiting = [{ index: 0, atMs: clock.now() }];
     const unsubscribe = replica.onApplied(() => this.#applied());
-    signal.addEventListener("abort", () => {
-      unsubscribe();
-      this.#wake?.();
-    });
+    parts.leading.addEventListener("abort", unsubscribe);
+    signal.addEventListener("abort", () => this.#wake?.());
   }
 
   /** The age of the oldest entry that isn't uploaded. */
@@ -70,8 +75,8 @@ export class Journal {
   }
 
   #applied(): void {
-    const { replica, clock, signal } = this.#parts;
-    if (signal.aborted || replica.appliedIndex === this.#appliedIndex) return;
+    const { replica, clock, leading } = this.#parts;
+    if (leading.aborted || replica.appliedIndex === this.#appliedIndex) return;
     const [last, atMs] = [this.#waiting.at(-1), clock.now()];
     // The list gets coarser as the lag grows, so that it stays short.
     if (last === undefined || atMs - last.atMs > 50 + this.lagMs / 100) {
@@ -98,48 +103,69 @@ export class Journal {
    *
    * @returns False if the journal has entries that this cluster lacks.
    */
-  async find(): Promise<boolean> {
-    const { replica, access, term, signal } = this.#parts;
+  async find(signal = this.#parts.signal): Promise<boolean> {
+    const { access } = this.#parts;
     const { journal, bases } = stateOf(this.#parts);
     const marked = journal?.shippedIndex ?? 0;
     let index = Math.max(marked, bases[0]?.index ?? 0);
     let count = 0;
+    let foreignIndex = 0;
     let newest: (NamedObject & { readonly last: number }) | undefined;
     const after = journalFrom(marked + 1);
     for await (const object of access.objects("journal/", signal, { after })) {
       const range = journalRangeOf(object.name);
       if (range === undefined) continue;
-      const isOther = (replica.termAt(range.last) ?? range.term) !== range.term;
-      if (isOther || range.term >= term || range.last > this.#startIndex) return false;
+      if (this.isForeign(object.name, range)) {
+        foreignIndex = Math.max(foreignIndex, range.last);
+        continue;
+      }
       if (range.first <= index + 1) index = Math.max(index, range.last);
       if (range.last > (newest?.last ?? 0)) newest = { ...object, last: range.last };
       count += 1;
     }
-    if (newest !== undefined && (await this.#endsOtherwise(newest, newest.last))) return false;
+    // The history that has come furthest in the bucket keeps its backup.
+    if (foreignIndex > index) return false;
+    if (newest !== undefined && (await this.#endsOtherwise(newest, signal))) return false;
     signal.throwIfAborted();
     this.#unmarked = { bytes: 0, count };
     this.#reach(index);
+    this.#isFound = true;
     return true;
+  }
+
+  /** True if an object's name shows that another history, or a later leader, wrote it. */
+  isForeign(name: string, range: JournalRange): boolean {
+    const { replica, notes, term } = this.#parts;
+    if (notes.isOfThisTerm(name)) return false;
+    const isOther = (replica.termAt(range.last) ?? range.term) !== range.term;
+    const isLater = range.term >= term || range.last > this.#startIndex;
+    return isOther || isLater || notes.originOf(name) === "foreign";
   }
 
   /**
    * True if an intact object ends with another entry than this node has at that index. A copied
    * directory goes through the same terms as its original, so those don't tell them apart.
    */
-  async #endsOtherwise({ name, bytes }: NamedObject, last: number): Promise<boolean> {
-    const { replica, access, signal } = this.#parts;
+  async #endsOtherwise(
+    { name, bytes, last }: NamedObject & { readonly last: number },
+    signal: AbortSignal,
+  ): Promise<boolean> {
+    const { replica } = this.#parts;
     const read = await replica.journal.read(last, last, 1).catch(noneIfDamaged);
     if (typeof read === "string" || bytes === 0) return false;
     const own = Buffer.concat(read.buffers);
     // Other parts of a frame depend on the file that it was read from.
     const isOwn = (frame: Buffer): boolean => stampOf(frame) === stampOf(own);
+    const get = async (range: ByteRange) => readRange({ ...this.#parts, signal }, name, range);
+    // An object that can't be read proves nothing, and must not stop the backup.
     try {
       const position = Math.max(0, bytes - checksumBytes - own.length);
-      if (isOwn(await access.get(name, { position, bytes: own.length }, signal))) return false;
-      const object = await access.get(name, { position: 0, bytes }, signal);
+      const end = await get({ position, bytes: Math.min(bytes, own.length) });
+      if (typeof end === "string" || isOwn(end)) return false;
+      const object = await get({ position: 0, bytes });
+      if (typeof object === "string") return false;
       return !isOwn(decodeEntries(contentsOf(name, object))?.at(-1)?.data ?? own);
     } catch (error) {
-      // An object that can't be read proves nothing, and must not stop the backup.
       if (error instanceof DamageError) return false;
       if (error instanceof BucketError && error.fault !== "unavailable") return false;
       throw error;
@@ -151,10 +177,31 @@ export class Journal {
     if (stateOf(this.#parts).journal === undefined) await this.#startAgain();
   }
 
+  /** Ends the journal. Call it only while no backup is to be kept. */
+  async end(): Promise<void> {
+    await this.#stepping;
+    await change(this.#parts, { type: "journal", isKept: false });
+    this.#parts.access.forget("journal");
+  }
+
+  get isKept(): boolean {
+    return keepMsOf(this.#parts) > 0 && this.#parts.replica.bucket.state?.journal !== undefined;
+  }
+
   /** Uploads an object. @throws BucketError, DiskError, ProglogError */
   async step(): Promise<void> {
+    const stepping = this.#step();
+    // The caller gets the error.
+    this.#stepping = stepping.catch(() => undefined);
+    return stepping;
+  }
+
+  async #step(): Promise<void> {
     const { logger, signal } = this.#parts;
     signal.throwIfAborted();
+    if (!this.isKept) return;
+    const { startIndex = 0 } = stateOf(this.#parts).journal ?? {};
+    if (this.index < startIndex) this.#reach(startIndex);
     if (await this.#upload(signal)) return;
     signal.throwIfAborted();
     logger.warn({ index: this.index }, "backup-gap");
@@ -196,9 +243,28 @@ export class Journal {
     this.#unmarked = { bytes: 0, count: 0 };
   }
 
-  /** Uploads what is left when the node stops. It needn't lead any more. */
+  /** The entries that this node has applied as the leader, and that the bucket may lack. */
+  get left(): { readonly first: number; readonly last: number } | undefined {
+    const { shippedIndex = 0 } = stateOf(this.#parts).journal ?? {};
+    const first = Math.max(this.index, shippedIndex) + 1;
+    return first > this.#appliedIndex ? undefined : { first, last: this.#appliedIndex };
+  }
+
+  /**
+   * Uploads what is left when the node stops. It needn't lead any more.
+   *
+   * @throws BucketError, DiskError; Error if no retry can help.
+   */
   async flush(signal: AbortSignal): Promise<void> {
-    while (this.index < this.#appliedIndex && (await this.#upload(signal)));
+    if (!this.#isFound && !(await this.find(signal))) {
+      // The next leader uploads in order, so it has done this one's work.
+      if (this.#parts.leading.aborted) return;
+      throw new Error("The bucket has entries of a copy of this cluster.");
+    }
+    while (this.left !== undefined) {
+      this.index = this.left.first - 1;
+      if (!(await this.#upload(signal))) throw new Error("The Raft log no longer has them.");
+    }
   }
 
   /** @returns False if this node's Raft log doesn't have the next entry any more. */
@@ -225,7 +291,7 @@ export class Journal {
     }
     assert(first <= this.index + 1, "the journal has no hole at its end");
     assert(last <= this.#appliedIndex, "the journal has only entries that this leader has applied");
-    const name = journalName({ first, last, term }, random);
+    const name = this.#parts.notes.marked(journalName({ first, last, term }, random), last);
     const object = await replica.budget.lane("bucket").run(withChecksumInSteps(name, contents));
     await access.put(name, object, signal);
     if (last === end) this.#appendedBytes = appendedBytes;

@@ -1,6 +1,7 @@
 /**
- * All that a leader does with the bucket in one term (ADR-0054). It has two loops. One uploads the
- * journal. The other does the rest in rounds, one thing at a time, so none of it can race.
+ * All that a leader does with the bucket in one term (ADR-0054). One loop uploads the journal.
+ * Another uploads the rest and deletes, in rounds, one thing at a time, so none of that can race.
+ * The other loops only read: the members' reports, objects in doubt, and the backup (ADR-0060).
  *
  * Invariant: nothing is uploaded or deleted before the state names this node's bucket, and the
  * journal there is known to be this cluster's.
@@ -8,55 +9,92 @@
  * log stops uploading and deleting", "an address is recorded only once it works, and a node with
  * another says so".
  */
+import type { BucketProgress, BucketReport } from "../../common/api/bucket-calls.js";
 import { setRoutineTimer, sleep } from "../../common/clock.js";
+import { ProglogError } from "../../common/errors.js";
+import type { Member } from "../../raft/index.js";
 import { SpareRateLimit } from "../../replica/rate-limit.js";
 import { BucketError } from "../../storage/bucket/bucket.js";
 import { formatWithGroups } from "../../storage/checkpoint/checkpoint.js";
 import type { CompressBlock } from "../../storage/commit-log/compressed-file.js";
+import type { PeerCalls } from "../peer-calls.js";
 import { basePeriodMs, lacksBase, sealLarge, takeBase } from "./bases.js";
 import type { BasesParts } from "./bases.js";
 import { Deletion } from "./deletion.js";
+import type { CheckFacts, KeepFacts } from "./facts.js";
+import { Healing } from "./healing.js";
 import { Inheritance } from "./inheritance.js";
 import { Journal } from "./journal.js";
+import type { JournalParts } from "./journal.js";
+import { Keeping } from "./keeping.js";
+import { Notes } from "./notes.js";
 import { Offloading } from "./offloading.js";
-import { change, stateOf } from "./term.js";
-import type { TermParts } from "./term.js";
+import { ReadBack } from "./read-back.js";
+import type { Survey } from "./survey.js";
+import { change, keepMsOf, stateOf } from "./term.js";
 
-export interface LeaderWorkParts extends TermParts {
-  readonly intervalMs: number;
+export interface LeaderWorkParts extends Omit<JournalParts, "notes"> {
   readonly bytesPerSecond: number;
   readonly compress: CompressBlock | undefined;
+  readonly peers: Pick<PeerCalls, "call">;
+  /** This node's own report. */
+  readonly report: () => BucketReport;
+  /** When this node started, by its monotonic clock. */
+  readonly startedMs: number;
 }
 
 /** However much is appended, segments and bases keep this share of the rate. */
 const shareMin = 1 / 4;
 const retryMsMin = 100;
 
+/** The leader asks the members for their reports once in this many looks. */
+const looksPerReport = 3;
+
 export class BucketLeaderWork {
   readonly journal: Journal;
   readonly offloading: Offloading;
-  readonly deletion: Deletion;
   /** True once uploads and deletions may be made. */
   isReady = false;
   readonly #parts: LeaderWorkParts & BasesParts;
+  readonly #deletion: Deletion;
   readonly #inheritance: Inheritance;
+  readonly #keeping: Keeping;
+  readonly #healing: Healing;
+  readonly #readBack: ReadBack;
   /** Why each loop's last step has failed, unless the bucket was at fault. */
   readonly #errors = new Map<string, string>();
-  /** The counters of the journal and of lost objects at this term's last base. */
-  #based = { bytes: 0, lostCount: 0 };
+  /** `Journal.bytes` at this term's last base. */
+  #basedBytes = 0;
   /** True between the seals before a base and that base, so that a retry seals nothing more. */
   #hasSealed = false;
   /** When a restore last could reach the journal's end, or else when the term began. */
   #hadBaseMs: number;
+  /** The entries after which an operator wants a base and an expiry. */
+  readonly #wanted = { base: 0, expire: 0 };
+  /** The last `wanted.expire` that a round has acted on, and the last entry when it had. */
+  #expired = { wanted: 0, index: 0 };
 
-  constructor(parts: LeaderWorkParts) {
-    const { logs } = parts.replica;
-    const rateLimit = new SpareRateLimit({ ...parts, logs, creditMsMax: 50, shareMin });
-    this.#parts = { ...parts, rateLimit };
+  constructor(given: LeaderWorkParts) {
+    const { logs } = given.replica;
+    const rateLimit = new SpareRateLimit({ ...given, logs, creditMsMax: 50, shareMin });
+    const notes = new Notes({
+      ...given,
+      save: async (fields) => change(given, { type: "noted", notes: fields }),
+    });
+    const parts = { ...given, rateLimit, notes };
+    this.#parts = parts;
     this.journal = new Journal(parts);
-    this.offloading = new Offloading(this.#parts);
-    this.deletion = new Deletion({ ...parts, journal: this.journal, offloading: this.offloading });
+    this.offloading = new Offloading(parts);
+    const { journal, offloading } = this;
+    this.#healing = new Healing({ ...parts, offloading });
+    this.#readBack = new ReadBack({ ...parts, healing: this.#healing });
+    const onSurvey = async (found: Survey): Promise<void> => {
+      await this.#healing.afterSurvey(found);
+      await this.#readBack.afterSurvey(found);
+    };
+    this.#deletion = new Deletion({ ...parts, journal, offloading, onSurvey });
     this.#inheritance = new Inheritance(parts);
+    this.#keeping = new Keeping(parts);
     this.#hadBaseMs = parts.clock.now();
   }
 
@@ -64,15 +102,33 @@ export class BucketLeaderWork {
     return [...this.#errors.values()][0];
   }
 
-  get backupLagMs(): number {
+  /** Undefined if no backup is kept. */
+  get backupLagMs(): number | undefined {
     const { clock } = this.#parts;
-    return Math.max(this.journal.lagMs, this.#hasBase ? 0 : clock.now() - this.#hadBaseMs);
+    if (keepMsOf(this.#parts) === 0) return undefined;
+    return Math.max(this.journal.lagMs, this.lacksBase ? clock.now() - this.#hadBaseMs : 0);
   }
 
-  /** True if a restore can reach the journal's end. */
-  get #hasBase(): boolean {
-    const { state } = this.#parts.replica.bucket;
-    return state !== undefined && !lacksBase(state) && !this.deletion.hasLostBase;
+  /** True if a restore can't reach the journal's end. */
+  get lacksBase(): boolean {
+    return lacksBase(this.#parts);
+  }
+
+  get checks(): CheckFacts {
+    const { replica, notes } = this.#parts;
+    const { gapIndex = 0, replacedIndex = 0, strangers, neighbors = [], read, wholeMs } = notes.now;
+    const { bases = [] } = replica.bucket.state ?? {};
+    const sound = bases.find(({ index }) => index >= gapIndex);
+    return {
+      lost: this.#healing.lost,
+      isBroken: (bases.at(-1)?.index ?? Infinity) < Math.max(gapIndex, replacedIndex),
+      gapBeforeMs: sound === bases[0] ? undefined : sound?.atMs,
+      strangers: strangers ?? undefined,
+      neighbors,
+      readBack: read,
+      wholeMs,
+      keep: this.#keeping.facts,
+    };
   }
 
   start(): void {
@@ -83,10 +139,51 @@ export class BucketLeaderWork {
     });
   }
 
-  async #untilNextLook(): Promise<void> {
+  /** Starts an operator's task, or says how far it has come. @throws ProglogError */
+  async task(action: "base" | "expire", begunIndex: number | undefined): Promise<BucketProgress> {
+    const { replica, access, notes } = this.#parts;
+    if (action === "base" && keepMsOf(this.#parts) === 0) {
+      throw refusal("The cluster keeps no backup. Raise --backup-keep-ms first.");
+    }
+    if (begunIndex === undefined) {
+      if (action === "expire") await this.#keeping.apply(await this.#askMembers());
+      await change(this.#parts, { type: "barrier" });
+    }
+    const index = Math.min(begunIndex ?? Infinity, replica.appliedIndex);
+    this.#wanted[action] = Math.max(this.#wanted[action], index);
+    const isDone =
+      action === "base"
+        ? (stateOf(this.#parts).bases.at(-1)?.index ?? 0) >= index
+        : this.#expired.wanted >= index && this.#deletion.sweptIndex >= this.#expired.index;
+    if (action === "expire" && isDone && notes.now.strangers?.isForeign === true) {
+      throw refusal("Nothing was deleted, because a copy of this cluster has used the bucket.");
+    }
+    const obstacle = access.failure?.message ?? this.error;
+    return { index, isDone, keepMs: keepMsOf(this.#parts), obstacle };
+  }
+
+  /** Passes on what the members' readers have found. @returns The voters' `--backup-keep-ms`. */
+  async #askMembers(): Promise<KeepFacts["voters"]> {
+    const { replica, peers, report, signal } = this.#parts;
+    const { id, configuration } = replica.status();
+    const ask = async (member: Member): Promise<KeepFacts["voters"][number]> => {
+      const { rpcAddr } = replica.addresses.current(member);
+      // A member that is down has a finding of its own.
+      const answer =
+        member.id === id
+          ? report()
+          : await peers.call(rpcAddr, "bucketReport", {}, { signal }).catch(() => undefined);
+      this.#healing.suspect(answer?.suspects ?? []);
+      return { name: member.name, keepMs: answer?.id === member.id ? answer.keepMs : undefined };
+    };
+    const { voters, learners } = configuration;
+    return (await Promise.all([...voters, ...learners].map(ask))).slice(0, voters.length);
+  }
+
+  async #untilNextLook(count = 1): Promise<void> {
     const { clock, limits, signal } = this.#parts;
     const setTimer = (ms: number, fire: () => void) => setRoutineTimer(clock, ms, fire);
-    await sleep({ setTimer }, limits.lookMs, signal);
+    await sleep({ setTimer }, count * limits.lookMs, signal);
   }
 
   /** Takes a step again and again, and pauses after a failure. Never rejects. */
@@ -112,7 +209,7 @@ export class BucketLeaderWork {
   }
 
   async #prepare(): Promise<void> {
-    const { replica, access, clock, logger, keepMs } = this.#parts;
+    const { replica, access, notes, logger } = this.#parts;
     const { address } = access;
     if (replica.bucket.state?.address === undefined) {
       // A wrong address must not be recorded.
@@ -125,21 +222,36 @@ export class BucketLeaderWork {
     }
     const state = stateOf(this.#parts);
     if (state.address !== address || state.isForked === true) return;
+    await notes.addWriter();
     if (!(await this.journal.find())) {
       // If the entries are those of a later leader, this one can't be committed.
       await change(this.#parts, { type: "forked" });
       return;
     }
-    if (keepMs > 0) {
-      await this.deletion.lookForBase();
-      await this.journal.start();
-      void this.#repeat("journal", async () => {
-        await this.journal.untilDue();
-        if (this.#hasBase) this.#hadBaseMs = clock.now() - this.journal.lagMs;
-        await this.journal.step();
-      });
-    }
+    await this.#keeping.start();
     this.isReady = true;
+    this.#startLoops();
+  }
+
+  #startLoops(): void {
+    void this.#repeat("journal", async () => {
+      if (keepMsOf(this.#parts) === 0) return this.#untilNextLook();
+      await this.journal.untilDue();
+      if (!this.journal.isKept) return this.#untilNextLook();
+      if (!this.lacksBase) this.#hadBaseMs = this.#parts.clock.now() - this.journal.lagMs;
+      await this.journal.step();
+    });
+    void this.#repeat("members", async () => {
+      await this.#keeping.hear(await this.#askMembers());
+      await this.#untilNextLook(looksPerReport);
+    });
+    void this.#repeat("suspects", async () => {
+      await this.#healing.round();
+      await this.#untilNextLook();
+    });
+    void this.#repeat("read-back", async () => {
+      if (!(await this.#readBack.step())) await this.#untilNextLook();
+    });
   }
 
   /**
@@ -152,9 +264,9 @@ export class BucketLeaderWork {
     const faults: unknown[] = [];
     const steps = [
       async () => this.#upload(),
-      async () => this.deletion.round(),
+      async () => this.#delete(),
       async () => {
-        if (await this.#inheritance.round()) this.deletion.sweepSoon();
+        if (await this.#inheritance.round()) this.#deletion.sweepSoon();
       },
     ];
     for (const step of steps) {
@@ -165,30 +277,49 @@ export class BucketLeaderWork {
     return stateOf(this.#parts).sources !== undefined;
   }
 
+  async #delete(): Promise<void> {
+    const wanted = this.#wanted.expire;
+    const isWanted = wanted > this.#expired.wanted;
+    if (this.#keeping.hasAsked) {
+      await this.#deletion.expire({ trustsClock: isWanted });
+      if (isWanted) {
+        this.#expired = { wanted, index: this.#parts.replica.appliedIndex };
+        this.#deletion.sweepSoon();
+      }
+    }
+    await this.#deletion.round();
+  }
+
   async #upload(): Promise<void> {
+    const { access } = this.#parts;
+    if (keepMsOf(this.#parts) > 0) await this.journal.start();
     const isBaseDue = this.#isBaseDue();
     if (isBaseDue && !this.#hasSealed) await sealLarge(this.#parts);
     this.#hasSealed = isBaseDue;
     const fault = await this.offloading.round();
+    access.forget("segments");
     if (isBaseDue) {
-      const based = { bytes: this.journal.bytes, lostCount: this.offloading.lostCount };
+      const { bytes } = this.journal;
       await takeBase(this.#parts);
-      [this.#based, this.#hasSealed] = [based, false];
+      this.#basedBytes = bytes;
+      this.#hasSealed = false;
     }
+    access.forget("bases");
     if (fault !== undefined) throw fault;
   }
 
   #isBaseDue(): boolean {
-    const { replica, limits, keepMs } = this.#parts;
-    if (keepMs === 0) return false;
-    const state = stateOf(this.#parts);
-    const ageMs = Math.abs(replica.nowMs() - (state.bases.at(-1)?.atMs ?? 0));
-    return (
-      !this.#hasBase ||
-      ageMs >= basePeriodMs(this.#parts) ||
-      this.journal.bytes - this.#based.bytes >= limits.baseBytes ||
-      // The earlier bases name the object that is lost.
-      this.offloading.lostCount > this.#based.lostCount
-    );
+    const { replica, limits } = this.#parts;
+    if (!this.journal.isKept) return false;
+    const newest = stateOf(this.#parts).bases.at(-1);
+    if (newest === undefined || this.lacksBase || newest.index < this.#wanted.base) return true;
+    const periodMs = basePeriodMs({ limits, keepMs: keepMsOf(this.#parts) });
+    const isOld = Math.abs(replica.nowMs() - newest.atMs) >= periodMs;
+    return isOld || this.journal.bytes - this.#basedBytes >= limits.baseBytes;
   }
+}
+
+/** The answer to an operator's task that no retry can help. */
+export function refusal(detail: string): ProglogError {
+  return new ProglogError("unsafe-change", detail, { retryable: false });
 }

@@ -21,10 +21,19 @@ export const bucketLimits = {
   partBytes: 32 * mebibyte,
   /** Before a base, newest segments above this size are sealed, so that it needn't have them. */
   sealBytes: mebibyte,
-  /** How long a retired object stays, for readers on members that lag. */
+  /**
+   * How long a retired object stays, for readers on members that lag. Also the time between two
+   * listings while something is wrong, and between two notes of the read-back's progress.
+   */
   retiredMs: hourMs,
   /** The longest time between two listings of all objects. */
   sweepMs: 24 * hourMs,
+  /** A lowered `--backup-keep-ms` applies after all voters have had it for this long. */
+  loweringMs: 24 * hourMs,
+  /** An object is verified in reads of this size. */
+  checkBytes: 8 * mebibyte,
+  /** The pace of the read-back: its pause before each read of a segment or a base. */
+  readBackPauseMs: 150_000,
   /** A request fails after this time, and a second more for each 256 KiB that it sends. */
   requestMs: 20_000,
   /** The longest pause after a failure. */

@@ -7,6 +7,7 @@
  * and the new leader catches up".
  */
 import { unlessAborted } from "../../common/abort.js";
+import type { BucketProgress, BucketReport, BucketTask } from "../../common/api/bucket-calls.js";
 import { present } from "../../common/assert.js";
 import { setRoutineTimer, sleep } from "../../common/clock.js";
 import type { Clock } from "../../common/clock.js";
@@ -17,14 +18,16 @@ import type { Replica } from "../../replica/replica.js";
 import { BucketError, isNotFound } from "../../storage/bucket/bucket.js";
 import type { Bucket, ByteRange } from "../../storage/bucket/bucket.js";
 import { ObjectReads } from "../../storage/bucket/object-reads.js";
-import { probeName, segmentOfObject, withChecksum } from "../../storage/bucket/objects.js";
+import { segmentOfObject } from "../../storage/bucket/objects.js";
 import type { CompressBlock } from "../../storage/commit-log/compressed-file.js";
 import { bytesIn } from "../../storage/commit-log/segment.js";
 import type { Disk } from "../../storage/disk/disk.js";
+import type { PeerCalls } from "../peer-calls.js";
 import { BucketAccess } from "./bucket-access.js";
 import { EvictedFiles } from "./evicted-files.js";
 import type { BucketFacts } from "./facts.js";
-import { BucketLeaderWork } from "./leader-work.js";
+import { FailedReads } from "./failed-reads.js";
+import { BucketLeaderWork, refusal } from "./leader-work.js";
 import type { BucketLimits } from "./limits.js";
 import { pendingSegments } from "./offloading.js";
 import type { Offloading } from "./offloading.js";
@@ -32,6 +35,7 @@ import type { Offloading } from "./offloading.js";
 export interface NodeBucketParts {
   readonly bucket: Bucket | undefined;
   readonly disk: Disk;
+  readonly peers: Pick<PeerCalls, "call">;
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
@@ -44,7 +48,7 @@ export interface NodeBucketParts {
   readonly compress: CompressBlock | undefined;
 }
 
-/** How long a leader that stops tries to upload its last entries. */
+/** How long a leader that stops tries to upload its last entries, by default. */
 const flushMs = 2000;
 
 export class NodeBucket {
@@ -54,8 +58,9 @@ export class NodeBucket {
   readonly #access: BucketAccess | undefined;
   readonly #stopping = new AbortController();
   #replica: Replica | undefined;
-  /** The work of the term in which this node leads, or led when it began to stop. */
-  #work: BucketLeaderWork | undefined;
+  readonly #failedReads = new FailedReads();
+  /** The last term in which this node has led. */
+  #led: { term: number; work: BucketLeaderWork; ending: AbortController } | undefined;
   #hasPassed = false;
   /** The last problem with the cluster's bucket that was logged. */
   #told: string | undefined;
@@ -67,18 +72,26 @@ export class NodeBucket {
     const clusterId = (): string => this.#opened.clusterId;
     const access = new BucketAccess({ ...parts, bucket, clusterId });
     this.#access = access;
-    this.reads = new ObjectReads({ ...parts, get: async (...call) => this.#get(access, ...call) });
+    this.reads = new ObjectReads({
+      ...parts,
+      get: async (...call) => this.#get(access, ...call),
+      onDamage: (name) => this.#failedReads.damaged(name),
+    });
   }
 
   /** How much of the Raft log this node keeps for the journal. */
   get heldBytesMax(): number {
-    const { bucket, keepMs, limits } = this.#parts;
-    return bucket === undefined || keepMs === 0 ? 0 : limits.heldBytesMax;
+    const { bucket, limits } = this.#parts;
+    return bucket === undefined ? 0 : limits.heldBytesMax;
   }
 
   /** The replica needs `reads`, so it's opened after this object was made. */
   attach(replica: Replica): void {
     this.#replica = replica;
+  }
+
+  get #work(): BucketLeaderWork | undefined {
+    return this.#led?.ending.signal.aborted === false ? this.#led.work : undefined;
   }
 
   get #opened(): Replica {
@@ -88,20 +101,30 @@ export class NodeBucket {
   start(): void {
     const [replica, access] = [this.#opened, this.#access];
     const { signal: stopping } = this.#stopping;
-    const ends = [replica.onApplied(() => this.#tellProblem())];
-    stopping.addEventListener("abort", () => ends.forEach((end) => end()));
+    const unsubscribe = replica.onApplied(() => this.#tellProblem());
+    stopping.addEventListener("abort", unsubscribe);
     this.#tellProblem();
     if (access === undefined) return;
-    ends.push(
-      replica.whileLeading((term, signal) => {
-        this.#work = new BucketLeaderWork({ ...this.#parts, replica, access, term, signal });
-        signal.addEventListener("abort", () => {
-          access.forgetCopies();
-          if (!stopping.aborted) this.#work = undefined;
-        });
-        this.#work.start();
-      }),
-    );
+    const startedMs = this.#parts.clock.now();
+    const own = { ownKeepMs: this.#parts.keepMs, startedMs, report: () => this.report() };
+    // This outlasts `stop`, because a node may be elected while it stops.
+    replica.whileLeading((term, leading) => {
+      const ending = new AbortController();
+      const { signal } = ending;
+      const ofTerm = { replica, access, term, signal, leading };
+      const work = new BucketLeaderWork({ ...this.#parts, ...own, ...ofTerm });
+      this.#led = { term, work, ending };
+      leading.addEventListener("abort", () => {
+        ending.abort(new ProglogError("unavailable", "The node no longer leads. Retry."));
+        access.endTerm();
+      });
+      if (stopping.aborted) ending.abort(stopping.reason);
+      else work.start();
+    });
+    const get = async (name: string, range: ByteRange) => access.get(name, range, stopping);
+    void this.#repeat(async () => {
+      if (access.failure === undefined) await this.#failedReads.retry(get);
+    });
     const touch = async ({ stored }: { stored: { name: string } }): Promise<Buffer> =>
       this.#get(access, stored.name, { position: 0, bytes: 1 }, stopping);
     const files = new EvictedFiles({ ...this.#parts, replica, touch });
@@ -143,19 +166,14 @@ export class NodeBucket {
 
   /** Tries each kind of call: at the start, and after a failure that no other call clears. */
   async #probe(access: BucketAccess): Promise<void> {
-    const { random, limits } = this.#parts;
-    const { signal } = this.#stopping;
+    const { limits } = this.#parts;
     if (this.#opened.clusterId === "" || this.#told === "differs") return;
-    if (this.#hasPassed && !access.hasFailureOlderThan(3 * limits.retryMsMax)) return;
-    const name = probeName(random);
+    // The right to delete may be withheld on purpose, so those tries get rarer.
+    const refusedMs = access.refusesOnlyDeletions ? (access.failure?.forMs ?? 0) : 0;
+    const pauseMs = Math.max(3 * limits.retryMsMax, Math.min(refusedMs / 2, limits.retiredMs));
+    if (this.#hasPassed && !access.hasFailureOlderThan(pauseMs)) return;
     this.#hasPassed = false;
-    await access.put(name, withChecksum(name, []), signal);
-    const results = await Promise.allSettled([
-      access.get(name, { position: 0, bytes: 1 }, signal),
-      access.names("probes/", signal).next(),
-    ]);
-    await access.remove([name], signal);
-    for (const result of results) if (result.status === "rejected") throw result.reason;
+    await access.probe(this.#stopping.signal);
     this.#hasPassed = true;
   }
 
@@ -171,8 +189,11 @@ export class NodeBucket {
     const ids = [replica.clusterId, ...(replica.bucket.state?.sources ?? [])];
     for (const id of ids) {
       try {
-        return await access.get(name, range, signal, id);
+        const bytes = await access.get(name, range, signal, id);
+        this.#failedReads.succeeded(name, range);
+        return bytes;
       } catch (error) {
+        if (error instanceof BucketError) this.#failedReads.failed(name, range);
         if (!isNotFound(error)) throw error;
       }
     }
@@ -204,34 +225,97 @@ export class NodeBucket {
     const { bucket, logs } = this.#opened;
     const { address: clusterAddress, isForked = false, sources } = bucket.state ?? {};
     const work = this.#work;
+    const checks = work?.checks;
+    const hasEvicted = (log: number): boolean =>
+      logs.localOffsetOf(log) > logs.boundsOf(log).startOffset;
     return {
       address: this.#access?.address,
       clusterAddress,
       failure: this.#access?.failure,
       error: work?.error,
       isForked,
-      backupLagMs: this.#parts.keepMs > 0 ? work?.backupLagMs : undefined,
+      backupLagMs: work?.backupLagMs,
       intervalMs: this.#parts.intervalMs,
       pendingBytes: work && bytesIn(pendingSegments(logs)),
-      missingCount: work?.deletion.missing.filter((ref) => logs.holds(ref)).length ?? 0,
-      isCopying: sources !== undefined,
+      missingCount: checks?.lost.length ?? 0,
+      checks,
+      hasEvicted: bucket.state !== undefined && logs.all().some(hasEvicted),
+      isCopying: sources !== undefined && this.#access !== undefined,
     };
   }
 
-  stop(): void {
-    this.reads?.close();
-    this.#stopping.abort(new ProglogError("unavailable", "The node is stopping."));
+  /** What this node tells the leader. Each suspect is told once. */
+  report(): BucketReport {
+    const keepMs = this.#access && this.#parts.keepMs;
+    return { id: this.#opened.status().id, keepMs, suspects: this.#failedReads.take() };
   }
 
-  /** After `stop`, uploads the entries that this leader has left, if the bucket is quick. */
-  async flush(): Promise<void> {
-    const { clock, keepMs } = this.#parts;
-    const work = this.#work;
-    this.#work = undefined;
-    if (work?.isReady !== true || keepMs === 0 || this.#access?.failure !== undefined) return;
+  /** Runs `proglog bucket base` or `expire` on the leader. @throws ProglogError */
+  async task({ action, index }: BucketTask): Promise<BucketProgress> {
+    if (action !== "base" && action !== "expire") {
+      throw new ProglogError("invalid-request", "action must be base or expire.");
+    }
+    if (this.#work?.isReady === true)
+      return this.#work.task(action, index === 0 ? undefined : index);
+    if (this.#opened.isLeader && (this.#access === undefined || this.#told !== undefined)) {
+      throw refusal("The leader doesn't use a bucket. See proglog status --explain.");
+    }
+    throw new ProglogError("unavailable", "No leader is ready to use the bucket. Retry.");
+  }
+
+  stop(): void {
+    const { signal } = this.#stopping;
+    if (signal.aborted) return;
+    this.reads?.close();
+    this.#stopping.abort(new ProglogError("unavailable", "The node is stopping."));
+    if (this.#led === undefined) return;
+    this.#led.ending.abort(signal.reason);
+    const replica = this.#opened;
+    // A later leader has taken the backup over.
+    if ((replica.termAt(replica.appliedIndex) ?? Infinity) > this.#led.term) this.#led = undefined;
+  }
+
+  /**
+   * After `stop` and the last append, uploads the entries that are left if this node was the last
+   * leader. It may have lost its majority, because the others have stopped first.
+   *
+   * @returns What the backup lacks, if the retries have failed.
+   */
+  async flush(timeoutMs = flushMs): Promise<string | undefined> {
+    const { clock, logger } = this.#parts;
+    const { work } = this.#led ?? {};
+    this.#led = undefined;
+    if (work?.journal.isKept !== true || this.#told !== undefined) return undefined;
     const limit = new AbortController();
-    const timer = clock.setTimer(flushMs, () => limit.abort(new Error("the bucket is slow")));
-    await unlessAborted(work.journal.flush(limit.signal), limit.signal).catch(() => undefined);
+    const timer = clock.setTimer(timeoutMs, () =>
+      limit.abort(new Error("The bucket is too slow.")),
+    );
+    const error = await this.#retryFlush(work, limit.signal);
     timer.cancel();
+    const left = error && work.journal.left;
+    if (left === undefined && !work.lacksBase) return undefined;
+    const lack = left
+      ? `The backup lacks the entries ${left.first} to ${left.last}. ${error.message}`
+      : "The backup lacks a base from which the newest entries can be restored.";
+    logger.error({ error: lack }, "backup-incomplete");
+    return `${lack} Keep the data directories: the next leader completes the backup.`;
+  }
+
+  /** @returns The last error, unless a try has worked. */
+  async #retryFlush(
+    { journal }: BucketLeaderWork,
+    signal: AbortSignal,
+  ): Promise<Error | undefined> {
+    let last: Error | undefined;
+    for (let pauseMs = 0; ; pauseMs = Math.min(500, 50 + 2 * pauseMs)) {
+      try {
+        if (pauseMs > 0) await sleep(this.#parts.clock, pauseMs, signal);
+        await unlessAborted(journal.flush(signal), signal);
+        return undefined;
+      } catch (error) {
+        if (!(error instanceof BucketError)) return last ?? (error as Error);
+        last = error;
+      }
+    }
   }
 }

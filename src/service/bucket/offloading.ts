@@ -10,8 +10,8 @@ import { crc32 } from "node:zlib";
 
 import { present } from "../../common/assert.js";
 import type { RateLimit } from "../../replica/rate-limit.js";
-import { BucketError, isNotFound } from "../../storage/bucket/bucket.js";
-import { checksumBytes, ObjectChecksum, segmentObjectName } from "../../storage/bucket/objects.js";
+import { BucketError } from "../../storage/bucket/bucket.js";
+import { segmentObjectName, segmentOfObject } from "../../storage/bucket/objects.js";
 import { buildSegmentObject, objectBytesOf } from "../../storage/bucket/segment-object.js";
 import type { CommitLogs } from "../../storage/commit-log/commit-logs.js";
 import type { CompressBlock } from "../../storage/commit-log/compressed-file.js";
@@ -21,6 +21,8 @@ import type { SegmentId, SegmentRef } from "../../storage/commit-log/segment.js"
 import { Dates } from "../cleaning/dates.js";
 import { change, pause } from "./term.js";
 import type { TermParts } from "./term.js";
+import { verify } from "./verifying.js";
+import type { Verdict } from "./verifying.js";
 
 export interface OffloadingParts extends TermParts {
   readonly rateLimit: RateLimit;
@@ -29,7 +31,8 @@ export interface OffloadingParts extends TermParts {
 }
 
 const readBytes = 1024 * 1024;
-const checkBytes = 8 * 1024 * 1024;
+/** If this many logs fail in a round, the bucket probably fails for all of them. */
+const failedLogsMax = 3;
 
 /** The sealed segments of all logs that have no object, oldest first in each log. */
 export function pendingSegments(logs: CommitLogs): SegmentRef[] {
@@ -39,8 +42,8 @@ export function pendingSegments(logs: CommitLogs): SegmentRef[] {
 export class Offloading {
   /** The names of the objects that may still get an entry. */
   readonly underWay = new Set<string>();
-  /** Rises when an object was found to be missing or damaged. */
-  lostCount = 0;
+  /** The logs whose last object couldn't be read before its eviction. */
+  readonly #unreadableLogs = new Set<number | undefined>();
   readonly #parts: OffloadingParts;
   readonly #dates: Dates;
 
@@ -52,23 +55,38 @@ export class Offloading {
   /**
    * Uploads the segments that wait now, and evicts what is due.
    *
-   * @returns The first fault in a segment. It doesn't hold up the others.
+   * @returns The first fault in a segment or an eviction. It doesn't hold up the others.
+   * @throws BucketError if an upload has failed, after the other logs have had their turn.
    */
   async round(): Promise<Error | undefined> {
     const { replica, signal } = this.#parts;
     const { logs } = replica;
     let fault: Error | undefined;
-    for (const log of logs.all()) await this.#evictDue(log);
+    const unevicted = new Set<number>();
+    const evict = async (log: number): Promise<void> => {
+      if (unevicted.has(log) || unevicted.size >= failedLogsMax) return;
+      await this.#evictDue(log).catch((error: unknown) => {
+        if (signal.aborted) throw error;
+        unevicted.add(log);
+        fault ??= error as Error;
+      });
+    };
+    for (const log of logs.all()) await evict(log);
     signal.throwIfAborted();
+    const refusals = new Map<number, BucketError>();
     for (const ref of pendingSegments(logs)) {
+      if (refusals.has(ref.log) || refusals.size >= failedLogsMax) continue;
       try {
         if (logs.holds(ref)) await this.#upload(ref);
       } catch (error) {
-        if (error instanceof BucketError || signal.aborted) throw error;
-        if (logs.holds(ref)) fault ??= error as Error;
+        if (signal.aborted) throw error;
+        if (error instanceof BucketError) refusals.set(ref.log, error);
+        else if (logs.holds(ref)) fault ??= error as Error;
       }
-      await this.#evictDue(ref.log);
+      await evict(ref.log);
     }
+    const [refusal] = refusals.values();
+    if (refusal !== undefined) throw refusal;
     return fault;
   }
 
@@ -91,8 +109,8 @@ export class Offloading {
     plain: Buffer,
     propose: (stored: StoredSegment) => Promise<boolean>,
   ): Promise<boolean> {
-    const { replica, access, term, random, compress, signal } = this.#parts;
-    const name = segmentObjectName(ref, term, random);
+    const { replica, access, notes, term, random, compress, signal } = this.#parts;
+    const name = notes.marked(segmentObjectName(ref, term, random), replica.appliedIndex);
     const hasKeys = replica.logTable.settingsOf(ref.log)?.keys === true;
     const { stored, buffers } = await buildSegmentObject({
       ...{ name, ref, plain, hasKeys, compress },
@@ -105,7 +123,7 @@ export class Offloading {
     try {
       await access.put(name, buffers, signal);
       // An evicted segment's rewrite has no other copy.
-      if (ref.isEvicted === true && !(await this.#isIntact(stored))) {
+      if (ref.isEvicted === true && (await this.#verify(stored)) !== "intact") {
         throw new BucketError("unavailable", `The bucket didn't keep ${name} intact.`);
       }
       signal.throwIfAborted();
@@ -133,8 +151,8 @@ export class Offloading {
   async lose(ref: SegmentRef): Promise<void> {
     const { name } = present(ref.stored, "only an uploaded segment loses its object");
     if (!(await change(this.#parts, { type: "lost", id: idOf(ref), name }))) return;
-    this.lostCount += 1;
     this.#parts.logger.warn({ object: name }, "bucket-object-lost");
+    await this.#parts.notes.replaced(this.#parts.replica.appliedIndex);
   }
 
   /** A log's oldest local segment, if it's beyond the log's limits. */
@@ -152,23 +170,18 @@ export class Offloading {
     return isLarge || isOld ? ref : undefined;
   }
 
+  async #verify(stored: StoredSegment): Promise<Verdict> {
+    return verify(this.#parts, { name: stored.name, bytes: objectBytesOf(stored) });
+  }
+
+  /** @throws Error if a new object can't be read either, because a third wouldn't be better. */
   async #isIntact(stored: StoredSegment): Promise<boolean> {
-    const { access, signal } = this.#parts;
-    const checksum = new ObjectChecksum(stored.name);
-    const end = objectBytesOf(stored) - checksumBytes;
-    for (let position = 0; ; position += checkBytes) {
-      const bytes = Math.min(checkBytes, end - position);
-      const isLast = position + bytes === end;
-      const range = { position, bytes: isLast ? bytes + checksumBytes : bytes };
-      const read = await access.get(stored.name, range, signal).catch((error: unknown) => {
-        if (isNotFound(error)) return undefined;
-        throw error;
-      });
-      if (read?.length !== range.bytes) return false;
-      checksum.add(read.subarray(0, bytes));
-      if (isLast) return checksum.end().equals(read.subarray(bytes));
-      await pause(this.#parts, bytes / 8192);
-    }
+    const verdict = await this.#verify(stored);
+    const log = segmentOfObject(stored.name)?.log;
+    if (verdict !== "unreadable") this.#unreadableLogs.delete(log);
+    else if (!this.#unreadableLogs.has(log)) this.#unreadableLogs.add(log);
+    else throw new Error(`the bucket fails each read of ${stored.name}`);
+    return verdict === "intact";
   }
 }
 

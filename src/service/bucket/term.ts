@@ -11,6 +11,7 @@ import type { Replica } from "../../replica/replica.js";
 import type { BucketState } from "../../storage/checkpoint/checkpoint.js";
 import type { BucketAccess } from "./bucket-access.js";
 import type { BucketLimits } from "./limits.js";
+import type { Notes } from "./notes.js";
 
 export interface TermParts {
   readonly replica: Replica;
@@ -20,10 +21,11 @@ export interface TermParts {
   readonly logger: Logger;
   readonly limits: BucketLimits;
   readonly term: number;
-  /** Aborts when the term ends. */
+  /** Aborts when the term ends, or the node stops. */
   readonly signal: AbortSignal;
-  /** How far back a restore can go. 0 keeps no backup. */
-  readonly keepMs: number;
+  readonly notes: Notes;
+  /** This node's `--backup-keep-ms`. */
+  readonly ownKeepMs: number;
 }
 
 /**
@@ -34,7 +36,7 @@ export interface TermParts {
  * @throws ProglogError; the signal's reason.
  */
 export async function change(
-  { replica, signal }: TermParts,
+  { replica, signal }: Pick<TermParts, "replica" | "signal">,
   wanted: BucketChange,
 ): Promise<boolean> {
   signal.throwIfAborted();
@@ -45,6 +47,11 @@ export async function change(
 
 export function stateOf({ replica }: TermParts): BucketState {
   return present(replica.bucket.state, "a leader records the bucket before it uses it");
+}
+
+/** How far back a restore can go. 0 keeps no backup. */
+export function keepMsOf({ notes, ownKeepMs }: TermParts): number {
+  return notes.now.keepMs ?? ownKeepMs;
 }
 
 /** Lets the node do other work, if this turn of the event loop has had enough. */

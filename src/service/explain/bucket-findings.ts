@@ -2,7 +2,7 @@
  * The findings about the bucket. Each node reports its own requests and its own address. Only the
  * leader knows how far the backup has come, and which objects are missing.
  *
- * Invariant: without a bucket, the only finding is about logs that were given a local limit.
+ * Invariant: without a bucket, the only findings are about local limits and offloaded records.
  */
 import type { BucketStatus } from "../../common/api/cluster-status.js";
 import type { BucketFault } from "../../storage/bucket/bucket.js";
@@ -43,6 +43,7 @@ export function explainBucket(
   return [
     ...explainFailure(self),
     ...explainAddress(self),
+    ...explainAbsence(self),
     ...explainObjects(facts),
     ...explainWork(facts),
     ...explainLimits(facts, limited),
@@ -54,7 +55,9 @@ export function bucketStatusOf(facts: BucketFacts): BucketStatus | undefined {
   const { clusterAddress: address, backupLagMs, pendingBytes = null } = facts;
   if (address === undefined) return undefined;
   const lagMs = backupLagMs === undefined ? null : Math.round(backupLagMs);
-  return { address, backupLagMs: lagMs, pendingBytes };
+  const { wholeMs } = facts.checks ?? {};
+  const verified = wholeMs !== undefined && { verifiedAt: new Date(wholeMs).toISOString() };
+  return { address, backupLagMs: lagMs, pendingBytes, ...verified };
 }
 
 const faultTexts: Readonly<Record<BucketFault, readonly [what: string, action: string]>> = {
@@ -67,7 +70,12 @@ const faultTexts: Readonly<Record<BucketFault, readonly [what: string, action: s
     "Check the address, the region, the credentials and the node's clock. The credentials need " +
       "the rights to read, write, list and delete.",
   ],
-  full: ["is full", "Raise its quota, or lower --backup-keep-ms or the retention of logs."],
+  full: [
+    "is full",
+    "Raise its quota. Or lower --backup-keep-ms on all nodes, and run proglog bucket expire. " +
+      "The newest base still keeps deleted records. Only 0 frees those, but it deletes the whole " +
+      "backup, so run proglog backup --all first.",
+  ],
   "not-found": ["lacks an object", "Run proglog bucket check, and find out what deletes objects."],
 };
 
@@ -127,7 +135,21 @@ function explainAddress({ address, clusterAddress, failure, member, isLeader }: 
   ];
 }
 
-function explainObjects({ isForked, missingCount, isCopying }: BucketFacts): Finding[] {
+/** After a restore or a recovery, the cluster has no address until a leader brings one. */
+function explainAbsence({ address, clusterAddress, hasEvicted, member }: Self): Finding[] {
+  if ((address ?? clusterAddress) !== undefined || hasEvicted !== true) return [];
+  return [
+    {
+      code: "bucket-differs",
+      severity: "error",
+      member,
+      detail: `${member.name} has no --bucket, so the offloaded records can't be read.`,
+      action: "Restart it with the --bucket that has them, or restore again with --local.",
+    },
+  ];
+}
+
+function explainObjects({ isForked, missingCount, isCopying, checks }: BucketFacts): Finding[] {
   const findings: Finding[] = [];
   if (isForked) {
     findings.push({
@@ -148,11 +170,11 @@ function explainObjects({ isForked, missingCount, isCopying }: BucketFacts): Fin
       severity: "error",
       member: null,
       detail:
-        `The bucket lacks ${counted(missingCount, "offloaded segment")}. ` +
-        "Those records can't be read.",
+        `The bucket lacks an intact copy of ${counted(missingCount, "offloaded segment")}. ` +
+        `Those records can't be read: ${listed(checks?.lost ?? [], "object")}.`,
       action:
-        "Put the objects back, such as from a versioned bucket; bucket-object-missing in the " +
-        "leader's log names them. Turn off any rule of the bucket that expires objects.",
+        "Put the objects back, such as from a versioned bucket. The leader checks again within " +
+        "an hour. Turn off any rule of the bucket that expires objects.",
     });
   }
   if (isCopying) {
@@ -185,7 +207,8 @@ function explainWork({ error, failure, backupLagMs = 0, intervalMs }: BucketFact
 }
 
 function explainLimits(facts: BucketFacts, limited: readonly LimitedLog[]): Finding[] {
-  const hasBucket = (facts.address ?? facts.clusterAddress) !== undefined;
+  const hasBucket =
+    (facts.address ?? facts.clusterAddress) !== undefined || facts.hasEvicted === true;
   const names = limited.filter((one) => !hasBucket || one.isCompacted).map(({ log }) => log);
   const [why, remedy] = hasBucket
     ? ["compacted logs are never offloaded", "Turn compact off"]

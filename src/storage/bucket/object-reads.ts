@@ -33,6 +33,8 @@ export interface ObjectReadsParts {
    * @throws BucketError; the signal's reason; ProglogError if no further try can help.
    */
   readonly get: (name: string, range: ByteRange, signal: AbortSignal) => Promise<Buffer>;
+  /** A reader has found damage in the object with this name. */
+  readonly onDamage?: (name: string) => void;
   readonly clock: Clock;
   readonly cacheBytes: number;
 }
@@ -51,6 +53,7 @@ const waitingMax = 1024;
 
 export class ObjectReads implements RemoteSegments {
   readonly #clock: Clock;
+  readonly #onDamage: ObjectReadsParts["onDamage"];
   readonly #pageBytes: number;
   /** The size of a range that is read ahead. */
   readonly #strideBytes: number;
@@ -60,10 +63,11 @@ export class ObjectReads implements RemoteSegments {
   #waitingCount = 0;
   #isClosed = false;
 
-  constructor({ get, clock, cacheBytes }: ObjectReadsParts) {
+  constructor({ get, onDamage, clock, cacheBytes }: ObjectReadsParts) {
     const pageBytes = Math.min(pageBytesMax, Math.ceil(cacheBytes / 4));
     const pages = Math.floor(cacheBytes / pageBytes / (2 * ahead.count));
     this.#clock = clock;
+    this.#onDamage = onDamage;
     this.#pageBytes = pageBytes;
     this.#strideBytes = pageBytes * Math.max(1, Math.min(ahead.pages, pages));
     const aheadBytes = ahead.count * this.#strideBytes;
@@ -103,6 +107,7 @@ export class ObjectReads implements RemoteSegments {
   }
 
   forget({ stored: { name } }: StoredRef): void {
+    this.#onDamage?.(name);
     this.#runs.forget(name);
     for (const range of this.#cache.of(name)) {
       if (range.bytes === undefined) this.#requests.abandon(range);

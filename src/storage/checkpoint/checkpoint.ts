@@ -19,6 +19,8 @@ export const formatWithQueues = 3;
 export const formatWithGroups = 4;
 /** The disk format of release 0.5.0, in which no schedule gets the number of another one. */
 export const formatWithUniqueSchedules = 5;
+/** The first disk format that has `BucketNotes`. */
+export const formatWithBucketNotes = 5;
 
 /** A named log's description. Never changed in place. */
 export interface LogRow {
@@ -103,6 +105,55 @@ export interface BaseRow {
   readonly atMs: number;
 }
 
+/** A leader that has written to the bucket (bucket/writers.ts). */
+export interface WriterRow {
+  readonly id: string;
+  /** An entry of its term. The writers before it haven't applied a later one as leaders. */
+  readonly index: number;
+}
+
+/** A full read-back of the bucket that is under way. */
+export interface ReadBackRow {
+  /** The cluster's time and its last entry when it began. */
+  readonly beganMs: number;
+  readonly index: number;
+  /** It leaves out the bases and the journal before this entry. */
+  readonly fromIndex: number;
+  /** The name of the last object that was read. */
+  readonly after: string;
+}
+
+/** What leaders have found out about the bucket (service/bucket/notes.ts, format 5). */
+export interface BucketNotes {
+  /** Oldest first. */
+  readonly writers?: readonly WriterRow[];
+  /** How far back a restore can go. 0 keeps no backup. */
+  readonly keepMs?: number;
+  /** A lower value that doesn't apply yet, and since when all voters have it. */
+  readonly lowering?: { readonly keepMs: number; readonly sinceMs: number } | null;
+  /** The objects of evicted segments that the last listing lacked, or that have failed a read. */
+  readonly missing?: readonly string[];
+  readonly damaged?: readonly string[];
+  /** The bases before this entry name an object that was replaced. */
+  readonly replacedIndex?: number;
+  /** Restores from the bases before this entry may fail. */
+  readonly gapIndex?: number;
+  /** Objects that this history can't prove to be its own. With `isForeign`, they surely aren't. */
+  readonly strangers?: {
+    readonly count: number;
+    /** The first few. */
+    readonly names: readonly string[];
+    readonly isForeign: boolean;
+  } | null;
+  /** Once a key was erased: the first few ids of the other clusters at the same address. */
+  readonly neighbors?: readonly string[];
+  readonly reading?: ReadBackRow | null;
+  /** The last full read-back that has ended. */
+  readonly read?: Pick<ReadBackRow, "beganMs" | "index">;
+  /** When the last one began after which the newest state could be restored. */
+  readonly wholeMs?: number;
+}
+
 /** What the cluster has in its bucket, beside segments (machine/bucket-table.ts, format 4). */
 export interface BucketState {
   /** Missing after a restore or a recovery, until a leader has used its bucket. */
@@ -119,6 +170,7 @@ export interface BucketState {
   readonly sweptMs?: number;
   /** Set once the bucket was seen to have entries that this cluster lacks. */
   readonly isForked?: true;
+  readonly notes?: BucketNotes;
 }
 
 export interface Checkpoint extends Rows {

@@ -250,6 +250,7 @@ export class SimulatedNode {
     if (leaves) await core.leave();
     core.stopMembership();
     await core.handOver();
+    await core.bucket.flush();
     // If the disk fails here, the process ends all the same.
     await core.replica.close().catch(() => undefined);
     if (this.#process === process) this.crash("kill");

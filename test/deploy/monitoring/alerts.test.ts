@@ -80,6 +80,10 @@ const withBucket: Series = {
   proglog_bucket_pending_bytes: onLeader("0 67108864 0 ".repeat(31).trim()),
   proglog_bucket_failing_seconds: everywhere("0+0"),
   proglog_bucket_missing_objects: everywhere("0+0"),
+  proglog_backup_verified_timestamp_seconds: onLeader("0+0"),
+  proglog_backup_is_damaged: onLeader("0+0"),
+  proglog_backup_keep_is_lowered: onLeader("0+0"),
+  proglog_bucket_foreign_objects: onLeader("0+0"),
   proglog_bucket_is_unused: everywhere("0+0"),
 };
 
@@ -266,6 +270,22 @@ const situations: Readonly<
   "something has deleted objects": {
     differs: { ...withBucket, proglog_bucket_missing_objects: ["0+0x88 2 2", "0+0", "0+0"] },
     fires: { ProglogBucketObjectsMissing: 1 },
+  },
+  "the backup has been damaged for months": {
+    differs: {
+      ...withBucket,
+      proglog_backup_is_damaged: onLeader("1+0"),
+      proglog_backup_verified_timestamp_seconds: onLeader("-7000000+0"),
+    },
+    fires: { ProglogBackupDamaged: 1, ProglogBackupUnverified: 1 },
+  },
+  "the nodes keep a shorter backup": {
+    differs: { ...withBucket, proglog_backup_keep_is_lowered: onLeader("1+0") },
+    fires: { ProglogBackupKeepLowered: 1 },
+  },
+  "a copy has written to the bucket": {
+    differs: { ...withBucket, proglog_bucket_foreign_objects: onLeader("2+0") },
+    fires: { ProglogBucketForeignObjects: 1 },
   },
   "the leader has another bucket": {
     differs: {

@@ -144,6 +144,24 @@ test("with a dead endpoint, appends and elections go on, and the new leader catc
   await untilBackedUp(address, ["with the first leader", "with the second leader"]);
 });
 
+test("`bucket base` and `expire` reach the leader, and a failed last upload fails the stop", async () => {
+  const port = await freePort();
+  const proxy = await TcpProxy.listen(port, server.proxy.targetPort);
+  onTestFinished(async () => proxy.close());
+  const flags = ["--bucket", server.address("tasks"), "--shutdown-timeout-ms", "4s"];
+  const endpoint = ["--bucket-endpoint", `http://127.0.0.1:${port}`];
+  const cluster = await start([...flags, ...endpoint], s3Environment);
+  const node = cluster.node(0);
+  const printed = async (action: string): Promise<string> =>
+    (await run(["bin/proglog.js", "bucket", action, "--server", node.rpcAddr], {})).stdout;
+  expect(await printed("base")).toMatch(/^took a base/);
+  expect(await printed("expire")).toBe("the cluster keeps a backup of 7d\n");
+  await proxy.close();
+  await append(cluster, "too late");
+  expect(await node.terminate()).toMatchObject({ code: 1 });
+  expect(outputOf(node)).toContain("The backup lacks the entries");
+});
+
 test("the command loads the S3 library only with --bucket", async () => {
   // Node.js then prints the name of each module that it loads.
   const cluster = await start([], { ...s3Environment, NODE_DEBUG: "esm" });

@@ -84,13 +84,26 @@ test("a bucket that works causes no finding, and has each gauge of the panels an
   expect(await findingsOf(cluster)).toEqual([]);
   const [follower = leaderOf(cluster)] = cluster.followers();
   const { bucket } = await cluster.client({ servers: [follower.rpcAddr] }).cluster.explain();
-  expect(bucket).toEqual({ address, backupLagMs: 0, pendingBytes: 0 });
+  expect(bucket).toEqual({
+    address,
+    backupLagMs: 0,
+    pendingBytes: 0,
+    verifiedAt: expect.any(String),
+  });
   expect(await printed(cluster, "status --explain")).toContain(
     `\nThe bucket is ${address}. The backup is up to date.\n`,
   );
   const usual = { ...quiet, backup_interval_seconds: 0.1 };
   const gauges = await gaugesOf(leaderOf(cluster));
-  expect(gauges).toEqual({ ...usual, backup_lag_seconds: 0, bucket_pending_bytes: 0 });
+  expect(gauges).toEqual({
+    ...usual,
+    backup_lag_seconds: 0,
+    bucket_pending_bytes: 0,
+    backup_is_damaged: 0,
+    backup_keep_is_lowered: 0,
+    bucket_foreign_objects: 0,
+    backup_verified_timestamp_seconds: Date.parse(bucket?.verifiedAt ?? "") / 1000,
+  });
   expect(await gaugesOf(follower)).toEqual(usual);
   const queries = read("deploy/grafana/proglog.json") + read("deploy/prometheus/alerts.yaml");
   const used = new Set(queries.match(/(?<=proglog_)(backup|bucket)_\w+/g));

@@ -21,11 +21,13 @@ export const bucketCommand: ProglogCommand = {
     ["proglog bucket list s3://name/prefix", "the times that can be restored"],
     ["proglog bucket check s3://name/prefix", "read and verify every object"],
     ["proglog bucket forget ID s3://name/prefix", "delete all of a cluster"],
+    ["proglog bucket base", "have the leader take a base now"],
+    ["proglog bucket expire", "apply a lower --backup-keep-ms"],
   ],
-  actions: ["list", "check", "forget"],
+  actions: ["list", "check", "forget", "base", "expire"],
   addFlags: (yargs) =>
     yargs
-      .positional("action", { type: "string", describe: "list, check or forget" })
+      .positional("action", { type: "string", describe: "list, check, forget, base or expire" })
       .positional("id", { type: "string", describe: "forget: id of the cluster" })
       .positional("address", { type: "string", describe: "The bucket, as in --bucket" })
       .option("bucket", { ...textFlag, describe: "s3://name/prefix (default: PROGLOG_BUCKET)" })
@@ -33,6 +35,11 @@ export const bucketCommand: ProglogCommand = {
       .option("yes", { boolean: true, describe: "forget: don't ask" })
       .option("json", { boolean: true, describe: "Print JSON" }),
   plan: (split) => async (session) => {
+    const { action } = split;
+    if (action === "base" || action === "expire") {
+      const { runLeaderTask } = await import("./leader-tasks.js");
+      return runLeaderTask(action, split, session);
+    }
     const options = bucketOptions(split, session.surroundings.env);
     const { runBucket } = await import("./bucket.js");
     return runBucket(options, session);

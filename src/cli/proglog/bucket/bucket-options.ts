@@ -38,7 +38,7 @@ function variable(env: Env, name: string): string | undefined {
 export function bucketOptions(split: SplitArguments, env: Env): BucketOptions {
   const { action = "list" } = split;
   if (action !== "list" && action !== "check" && action !== "forget") {
-    throw new UsageError("Unknown action for bucket; use list, check or forget.");
+    throw new UsageError("Unknown action for bucket; use list, check, forget, base or expire.");
   }
   const words = [...textsOf(split, "id"), ...textsOf(split, "address")];
   const addresses = [...words.filter(isBucketAddress), ...textsOf(split, "bucket")];

@@ -64,6 +64,37 @@ export interface CompareStateResponse_LogsEntry {
   value: number;
 }
 
+export interface GetBucketReportRequest {
+}
+
+export interface GetBucketReportResponse {
+  /** The member that answers. */
+  id: string;
+  /** Its --backup-keep-ms, if it has --bucket. */
+  keepMs?:
+    | number
+    | undefined;
+  /** The objects that its readers couldn't read since its last report. */
+  suspects: string[];
+}
+
+export interface RunBucketTaskRequest {
+  /** `base` or `expire`. */
+  action: string;
+  /** 0 starts the task. Repeat the call with the index of the answer until the task is done. */
+  index: number;
+}
+
+export interface RunBucketTaskResponse {
+  /** The entry with which the task began. */
+  index: number;
+  isDone: boolean;
+  /** How far back the cluster keeps its backup. */
+  keepMs: number;
+  /** Why the leader's work fails, if it does. */
+  obstacle?: string | undefined;
+}
+
 export interface GetWipeStateRequest {
 }
 
@@ -651,6 +682,254 @@ export const CompareStateResponse_LogsEntry: MessageFns<CompareStateResponse_Log
             }
 
             message.value = reader.fixed32();
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseGetBucketReportRequest(): GetBucketReportRequest {
+  return {};
+}
+
+export const GetBucketReportRequest: MessageFns<GetBucketReportRequest> = {
+  encode(_: GetBucketReportRequest, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): GetBucketReportRequest {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseGetBucketReportRequest();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseGetBucketReportResponse(): GetBucketReportResponse {
+  return { id: "", keepMs: undefined, suspects: [] };
+}
+
+export const GetBucketReportResponse: MessageFns<GetBucketReportResponse> = {
+  encode(message: GetBucketReportResponse, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.id !== "") {
+      writer.uint32(10).string(message.id);
+    }
+    if (message.keepMs !== undefined) {
+      writer.uint32(17).double(message.keepMs);
+    }
+    for (const v of message.suspects) {
+      writer.uint32(26).string(v!);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): GetBucketReportResponse {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseGetBucketReportResponse();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.id = reader.string();
+            continue;
+          }
+          case 2: {
+            if (tag !== 17) {
+              break;
+            }
+
+            message.keepMs = reader.double();
+            continue;
+          }
+          case 3: {
+            if (tag !== 26) {
+              break;
+            }
+
+            message.suspects.push(reader.string());
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseRunBucketTaskRequest(): RunBucketTaskRequest {
+  return { action: "", index: 0 };
+}
+
+export const RunBucketTaskRequest: MessageFns<RunBucketTaskRequest> = {
+  encode(message: RunBucketTaskRequest, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.action !== "") {
+      writer.uint32(10).string(message.action);
+    }
+    if (message.index !== 0) {
+      if (BigInt.asUintN(64, BigInt(message.index)) !== BigInt(message.index)) {
+        throw new globalThis.Error("value provided for field BigInt(message.index) of type uint64 too large");
+      }
+      writer.uint32(16).uint64(BigInt(message.index));
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): RunBucketTaskRequest {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseRunBucketTaskRequest();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.action = reader.string();
+            continue;
+          }
+          case 2: {
+            if (tag !== 16) {
+              break;
+            }
+
+            message.index = longToNumber(reader.uint64());
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseRunBucketTaskResponse(): RunBucketTaskResponse {
+  return { index: 0, isDone: false, keepMs: 0, obstacle: undefined };
+}
+
+export const RunBucketTaskResponse: MessageFns<RunBucketTaskResponse> = {
+  encode(message: RunBucketTaskResponse, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.index !== 0) {
+      if (BigInt.asUintN(64, BigInt(message.index)) !== BigInt(message.index)) {
+        throw new globalThis.Error("value provided for field BigInt(message.index) of type uint64 too large");
+      }
+      writer.uint32(8).uint64(BigInt(message.index));
+    }
+    if (message.isDone !== false) {
+      writer.uint32(16).bool(message.isDone);
+    }
+    if (message.keepMs !== 0) {
+      if (BigInt.asUintN(64, BigInt(message.keepMs)) !== BigInt(message.keepMs)) {
+        throw new globalThis.Error("value provided for field BigInt(message.keepMs) of type uint64 too large");
+      }
+      writer.uint32(24).uint64(BigInt(message.keepMs));
+    }
+    if (message.obstacle !== undefined) {
+      writer.uint32(34).string(message.obstacle);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): RunBucketTaskResponse {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseRunBucketTaskResponse();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 8) {
+              break;
+            }
+
+            message.index = longToNumber(reader.uint64());
+            continue;
+          }
+          case 2: {
+            if (tag !== 16) {
+              break;
+            }
+
+            message.isDone = reader.bool();
+            continue;
+          }
+          case 3: {
+            if (tag !== 24) {
+              break;
+            }
+
+            message.keepMs = longToNumber(reader.uint64());
+            continue;
+          }
+          case 4: {
+            if (tag !== 34) {
+              break;
+            }
+
+            message.obstacle = reader.string();
             continue;
           }
         }
@@ -3184,6 +3463,29 @@ export const ClusterServiceService = {
       Buffer.from(GetWipeStateResponse.encode(value).finish()),
     responseDeserialize: (value: Buffer): GetWipeStateResponse => GetWipeStateResponse.decode(value),
   },
+  /** Used by the leader to ask for a member's --backup-keep-ms, and for objects that it can't read. */
+  getBucketReport: {
+    path: "/cluster.v1.ClusterService/GetBucketReport" as const,
+    requestStream: false as const,
+    responseStream: false as const,
+    requestSerialize: (value: GetBucketReportRequest): Buffer =>
+      Buffer.from(GetBucketReportRequest.encode(value).finish()),
+    requestDeserialize: (value: Buffer): GetBucketReportRequest => GetBucketReportRequest.decode(value),
+    responseSerialize: (value: GetBucketReportResponse): Buffer =>
+      Buffer.from(GetBucketReportResponse.encode(value).finish()),
+    responseDeserialize: (value: Buffer): GetBucketReportResponse => GetBucketReportResponse.decode(value),
+  },
+  /** Starts `proglog bucket base` or `expire`, or says how far it has come. */
+  runBucketTask: {
+    path: "/cluster.v1.ClusterService/RunBucketTask" as const,
+    requestStream: false as const,
+    responseStream: false as const,
+    requestSerialize: (value: RunBucketTaskRequest): Buffer => Buffer.from(RunBucketTaskRequest.encode(value).finish()),
+    requestDeserialize: (value: Buffer): RunBucketTaskRequest => RunBucketTaskRequest.decode(value),
+    responseSerialize: (value: RunBucketTaskResponse): Buffer =>
+      Buffer.from(RunBucketTaskResponse.encode(value).finish()),
+    responseDeserialize: (value: Buffer): RunBucketTaskResponse => RunBucketTaskResponse.decode(value),
+  },
   /** Used by members to compare their state as of one entry. */
   compareState: {
     path: "/cluster.v1.ClusterService/CompareState" as const,
@@ -3237,6 +3539,10 @@ export interface ClusterServiceServer extends UntypedServiceImplementation {
   trimPartition: handleUnaryCall<TrimPartitionRequest, TrimPartitionResponse>;
   /** Used by the leader to ask how far a member has cleared its disk of removed records. */
   getWipeState: handleUnaryCall<GetWipeStateRequest, GetWipeStateResponse>;
+  /** Used by the leader to ask for a member's --backup-keep-ms, and for objects that it can't read. */
+  getBucketReport: handleUnaryCall<GetBucketReportRequest, GetBucketReportResponse>;
+  /** Starts `proglog bucket base` or `expire`, or says how far it has come. */
+  runBucketTask: handleUnaryCall<RunBucketTaskRequest, RunBucketTaskResponse>;
   /** Used by members to compare their state as of one entry. */
   compareState: handleUnaryCall<CompareStateRequest, CompareStateResponse>;
 }
@@ -3503,6 +3809,38 @@ export interface ClusterServiceClient extends Client {
     metadata: Metadata,
     options: Partial<CallOptions>,
     callback: (error: ServiceError | null, response: GetWipeStateResponse) => void,
+  ): ClientUnaryCall;
+  /** Used by the leader to ask for a member's --backup-keep-ms, and for objects that it can't read. */
+  getBucketReport(
+    request: GetBucketReportRequest,
+    callback: (error: ServiceError | null, response: GetBucketReportResponse) => void,
+  ): ClientUnaryCall;
+  getBucketReport(
+    request: GetBucketReportRequest,
+    metadata: Metadata,
+    callback: (error: ServiceError | null, response: GetBucketReportResponse) => void,
+  ): ClientUnaryCall;
+  getBucketReport(
+    request: GetBucketReportRequest,
+    metadata: Metadata,
+    options: Partial<CallOptions>,
+    callback: (error: ServiceError | null, response: GetBucketReportResponse) => void,
+  ): ClientUnaryCall;
+  /** Starts `proglog bucket base` or `expire`, or says how far it has come. */
+  runBucketTask(
+    request: RunBucketTaskRequest,
+    callback: (error: ServiceError | null, response: RunBucketTaskResponse) => void,
+  ): ClientUnaryCall;
+  runBucketTask(
+    request: RunBucketTaskRequest,
+    metadata: Metadata,
+    callback: (error: ServiceError | null, response: RunBucketTaskResponse) => void,
+  ): ClientUnaryCall;
+  runBucketTask(
+    request: RunBucketTaskRequest,
+    metadata: Metadata,
+    options: Partial<CallOptions>,
+    callback: (error: ServiceError | null, response: RunBucketTaskResponse) => void,
   ): ClientUnaryCall;
   /** Used by members to compare their state as of one entry. */
   compareState(

@@ -32,7 +32,7 @@ export function BucketFindings(): VNode {
 /** The state of the backup and of the uploads. */
 export function BucketCard({ of }: { readonly of: Explanation | undefined }): VNode | null {
   if (of?.bucket === undefined) return null;
-  const { address, backupLagMs, pendingBytes } = of.bucket;
+  const { address, backupLagMs, pendingBytes, verifiedAt } = of.bucket;
   const worst = bucketFindings(of).find(({ severity }) => severity !== "info");
   const isBehind = of.findings.some(({ code }) => code === "backup-behind");
   const lag = backupLagMs === 0 ? "up to date" : `${duration(backupLagMs ?? 0)} behind`;
@@ -50,6 +50,7 @@ export function BucketCard({ of }: { readonly of: Explanation | undefined }): VN
             ["Address", <code>{visible(address)}</code>],
             ["Backup", backupLagMs === null ? "the leader reports none" : lag, isBehind && "warn"],
             ["Segments to upload", known(pendingBytes, size)],
+            ["Last found whole", verifiedAt ? new Date(verifiedAt).toLocaleString() : "not yet"],
           ]}
         />
       </div>

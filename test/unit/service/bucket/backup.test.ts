@@ -9,6 +9,7 @@ import type { TestNode } from "../../../../src/testing/index.js";
 import { SeededRandom } from "../../../../src/testing/seeded-random.js";
 import { SimulatedStore } from "../../../../src/testing/simulated/bucket.js";
 import { coreOf } from "../cleaning/world.js";
+import { runTask } from "./operator.js";
 import { dayMs, range, startWithBucket } from "./world.js";
 
 type World = Awaited<ReturnType<typeof startWithBucket>>;
@@ -103,11 +104,16 @@ test("an idle cluster makes a few dozen requests a day, and keeps eight or nine 
   expect(world.journal()[0]).toBeGreaterThan((world.state()?.bases[0]?.index ?? 0) - 5);
 });
 
-test("a clock that jumps by a year doesn't make the whole backup expire", () => {
+test("a clock that jumps by a year doesn't shorten the backup", () => {
   const bases = range(0, 7).map((day) => ({ index: day, term: 1, atMs: day * dayMs }));
   const parts = { limits: bucketLimits, keepMs: 7 * dayMs };
   expect(oldestNeeded(parts, bases, 8.5 * dayMs)?.index).toBe(1);
-  expect(oldestNeeded(parts, bases, 400 * dayMs)?.index).toBe(2);
+  expect(oldestNeeded(parts, bases, 400 * dayMs)?.index).toBe(0);
+  for (const atMs of [400 * dayMs, -400 * dayMs]) {
+    const later = [...bases, { index: 8, term: 1, atMs }];
+    expect(oldestNeeded(parts, later, atMs + 60_000)?.index).toBe(0);
+    expect(oldestNeeded(parts, later, 7.5 * dayMs)?.index).toBe(0);
+  }
   expect(oldestNeeded(parts, bases, -400 * dayMs)?.index).toBe(0);
 });
 
@@ -123,6 +129,7 @@ test("turning the backup off deletes it, and turning it on starts a new one", as
   await world.fill(7);
   await expectWholeJournal(world);
   await restart(0);
+  await runTask(world, "expire");
   expect(world.names().map((name) => name.split("/")[0])).toEqual(["segments", "segments"]);
   expect(world.facts().backupLagMs).toBeUndefined();
   await restart(dayMs);

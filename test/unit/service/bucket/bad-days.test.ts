@@ -2,12 +2,10 @@
 import { describe, expect, test } from "vitest";
 
 import { forgetCluster } from "../../../../src/agent/offline/bucket/forget-cluster.js";
-import { recover } from "../../../../src/agent/offline/recover.js";
 import { present } from "../../../../src/common/assert.js";
-import { replaceFile } from "../../../../src/storage/disk/disk.js";
-import type { SimulatedDisk } from "../../../../src/testing/simulated/disk.js";
 import { startSource } from "../../agent/offline/bucket/source.js";
 import type { Source } from "../../agent/offline/bucket/source.js";
+import { copyDirectory, recoverNode } from "./operator.js";
 import { dayMs } from "./world.js";
 
 async function textsOf({ cluster }: Pick<Source, "cluster">): Promise<string[]> {
@@ -18,42 +16,9 @@ async function textsOf({ cluster }: Pick<Source, "cluster">): Promise<string[]> 
   return texts;
 }
 
-function diskOf({ nodes }: Source): SimulatedDisk {
-  return present(nodes.get("n1"), "the cluster has a node").disk;
-}
-
-/** Stops the only node, and gives its directory a new cluster id. */
-async function recoverNode(source: Source): Promise<string> {
-  await source.cluster.node("n1").stop();
-  const parts = { ...source.partsFor(diskOf(source)), acceptsDamage: false };
-  return (await source.time.wait(recover(parts))).clusterId;
-}
-
 async function start({ cluster }: Source): Promise<void> {
   await cluster.node("n1").restart();
   await cluster.advance(3000);
-}
-
-/** Copies the directory of the stopped node. @returns What puts the copy back. */
-async function copyDirectory(source: Source): Promise<() => Promise<void>> {
-  const files = new Map<string, Buffer | undefined>();
-  const walk = async (directory: string): Promise<void> => {
-    for (const name of await diskOf(source).list(directory)) {
-      const path = directory === "" ? name : `${directory}/${name}`;
-      const bytes = diskOf(source).snapshotBytes(path);
-      files.set(path, bytes && Buffer.from(bytes));
-      if (bytes === undefined) await walk(path);
-    }
-  };
-  await source.time.wait(walk(""));
-  const putBack = async (disk: SimulatedDisk): Promise<void> => {
-    for (const name of await disk.list("")) await disk.removeTree(name);
-    for (const [path, bytes] of files) {
-      if (bytes === undefined) await disk.makeDirectory(path);
-      else await replaceFile(disk, path, bytes);
-    }
-  };
-  return async () => source.time.wait(putBack(diskOf(source)));
 }
 
 test("a recovered cluster doesn't take a bucket that lacks its evicted records", async () => {

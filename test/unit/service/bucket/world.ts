@@ -16,7 +16,7 @@ export async function startWithBucket(settings: LogSettings, options: BucketClus
     );
     return (made[0] as BucketCluster).cluster;
   });
-  const { store, events } = made[0] as BucketCluster;
+  const { store, events, nodes, time } = made[0] as BucketCluster;
   const { clusterId } = world.core().replica;
   const names = (folder = ""): string[] =>
     store.keys(`${clusterId}/${folder}`).map((key) => key.slice(clusterId.length + 1));
@@ -24,6 +24,8 @@ export async function startWithBucket(settings: LogSettings, options: BucketClus
   return {
     ...world,
     store,
+    nodes,
+    time,
     names,
     /** What `read` should return after `fill`. */
     expected,

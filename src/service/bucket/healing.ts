@@ -1,0 +1,169 @@
+/**
+ * Acts on missing and damaged objects, whether a listing, the read-back or a reader has found them.
+ *
+ *     a segment that is on the disks        is uploaded again, and a new base follows
+ *     a base, journal or a retired segment  is made needless by a new base
+ *     an evicted segment                    is reported until its object is back
+ *
+ * Each object is judged by the state as it is now, because it may rightly have been deleted.
+ */
+import { basePartOf, journalRangeOf, segmentOfObject } from "../../storage/bucket/objects.js";
+import { objectBytesOf } from "../../storage/bucket/segment-object.js";
+import type { CommitLogs } from "../../storage/commit-log/commit-logs.js";
+import type { SegmentRef } from "../../storage/commit-log/segment.js";
+import type { Offloading } from "./offloading.js";
+import { floorOf } from "./survey.js";
+import type { Survey } from "./survey.js";
+import { stateOf } from "./term.js";
+import type { TermParts } from "./term.js";
+import { verify } from "./verifying.js";
+import type { Verdict } from "./verifying.js";
+
+export interface HealingParts extends TermParts {
+  readonly offloading: Pick<Offloading, "lose">;
+}
+
+/** Of each list of names. */
+const namesMax = 1000;
+const examplesMax = 3;
+
+/** The segment that an object was made of, if its log still has it. */
+function segmentFor(logs: CommitLogs, name: string): SegmentRef | undefined {
+  const id = segmentOfObject(name);
+  if (id === undefined || !logs.holds(id)) return undefined;
+  for (const ref of logs.sealedFrom(id.log, id.baseOffset)) {
+    if (ref.baseOffset === id.baseOffset) return ref;
+  }
+  return undefined;
+}
+
+export class Healing {
+  readonly #parts: HealingParts;
+  readonly #suspects = new Set<string>();
+  /** True if the damaged objects should be read again, because somebody may have put them back. */
+  #isRecheckDue = false;
+  /** How many objects of other histories this leader has last named in its log. */
+  #strangerCount = 0;
+
+  constructor(parts: HealingParts) {
+    this.#parts = parts;
+  }
+
+  /** The objects of evicted segments that are missing or damaged. */
+  get lost(): string[] {
+    const { missing = [], damaged = [] } = this.#parts.notes.now;
+    return [...new Set([...missing, ...damaged])].filter((name) => this.#holds(name));
+  }
+
+  #holds(name: string): boolean {
+    const id = segmentOfObject(name);
+    return id !== undefined && this.#parts.replica.logs.holds(id);
+  }
+
+  #namedBy(name: string): SegmentRef | undefined {
+    const ref = segmentFor(this.#parts.replica.logs, name);
+    return ref?.stored?.name === name ? ref : undefined;
+  }
+
+  async afterSurvey({ plan, missingRetired, foreign, unknown }: Survey): Promise<void> {
+    const { notes, logger } = this.#parts;
+    const others = foreign.length > 0 ? foreign : unknown;
+    const names = others.slice(0, examplesMax);
+    const strangers = { count: others.length, names, isForeign: foreign.length > 0 };
+    if (others.length !== this.#strangerCount) {
+      this.#strangerCount = others.length;
+      for (const object of others.slice(0, namesMax))
+        logger.warn({ object }, "bucket-object-foreign");
+    }
+    await notes.update(() => ({ strangers: others.length > 0 ? strangers : null }));
+    for (const { missing } of plan.brokenBases) await this.judge(missing, "damaged");
+    const hole = plan.holes.at(-1);
+    if (hole) await this.#noteGap(hole.last, `journal/ from ${hole.first} to ${hole.last}`);
+    const isCopying = stateOf(this.#parts).sources !== undefined;
+    const missing: string[] = [];
+    for (const name of [...plan.missingSegments.map((stored) => stored.name), ...missingRetired]) {
+      const ref = this.#namedBy(name);
+      if (isCopying && (ref === undefined || ref.isEvicted === true)) continue;
+      if (ref?.isEvicted !== true) await this.judge(name, "damaged");
+      else if (missing.length < namesMax) missing.push(name);
+    }
+    const known = new Set(notes.now.missing);
+    for (const object of missing.filter((name) => !known.has(name))) {
+      logger.error({ object, count: missing.length }, "bucket-object-missing");
+    }
+    await notes.update(() => ({ missing }));
+    this.#isRecheckDue = true;
+  }
+
+  /** Notes objects that a member's readers couldn't read. */
+  suspect(names: readonly string[]): void {
+    for (const name of names) {
+      if (this.#suspects.size < namesMax && !this.lost.includes(name)) this.#suspects.add(name);
+    }
+  }
+
+  /** Reads the objects that are in doubt. Without any, it makes no request. */
+  async round(): Promise<void> {
+    if (stateOf(this.#parts).sources !== undefined) return;
+    for (const name of this.#suspects) {
+      await this.#check(name);
+      this.#suspects.delete(name);
+    }
+    if (!this.#isRecheckDue) return;
+    for (const name of this.#parts.notes.now.damaged ?? []) if (!(await this.#check(name))) break;
+    this.#isRecheckDue = false;
+  }
+
+  /** @returns False if a segment names the object, and it isn't intact. */
+  async #check(name: string): Promise<boolean> {
+    const { stored } = this.#namedBy(name) ?? {};
+    const object = stored && { name, bytes: objectBytesOf(stored) };
+    const verdict = object === undefined ? "intact" : await verify(this.#parts, object);
+    await this.judge(name, verdict);
+    return verdict === "intact";
+  }
+
+  /** Acts on what was found out about an object. */
+  async judge(name: string, verdict: Verdict): Promise<void> {
+    const { replica, notes, offloading, signal } = this.#parts;
+    signal.throwIfAborted();
+    if (verdict === "intact") {
+      if (notes.now.damaged?.includes(name) !== true) return;
+      return notes.update(({ damaged = [] }) => ({
+        damaged: damaged.filter((one) => one !== name),
+      }));
+    }
+    const local = this.#namedBy(name);
+    if (local !== undefined && local.isEvicted !== true) await offloading.lose(local);
+    // The segment may have been evicted or removed just now.
+    if (this.#namedBy(name) !== undefined) return this.#noteDamaged(name, verdict);
+    const retired = replica.bucket.retired.get(name);
+    // A restore takes any object of a segment, so the older bases work again after the upload.
+    if (retired !== undefined && this.#holds(name)) return notes.replaced(retired.index);
+    const base = basePartOf(name);
+    const index = retired?.index ?? journalRangeOf(name)?.last ?? (base && base.index + 1);
+    if (index !== undefined) await this.#noteGap(index, name);
+  }
+
+  async #noteDamaged(object: string, verdict: Verdict): Promise<void> {
+    const { notes, logger } = this.#parts;
+    if (!this.lost.includes(object)) {
+      const fields = { object, count: this.lost.length + 1 };
+      if (verdict === "damaged") logger.error(fields, "bucket-object-missing");
+      else logger.error({ object }, "bucket-object-unreadable");
+    }
+    // It goes to the end, so that each damaged object gets its turn to be read again.
+    await notes.update(({ damaged = [] }) => {
+      const others = damaged.filter((name) => name !== object && this.#holds(name));
+      return { damaged: [...others, object].slice(-namesMax) };
+    });
+  }
+
+  /** Notes that restores from the bases before this entry may fail. */
+  async #noteGap(index: number, object: string): Promise<void> {
+    const { notes, logger } = this.#parts;
+    if (index <= Math.max(floorOf(stateOf(this.#parts)), notes.now.gapIndex ?? 0)) return;
+    logger.warn({ object }, "bucket-object-lost");
+    await notes.update(({ gapIndex = 0 }) => ({ gapIndex: Math.max(gapIndex, index) }));
+  }
+}

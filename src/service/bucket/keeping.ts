@@ -1,0 +1,87 @@
+/**
+ * Decides how far back the backup goes, from the `--backup-keep-ms` of all voters (ADR-0060).
+ *
+ * The highest value counts, and a higher one counts at once. A lower one counts a day after all
+ * voters have it, or when an operator says so.
+ */
+import { ProglogError } from "../../common/errors.js";
+import { basePeriodMs } from "./bases.js";
+import type { KeepFacts } from "./facts.js";
+import { stateOf } from "./term.js";
+import type { TermParts } from "./term.js";
+
+/** A shorter time, except for 0, is probably a number that lacks its unit. */
+const plausibleMsMin = 60 * 60_000;
+
+export class Keeping {
+  readonly #parts: TermParts;
+  #voters: KeepFacts["voters"] = [];
+
+  constructor(parts: TermParts) {
+    this.#parts = parts;
+  }
+
+  get facts(): KeepFacts | undefined {
+    const { notes, replica, limits } = this.#parts;
+    const { keepMs, lowering } = notes.now;
+    if (keepMs === undefined) return undefined;
+    const facts = { keepMs, voters: this.#voters };
+    if (!lowering) return facts;
+    const isOdd = lowering.keepMs > 0 && lowering.keepMs < plausibleMsMin;
+    const leftMs = Math.max(0, lowering.sinceMs + limits.loweringMs - replica.nowMs());
+    return { ...facts, lowering: { keepMs: lowering.keepMs, leftMs: isOdd ? Infinity : leftMs } };
+  }
+
+  /** True once the voters were asked in this term. Until then, nothing expires. */
+  get hasAsked(): boolean {
+    return this.#voters.length > 0;
+  }
+
+  /** Notes a value, if the cluster has none yet. */
+  async start(): Promise<void> {
+    await this.#parts.notes.update(({ keepMs = this.#formerMs() }) => ({ keepMs }));
+  }
+
+  /** Release 0.4.0 didn't note its value, but the bases show if it was higher than this node's. */
+  #formerMs(): number {
+    const { ownKeepMs: keepMs, limits } = this.#parts;
+    const times = stateOf(this.#parts).bases.map(({ atMs }) => atMs);
+    if (times.length === 0) return keepMs;
+    const spanMs = Math.max(...times) - Math.min(...times);
+    const fits = spanMs <= keepMs + 2 * basePeriodMs({ limits, keepMs });
+    return fits && (keepMs >= plausibleMsMin || times.length > 1) ? keepMs : spanMs + limits.baseMs;
+  }
+
+  /** Takes the values that the voters have now. */
+  async hear(voters: KeepFacts["voters"]): Promise<void> {
+    const { notes, replica } = this.#parts;
+    const wantedMs = Math.max(...voters.map(({ keepMs }) => keepMs ?? 0));
+    const hasAll = voters.every(({ keepMs }) => keepMs !== undefined);
+    await notes.update(({ keepMs = 0, lowering }) => {
+      const applied = { keepMs: wantedMs, ...(lowering && { lowering: null }) };
+      if (wantedMs >= keepMs) return applied;
+      if (!hasAll) return {};
+      const nowMs = replica.nowMs();
+      if (lowering?.keepMs !== wantedMs || lowering.sinceMs > nowMs + plausibleMsMin) {
+        return { lowering: { keepMs: wantedMs, sinceMs: nowMs } };
+      }
+      return this.facts?.lowering?.leftMs === 0 ? applied : {};
+    });
+    this.#voters = voters;
+  }
+
+  /** Applies the voters' value now. @throws ProglogError `unsafe-change` unless they agree. */
+  async apply(voters: KeepFacts["voters"]): Promise<void> {
+    const { notes, ownKeepMs } = this.#parts;
+    const other = voters.find(({ keepMs }) => keepMs !== ownKeepMs);
+    if (other !== undefined) {
+      const detail =
+        other.keepMs === undefined
+          ? `${other.name} is down, lacks --bucket, or runs a release before 0.5.0.`
+          : `${other.name} has another --backup-keep-ms than the leader. Give all voters the same.`;
+      throw new ProglogError("unsafe-change", detail, { retryable: false });
+    }
+    await notes.update(() => ({ keepMs: ownKeepMs, lowering: null }));
+    this.#voters = voters;
+  }
+}

@@ -1,0 +1,97 @@
+/**
+ * What a leader has found out about the bucket, for itself and for the next leaders. Before disk
+ * format 5, no entry can hold the notes, so they last only for the term.
+ */
+import type { Random } from "../../common/random.js";
+import type { Replica } from "../../replica/replica.js";
+import { newWriterId, originOf, withMark } from "../../storage/bucket/writers.js";
+import type { Origin } from "../../storage/bucket/writers.js";
+import { formatWithBucketNotes } from "../../storage/checkpoint/checkpoint.js";
+import type { BucketNotes } from "../../storage/checkpoint/checkpoint.js";
+
+/** An orphan of an older writer than these is reported instead of deleted. */
+const writersMax = 256;
+
+interface NotesParts {
+  readonly replica: Replica;
+  readonly random: Random;
+  /** Commits these fields in this term. */
+  readonly save: (notes: BucketNotes) => Promise<unknown>;
+}
+
+export class Notes {
+  readonly #parts: NotesParts;
+  readonly #writerId: string;
+  #unsaved: BucketNotes = {};
+  #updating: Promise<unknown> = Promise.resolve();
+
+  constructor(parts: NotesParts) {
+    this.#parts = parts;
+    this.#writerId = newWriterId(parts.replica.clusterId, parts.random);
+  }
+
+  get now(): BucketNotes {
+    return { ...this.#parts.replica.bucket.state?.notes, ...this.#unsaved };
+  }
+
+  /**
+   * Replaces the fields that `edit` returns, after all earlier updates. If they are the same, it
+   * makes no entry.
+   *
+   * @throws ProglogError; the signal's reason.
+   */
+  async update(edit: (notes: BucketNotes) => BucketNotes): Promise<void> {
+    const updating = this.#updating.then(async () => this.#save(edit(this.now)));
+    // The caller gets the error.
+    this.#updating = updating.catch(() => undefined);
+    return updating;
+  }
+
+  async #save(edited: BucketNotes): Promise<void> {
+    const { replica } = this.#parts;
+    const notes = { ...this.#unsaved, ...edited };
+    if (replica.formats.applied < formatWithBucketNotes) {
+      this.#unsaved = notes;
+      return;
+    }
+    const saved = replica.bucket.state?.notes ?? {};
+    const isSame = (field: keyof BucketNotes): boolean =>
+      JSON.stringify(notes[field]) === JSON.stringify(saved[field]);
+    if (!(Object.keys(notes) as (keyof BucketNotes)[]).every(isSame)) {
+      await this.#parts.save(notes);
+    }
+    this.#unsaved = {};
+  }
+
+  /** Makes this leader a writer of this history, unless it is one. */
+  async addWriter(): Promise<void> {
+    const row = { id: this.#writerId, index: this.#parts.replica.appliedIndex };
+    await this.update(({ writers = [] }) =>
+      writers.at(-1)?.id === row.id ? {} : { writers: [...writers, row].slice(-writersMax) },
+    );
+  }
+
+  /** Asks for a base after this entry, because the earlier ones name an object that is lost. */
+  async replaced(index: number): Promise<void> {
+    await this.update(({ replacedIndex = 0 }) => ({
+      replacedIndex: Math.max(replacedIndex, index),
+    }));
+  }
+
+  /** Adds the mark to a name. A leader that stops before it's a writer has no mark to add. */
+  marked(name: string, index: number): string {
+    const writer = this.#writerId;
+    const isWriter = this.now.writers?.some(({ id }) => id === writer) === true;
+    return isWriter ? withMark(name, { writer, index }) : name;
+  }
+
+  isOfThisTerm(name: string): boolean {
+    return name.includes(this.#writerId);
+  }
+
+  originOf(name: string): Origin {
+    const { clusterId, bucket } = this.#parts.replica;
+    const writers = this.#unsaved.writers ?? bucket.state?.notes?.writers ?? [];
+    return originOf(name, { clusterId, writers });
+  }
+}

@@ -1,0 +1,154 @@
+/**
+ * Reads the backup back at a low rate, to find damage that a listing doesn't show (ADR-0060).
+ *
+ * A full read-back begins with a listing. It then reads every segment, and the bases and the
+ * journal since the read-back before it, but at least those since the newest base. It goes by
+ * rising name, and notes its progress, so that the next leader goes on from there.
+ */
+import { sleep } from "../../common/clock.js";
+import { baseName, basePartOf, contentsOf, journalRangeOf } from "../../storage/bucket/objects.js";
+import type { BaseEnd } from "../../storage/bucket/objects.js";
+import { markOf } from "../../storage/bucket/writers.js";
+import type { ReadBackRow } from "../../storage/checkpoint/checkpoint.js";
+import { bytesIn } from "../../storage/commit-log/segment.js";
+import { DamageError } from "../../storage/damage.js";
+import { lacksBase } from "./bases.js";
+import type { NamedObject } from "./bucket-access.js";
+import type { Healing } from "./healing.js";
+import { floorOf, storedSegments } from "./survey.js";
+import type { Survey } from "./survey.js";
+import { stateOf } from "./term.js";
+import type { TermParts } from "./term.js";
+import { readRange, verify } from "./verifying.js";
+import type { Verdict } from "./verifying.js";
+
+export interface ReadBackParts extends TermParts {
+  readonly healing: Pick<Healing, "judge" | "lost">;
+}
+
+/** The first reads don't wait, so that a small backup is checked at once. */
+const burstCount = 16;
+/** The journal may get an object each second, so its reads wait for this share of the pause. */
+const journalShare = 1 / 300;
+/** Large backups are read faster, so that they take this many pauses: 30 days by default. */
+const pausesMax = 17_280;
+/** A listing is started again after this many objects, because its token may not last for days. */
+const batchCountMax = 1000;
+
+export class ReadBack {
+  readonly #parts: ReadBackParts;
+  /** The last object that this leader has dealt with. */
+  #after: string | undefined;
+  #batch: NamedObject[] = [];
+  #isListed = false;
+  #burstLeft = 0;
+  /** The share of the pause for segments and bases. */
+  #share = 1;
+  #notedMs: number;
+
+  constructor(parts: ReadBackParts) {
+    this.#parts = parts;
+    this.#notedMs = parts.clock.now();
+  }
+
+  /** Begins a read-back with this listing, if one is due. */
+  async afterSurvey({ beganMs, index }: Survey): Promise<void> {
+    const { notes, limits } = this.#parts;
+    const { reading, read } = notes.now;
+    const { bases, sources } = stateOf(this.#parts);
+    const isRecent = read !== undefined && Math.abs(beganMs - read.beganMs) < limits.sweepMs / 2;
+    if (reading || isRecent || sources !== undefined) return;
+    const fromIndex = Math.min(read?.index ?? 0, bases.at(-1)?.index ?? 0);
+    this.#after = undefined;
+    this.#isListed = false;
+    this.#burstLeft = burstCount;
+    this.#notedMs = this.#parts.clock.now();
+    await notes.update(() => ({ reading: { beganMs, index, fromIndex, after: "" } }));
+  }
+
+  /** @returns True if the next step should follow at once. */
+  async step(): Promise<boolean> {
+    const { notes, healing, clock, limits } = this.#parts;
+    const { reading } = notes.now;
+    if (!reading) return false;
+    if (this.#batch.length === 0 && !this.#isListed) await this.#list(reading);
+    const [object] = this.#batch;
+    if (object === undefined) return this.#finish(reading).then(() => false);
+    const after = object.name;
+    const isExpired = (journalRangeOf(after)?.last ?? Infinity) < floorOf(stateOf(this.#parts));
+    if (!isExpired) await healing.judge(after, await this.#read(object));
+    this.#batch.shift();
+    this.#after = after;
+    if (clock.now() - this.#notedMs < limits.retiredMs) return true;
+    await notes.update(() => ({ reading: { ...reading, after } }));
+    this.#notedMs = clock.now();
+    return true;
+  }
+
+  async #list(reading: ReadBackRow): Promise<void> {
+    const { replica, access, limits, signal } = this.#parts;
+    const named = storedSegments(replica.logs);
+    const readCount = bytesIn([...named.values()]) / limits.checkBytes;
+    this.#share = Math.max(journalShare, Math.min(1, pausesMax / readCount));
+    const after = this.#after ?? reading.after;
+    const batch: NamedObject[] = [];
+    for await (const object of access.objects("", signal, after === "" ? {} : { after })) {
+      if (!this.#isCovered(object.name, reading, named.has(object.name))) continue;
+      if (batch.push(object) === batchCountMax) break;
+    }
+    this.#batch = batch;
+    this.#isListed = batch.length < batchCountMax;
+  }
+
+  /** Objects that are newer than the read-back are left to the next one, so that it ends. */
+  #isCovered(name: string, { fromIndex, index }: ReadBackRow, isNamed: boolean): boolean {
+    const { replica, notes } = this.#parts;
+    const state = stateOf(this.#parts);
+    const from = Math.max(fromIndex, floorOf(state));
+    const range = journalRangeOf(name);
+    if (range !== undefined) return range.last > from && range.first <= index;
+    const base = basePartOf(name);
+    if (base !== undefined) {
+      const isKept = state.bases.some((one) => one.index === base.index && one.term === base.term);
+      return isKept && base.index >= from && base.index <= index;
+    }
+    if (!isNamed && (replica.bucket.retired.get(name)?.index ?? 0) <= from) return false;
+    return notes.originOf(name) !== "own" || (markOf(name)?.index ?? 0) <= index;
+  }
+
+  async #read(object: NamedObject): Promise<Verdict> {
+    const { access, signal } = this.#parts;
+    const { name, bytes } = object;
+    const base = basePartOf(name);
+    if (base?.part !== "end" || bytes === 0) {
+      const share = name.startsWith("journal/") ? journalShare : this.#share;
+      return verify(this.#parts, object, async () => this.#pause(share));
+    }
+    const read = await readRange(this.#parts, name, { position: 0, bytes });
+    if (typeof read === "string") return read;
+    try {
+      // Names alone don't show that the last parts of a base are missing.
+      const { partCount } = JSON.parse(contentsOf(name, read).toString()) as BaseEnd;
+      return (await access.hasAny(baseName(base, partCount - 1), signal)) ? "intact" : "damaged";
+    } catch (error) {
+      if (error instanceof DamageError) return "damaged";
+      throw error;
+    }
+  }
+
+  async #pause(share: number): Promise<void> {
+    const { clock, limits, signal } = this.#parts;
+    if (this.#burstLeft > 0) this.#burstLeft -= share;
+    else await sleep(clock, Math.ceil(share * limits.readBackPauseMs), signal);
+  }
+
+  /** A read-back ends only when what it has found is healed, as far as that is possible. */
+  async #finish({ beganMs, index }: ReadBackRow): Promise<void> {
+    const { notes, healing, logger } = this.#parts;
+    if (lacksBase(this.#parts)) return;
+    const isWhole = healing.lost.length === 0 && notes.now.strangers?.isForeign !== true;
+    const whole = isWhole && { wholeMs: beganMs };
+    await notes.update(() => ({ reading: null, read: { beganMs, index }, ...whole }));
+    logger.info({ index, isWhole }, "backup-read-back");
+  }
+}

@@ -1,0 +1,120 @@
+/**
+ * Lists all objects of the cluster, and compares them with the state: what a restore lacks, what
+ * nothing needs, and what this history didn't write. It changes nothing in the bucket.
+ */
+import { basePartOf, journalRangeOf, segmentOfObject } from "../../storage/bucket/objects.js";
+import { Inventory, planRestore } from "../../storage/bucket/restore-plan.js";
+import type { RestorePlan } from "../../storage/bucket/restore-plan.js";
+import type { BaseRow, BucketState } from "../../storage/checkpoint/checkpoint.js";
+import type { CommitLogs } from "../../storage/commit-log/commit-logs.js";
+import type { SegmentRef } from "../../storage/commit-log/segment.js";
+import type { Journal } from "./journal.js";
+import type { Offloading } from "./offloading.js";
+import { change, stateOf } from "./term.js";
+import type { TermParts } from "./term.js";
+
+export interface SurveyParts extends TermParts {
+  readonly offloading: Pick<Offloading, "underWay">;
+  readonly journal: Pick<Journal, "index" | "isForeign">;
+}
+
+/** Names of objects that the state doesn't need. */
+interface Unneeded {
+  /** Bases, journal and probes. End markers come first, so that no half base looks whole. */
+  readonly needless: string[];
+  /** Segments that this history wrote, and that no state can name any more. */
+  readonly orphans: string[];
+  /** Objects of a second history. */
+  readonly foreign: string[];
+  /** Segments that may be orphans, or may belong to a second history. */
+  readonly unknown: string[];
+}
+
+export interface Survey extends Unneeded {
+  /** The cluster's time and its last entry, before the first request. */
+  readonly beganMs: number;
+  readonly index: number;
+  readonly plan: RestorePlan<BaseRow>;
+  /** The retired objects that the listing lacks. */
+  readonly missingRetired: readonly string[];
+  /** The first entry in the objects of the journal that stay. */
+  readonly firstIndex: number;
+}
+
+/** No restore starts before this entry. Until the first base is recorded, any may be needed. */
+export function floorOf({ bases, journal }: BucketState): number {
+  return bases[0]?.index ?? (journal === undefined ? Infinity : 0);
+}
+
+/** The segments of all logs that have an object, by its name. */
+export function storedSegments(logs: CommitLogs): Map<string, SegmentRef> {
+  const named = new Map<string, SegmentRef>();
+  for (const log of logs.all()) {
+    for (const ref of logs.sealedFrom(log, 0)) if (ref.stored) named.set(ref.stored.name, ref);
+  }
+  return named;
+}
+
+/** No base may be under way meanwhile. @throws BucketError, ProglogError */
+export async function survey(parts: SurveyParts): Promise<Survey> {
+  const { replica, access, offloading, journal, signal } = parts;
+  signal.throwIfAborted();
+  const began = { beganMs: replica.nowMs(), index: replica.appliedIndex };
+  const wanted = {
+    bases: stateOf(parts).bases,
+    lastIndex: journal.index,
+    segments: [...storedSegments(replica.logs).values()].flatMap(({ stored }) => stored ?? []),
+  };
+  const retired = [...replica.bucket.retired.keys()];
+  const floor = floorOf(stateOf(parts));
+  const inventory = new Inventory();
+  const found: Unneeded = { needless: [], orphans: [], foreign: [], unknown: [] };
+  const listed: string[] = [];
+  let firstIndex = Infinity;
+  for (const folder of ["bases/", "probes/", "segments/", "journal/"]) {
+    for await (const object of access.objects(folder, signal)) {
+      const range = journalRangeOf(object.name);
+      if (range !== undefined && journal.isForeign(object.name, range)) {
+        found.foreign.push(object.name);
+        continue;
+      }
+      inventory.add(object);
+      if (range === undefined) listed.push(object.name);
+      else if (range.last <= floor) found.needless.push(object.name);
+      else firstIndex = Math.min(firstIndex, range.first);
+    }
+  }
+  const settled = listed.filter((name) => !offloading.underWay.has(name));
+  // After this entry, whatever was proposed for these objects is applied, or never will be. And
+  // none of them is from a later leader, because this one has led since before the listing.
+  await change(parts, { type: "barrier" });
+  sortOut(parts, settled, found);
+  const plan = planRestore(inventory, wanted);
+  // The journal is about to fill the later ones.
+  const holes = plan.holes.filter(({ first }) => first <= wanted.lastIndex);
+  const missingRetired = retired.filter((name) => inventory.bytesOf(name) === undefined);
+  return { ...began, ...found, plan: { ...plan, holes }, missingRetired, firstIndex };
+}
+
+function sortOut(parts: SurveyParts, names: readonly string[], found: Unneeded): void {
+  const { replica, notes, term } = parts;
+  const state = stateOf(parts);
+  const named = storedSegments(replica.logs);
+  const keptTerms = new Map(state.bases.map((base) => [base.index, base.term]));
+  const newest = state.bases.at(-1)?.index ?? floorOf(state);
+  for (const name of names) {
+    const base = basePartOf(name);
+    if (name.startsWith("probes/")) found.needless.push(name);
+    else if (base !== undefined) {
+      if (keptTerms.get(base.index) === base.term) continue;
+      if (base.term > term || base.index > replica.appliedIndex) found.foreign.push(name);
+      // A base that a deposed leader has finished stays until a later one is recorded.
+      else if (base.index > newest && base.term < term) continue;
+      else if (base.part === "end") found.needless.unshift(name);
+      else found.needless.push(name);
+    } else if (segmentOfObject(name) && !named.has(name) && !replica.bucket.retired.has(name)) {
+      const origin = notes.originOf(name);
+      found[origin === "own" || origin === "inherited" ? "orphans" : origin].push(name);
+    }
+  }
+}

@@ -1,0 +1,79 @@
+/**
+ * Reads a whole object to see whether it's intact.
+ *
+ * A store with checksums of its own doesn't send wrong bytes: it fails each read of a damaged
+ * object. That differs from an outage only in that other objects can be read meanwhile.
+ */
+import { sleep } from "../../common/clock.js";
+import { BucketError, BusyStore, isNotFound } from "../../storage/bucket/bucket.js";
+import type { ByteRange } from "../../storage/bucket/bucket.js";
+import { baseName, checksumBytes, ObjectChecksum } from "../../storage/bucket/objects.js";
+import type { NamedObject } from "./bucket-access.js";
+import { pause, stateOf } from "./term.js";
+import type { TermParts } from "./term.js";
+
+/** A missing object counts as damaged. */
+export type Verdict = "intact" | "damaged" | "unreadable";
+
+const triesMax = 4;
+
+/**
+ * @param beforeRead Is awaited before each range.
+ * @throws BucketError if the bucket fails for other objects too, or is too slow.
+ */
+export async function verify(
+  parts: TermParts,
+  object: NamedObject,
+  beforeRead?: () => Promise<void>,
+): Promise<Verdict> {
+  const { checkBytes } = parts.limits;
+  const checksum = new ObjectChecksum(object.name);
+  const end = object.bytes - checksumBytes;
+  if (end < 0) return "damaged";
+  for (let position = 0; ; position += checkBytes) {
+    const bytes = Math.min(checkBytes, end - position);
+    const isLast = position + bytes === end;
+    const range = { position, bytes: isLast ? bytes + checksumBytes : bytes };
+    await beforeRead?.();
+    const read = await readRange(parts, object.name, range);
+    if (typeof read === "string") return read;
+    checksum.add(read.subarray(0, bytes));
+    if (isLast) return checksum.end().equals(read.subarray(bytes)) ? "intact" : "damaged";
+    await pause(parts, bytes / 8192);
+  }
+}
+
+/** Reads exactly this range, or says why the object doesn't have it. @throws As `verify`. */
+export async function readRange(
+  parts: TermParts,
+  name: string,
+  range: ByteRange,
+): Promise<Buffer | Exclude<Verdict, "intact">> {
+  const { access, clock, limits, signal } = parts;
+  for (let count = 1; ; count += 1) {
+    const startMs = clock.now();
+    try {
+      const read = await access.get(name, range, signal);
+      return read.length === range.bytes ? read : "damaged";
+    } catch (error) {
+      if (isNotFound(error)) return "damaged";
+      if (error instanceof BusyStore) throw error;
+      // On a thin link, a large read times out although a small one works.
+      if (!(error instanceof BucketError) || clock.now() - startMs >= limits.requestMs) throw error;
+    }
+    await readAnother(parts, name);
+    if (count === triesMax) return "unreadable";
+    await sleep(clock, limits.lookMs, signal);
+  }
+}
+
+/** A base comes first, because a full bucket doesn't take a probe. */
+async function readAnother(parts: TermParts, name: string): Promise<void> {
+  const { access, signal } = parts;
+  const base = stateOf(parts).bases.at(-1);
+  const other = base && baseName(base, "end");
+  if (other === undefined || other === name) return access.probe(signal);
+  await access
+    .get(other, { position: 0, bytes: 1 }, signal)
+    .catch(async () => access.probe(signal));
+}
