@@ -284,8 +284,10 @@ function lateError(): ProglogError {
 function tieError({ ranking, answers }: Vote<Ballot>): ProglogError {
   const clusters = ranking.map(({ id }) => {
     const own = answers.filter(({ clusterId }) => clusterId === id);
-    return `${id} at ${[...new Set(own.map(({ server }) => withoutUrlSecrets(server)))].join(", ")}`;
+    const servers = new Set(own.map(({ server }) => withoutUrlSecrets(server)));
+    return `${id} at ${[...servers].join(", ")}`;
   });
-  const what = `The servers belong to different clusters, and none has a majority: ${clusters.join("; ")}.`;
-  return new ProglogError("unavailable", `${what} Stop the nodes of the wrong one.`);
+  const what = "The servers belong to different clusters, and none has a majority";
+  const detail = `${what}: ${clusters.join("; ")}. Stop the nodes of the wrong one.`;
+  return new ProglogError("unavailable", detail);
 }

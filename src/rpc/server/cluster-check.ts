@@ -1,4 +1,8 @@
-/** Refuses gRPC calls that are meant for another cluster. A call without an id isn't checked. */
+/**
+ * Refuses gRPC calls that are meant for another cluster.
+ *
+ * Calls that look for nodes of any cluster don't send an id, and aren't checked.
+ */
 import type { Metadata } from "@grpc/grpc-js";
 
 import type { NodeIdentity } from "../../service/api.js";
