@@ -676,132 +676,133 @@ pan",{class:"sub",children:R(r)})]}))})})}function au(e){return e?.findings.\
 filter(({code:t})=>/^(bucket|backup|local)-/.test(t))??[]}function uu(){let[\
 e,t]=X(!1),n=xr(e),o=au(n),r=n!==void 0&&!n.bucket&&o.length===0;return ct((\
 )=>t(r),[r]),s(kr,{findings:o})}function cu({of:e}){if(e?.bucket===void 0)re\
-turn null;let{address:t,backupLagMs:n,pendingBytes:o}=e.bucket,r=au(e).find(\
-({severity:u})=>u!=="info"),i=e.findings.some(({code:u})=>u==="backup-behind\
-"),l=n===0?"up to date":\`\${dt(n??0)} behind\`,a=r?s(De,{tone:r.severity===\
-"error"?"bad":"warn",children:r.code}):e.source==="leader"&&s(De,{tone:"good\
-",children:"OK"});return s(ue,{id:"bucket",title:"Bucket",tools:a,children:s\
-("div",{class:"card-body",children:s(Re,{as:"list",facts:[["Address",s("code\
-",{children:R(t)})],["Backup",n===null?"the leader reports none":l,i&&"warn"\
-],["Segments to upload",_e(o,Ge)]]})})})}function du(e,t){if(t.every(({local\
-Offset:a})=>a===void 0))return[];let{localMs:n=0,localBytes:o=0,localOffset:\
-r}=e,i=Ge(oe(t,a=>a.localBytesUsed??a.bytes)),l=t.length===1?\`, from offset\
- \${_e(r,S)}\`:"";return[["Local limit by age",n===0?"no limit":ln(n)],["Loc\
-al limit by size",o===0?"no limit":Ge(o)],["On the disks",\`\${i} of \${Ge(o\
-e(t,({bytes:a})=>a))}\${l}\`]]}var If="uplot",qf="u-hz",Hf="u-vt",zf="u-titl\
-e",Wf="u-wrap",Gf="u-under",Bf="u-over",Qf="u-axis",io="u-off",Uf="u-select"\
-,Jf="u-cursor-x",Kf="u-cursor-y",Yf="u-cursor-pt",Zf="u-legend",Xf="u-live",\
-em="u-inline",tm="u-series",nm="u-marker",fu="u-label",om="u-value",Cr="widt\
-h",Pr="height";var mu="bottom",Wo="left",Li="right",Qi="#000",pu=Qi+"0",Oi="\
-mousemove",gu="mousedown",Ni="mouseup",hu="mouseenter",yu="mouseleave",bu="d\
-blclick",rm="resize",sm="scroll",_u="change",ys="dppxchange",Ui="--",Yo=type\
-of window<"u",Ei=Yo?document:null,Bo=Yo?window:null,im=Yo?navigator:null,we,\
-ms;function Fi(){let e=devicePixelRatio;we!=e&&(we=e,ms&&Ii(_u,ms,Fi),ms=mat\
-chMedia(\`(min-resolution: \${we-.001}dppx) and (max-resolution: \${we+.001}\
-dppx)\`),lo(_u,ms,Fi),Bo.dispatchEvent(new CustomEvent(ys)))}function Et(e,t\
-){if(t!=null){let n=e.classList;!n.contains(t)&&n.add(t)}}function ji(e,t){l\
-et n=e.classList;n.contains(t)&&n.remove(t)}function $e(e,t,n){e.style[t]=n+\
-"px"}function an(e,t,n,o){let r=Ei.createElement(e);return t!=null&&Et(r,t),\
-n?.insertBefore(r,o),r}function Yt(e,t){return an("div",e,t)}var wu=new Weak\
-Map;function _n(e,t,n,o,r){let i="translate("+t+"px,"+n+"px)",l=wu.get(e);i!\
-=l&&(e.style.transform=i,wu.set(e,i),t<0||n<0||t>o||n>r?Et(e,io):ji(e,io))}v\
-ar vu=new WeakMap;function xu(e,t,n){let o=t+n,r=vu.get(e);o!=r&&(vu.set(e,o\
-),e.style.background=t,e.style.borderColor=n)}var ku=new WeakMap;function Su\
-(e,t,n,o){let r=t+""+n,i=ku.get(e);r!=i&&(ku.set(e,r),e.style.height=n+"px",\
-e.style.width=t+"px",e.style.marginLeft=o?-t/2+"px":0,e.style.marginTop=o?-n\
-/2+"px":0)}var Ji={passive:!0},lm={...Ji,capture:!0};function lo(e,t,n,o){t.\
-addEventListener(e,n,o?lm:Ji)}function Ii(e,t,n,o){t.removeEventListener(e,n\
-,Ji)}Yo&&Fi();function un(e,t,n,o){let r;n=n||0,o=o||t.length-1;let i=o<=214\
-7483647;for(;o-n>1;)r=i?n+o>>1:Ft((n+o)/2),t[r]<e?n=r:o=r;return e-t[n]<=t[o\
-]-e?n:o}function Zu(e){return(n,o,r)=>{let i=-1,l=-1;for(let a=o;a<=r;a++)if\
-(e(n[a])){i=a;break}for(let a=r;a>=o;a--)if(e(n[a])){l=a;break}return[i,l]}}\
-var Xu=e=>e!=null,ec=e=>e!=null&&e>0,ws=Zu(Xu),am=Zu(ec);function um(e,t,n,o\
-=0,r=!1){let i=r?am:ws,l=r?ec:Xu;[t,n]=i(e,t,n);let a=e[t],u=e[t];if(t>-1)if\
-(o==1)a=e[t],u=e[n];else if(o==-1)a=e[n],u=e[t];else for(let f=t;f<=n;f++){l\
-et m=e[f];l(m)&&(m<a?a=m:m>u&&(u=m))}return[a??Pe,u??-Pe]}function vs(e,t,n,\
-o){let r=Mu(e),i=Mu(t);e==t&&(r==-1?(e*=n,t/=n):(e/=n,t*=n));let l=n==10?Pn:\
-tc,a=r==1?Ft:Zt,u=i==1?Zt:Ft,f=a(l(nt(e))),m=u(l(nt(t))),h=Qo(n,f),b=Qo(n,m)\
-;return n==10&&(f<0&&(h=Me(h,-f)),m<0&&(b=Me(b,-m))),o||n==2?(e=h*r,t=b*i):(\
-e=sc(e,h),t=xs(t,b)),[e,t]}function Ki(e,t,n,o){let r=vs(e,t,n,o);return e==\
-0&&(r[0]=0),t==0&&(r[1]=0),r}var Yi=.1,Cu={mode:3,pad:Yi},Tr={pad:0,soft:nul\
-l,mode:0},cm={min:Tr,max:Tr};function bs(e,t,n,o){return ks(n)?Pu(e,t,n):(Tr\
-.pad=n,Tr.soft=o?0:null,Tr.mode=o?3:0,Pu(e,t,cm))}function he(e,t){return e?\
-?t}function dm(e,t,n){for(t=he(t,0),n=he(n,e.length-1);t<=n;){if(e[t]!=null)\
-return!0;t++}return!1}function Pu(e,t,n){let o=n.min,r=n.max,i=he(o.pad,0),l\
-=he(r.pad,0),a=he(o.hard,-Pe),u=he(r.hard,Pe),f=he(o.soft,Pe),m=he(r.soft,-P\
-e),h=he(o.mode,0),b=he(r.mode,0),y=t-e,v=Pn(y),P=St(nt(e),nt(t)),M=Pn(P),D=n\
-t(M-v);(y<1e-24||D>10)&&(y=0,(e==0||t==0)&&(y=1e-24,h==2&&f!=Pe&&(i=0),b==2&\
-&m!=-Pe&&(l=0)));let x=y||P||1e3,A=Pn(x),C=Qo(10,Ft(A)),U=x*(y==0?e==0?.1:1:\
-i),j=Me(sc(e-U,C/10),24),ee=e>=f&&(h==1||h==3&&j<=f||h==2&&j>=f)?f:Pe,B=St(a\
-,j<ee&&e>=ee?ee:cn(ee,j)),se=x*(y==0?t==0?.1:1:l),G=Me(xs(t+se,C/10),24),N=t\
-<=m&&(b==1||b==3&&G>=m||b==2&&G<=m)?m:-Pe,Q=cn(u,G>N&&t<=N?N:St(N,G));return\
- B==Q&&B==0&&(Q=100),[B,Q]}var fm=new Intl.NumberFormat(Yo?im.language:"en-U\
-S"),Zi=e=>fm.format(e),jt=Math,hs=jt.PI,nt=jt.abs,Ft=jt.floor,tt=jt.round,Zt\
-=jt.ceil,cn=jt.min,St=jt.max,Qo=jt.pow,Mu=jt.sign,Pn=jt.log10,tc=jt.log2,mm=\
-(e,t=1)=>jt.sinh(e)*t,Di=(e,t=1)=>jt.asinh(e/t),Pe=1/0;function Tu(e){return\
-(Pn((e^e>>31)-(e>>31))|0)+1}function qi(e,t,n){return cn(St(e,t),n)}function\
- nc(e){return typeof e=="function"}function de(e){return nc(e)?e:()=>e}var p\
-m=()=>{},oc=e=>e,rc=(e,t)=>t,gm=e=>null,Ru=e=>!0,Lu=(e,t)=>e==t,hm=/\\.\\d*?\
-(?=9{6,}|0{6,})/gm,ao=e=>{if(lc(e)||jn.has(e))return e;let t=\`\${e}\`,n=t.m\
-atch(hm);if(n==null)return e;let o=n[0].length-1;if(t.indexOf("e-")!=-1){let\
-[r,i]=t.split("e");return+\`\${ao(r)}e\${i}\`}return Me(e,o)};function ro(e,\
-t){return ao(Me(ao(e/t))*t)}function xs(e,t){return ao(Zt(ao(e/t))*t)}functi\
-on sc(e,t){return ao(Ft(ao(e/t))*t)}function Me(e,t=0){if(lc(e))return e;let\
- n=10**t,o=e*n*(1+Number.EPSILON);return tt(o)/n}var jn=new Map;function ic(\
-e){return((""+e).split(".")[1]||"").length}function Lr(e,t,n,o){let r=[],i=o\
-.map(ic);for(let l=t;l<n;l++){let a=nt(l),u=Me(Qo(e,l),a);for(let f=0;f<o.le\
-ngth;f++){let m=e==10?+\`\${o[f]}e\${l}\`:o[f]*u,h=(l>=0?0:a)+(l>=i[f]?0:i[f\
-]),b=e==10?m:Me(m,h);r.push(b),jn.set(b,h)}}return r}var Rr={},Xi=[],Uo=[nul\
-l,null],Fn=Array.isArray,lc=Number.isInteger,ym=e=>e===void 0;function Ou(e)\
-{return typeof e=="string"}function ks(e){let t=!1;if(e!=null){let n=e.const\
-ructor;t=n==null||n==Object}return t}function bm(e){return e!=null&&typeof e\
-=="object"}var _m=Object.getPrototypeOf(Uint8Array),ac="__proto__";function \
-Jo(e,t=ks){let n;if(Fn(e)){let o=e.find(r=>r!=null);if(Fn(o)||t(o)){n=Array(\
-e.length);for(let r=0;r<e.length;r++)n[r]=Jo(e[r],t)}else n=e.slice()}else i\
-f(e instanceof _m)n=e.slice();else if(t(e)){n={};for(let o in e)o!=ac&&(n[o]\
-=Jo(e[o],t))}else n=e;return n}function Qe(e){let t=arguments;for(let n=1;n<\
-t.length;n++){let o=t[n];for(let r in o)r!=ac&&(ks(e[r])?Qe(e[r],Jo(o[r])):e\
-[r]=Jo(o[r]))}return e}var wm=0,vm=1,xm=2;function km(e,t,n){for(let o=0,r,i\
-=-1;o<t.length;o++){let l=t[o];if(l>i){for(r=l-1;r>=0&&e[r]==null;)e[r--]=nu\
-ll;for(r=l+1;r<n&&e[r]==null;)e[i=r++]=null}}}function Sm(e,t){if(Mm(e)){let\
- l=e[0].slice();for(let a=1;a<e.length;a++)l.push(...e[a].slice(1));return T\
-m(l[0])||(l=Pm(l)),l}let n=new Set;for(let l=0;l<e.length;l++){let u=e[l][0]\
-,f=u.length;for(let m=0;m<f;m++)n.add(u[m])}let o=[Array.from(n).sort((l,a)=\
->l-a)],r=o[0].length,i=new Map;for(let l=0;l<r;l++)i.set(o[0][l],l);for(let \
-l=0;l<e.length;l++){let a=e[l],u=a[0];for(let f=1;f<a.length;f++){let m=a[f]\
-,h=Array(r).fill(void 0),b=t?t[l][f]:vm,y=[];for(let v=0;v<m.length;v++){let\
- P=m[v],M=i.get(u[v]);P===null?b!=wm&&(h[M]=P,b==xm&&y.push(M)):h[M]=P}km(h,\
-y,r),o.push(h)}}return o}var Cm=typeof queueMicrotask>"u"?e=>Promise.resolve\
-().then(e):queueMicrotask;function Pm(e){let t=e[0],n=t.length,o=Array(n);fo\
-r(let i=0;i<o.length;i++)o[i]=i;o.sort((i,l)=>t[i]-t[l]);let r=[];for(let i=\
-0;i<e.length;i++){let l=e[i],a=Array(n);for(let u=0;u<n;u++)a[u]=l[o[u]];r.p\
-ush(a)}return r}function Mm(e){let t=e[0][0],n=t.length;for(let o=1;o<e.leng\
-th;o++){let r=e[o][0];if(r.length!=n)return!1;if(r!=t){for(let i=0;i<n;i++)i\
-f(r[i]!=t[i])return!1}}return!0}function Tm(e,t=100){let n=e.length;if(n<=1)\
-return!0;let o=0,r=n-1;for(;o<=r&&e[o]==null;)o++;for(;r>=o&&e[r]==null;)r--\
-;if(r<=o)return!0;let i=St(1,Ft((r-o+1)/t));for(let l=e[o],a=o+i;a<=r;a+=i){\
-let u=e[a];if(u!=null){if(u<=l)return!1;l=u}}return!0}var uc=["January","Feb\
-ruary","March","April","May","June","July","August","September","October","N\
-ovember","December"],cc=["Sunday","Monday","Tuesday","Wednesday","Thursday",\
-"Friday","Saturday"];function dc(e){return e.slice(0,3)}var Rm=cc.map(dc),Lm\
-=uc.map(dc),Om={MMMM:uc,MMM:Lm,WWWW:cc,WWW:Rm};function Sr(e){return(e<10?"0\
-":"")+e}function Nm(e){return(e<10?"00":e<100?"0":"")+e}var Dm={YYYY:e=>e.ge\
-tFullYear(),YY:e=>(e.getFullYear()+"").slice(2),MMMM:(e,t)=>t.MMMM[e.getMont\
-h()],MMM:(e,t)=>t.MMM[e.getMonth()],MM:e=>Sr(e.getMonth()+1),M:e=>e.getMonth\
-()+1,DD:e=>Sr(e.getDate()),D:e=>e.getDate(),WWWW:(e,t)=>t.WWWW[e.getDay()],W\
-WW:(e,t)=>t.WWW[e.getDay()],HH:e=>Sr(e.getHours()),H:e=>e.getHours(),h:e=>{l\
-et t=e.getHours();return t==0?12:t>12?t-12:t},AA:e=>e.getHours()>=12?"PM":"A\
-M",aa:e=>e.getHours()>=12?"pm":"am",a:e=>e.getHours()>=12?"p":"a",mm:e=>Sr(e\
-.getMinutes()),m:e=>e.getMinutes(),ss:e=>Sr(e.getSeconds()),s:e=>e.getSecond\
-s(),fff:e=>Nm(e.getMilliseconds())};function el(e,t){t=t||Om;let n=[],o=/\\{\
-([a-z]+)\\}|[^{]+/gi,r;for(;r=o.exec(e);)n.push(r[0][0]=="{"?Dm[r[1]]:r[0]);\
-return i=>{let l="";for(let a=0;a<n.length;a++)l+=typeof n[a]=="string"?n[a]\
-:n[a](i,t);return l}}var Am=new Intl.DateTimeFormat().resolvedOptions().time\
-Zone;function $m(e,t){let n;return t=="UTC"||t=="Etc/UTC"?n=new Date(+e+e.ge\
-tTimezoneOffset()*6e4):t==Am?n=e:(n=new Date(e.toLocaleString("en-US",{timeZ\
-one:t})),n.setMilliseconds(e.getMilliseconds())),n}var fc=e=>e%1==0,_s=[1,2,\
-2.5,5],Vm=Lr(10,-32,0,_s),mc=Lr(10,0,32,_s),Em=mc.filter(fc),so=Vm.concat(mc\
-),tl=\`
+turn null;let{address:t,backupLagMs:n,pendingBytes:o,verifiedAt:r}=e.bucket,\
+i=au(e).find(({severity:f})=>f!=="info"),l=e.findings.some(({code:f})=>f==="\
+backup-behind"),a=n===0?"up to date":\`\${dt(n??0)} behind\`,u=i?s(De,{tone:\
+i.severity==="error"?"bad":"warn",children:i.code}):e.source==="leader"&&s(D\
+e,{tone:"good",children:"OK"});return s(ue,{id:"bucket",title:"Bucket",tools\
+:u,children:s("div",{class:"card-body",children:s(Re,{as:"list",facts:[["Add\
+ress",s("code",{children:R(t)})],["Backup",n===null?"the leader reports none\
+":a,l&&"warn"],["Segments to upload",_e(o,Ge)],["Last found whole",r?new Dat\
+e(r).toLocaleString():"not yet"]]})})})}function du(e,t){if(t.every(({localO\
+ffset:a})=>a===void 0))return[];let{localMs:n=0,localBytes:o=0,localOffset:r\
+}=e,i=Ge(oe(t,a=>a.localBytesUsed??a.bytes)),l=t.length===1?\`, from offset \
+\${_e(r,S)}\`:"";return[["Local limit by age",n===0?"no limit":ln(n)],["Loca\
+l limit by size",o===0?"no limit":Ge(o)],["On the disks",\`\${i} of \${Ge(oe\
+(t,({bytes:a})=>a))}\${l}\`]]}var If="uplot",qf="u-hz",Hf="u-vt",zf="u-title\
+",Wf="u-wrap",Gf="u-under",Bf="u-over",Qf="u-axis",io="u-off",Uf="u-select",\
+Jf="u-cursor-x",Kf="u-cursor-y",Yf="u-cursor-pt",Zf="u-legend",Xf="u-live",e\
+m="u-inline",tm="u-series",nm="u-marker",fu="u-label",om="u-value",Cr="width\
+",Pr="height";var mu="bottom",Wo="left",Li="right",Qi="#000",pu=Qi+"0",Oi="m\
+ousemove",gu="mousedown",Ni="mouseup",hu="mouseenter",yu="mouseleave",bu="db\
+lclick",rm="resize",sm="scroll",_u="change",ys="dppxchange",Ui="--",Yo=typeo\
+f window<"u",Ei=Yo?document:null,Bo=Yo?window:null,im=Yo?navigator:null,we,m\
+s;function Fi(){let e=devicePixelRatio;we!=e&&(we=e,ms&&Ii(_u,ms,Fi),ms=matc\
+hMedia(\`(min-resolution: \${we-.001}dppx) and (max-resolution: \${we+.001}d\
+ppx)\`),lo(_u,ms,Fi),Bo.dispatchEvent(new CustomEvent(ys)))}function Et(e,t)\
+{if(t!=null){let n=e.classList;!n.contains(t)&&n.add(t)}}function ji(e,t){le\
+t n=e.classList;n.contains(t)&&n.remove(t)}function $e(e,t,n){e.style[t]=n+"\
+px"}function an(e,t,n,o){let r=Ei.createElement(e);return t!=null&&Et(r,t),n\
+?.insertBefore(r,o),r}function Yt(e,t){return an("div",e,t)}var wu=new WeakM\
+ap;function _n(e,t,n,o,r){let i="translate("+t+"px,"+n+"px)",l=wu.get(e);i!=\
+l&&(e.style.transform=i,wu.set(e,i),t<0||n<0||t>o||n>r?Et(e,io):ji(e,io))}va\
+r vu=new WeakMap;function xu(e,t,n){let o=t+n,r=vu.get(e);o!=r&&(vu.set(e,o)\
+,e.style.background=t,e.style.borderColor=n)}var ku=new WeakMap;function Su(\
+e,t,n,o){let r=t+""+n,i=ku.get(e);r!=i&&(ku.set(e,r),e.style.height=n+"px",e\
+.style.width=t+"px",e.style.marginLeft=o?-t/2+"px":0,e.style.marginTop=o?-n/\
+2+"px":0)}var Ji={passive:!0},lm={...Ji,capture:!0};function lo(e,t,n,o){t.a\
+ddEventListener(e,n,o?lm:Ji)}function Ii(e,t,n,o){t.removeEventListener(e,n,\
+Ji)}Yo&&Fi();function un(e,t,n,o){let r;n=n||0,o=o||t.length-1;let i=o<=2147\
+483647;for(;o-n>1;)r=i?n+o>>1:Ft((n+o)/2),t[r]<e?n=r:o=r;return e-t[n]<=t[o]\
+-e?n:o}function Zu(e){return(n,o,r)=>{let i=-1,l=-1;for(let a=o;a<=r;a++)if(\
+e(n[a])){i=a;break}for(let a=r;a>=o;a--)if(e(n[a])){l=a;break}return[i,l]}}v\
+ar Xu=e=>e!=null,ec=e=>e!=null&&e>0,ws=Zu(Xu),am=Zu(ec);function um(e,t,n,o=\
+0,r=!1){let i=r?am:ws,l=r?ec:Xu;[t,n]=i(e,t,n);let a=e[t],u=e[t];if(t>-1)if(\
+o==1)a=e[t],u=e[n];else if(o==-1)a=e[n],u=e[t];else for(let f=t;f<=n;f++){le\
+t m=e[f];l(m)&&(m<a?a=m:m>u&&(u=m))}return[a??Pe,u??-Pe]}function vs(e,t,n,o\
+){let r=Mu(e),i=Mu(t);e==t&&(r==-1?(e*=n,t/=n):(e/=n,t*=n));let l=n==10?Pn:t\
+c,a=r==1?Ft:Zt,u=i==1?Zt:Ft,f=a(l(nt(e))),m=u(l(nt(t))),h=Qo(n,f),b=Qo(n,m);\
+return n==10&&(f<0&&(h=Me(h,-f)),m<0&&(b=Me(b,-m))),o||n==2?(e=h*r,t=b*i):(e\
+=sc(e,h),t=xs(t,b)),[e,t]}function Ki(e,t,n,o){let r=vs(e,t,n,o);return e==0\
+&&(r[0]=0),t==0&&(r[1]=0),r}var Yi=.1,Cu={mode:3,pad:Yi},Tr={pad:0,soft:null\
+,mode:0},cm={min:Tr,max:Tr};function bs(e,t,n,o){return ks(n)?Pu(e,t,n):(Tr.\
+pad=n,Tr.soft=o?0:null,Tr.mode=o?3:0,Pu(e,t,cm))}function he(e,t){return e??\
+t}function dm(e,t,n){for(t=he(t,0),n=he(n,e.length-1);t<=n;){if(e[t]!=null)r\
+eturn!0;t++}return!1}function Pu(e,t,n){let o=n.min,r=n.max,i=he(o.pad,0),l=\
+he(r.pad,0),a=he(o.hard,-Pe),u=he(r.hard,Pe),f=he(o.soft,Pe),m=he(r.soft,-Pe\
+),h=he(o.mode,0),b=he(r.mode,0),y=t-e,v=Pn(y),P=St(nt(e),nt(t)),M=Pn(P),D=nt\
+(M-v);(y<1e-24||D>10)&&(y=0,(e==0||t==0)&&(y=1e-24,h==2&&f!=Pe&&(i=0),b==2&&\
+m!=-Pe&&(l=0)));let x=y||P||1e3,A=Pn(x),C=Qo(10,Ft(A)),U=x*(y==0?e==0?.1:1:i\
+),j=Me(sc(e-U,C/10),24),ee=e>=f&&(h==1||h==3&&j<=f||h==2&&j>=f)?f:Pe,B=St(a,\
+j<ee&&e>=ee?ee:cn(ee,j)),se=x*(y==0?t==0?.1:1:l),G=Me(xs(t+se,C/10),24),N=t<\
+=m&&(b==1||b==3&&G>=m||b==2&&G<=m)?m:-Pe,Q=cn(u,G>N&&t<=N?N:St(N,G));return \
+B==Q&&B==0&&(Q=100),[B,Q]}var fm=new Intl.NumberFormat(Yo?im.language:"en-US\
+"),Zi=e=>fm.format(e),jt=Math,hs=jt.PI,nt=jt.abs,Ft=jt.floor,tt=jt.round,Zt=\
+jt.ceil,cn=jt.min,St=jt.max,Qo=jt.pow,Mu=jt.sign,Pn=jt.log10,tc=jt.log2,mm=(\
+e,t=1)=>jt.sinh(e)*t,Di=(e,t=1)=>jt.asinh(e/t),Pe=1/0;function Tu(e){return(\
+Pn((e^e>>31)-(e>>31))|0)+1}function qi(e,t,n){return cn(St(e,t),n)}function \
+nc(e){return typeof e=="function"}function de(e){return nc(e)?e:()=>e}var pm\
+=()=>{},oc=e=>e,rc=(e,t)=>t,gm=e=>null,Ru=e=>!0,Lu=(e,t)=>e==t,hm=/\\.\\d*?(\
+?=9{6,}|0{6,})/gm,ao=e=>{if(lc(e)||jn.has(e))return e;let t=\`\${e}\`,n=t.ma\
+tch(hm);if(n==null)return e;let o=n[0].length-1;if(t.indexOf("e-")!=-1){let[\
+r,i]=t.split("e");return+\`\${ao(r)}e\${i}\`}return Me(e,o)};function ro(e,t\
+){return ao(Me(ao(e/t))*t)}function xs(e,t){return ao(Zt(ao(e/t))*t)}functio\
+n sc(e,t){return ao(Ft(ao(e/t))*t)}function Me(e,t=0){if(lc(e))return e;let \
+n=10**t,o=e*n*(1+Number.EPSILON);return tt(o)/n}var jn=new Map;function ic(e\
+){return((""+e).split(".")[1]||"").length}function Lr(e,t,n,o){let r=[],i=o.\
+map(ic);for(let l=t;l<n;l++){let a=nt(l),u=Me(Qo(e,l),a);for(let f=0;f<o.len\
+gth;f++){let m=e==10?+\`\${o[f]}e\${l}\`:o[f]*u,h=(l>=0?0:a)+(l>=i[f]?0:i[f]\
+),b=e==10?m:Me(m,h);r.push(b),jn.set(b,h)}}return r}var Rr={},Xi=[],Uo=[null\
+,null],Fn=Array.isArray,lc=Number.isInteger,ym=e=>e===void 0;function Ou(e){\
+return typeof e=="string"}function ks(e){let t=!1;if(e!=null){let n=e.constr\
+uctor;t=n==null||n==Object}return t}function bm(e){return e!=null&&typeof e=\
+="object"}var _m=Object.getPrototypeOf(Uint8Array),ac="__proto__";function J\
+o(e,t=ks){let n;if(Fn(e)){let o=e.find(r=>r!=null);if(Fn(o)||t(o)){n=Array(e\
+.length);for(let r=0;r<e.length;r++)n[r]=Jo(e[r],t)}else n=e.slice()}else if\
+(e instanceof _m)n=e.slice();else if(t(e)){n={};for(let o in e)o!=ac&&(n[o]=\
+Jo(e[o],t))}else n=e;return n}function Qe(e){let t=arguments;for(let n=1;n<t\
+.length;n++){let o=t[n];for(let r in o)r!=ac&&(ks(e[r])?Qe(e[r],Jo(o[r])):e[\
+r]=Jo(o[r]))}return e}var wm=0,vm=1,xm=2;function km(e,t,n){for(let o=0,r,i=\
+-1;o<t.length;o++){let l=t[o];if(l>i){for(r=l-1;r>=0&&e[r]==null;)e[r--]=nul\
+l;for(r=l+1;r<n&&e[r]==null;)e[i=r++]=null}}}function Sm(e,t){if(Mm(e)){let \
+l=e[0].slice();for(let a=1;a<e.length;a++)l.push(...e[a].slice(1));return Tm\
+(l[0])||(l=Pm(l)),l}let n=new Set;for(let l=0;l<e.length;l++){let u=e[l][0],\
+f=u.length;for(let m=0;m<f;m++)n.add(u[m])}let o=[Array.from(n).sort((l,a)=>\
+l-a)],r=o[0].length,i=new Map;for(let l=0;l<r;l++)i.set(o[0][l],l);for(let l\
+=0;l<e.length;l++){let a=e[l],u=a[0];for(let f=1;f<a.length;f++){let m=a[f],\
+h=Array(r).fill(void 0),b=t?t[l][f]:vm,y=[];for(let v=0;v<m.length;v++){let \
+P=m[v],M=i.get(u[v]);P===null?b!=wm&&(h[M]=P,b==xm&&y.push(M)):h[M]=P}km(h,y\
+,r),o.push(h)}}return o}var Cm=typeof queueMicrotask>"u"?e=>Promise.resolve(\
+).then(e):queueMicrotask;function Pm(e){let t=e[0],n=t.length,o=Array(n);for\
+(let i=0;i<o.length;i++)o[i]=i;o.sort((i,l)=>t[i]-t[l]);let r=[];for(let i=0\
+;i<e.length;i++){let l=e[i],a=Array(n);for(let u=0;u<n;u++)a[u]=l[o[u]];r.pu\
+sh(a)}return r}function Mm(e){let t=e[0][0],n=t.length;for(let o=1;o<e.lengt\
+h;o++){let r=e[o][0];if(r.length!=n)return!1;if(r!=t){for(let i=0;i<n;i++)if\
+(r[i]!=t[i])return!1}}return!0}function Tm(e,t=100){let n=e.length;if(n<=1)r\
+eturn!0;let o=0,r=n-1;for(;o<=r&&e[o]==null;)o++;for(;r>=o&&e[r]==null;)r--;\
+if(r<=o)return!0;let i=St(1,Ft((r-o+1)/t));for(let l=e[o],a=o+i;a<=r;a+=i){l\
+et u=e[a];if(u!=null){if(u<=l)return!1;l=u}}return!0}var uc=["January","Febr\
+uary","March","April","May","June","July","August","September","October","No\
+vember","December"],cc=["Sunday","Monday","Tuesday","Wednesday","Thursday","\
+Friday","Saturday"];function dc(e){return e.slice(0,3)}var Rm=cc.map(dc),Lm=\
+uc.map(dc),Om={MMMM:uc,MMM:Lm,WWWW:cc,WWW:Rm};function Sr(e){return(e<10?"0"\
+:"")+e}function Nm(e){return(e<10?"00":e<100?"0":"")+e}var Dm={YYYY:e=>e.get\
+FullYear(),YY:e=>(e.getFullYear()+"").slice(2),MMMM:(e,t)=>t.MMMM[e.getMonth\
+()],MMM:(e,t)=>t.MMM[e.getMonth()],MM:e=>Sr(e.getMonth()+1),M:e=>e.getMonth(\
+)+1,DD:e=>Sr(e.getDate()),D:e=>e.getDate(),WWWW:(e,t)=>t.WWWW[e.getDay()],WW\
+W:(e,t)=>t.WWW[e.getDay()],HH:e=>Sr(e.getHours()),H:e=>e.getHours(),h:e=>{le\
+t t=e.getHours();return t==0?12:t>12?t-12:t},AA:e=>e.getHours()>=12?"PM":"AM\
+",aa:e=>e.getHours()>=12?"pm":"am",a:e=>e.getHours()>=12?"p":"a",mm:e=>Sr(e.\
+getMinutes()),m:e=>e.getMinutes(),ss:e=>Sr(e.getSeconds()),s:e=>e.getSeconds\
+(),fff:e=>Nm(e.getMilliseconds())};function el(e,t){t=t||Om;let n=[],o=/\\{(\
+[a-z]+)\\}|[^{]+/gi,r;for(;r=o.exec(e);)n.push(r[0][0]=="{"?Dm[r[1]]:r[0]);r\
+eturn i=>{let l="";for(let a=0;a<n.length;a++)l+=typeof n[a]=="string"?n[a]:\
+n[a](i,t);return l}}var Am=new Intl.DateTimeFormat().resolvedOptions().timeZ\
+one;function $m(e,t){let n;return t=="UTC"||t=="Etc/UTC"?n=new Date(+e+e.get\
+TimezoneOffset()*6e4):t==Am?n=e:(n=new Date(e.toLocaleString("en-US",{timeZo\
+ne:t})),n.setMilliseconds(e.getMilliseconds())),n}var fc=e=>e%1==0,_s=[1,2,2\
+.5,5],Vm=Lr(10,-32,0,_s),mc=Lr(10,0,32,_s),Em=mc.filter(fc),so=Vm.concat(mc)\
+,tl=\`
 \`,pc="{YYYY}",Nu=tl+pc,gc="{M}/{D}",Mr=tl+gc,ps=Mr+"/{YY}",hc="{aa}",Fm="{h\
 }:{mm}",Go=Fm+hc,Du=tl+Go,Au=":{ss}",ke=null;function yc(e){let t=e*1e3,n=t*\
 60,o=n*60,r=o*24,i=r*30,l=r*365,u=(e==1?Lr(10,0,3,_s).filter(fc):Lr(10,-3,0,\

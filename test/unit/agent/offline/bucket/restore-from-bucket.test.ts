@@ -176,6 +176,9 @@ describe("a restore", () => {
       await log.produce(Buffer.alloc(500_000));
       await source.cluster.advance(1000);
     }
+    // A cluster that rests looks for work less often.
+    const isUploaded = () => source.core().bucket.facts().pendingBytes === 0;
+    await source.cluster.until(isUploaded, { timeoutMs: 600_000 });
     await source.mark();
 
     const disk = quickDisk(1, { capacityBytes: 26 * mebibyte });
