@@ -11,7 +11,7 @@ import { CompressedFile, isCompressed } from "../../../storage/commit-log/compre
 import type { StoredRef } from "../../../storage/commit-log/eviction/remote-segments.js";
 import type { SegmentRef } from "../../../storage/commit-log/segment.js";
 import { DamageError } from "../../../storage/damage.js";
-import type { DiskFile } from "../../../storage/disk/disk.js";
+import type { StoredBytes } from "../../../storage/commit-log/segment-bytes.js";
 import { asDamage, checkedBytesMax, objectOf } from "./bucket-calls.js";
 import type { BucketCalls, ClusterObject } from "./bucket-calls.js";
 import { workAhead } from "./work-ahead.js";
@@ -64,18 +64,11 @@ async function plainOf(calls: BucketCalls, object: ClusterObject, ref: SegmentRe
   throw new DamageError(object.key, 0, "the object doesn't have the segment that was saved");
 }
 
-function fileOf(path: string, contents: Buffer): DiskFile {
-  const refuse = (): never => {
-    throw new Error("an object is never changed");
-  };
+function fileOf(path: string, contents: Buffer): StoredBytes {
   return {
     path,
-    write: refuse,
-    sync: refuse,
-    truncate: refuse,
     read: async (position, bytes) => Promise.resolve(contents.subarray(position, position + bytes)),
     size: async () => Promise.resolve(contents.length),
-    close: async () => Promise.resolve(),
   };
 }
 

@@ -548,6 +548,20 @@ describe("a backup of a cluster", () => {
     expect(await logsOf(await startOn(disk))).toEqual(await logsOf(started));
   });
 
+  test("has format 4 for the command of release 0.4.0", async () => {
+    const started = await source();
+    const pieces: Buffer[] = [];
+    await settled(
+      started,
+      backupsOf(started).send(async (bytes) => void pieces.push(bytes), 4),
+    );
+    const backup = Buffer.concat(pieces);
+    expect([backup.readUInt16BE(backupHeaderBytes + 2), backup.includes('"format":4')]).toEqual([
+      4,
+      true,
+    ]);
+  });
+
   test("is refused while the node sends two others", async () => {
     const started = await source();
     const backups = backupsOf(started);

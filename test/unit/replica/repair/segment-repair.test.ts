@@ -5,6 +5,7 @@ import { afterEach, describe, expect, test } from "vitest";
 
 import { ProglogError } from "../../../../src/common/errors.js";
 import type { Member } from "../../../../src/raft/index.js";
+import { explainDifferences } from "../../../../src/service/explain/difference-findings.js";
 import { Scrub } from "../../../../src/replica/repair/scrub.js";
 import {
   answerSegment,
@@ -40,6 +41,8 @@ interface Node {
   readonly log: CommitLog;
   repair?: SegmentRepair;
   readonly events: Event[];
+  scrub?: Scrub;
+  isDisputed?: boolean;
   readonly counts: { damaged: number; repaired: number; mismatches: number };
   isUp: boolean;
 }
@@ -122,7 +125,7 @@ function run(node: Node, scrubBytesPerSecond: number): void {
   logs.onDamage((segment, damage) => {
     repair.request(segment, damage);
   });
-  new Scrub({
+  node.scrub = new Scrub({
     ...common,
     name: member.name,
     bytesPerSecond: scrubBytesPerSecond,
@@ -131,7 +134,9 @@ function run(node: Node, scrubBytesPerSecond: number): void {
       repair.request(segment, damage, { isOutvoted: true });
     },
     onMismatch: () => (counts.mismatches += 1),
-  }).start();
+    mayReplace: () => node.isDisputed !== true,
+  });
+  node.scrub.start();
 }
 
 function at(ordinal: number): Node {
@@ -383,6 +388,23 @@ describe("intact segments that differ", () => {
     for (const ordinal of [0, 2]) at(ordinal).disk.onCall = undefined;
     await pass(20_000, () => at(1).counts.repaired > 0);
     expect(bytesOf(1)).toEqual(bytesOf(0));
+  });
+
+  test("stay while the members' states differ, and are an error until they agree", async () => {
+    await start({ scrub: 100_000, timestamps: [1000, 1001, 1000] });
+    const findings = () =>
+      explainDifferences(
+        { state: undefined, segment: at(1).scrub?.mismatch },
+        { id: "", name: "n2" },
+      );
+    at(1).isDisputed = true;
+    await pass(5000);
+    expect(at(1).counts.repaired).toBe(0);
+    expect(findings()).toMatchObject([{ code: "scrub-mismatch", severity: "error" }]);
+    expect(findings()[0]?.detail).toContain("differs from that of n1 and n3");
+    at(1).isDisputed = false;
+    await pass(20_000, () => findings()[0]?.severity === "warning");
+    expect([findings()[0]?.severity, bytesOf(1)]).toEqual(["warning", bytesOf(0)]);
   });
 
   test("stay as they are without a majority, which is logged", async () => {
