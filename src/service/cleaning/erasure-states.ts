@@ -45,7 +45,9 @@ function nextStep(
     const isKept = bucket.state?.journal !== undefined;
     const what = isKept ? "the expiry of the older backups" : "the deletion of the older objects";
     // That takes days, and a bucket that fails has findings of its own.
-    return { waitsFor: [`${what} in the bucket`], sinceMs: Infinity };
+    const { names = [] } = bucket.state?.notes?.strangers ?? {};
+    const others = names.map((name) => `the removal of ${name}, which a copy may have written`);
+    return { waitsFor: [`${what} in the bucket`, ...others], sinceMs: Infinity };
   }
   if (step !== undefined) {
     const isOrdered = cleaning.wipes.index > step.index;

@@ -7,6 +7,7 @@
 import type { BucketStatus } from "../../common/api/cluster-status.js";
 import type { BucketFault } from "../../storage/bucket/bucket.js";
 import type { BucketFacts } from "../bucket/facts.js";
+import { explainChecks } from "./backup-findings.js";
 import { listed, warning } from "./reader-findings.js";
 import { counted, timeText } from "./types.js";
 import type { Finding, NamedMember } from "./types.js";
@@ -45,6 +46,7 @@ export function explainBucket(
     ...explainAddress(self),
     ...explainAbsence(self),
     ...explainObjects(facts),
+    ...(facts.checks === undefined ? [] : explainChecks(facts.checks)),
     ...explainWork(facts),
     ...explainLimits(facts, limited),
   ];

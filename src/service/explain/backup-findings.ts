@@ -1,0 +1,89 @@
+/**
+ * The findings from the leader's checks of the bucket, and about how long the backup is kept.
+ * They come from the leader's notes, so they need no request.
+ */
+import type { CheckFacts, KeepFacts } from "../bucket/facts.js";
+import { listed, warning } from "./reader-findings.js";
+import { counted, timeText } from "./types.js";
+import type { Finding } from "./types.js";
+
+const hourMs = 60 * 60_000;
+
+/** Says what a restore would lack, and what the leader won't delete. */
+export function explainChecks(checks: CheckFacts): Finding[] {
+  return [
+    ...explainDamage(checks),
+    ...explainStrangers(checks),
+    ...(checks.keep === undefined ? [] : explainKeep(checks.keep)),
+    ...warning("bucket-other-clusters", checks.neighbors, (id) => [
+      `The bucket also has ${listed(checks.neighbors, "cluster")}. No erasure reaches those ` +
+        "objects, so after a restore or a recovery, they may still have erased values.",
+      "See proglog bucket list. If such a cluster no longer runs, and you don't need its backup, " +
+        `run proglog bucket forget ${id}.`,
+    ]),
+  ];
+}
+
+function explainDamage({ isBroken, gapBeforeMs }: CheckFacts): Finding[] {
+  const action = "Run proglog bucket check, and find out what deletes or damages objects.";
+  if (isBroken) {
+    const detail =
+      "The backup lacks an intact object, so the newest changes may not be restorable until the " +
+      "leader has taken a new base.";
+    return [{ code: "backup-damaged", severity: "error", member: null, detail, action }];
+  }
+  return warning("backup-has-gap", gapBeforeMs === undefined ? [] : [gapBeforeMs], (atMs) => [
+    `Some times before ${new Date(atMs).toISOString()} may not be restorable, after an outage or ` +
+      "a lost object. A new base covers all later times.",
+    `${action} The finding ends when that part of the backup expires.`,
+  ]);
+}
+
+function explainStrangers({ strangers }: CheckFacts): Finding[] {
+  if (strangers === undefined) return [];
+  const { count, names, isForeign } = strangers;
+  const objects = `${counted(count, "object")}, such as ${names.join(", ")}`;
+  return [
+    {
+      code: "bucket-foreign-objects",
+      severity: isForeign ? "error" : "warning",
+      member: null,
+      detail: isForeign
+        ? `Another cluster with this id has written ${objects}. One of the two runs on copied ` +
+          "directories. Nothing is deleted, erasures wait, and a restore may fail."
+        : `The cluster can't prove that it wrote ${objects}. It doesn't need them, but keeps ` +
+          "them, and erasures wait.",
+      action:
+        "If this cluster is a copy, stop it, or run proglog-node recover. Only if it's the " +
+        "original: stop any copy, and delete the objects that bucket-object-foreign names in the " +
+        "leader's log. The leader checks again within an hour.",
+    },
+  ];
+}
+
+function explainKeep({ keepMs, voters, lowering }: KeepFacts): Finding[] {
+  const kept = `The cluster still keeps its backup for ${longTimeText(keepMs)}`;
+  const told = voters.flatMap(({ name, keepMs: ms }) => (ms === undefined ? [] : { name, ms }));
+  const differs = told.some(({ ms }) => ms !== (lowering?.keepMs ?? keepMs));
+  const values = told.map(({ name, ms }) => `${name} has ${longTimeText(ms)}`).join(", ");
+  return [
+    ...warning("backup-keep-differs", differs ? [values] : [], () => [
+      `Not all voters are known to have the same --backup-keep-ms: ${values}. ${kept}.`,
+      "Give every node the same value.",
+    ]),
+    ...warning("backup-keep-lowered", lowering ? [lowering] : [], ({ keepMs: ms, leftMs }) => [
+      `--backup-keep-ms was lowered to ${longTimeText(ms)}. ${kept}, ` +
+        (leftMs === Infinity
+          ? "because such a short time may lack its unit."
+          : `and deletes the rest in ${longTimeText(leftMs)}.`),
+      "If that is a mistake, restart the nodes with the right value, such as 30d. To apply it " +
+        "now, run proglog bucket expire.",
+    ]),
+  ];
+}
+
+function longTimeText(ms: number): string {
+  if (ms < 2 * hourMs) return timeText(ms);
+  const hours = Math.round(ms / hourMs);
+  return hours < 48 ? `${hours} h` : `${Math.round(hours / 24)} days`;
+}
