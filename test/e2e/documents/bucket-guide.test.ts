@@ -1,6 +1,6 @@
 /**
- * The commands of docs/operate/bucket.md from its second step on, in one shell, against a real S3
- * server. Only addresses are replaced. Between two blocks, the shell waits as a reader would.
+ * The commands of docs/operate/bucket.md from its second step on, and of bucket-restore.md, in one
+ * go against a real S3 server. Only addresses are replaced.
  */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -18,32 +18,19 @@ import { skipWithout } from "../../support/needs.js";
 import { s3Environment, S3Server, whyNoS3Server } from "../../support/s3-server.js";
 import { blocksOf } from "./blocks.js";
 
-const until = (condition: string): string => `until ${condition}; do sleep 0.1; done`;
-
-/** What must be true before the command that starts with these words. */
-const conditions: Readonly<Record<string, string>> = {
-  "proglog logs create": "grep -qs backup-base-taken old.log",
-  "proglog bucket list":
-    "curl -s $PROGLOG_HTTP_ADDR/metrics | grep -qx 'proglog_backup_lag_seconds 0'",
-  "proglog consume": "curl -sf -o /dev/null 127.0.0.1:5001/readyz",
-};
-
-function withWaits(commands: string): string {
-  return Object.entries(conditions).reduce((script, [start, condition]) => {
-    expect(script).toContain(`\n${start}`);
-    return script.replace(`\n${start}`, () => `\n${until(condition)}\n${start}`);
-  }, commands);
-}
-
 test("the guide's commands bring back a deleted log", async (context) => {
   skipWithout(context, "garage", whyNoS3Server);
   const cwd = mkdtempSync(join(tmpdir(), "proglog-guide-"));
   const server = await S3Server.start();
   const port = await freePorts(4);
-  const blocks = blocksOf("docs/operate/bucket.md");
+  const blocks = ["bucket", "bucket-restore"].flatMap((page) =>
+    blocksOf(`docs/operate/${page}.md`),
+  );
   const [, ...steps] = blocks.filter(({ language }) => language === "sh");
-  const commands = withWaits(steps.map(({ text }) => text).join(""))
-    .replaceAll("s3://records/shop", server.address("shop"))
+  const commands = [...steps.map(({ text }) => text), "proglog consume --log orders"]
+    .join("")
+    .replaceAll("s3://records/", server.address(""))
+    .replaceAll(":5000", `:${port}`)
     .replace("http://127.0.0.1:3900", server.endpoint)
     .replaceAll(":5001", `:${port + 2}`)
     .replaceAll(":8401", `:${port + 3}`);
@@ -70,4 +57,5 @@ test("the guide's commands bring back a deleted log", async (context) => {
   const [output, errors] = await Promise.all([textOf(shell.stdout), textOf(shell.stderr)]);
   expect(await ended, errors).toEqual([0, null]);
   expect(output).toContain(`\n${blocks.find(({ language }) => language === "text")?.text ?? "?"}`);
+  expect(output).toMatch(/\napples\n$/);
 });
