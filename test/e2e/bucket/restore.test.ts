@@ -200,6 +200,54 @@ test("a destroyed cluster comes back from its bucket, now or as it was before", 
   expect(out).not.toContain(lostId);
 }, 300_000);
 
+test("offloaded records move or are downloaded, even if the store's files are damaged", async (context) => {
+  skipWithout(context, "garage", whyNoS3Server);
+  const [server, cluster] = [await S3Server.start(), new TestCluster()];
+  onTestFinished(async () => server.close());
+  onTestFinished(async () => cluster.close());
+  const flags = [...small.slice(0, -1), ...quick, ...calmFlags, ...server.flags("from")];
+  await cluster.prepare(flags, { launch: { env: s3Environment } });
+  cluster.node(0).start();
+  const client = clientOf(cluster.nodes);
+  await client.createLog("large", { localBytes: 1 });
+  await untilUploaded(cluster);
+  for (const text of large.slice(0, 13)) await client.log("large").produce(text);
+  await until("evictions", async () => indexesOf(cluster, "segment-evicted")[1]);
+  expect(await proglog("bucket", "base", "--server", cluster.node(0).rpcAddr)).toMatchObject({
+    code: 0,
+  });
+  await cluster.node(0).kill9();
+  const endpoint = ["--bucket-endpoint", server.directEndpoint];
+  const restore = async (name: string, ...more: string[]): Promise<Ended> =>
+    proglog(
+      "restore",
+      server.address("from"),
+      ...endpoint,
+      "--data-dir",
+      join(cluster.directory, name),
+      ...more,
+    );
+
+  await server.createBucket("other");
+  expect((await restore("moved", "--to-bucket", "s3://other/to")).out).toContain(
+    "--bucket s3://other/to ",
+  );
+  expect((await proglog("bucket", "list", "s3://other/to", ...endpoint)).out).toContain(
+    "in 2 objects",
+  );
+
+  // This hits the journal too. Without --cluster, the restore shows that the source got no copies.
+  expect(server.damageFilesWith("2 2 2 2 ")).toBeGreaterThan(0);
+  const [checked, local] = await Promise.all([
+    proglog("bucket", "check", server.address("from"), ...endpoint),
+    restore("local", "--local", "--accept-damage", "--json"),
+  ]);
+  expect([checked.code, checked.out.includes("/segments/")]).toEqual([1, true]);
+  expect(local.code, local.err).toBe(0);
+  expect(JSON.parse(local.out)).toMatchObject({ holes: [{ log: "large", from: 0, to: 5 }] });
+  expect((await inspectDirectory(join(cluster.directory, "local"))).faults).toEqual([]);
+}, 300_000);
+
 /** Changes one bit of the last object whose key starts like this. @returns Its key. */
 async function flipLast(place: Parameters<typeof openBucket>[0], prefix: string): Promise<string> {
   const bucket = await openBucket(place);

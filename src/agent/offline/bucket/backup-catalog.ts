@@ -14,7 +14,7 @@ import { DamageError } from "../../../storage/damage.js";
 import { UsageError } from "../../options/usage-error.js";
 import { asDamage, MissingObject, objectOf } from "./bucket-calls.js";
 import type { BucketCalls, ClusterObject } from "./bucket-calls.js";
-import { ForkSearch } from "./histories.js";
+import { ForkSearch, isForeignBase } from "./histories.js";
 import type { Fork } from "./histories.js";
 import { journalOf } from "./journal-reading.js";
 import { workAhead } from "./work-ahead.js";
@@ -29,6 +29,8 @@ export interface Base extends BaseId {
   readonly atMs: number;
   readonly end: ClusterObject;
   readonly parts: readonly ClusterObject[];
+  /** The writers of the journal beside it. */
+  readonly writers: ReadonlySet<string>;
 }
 
 /** A base whose end marker can't be read, or that lacks a part. */
@@ -103,7 +105,7 @@ export async function catalogOf(calls: BucketCalls, clusterId: string): Promise<
   for await (const { end, contents } of workAhead(ends, read)) {
     // A living cluster has deleted it since the listing.
     if (contents instanceof MissingObject) continue;
-    const id = { index: end.index, term: end.term, end };
+    const id = { index: end.index, term: end.term, end, writers: search.writers };
     if (contents instanceof DamageError) {
       bases.push({ ...id, atMs: 0, partCount: 0, parts: [], damage: contents });
       continue;
@@ -131,10 +133,15 @@ export interface OpenBase {
 }
 
 /** Reads a base as far as its checkpoint. @throws DamageError */
-export async function openBase(calls: BucketCalls, { end, parts }: Base): Promise<OpenBase> {
+export async function openBase(
+  calls: BucketCalls,
+  { end, parts, writers }: Base,
+): Promise<OpenBase> {
   async function* contents(): AsyncGenerator<Buffer, void, undefined> {
     for (const part of parts) yield await calls.contentsOf(part);
   }
   const backup = await BackupReader.open(end.key.replace(/\/end$/, ""), contents());
-  return { backup, checkpoint: checkpointIn(backup) };
+  const checkpoint = checkpointIn(backup);
+  if (!(await isForeignBase(calls, writers, checkpoint))) return { backup, checkpoint };
+  throw new DamageError(end.key, 0, "the base has another history than the journal");
 }

@@ -31,6 +31,8 @@ export interface ClusterDescription {
   readonly newestMs: number | undefined;
   /** The cluster that it was restored or recovered from. Releases before 0.5.0 didn't note it. */
   readonly fromClusterId: string | undefined;
+  /** True if that cluster still has objects here. */
+  readonly hasOriginal: boolean;
   /** Only without a base: the clusters that have the same segments, as after a restore. */
   readonly sharesWith: readonly string[];
   /** The former clusters whose objects it hasn't all copied yet. */
@@ -74,6 +76,7 @@ export async function describeCluster(
     segments,
   }).missingSegments.filter(({ name }) => (names.get(segmentStemOf(name)) ?? name) === name);
   const { sources = [] } = state?.bucket ?? {};
+  const fromClusterId = state?.restored?.fromClusterId ?? sources[0];
   const timeOf = async (run: JournalRun | undefined) => lastTimeOf(calls, clusterId, run);
   const spans = await spansOf(catalog, timeOf);
   const newestMs = Math.max(await timeOf(inventory.runs.at(-1)), spans.at(-1)?.toMs ?? 0);
@@ -81,7 +84,8 @@ export async function describeCluster(
     clusterId,
     spans,
     newestMs: newestMs > 0 ? newestMs : undefined,
-    fromClusterId: state?.restored?.fromClusterId ?? sources[0],
+    fromClusterId,
+    hasOriginal: fromClusterId !== undefined && (await clustersIn(calls)).includes(fromClusterId),
     sharesWith: whole.length === 0 ? await sharersOf(calls, clusterId) : [],
     needs: missingCount > 0 ? sources : [],
     missingCount,

@@ -6,11 +6,14 @@
  * history overlap only after a failed upload or an election, so comparing them costs little.
  */
 import type { Entry } from "../../../raft/index.js";
+import { markOf } from "../../../storage/bucket/writers.js";
+import type { Checkpoint } from "../../../storage/checkpoint/checkpoint.js";
 import { DamageError } from "../../../storage/damage.js";
 import { readHeader } from "../../../storage/frame.js";
+import { bucketChangesIn } from "../replay.js";
 import { asDamage } from "./bucket-calls.js";
 import type { BucketCalls } from "./bucket-calls.js";
-import { entriesIn } from "./journal-reading.js";
+import { entriesIn, journalFromEntry } from "./journal-reading.js";
 import type { JournalObject } from "./journal-reading.js";
 
 /** Entries of which the journal has two versions. No restore applies any of them. */
@@ -30,6 +33,28 @@ export function isInFork(forks: readonly Fork[], index: number): boolean {
   return forks.some(({ first, last }) => first <= index && index <= last);
 }
 
+/**
+ * True if the journal lacks the entry with which a base's leader became a writer. A copy that was
+ * killed may have written a base, but no journal that could overlap.
+ */
+export async function isForeignBase(
+  calls: BucketCalls,
+  writers: ReadonlySet<string>,
+  { clusterId, appliedIndex, bucket }: Checkpoint,
+): Promise<boolean> {
+  const writer = bucket?.notes?.writers?.at(-1);
+  if (writer === undefined || writers.has(writer.id)) return false;
+  for await (const piece of journalFromEntry(calls, clusterId, writer.index + 1, () => true)) {
+    if (piece.kind === "hole") return false;
+    for (const change of piece.entries.flatMap(bucketChangesIn)) {
+      const noted = change.type === "noted" ? change.notes.writers : undefined;
+      if (noted !== undefined) return !noted.some(({ id }) => id === writer.id);
+    }
+    if (piece.last >= appliedIndex) return true;
+  }
+  return false;
+}
+
 interface Compared {
   readonly object: JournalObject;
   /** Once it's read. Empty if it's damaged. */
@@ -39,6 +64,8 @@ interface Compared {
 export class ForkSearch {
   /** Oldest first. */
   readonly forks: Fork[] = [];
+  /** The leaders that have uploaded any of the journal (writers.ts). */
+  readonly writers = new Set<string>();
   readonly #calls: BucketCalls;
   /** The objects that a later one may overlap. The one that reaches furthest is first. */
   #open: Compared[] = [];
@@ -49,6 +76,8 @@ export class ForkSearch {
 
   /** Takes the next object of the journal's listing. */
   async add(object: JournalObject): Promise<void> {
+    const mark = markOf(object.name);
+    if (mark !== undefined) this.writers.add(mark.writer);
     const added = { object };
     const open = this.#open.filter((one) => one.object.last >= object.first);
     for (const earlier of open) if (await this.#compare(earlier, added)) break;

@@ -111,7 +111,8 @@ function linesOf(cluster: ClusterDescription): string[] {
 
 function* remarksOn(cluster: ClusterDescription): Generator<string, void, undefined> {
   const { fromClusterId, sharesWith, needs, missingCount, forks } = cluster;
-  if (fromClusterId !== undefined) yield `  origin   restored or recovered from ${fromClusterId}`;
+  const from = cluster.hasOriginal ? fromClusterId : "a cluster that isn't here";
+  if (fromClusterId !== undefined) yield `  origin   restored or recovered from ${from}`;
   if (sharesWith.length > 0) yield `  origin   has the same segments as ${sharesWith.join(", ")}`;
   const segments = counted(missingCount, "segment");
   if (needs.length > 0) yield `  needs    ${segments} of ${needs.join(", ")}`;
