@@ -125,7 +125,7 @@ function* notesOf(
 ): Generator<string, void, undefined> {
   const { checkpoint, passedOver, isNewest, hasEarlierStamps, atMs, erasures, lost } = restored;
   for (const { log, from, to } of holesOf(restored)) {
-    yield `The records ${from} to ${to - 1} of the log ${log} are lost. Their offsets are holes now.`;
+    yield `The records ${from} to ${to - 1} of the log ${log} are lost, and are holes now.`;
   }
   if (restored.fork !== undefined) {
     yield `In the backup, ${forkText(restored.fork)}. This is the history that went further.`;
