@@ -3,12 +3,12 @@ import type { Mutant } from "./mutant.js";
 
 export const comparisonMutants: readonly Mutant[] = [
   {
-    name: "comparison-counts-the-order-of-fields",
+    name: "comparison-takes-the-newest-state",
     rule: "R-L1",
-    why: "a member stops serving because it has loaded its rows from a checkpoint",
-    file: "src/machine/state-digest.ts",
-    find: "Object.keys(value).sort()",
-    replace: "Object.keys(value)",
+    why: "members that have applied different numbers of entries seem to differ",
+    file: "src/replica/kept-states.ts",
+    find: "digestOf(kept.state)",
+    replace: "digestOf(this.#parts.machine()?.capture() ?? kept.state)",
   },
   {
     name: "comparison-counts-a-member-without-checksums",

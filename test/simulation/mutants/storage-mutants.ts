@@ -137,13 +137,4 @@ export const storageMutants: readonly Mutant[] = [
     find: "if (oldest.lastIndex > this.#coveredIndex || oldest.bytes < bytesMin) return undefined;",
     replace: "if (this.#coveredIndex === 0 || oldest.bytes < bytesMin) return undefined;",
   },
-  {
-    name: "append-during-a-write-of-named-logs-stays-unwritten",
-    rule: "R-L1",
-    family: "logs",
-    why: "nodes stop applying entries, because nothing writes the records that fill their memory",
-    file: "src/storage/commit-log/commit-logs.ts",
-    find: "if (hasWritten || this.#hasMore)",
-    replace: "if (hasWritten)",
-  },
 ];

@@ -118,6 +118,19 @@ test("records that arrive during the sync of a checkpoint are written too, if th
   expect(node.logs.isBehind).toBe(false);
 });
 
+test("records are written even if they arrive while other logs have nothing to write", async () => {
+  const node = await open(quickDisk(), emptyCheckpoint, { unwrittenBytesMax: 1000 });
+  for (const log of [1, 2]) node.logs.create(log);
+  add(node, 1, "small");
+  await node.logs.write(1);
+  add(node, 0, "x".repeat(600));
+  // This starts a pass over the named logs, which doesn't include the second one.
+  node.logs.appended(1);
+  add(node, 2, "x".repeat(1200));
+  await settled();
+  expect(node.logs.isBehind).toBe(false);
+});
+
 test("a checkpoint has the records of a log that is deleted while they are being synced", async () => {
   const node = await open();
   node.logs.create(1);
