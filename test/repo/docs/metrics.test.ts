@@ -82,6 +82,7 @@ function nodeMetrics(): Metrics {
     bucket: {
       ...{ backupLagMs: 1500, intervalMs: 1000, pendingBytes: 64 },
       ...{ failingMs: 0, missingCount: 0, isUnused: false },
+      ...{ wholeMs: 1000, isDamaged: false, foreignCount: 0, isKeepLowered: false },
     },
     scheduleCount: 2,
     scheduleOverdueMs: 0,

@@ -58,7 +58,7 @@ async function untilDone(
 ): Promise<BucketProgress> {
   let task = first;
   let workedMs = clock.now();
-  for (let turn = 0; ; await sleep(clock, pollMs, signal)) {
+  for (let turn = 0; ;) {
     const node = present(nodes[turn % nodes.length], "a command has a server");
     try {
       const progress = await node.call("bucketTask", task, { timeoutMs, signal });
@@ -77,5 +77,6 @@ async function untilDone(
       turn += 1;
       if (!mayPass || (clock.now() - workedMs >= timeoutMs && turn >= nodes.length)) throw error;
     }
+    await sleep(clock, pollMs, signal);
   }
 }
