@@ -30,7 +30,8 @@ function explainState(difference: Difference): Finding[] {
   const who = sides
     .map((side) => joined(side.map(({ name }) => name)))
     .filter((names) => names !== "");
-  const what = `The members differ in ${joined(parts)}, as of entry ${index}: ${who.join(" against ")}.`;
+  const where = `${joined(parts)}, as of entry ${index}`;
+  const what = `The members differ in ${where}: ${who.join(" against ")}.`;
   const finding = (member: NamedMember | null, effect: string): Finding => ({
     code: "members-differ",
     severity: "error",
