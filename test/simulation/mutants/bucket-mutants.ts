@@ -17,7 +17,7 @@ export const bucketMutants: readonly Mutant[] = [
     name: "bucket-sweep-ignores-uploads-under-way",
     rule: "R-B1",
     why: "an erasure's rewrite of evicted segments loses its only copy",
-    file: "src/service/bucket/deletion.ts",
+    file: "src/service/bucket/survey.ts",
     find: "listed.filter((name) => !offloading.underWay.has(name))",
     replace: "listed",
   },
