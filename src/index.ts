@@ -46,6 +46,8 @@ export { Client };
 export type { ClientStatus } from "./client/client.js";
 export type { SetCursorOptions } from "./client/core/log-base.js";
 export type { Compaction, Erasure } from "./common/api/removal.js";
+export type { AcceptDamageOptions } from "./client/core/keys/damage.js";
+export type { DamageReport, LostRange } from "./common/api/damage.js";
 export type { CompactOptions } from "./client/core/keys/removal.js";
 export type { Table, TableOptions } from "./client/core/keys/table.js";
 export type { TypedInput, WithData } from "./client/core/typed/typed-log.js";

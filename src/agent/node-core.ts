@@ -54,6 +54,7 @@ import { nodeCall } from "../service/handlers.js";
 import type { Context } from "../service/handlers.js";
 import { readerFacts } from "../service/explain/reader-facts.js";
 import { leaderHint } from "../service/leader.js";
+import { Damage } from "../service/damage/damage.js";
 import { ReplicatedLogs } from "../service/logs/replicated-logs.js";
 import { Topics } from "../service/logs/topics.js";
 import type { PeerCalls } from "../service/peer-calls.js";
@@ -210,6 +211,7 @@ export class NodeCore {
   readonly queues: Queues;
   readonly schedules: Schedules;
   readonly cleaning: Cleaning;
+  readonly damage: Damage;
   readonly bucket: NodeBucket;
   readonly tickets: Tickets;
   readonly catchUp: CatchUp;
@@ -280,6 +282,7 @@ export class NodeCore {
     const onRun = (lateMs: number): void => parts.observer.scheduleRan?.(lateMs);
     this.schedules = new Schedules({ ...parts, replica, logs: this.logs, recordBytesMax, onRun });
     this.cleaning = this.#openCleaning();
+    this.damage = this.#openDamage();
     const { claimMs, cursorsMax } = parts.limits ?? {};
     this.cursors = new Cursors({ ...parts, replica, logs: this.logs, claimMs, cursorsMax });
     const { logs, topics } = this;
@@ -407,6 +410,23 @@ export class NodeCore {
     return new Cleaning({ ...this.#parts, replica, logs, bytesPerSecond, memoryBytes, withObject });
   }
 
+  #openDamage(): Damage {
+    return new Damage({
+      ...this.#parts,
+      replica: this.replica,
+      logs: this.logs,
+      members: () => this.#others(),
+      readObject: this.bucket.readObject,
+      withObject: this.bucket.withObject,
+      bytesPerSecond: this.#parts.options.repairBytesPerSecond,
+    });
+  }
+
+  /** The other members, at their current addresses. */
+  #others(): readonly Member[] {
+    return this.#membership.others.map((member) => this.replica.addresses.current(member));
+  }
+
   #openCatchUp(): CatchUp {
     const { options, clock } = this.#parts;
     return new CatchUp({
@@ -532,8 +552,7 @@ export class NodeCore {
     const { segments: source, self, clock, logger, observer, options } = this.#parts;
     const { replica } = this;
     const { logs } = replica;
-    const members = (): readonly Member[] =>
-      this.#membership.others.map((member) => replica.addresses.current(member));
+    const members = (): readonly Member[] => this.#others();
     const common = { logs, source, members, clock, logger, signal: this.#stopping.signal };
     const repair = new SegmentRepair({
       ...common,
@@ -693,7 +712,8 @@ async function openNodeReplica(parts: NodeCoreParts, bucket: NodeBucket): Promis
       compress: parts.compressBlock,
       remote: bucket.reads,
     },
-    acceptsDamage: options.repair === "auto",
+    acceptsDamage: options.repair !== "manual",
+    acceptsDamageAlone: options.repair === "tolerate",
     options: {
       ...replicaDefaults,
       ...parts.limits?.replica,

@@ -103,12 +103,16 @@ export async function startNode(
   }
 }
 
+const givingUp =
+  "If no copy is left, start with --repair tolerate, and run proglog logs accept-damage.";
+
 function startError(error: unknown): StartError {
   if (isOutOfFiles(error)) return new StartError(outOfFilesText, { cause: error });
   if (error instanceof StartError) return error;
   if (isDamage(error)) {
     const where = `${error.file} at ${String(error.position)}: ${error.what}`;
-    const remedy = "Nothing was changed. Restore the file or replace the node.";
+    const lastResort = /^logs?\//.test(error.file) && isRepairable(error) ? ` ${givingUp}` : "";
+    const remedy = `Nothing was changed. Restore the file or replace the node.${lastResort}`;
     return new StartError(`The data directory is damaged: ${where}. ${remedy}`, { cause: error });
   }
   return new StartError(error instanceof Error ? error.message : String(error), { cause: error });
@@ -323,7 +327,7 @@ class Node implements RunningNode {
     core.start();
     this.#core = core;
     void core.failed.then((error) => {
-      const canRepair = isRepairable(error) && this.#options.repair === "auto";
+      const canRepair = isRepairable(error) && this.#options.repair !== "manual";
       if (!canRepair || this.#wasDamaged || this.#disk.isLost) {
         this.#reportFailure(stopError(error, this.#disk));
         return;

@@ -75,6 +75,8 @@ export type {
   LastOffset,
 } from "./core/keys/key-stream.js";
 export type { Compaction, Erasure } from "../common/api/removal.js";
+export type { AcceptDamageOptions } from "./core/keys/damage.js";
+export type { DamageReport, LostRange } from "../common/api/damage.js";
 export type { CompactOptions } from "./core/keys/removal.js";
 export type { Table, TableOptions } from "./core/keys/table.js";
 export type { RecordInput } from "./core/options/record-input.js";

@@ -49,6 +49,8 @@ export interface OpenReplicaParts extends Omit<
   readonly commitLogOptions: CommitLogOptions;
   /** True to open damaged logs if the checkpoint or other members have the missing data. */
   readonly acceptsDamage: boolean;
+  /** True to accept it even without other members, so that its records can be given up. */
+  readonly acceptsDamageAlone?: boolean;
   /**
    * Set on the node that founds the cluster. The cluster's first entries are made from these
    * values, unless the Raft log already has them.
@@ -92,7 +94,8 @@ export async function openReplica(parts: OpenReplicaParts): Promise<Replica> {
     /** Other nodes may join after the start, and can then repair this node's logs. */
     get isRepairable(): boolean {
       const { voters, learners } = configurationNow();
-      return parts.acceptsDamage && voters.length + learners.length > 1;
+      const hasOthers = voters.length + learners.length > 1;
+      return parts.acceptsDamage && (hasOthers || parts.acceptsDamageAlone === true);
     },
   };
   const logs = await CommitLogs.open(disk, clock, checkpoint, commitLogOptions, onFailed);

@@ -27,6 +27,7 @@ import type { CatchUp } from "./cluster/catch-up.js";
 import type { Comparing } from "./comparing/comparing.js";
 import type { GroupResets } from "./cursors/group-resets.js";
 import type { Groups, Sight } from "./cursors/groups.js";
+import type { Damage } from "./damage/damage.js";
 import { notLeaderError } from "./leader.js";
 import { recordsOf } from "./log-sources.js";
 import type { LogSources } from "./log-sources.js";
@@ -67,6 +68,7 @@ export interface NodeServices extends LogSources {
   readonly bucket: Pick<NodeBucket, "report" | "task">;
   readonly cleaning: Cleaning;
   readonly comparing: Pick<Comparing, "answer">;
+  readonly damage: Damage;
   readonly tickets: Tickets;
   readonly catchUp: Pick<CatchUp, "beforeLookup" | "beforeList">;
   readonly cluster: ClusterService & ClusterChanges;
@@ -113,6 +115,7 @@ const handlers: Handlers<NodeServices> = {
   },
   putLog: async ({ logs }, { log, settings, ifNew }) => logs.put(log, settings, ifNew),
   deleteLog: async ({ logs }, { log, logId }) => logs.delete(log, logId).then(nothing),
+  acceptDamage: async ({ damage }, request, { signal }) => damage.accept(request, signal),
   compactLog: async ({ cleaning }, request, { signal }) => cleaning.compact(request, signal),
   erase: async ({ cleaning }, request) => cleaning.erase(request),
   listErasures: async ({ cleaning }, request, { signal }) => cleaning.erasures(request, signal),

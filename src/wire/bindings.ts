@@ -181,6 +181,14 @@ export const bindings: { readonly [N in Name]: Binding<In<N>, Out<N>> } = {
     ],
     nothing,
   ),
+  acceptDamage: bind(
+    log.acceptDamage,
+    [same, same],
+    [
+      (told) => ({ ...told, lost: [...told.lost], kept: [...told.kept], notes: [...told.notes] }),
+      same,
+    ],
+  ),
   compactLog: bind(
     log.compactLog,
     [

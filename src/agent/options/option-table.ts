@@ -278,9 +278,11 @@ const limits = {
   },
   repair: {
     kind: "word",
-    help: "On startup, repair damaged data from other members, or refuse to start (`manual`).",
+    help:
+      "Repair damage from other members, refuse to start (`manual`), " +
+      "or start even alone (`tolerate`).",
     default: "auto",
-    words: ["auto", "manual"],
+    words: ["auto", "manual", "tolerate"],
   },
   repairBytesPerSecond: {
     kind: "bytes",

@@ -27,10 +27,11 @@ import {
   retentionText,
 } from "./log-lines.js";
 import { Progress } from "./progress.js";
+import { acceptDamage } from "./records/accept-damage.js";
 import { partitionCounts } from "./topics/partition-notes.js";
 
-const actions = ["list", "show", "create", "set", "compact", "delete"] as const;
-const actionWords = "list, show, create, set, compact or delete";
+const actions = ["list", "show", "create", "set", "compact", "accept-damage", "delete"] as const;
+const actionWords = "list, show, create, set, compact, accept-damage or delete";
 const removalTime = {
   ...optionTable.retentionMs,
   range: [1, optionTable.retentionMs.range[1]],
@@ -40,6 +41,12 @@ type Action =
   | { readonly type: "list"; readonly prefix: string | undefined }
   | { readonly type: "show"; readonly name: string }
   | { readonly type: "compact"; readonly name: string }
+  | {
+      readonly type: "accept-damage";
+      readonly name: string;
+      readonly dryRun: boolean;
+      readonly force: boolean;
+    }
   | Change;
 
 type Change =
@@ -96,6 +103,11 @@ export const logsCommand: ProglogCommand = {
         ...textFlag,
         describe: "Age at which records stay only in the bucket, such as 1d; 0 is no limit",
       })
+      .option("dry-run", { boolean: true, describe: "accept-damage: only list the lost records" })
+      .option("force", {
+        boolean: true,
+        describe: "accept-damage: unreachable copies count as lost",
+      })
       .option("json", { boolean: true, describe: "Print JSON" }),
   plan: (split) => {
     const action = actionOf(split);
@@ -118,11 +130,16 @@ function actionOf(split: SplitArguments): Action {
   }
   if (prefix !== undefined && type !== "list")
     throw new UsageError("Only logs list takes --prefix.");
+  const [dryRun, force] = [isOn(split, "dry-run"), isOn(split, "force")];
+  if ((dryRun || force) && type !== "accept-damage") {
+    throw new UsageError("Only logs accept-damage takes --dry-run and --force.");
+  }
   if (type === "list") {
     if (name === undefined) return { type, prefix };
     throw new UsageError("logs list takes --prefix, not a name.");
   }
   if (typeof name !== "string") throw new UsageError(`logs ${type} needs the name of a log.`);
+  if (type === "accept-damage") return { type, name, dryRun, force };
   if (type !== "create" && type !== "set") return { type, name };
   if (type === "set" && !hasSettings) {
     throw new UsageError("logs set needs a setting, such as --retention-ms, --keys or --compact.");
@@ -167,6 +184,11 @@ function talkOf(action: Action, isJsonPrinted: boolean): RunCommand {
       const log = named(await client.logs({ ...limits, prefix: action.name }), action.name);
       const lines = isJsonPrinted ? [JSON.stringify(log)] : oneLogLines(log);
       for (const line of lines) await output.line(line);
+    } else if (action.type === "accept-damage") {
+      const { name, dryRun, force } = action;
+      const covered = coveredBy(await client.logs({ ...limits, prefix: name }), name);
+      const names = covered.map((log) => log.name);
+      return acceptDamage(names, { dryRun, force, isJsonPrinted }, session);
     } else if (action.type === "compact") {
       await compact(action.name, isJsonPrinted, session);
     } else {
@@ -191,12 +213,18 @@ function named(logs: readonly LogDescription[], name: string): LogDescription {
   throw new ProglogError("unknown-log", `There is no log ${JSON.stringify(name)}.`);
 }
 
+/** A topic's name stands for all its partitions. @throws ProglogError `unknown-log` */
+function coveredBy(logs: readonly LogDescription[], name: string): LogDescription[] {
+  const log = named(logs, name);
+  return isPartition(log) ? [log] : logs.filter((one) => topicOf(one.name) === name);
+}
+
 /** A pass may take hours. So `--timeout` limits each answer of the cluster, not the whole wait. */
 async function compact(name: string, isJsonPrinted: boolean, session: Session): Promise<void> {
   const { client, timeoutMs, stopping: signal, output, surroundings } = session;
   const logs = await client.logs({ timeoutMs, signal, prefix: name });
   const log = named(logs, name);
-  const covered = isPartition(log) ? [log] : logs.filter((one) => topicOf(one.name) === name);
+  const covered = coveredBy(logs, name);
   let share: number | undefined;
   const progress = new Progress(
     surroundings,

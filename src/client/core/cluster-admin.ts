@@ -5,10 +5,13 @@
  */
 import type { AddedMember } from "../../common/api/cluster-change.js";
 import type { ClusterStatus, Explanation } from "../../common/api/cluster-status.js";
+import type { DamageReport } from "../../common/api/damage.js";
 import type { In, Out } from "../../common/api/operations.js";
 import { ProglogError } from "../../common/errors.js";
 import { shownValue } from "../../common/shown-value.js";
 import type { CallOptions, Calls, ClientName } from "./calls.js";
+import { acceptDamage } from "./keys/damage.js";
+import type { AcceptDamageOptions } from "./keys/damage.js";
 
 /** A member of the cluster, in the list that a node returned. */
 export interface ServerInfo {
@@ -118,6 +121,17 @@ export class ClusterAdmin {
       throw new ProglogError("invalid-request", `${shownValue(id)} isn't the id of a member.`);
     }
     await this.#change("transferLeader", { id }, options);
+  }
+
+  /**
+   * Permanently gives up the records of a log of which no member and no object has a good copy.
+   * Their offsets become holes. It reads the whole log, or one partition of a topic.
+   *
+   * @throws ProglogError `unknown-log`; `unsafe-change` while a member runs an older release, or
+   *   after an election; `unavailable`; the signal's reason. Some records may have been given up.
+   */
+  async acceptDamage(log: string, options: AcceptDamageOptions = {}): Promise<DamageReport> {
+    return acceptDamage(this.#calls, log, options);
   }
 
   async #change<N extends ClientName>(

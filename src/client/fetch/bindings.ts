@@ -192,6 +192,7 @@ export const bindings: { readonly [N in ClientName]: Binding<N> } = {
       { ...fields, waitMs },
     ],
   },
+  acceptDamage: { send: ({ log, ...fields }) => ["POST", `${logPath(log)}/accept-damage`, fields] },
   erase: {
     send: ({ log, key, logId }) => {
       const named = typeof key === "string" ? { key } : { key: base64Of(key), encoding: "base64" };

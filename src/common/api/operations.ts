@@ -23,6 +23,7 @@ import type {
 import { newerSettings } from "./log-description.js";
 import type * as queue from "./queues.js";
 import { newerQueueDefaults } from "./queues.js";
+import type { AcceptDamageRequest, DamageReport } from "./damage.js";
 import type * as removal from "./removal.js";
 import type * as schedule from "./schedules.js";
 import type * as topic from "./topics.js";
@@ -86,6 +87,7 @@ interface Shapes {
     PutLog,
   ];
   deleteLog: [InLog & Ticketed, undefined];
+  acceptDamage: [AcceptDamageRequest, DamageReport];
   compactLog: [removal.CompactRequest, removal.Compaction];
   erase: [removal.EraseRequest & Ticketed, removal.Erasure];
   listErasures: [removal.ErasuresRequest, removal.ErasuresPage];
@@ -193,6 +195,7 @@ export const operations: { readonly [N in Name]: Operation<N> } = {
   listLogs: read,
   putLog: { ...admin, repeat: "safe", isSlow: true, subject: theLog, isNewer: setsNewer },
   deleteLog: { ...admin, subject: theLog },
+  acceptDamage: { ...admin, repeat: "safe", isSlow: true, isNewer: true },
   compactLog: { ...admin, repeat: "safe", isSlow: true, isNewer: true, waitMs: askedWaitMs },
   erase: { ...admin, repeat: "safe", isSlow: true, isNewer: true, subject: theKey },
   listErasures: { ...leaderRead, right: "admin", isNewer: true, waitMs: askedWaitMs },

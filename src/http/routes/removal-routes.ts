@@ -1,5 +1,5 @@
 /**
- * /logs/{name}/compaction and /logs/{name}/erasures: removing records from inside a log.
+ * /logs/{name}/compaction, /erasures and /accept-damage: removing records from inside a log.
  *
  * The key of an erasure travels only in a body, because paths and queries end up in traces and in
  * the logs of proxies. No answer or error may repeat it.
@@ -11,7 +11,16 @@ import { sleep } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import type { ErrorCode } from "../../common/errors.js";
 import type { Exchange } from "../exchange.js";
-import { integer, json, logId, pageOf, query, schema, text } from "../openapi/description.js";
+import {
+  integer,
+  json,
+  logId,
+  objectOf,
+  pageOf,
+  query,
+  schema,
+  text,
+} from "../openapi/description.js";
 import { invalid } from "../request/json-body.js";
 import { jsonRoute } from "./json-route.js";
 import type { Route } from "./route-table.js";
@@ -103,7 +112,46 @@ const list = jsonRoute({
   },
 });
 
-export const removalRoutes: readonly Route[] = [compact, erase, list];
+const ranges = {
+  type: "array",
+  items: objectOf({ from: integer, to: { ...integer, description: "After the last offset" } }),
+} as const;
+const damageReport = objectOf(
+  {
+    run: text,
+    isDone: { type: "boolean" },
+    progress: { type: "number", minimum: 0, maximum: 1 },
+    lost: { ...ranges, description: "The first 10 000 ranges that were given up, or would be" },
+    lostCount: { ...integer, description: "The number of offsets in all such ranges" },
+    kept: { ...ranges, description: "Kept, because a copy that wasn't read may have them" },
+    repairedCount: { ...integer, description: "Segments that other copies make whole again" },
+    notes: { type: "array", items: text },
+  },
+  { error: { ...text, description: "Why the search has ended early" } },
+);
+
+const acceptDamage = jsonRoute({
+  method: "POST",
+  path: "/logs/{name}/accept-damage",
+  operation: "acceptDamage",
+  operationId: "acceptDamage",
+  summary: "Give up the records of which no member and no object has a good copy",
+  description: "Repeat the request with `run` until `isDone`. A pause of 15 seconds stops it.",
+  body: {
+    properties: {
+      dryRun: { type: "boolean", description: "Only list what would be given up" },
+      force: { type: "boolean", description: "Count copies that can't be reached as lost" },
+      run: { ...text, description: "In a repeat: the `run` of the first answer" },
+    },
+  },
+  responses: { 200: { description: "What has been found so far", content: json(damageReport) } },
+  problems: [...changeProblems, "overloaded"],
+  async answer(exchange, given, log = "") {
+    return [200, await exchange.call("acceptDamage", { ...given, log })];
+  },
+});
+
+export const removalRoutes: readonly Route[] = [compact, erase, list, acceptDamage];
 
 function bytesOf(key: string): Buffer {
   const bytes = Buffer.from(key, "base64");

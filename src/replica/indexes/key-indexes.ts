@@ -16,6 +16,7 @@ import type { CommitLogs } from "../../storage/commit-log/commit-logs.js";
 import type { Disk } from "../../storage/disk/disk.js";
 import { KeyIndex } from "../../storage/keys/key-index.js";
 import { OpenRuns } from "../../storage/keys/key-run.js";
+import { LaterKeys } from "./later-keys.js";
 
 export interface KeyIndexesParts {
   readonly disk: Disk;
@@ -67,6 +68,7 @@ interface Opened {
 }
 
 export class KeyIndexes {
+  readonly later: LaterKeys;
   readonly #parts: KeyIndexesParts;
   readonly #opened = new Map<number, Opened>();
   readonly #openRuns = new OpenRuns(openRunsMax);
@@ -101,6 +103,12 @@ export class KeyIndexes {
 
   constructor(parts: KeyIndexesParts) {
     this.#parts = parts;
+    const { disk, logs } = parts;
+    this.later = new LaterKeys({
+      disk,
+      segmentsOf: (log) => (logs.has(log) ? logs.stateOf(log).segments : []),
+      open: async (...asked) => this.#openIn(...asked),
+    });
   }
 
   start(): void {
@@ -167,6 +175,7 @@ export class KeyIndexes {
   async wipe(erasedLogs: readonly number[]): Promise<void> {
     const { disk, keeps } = this.#parts;
     for (const log of erasedLogs) if (keeps(log)) await (await this.open(log)).purge(true);
+    await this.later.clearUnless((log) => keeps(log) && !erasedLogs.includes(log));
     await this.#dropUnkept();
     const stored = new Set((await disk.list(keysDirectory)).map(Number));
     for (const log of erasedLogs) if (stored.has(log)) await disk.syncDirectory(directoryOf(log));
@@ -221,6 +230,7 @@ export class KeyIndexes {
    */
   async #look(): Promise<void> {
     const stored = await this.#dropUnkept();
+    await this.later.clearUnless((log) => this.#opened.get(log)?.index.isStuck === true);
     const nowMs = this.#parts.clock.now();
     for (const opened of this.#opened.values()) {
       if (nowMs - opened.usedMs < restMs) continue;
@@ -356,46 +366,50 @@ export class KeyIndexes {
 
   async #open(log: number): Promise<KeyIndex> {
     if (this.#isClosed) throw new ProglogError("unavailable", "The node is stopping.");
-    const { disk, logs } = this.#parts;
     try {
-      const index = await KeyIndex.open({
-        disk,
-        open: this.#openRuns,
-        merges: this.#merges,
-        directory: directoryOf(log),
-        log: {
-          get startOffset() {
-            return logs.has(log) ? logs.boundsOf(log).startOffset : 0;
-          },
-          get endOffset() {
-            return logs.has(log) ? logs.boundsOf(log).endOffset : 0;
-          },
-          get generation() {
-            return logs.has(log) ? logs.generationOf(log) : 0;
-          },
-          get segments() {
-            return logs.has(log) ? logs.stateOf(log).segments : [];
-          },
-          read: async (offset, bytesMax) => logs.at(log).read(offset, bytesMax),
-          evicted: {
-            at: (offset) =>
-              this.#isEvicted(log, offset) ? logs.at(log).evicted.at(offset) : undefined,
-            readKeys: async (ref, range) =>
-              logs.has(log) ? logs.at(log).evicted.readKeys(ref, range) : undefined,
-          },
-        },
-        recentMax: this.#parts.options.recentKeysMax,
-        budget: this.#parts.budget,
-        onFault: (error) => {
-          this.#warn(error);
-        },
-      });
+      const index = await this.#openIn(log, directoryOf(log), () => 0);
       this.#opened.set(log, { index, usedMs: this.#parts.clock.now() });
       if (this.#isRewritten(log)) this.#purgeLater(log);
       return index;
     } finally {
       this.#opening.delete(log);
     }
+  }
+
+  async #openIn(log: number, directory: string, from: () => number): Promise<KeyIndex> {
+    const { disk, logs } = this.#parts;
+    return KeyIndex.open({
+      disk,
+      open: this.#openRuns,
+      merges: this.#merges,
+      directory,
+      log: {
+        get startOffset() {
+          return logs.has(log) ? Math.max(from(), logs.boundsOf(log).startOffset) : 0;
+        },
+        get endOffset() {
+          return logs.has(log) ? logs.boundsOf(log).endOffset : 0;
+        },
+        get generation() {
+          return logs.has(log) ? logs.generationOf(log) : 0;
+        },
+        get segments() {
+          return logs.has(log) ? logs.stateOf(log).segments : [];
+        },
+        read: async (offset, bytesMax) => logs.at(log).read(offset, bytesMax),
+        evicted: {
+          at: (offset) =>
+            this.#isEvicted(log, offset) ? logs.at(log).evicted.at(offset) : undefined,
+          readKeys: async (ref, range) =>
+            logs.has(log) ? logs.at(log).evicted.readKeys(ref, range) : undefined,
+        },
+      },
+      recentMax: this.#parts.options.recentKeysMax,
+      budget: this.#parts.budget,
+      onFault: (error) => {
+        this.#warn(error);
+      },
+    });
   }
 
   /** Called for all records that are appended to any log. */
@@ -423,6 +437,7 @@ export class KeyIndexes {
     await Promise.allSettled(this.#opening.values());
     await Promise.all(Array.from(this.#opened.values(), async ({ index }) => index.close()));
     await this.#looking;
+    await this.later.close();
     await this.#shrinking;
     await this.#purging;
     await Promise.all([...this.#cold.follows.values(), ...this.#cold.purges.values()]);

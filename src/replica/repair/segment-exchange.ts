@@ -4,10 +4,12 @@
  * Sealed segments have the same bytes on every node, so any member can answer. The node that asks
  * checks every answer by its checksums, and trusts no member.
  */
+import { ProglogError } from "../../common/errors.js";
 import type { Member } from "../../raft/index.js";
 import type { CommitLogs } from "../../storage/commit-log/commit-logs.js";
 import { segmentId } from "../../storage/commit-log/segment.js";
 import type { SegmentId, SegmentRef } from "../../storage/commit-log/segment.js";
+import { isRepairable } from "../../storage/damage.js";
 
 /** Maximum bytes of one answer, small enough to arrive in time over a slow connection. */
 export const segmentReadBytesMax = 256 * 1024;
@@ -17,8 +19,8 @@ export interface SegmentRequest extends SegmentId {
   /** At most `segmentReadBytesMax`; 0 only asks which version of the segment the member has. */
   readonly bytes: number;
   /**
-   * True to ask for a segment even if it's still being written to. The answer for such a segment
-   * has no `ref`.
+   * True to ask for a segment even if it's still being written to, or is evicted. The answer for
+   * such a segment has no `ref`.
    */
   readonly isActive?: boolean;
 }
@@ -37,15 +39,32 @@ export type SegmentSource = (
   signal: AbortSignal,
 ) => Promise<SegmentAnswer>;
 
-/** The answer of this node. @throws DamageError, ProglogError */
+/**
+ * The answer of this node.
+ *
+ * @throws ProglogError `data-damaged` only if the bytes are certainly gone here; other errors.
+ */
 export async function answerSegment(
   logs: CommitLogs,
   request: SegmentRequest,
 ): Promise<SegmentAnswer> {
+  try {
+    return await answer(logs, request);
+  } catch (cause) {
+    throw isRepairable(cause) ? new ProglogError("data-damaged", cause.message, { cause }) : cause;
+  }
+}
+
+async function answer(logs: CommitLogs, request: SegmentRequest): Promise<SegmentAnswer> {
   const { log, baseOffset, position, bytes, isActive = false } = request;
   // A member that lags or is ahead may have another generation at this offset.
   if (!logs.holds(request)) return { ref: undefined, data: Buffer.alloc(0) };
   const commitLog = logs.at(log);
+  const evicted = isActive ? commitLog.evicted.at(baseOffset) : undefined;
+  if (evicted !== undefined) {
+    const range = { position, bytes: Math.min(bytes, segmentReadBytesMax) };
+    return { ref: undefined, data: await commitLog.evicted.readFile(evicted, range) };
+  }
   // A named log may keep its newest records in memory for long. Only bytes in files are served.
   if (bytes > 0 && commitLog.sealedSegment(baseOffset) === undefined) await logs.write(log);
   const ref = commitLog.holds(request) ? commitLog.sealedSegment(baseOffset) : undefined;

@@ -215,6 +215,16 @@ export class NodeBucket {
     );
   }
 
+  /** Makes one try to read from a segment's object. @throws BucketError, ProglogError */
+  readonly readObject = async (
+    name: string,
+    range: ByteRange,
+    signal: AbortSignal,
+  ): Promise<Buffer> => {
+    if (this.#access !== undefined) return this.#get(this.#access, name, range, signal);
+    throw new ProglogError("unavailable", "The node runs without --bucket.");
+  };
+
   /** As `Offloading.withObject`, for the rewrite of evicted segments. @throws ProglogError */
   readonly withObject: Offloading["withObject"] = async (...call) => {
     if (this.#work?.isReady === true) return this.#work.offloading.withObject(...call);

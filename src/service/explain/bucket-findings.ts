@@ -4,6 +4,7 @@
  *
  * Invariant: without a bucket, the only findings are about local limits and offloaded records.
  */
+import { lossAdvice } from "../../common/api/damage.js";
 import type { BucketStatus } from "../../common/api/cluster-status.js";
 import type { BucketFault } from "../../storage/bucket/bucket.js";
 import type { BucketFacts } from "../bucket/facts.js";
@@ -176,7 +177,7 @@ function explainObjects({ isForked, missingCount, isCopying, checks }: BucketFac
         `Those records can't be read: ${listed(checks?.lost ?? [], "object")}.`,
       action:
         "Put the objects back, such as from a versioned bucket. The leader checks again within " +
-        "an hour. Turn off any rule of the bucket that expires objects.",
+        `an hour. Turn off any rule of the bucket that expires objects. ${lossAdvice}`,
     });
   }
   if (isCopying) {

@@ -5,6 +5,7 @@
  * This module must never guess. If only another node can know something, gather.ts asks that
  * node. Each finding says what is going on, which member it's about, and what to do.
  */
+import { lossAdvice } from "../../common/api/damage.js";
 import { quorumCount } from "../../raft/index.js";
 import type { RaftStatus } from "../../raft/index.js";
 import type { ClusterStatus, MemberStatus } from "../api.js";
@@ -206,7 +207,8 @@ function explainSelf(facts: ExplainFacts): Finding[] {
       detail: `${member.name} has ${counted(damagedCount, "damaged segment")}.`,
       action:
         "The node repairs them from other members. If it can't, segment-not-repaired in " +
-        "its log says why. If this happens again and again, its disk is failing.",
+        "its log says why. If this happens again and again, its disk is failing. " +
+        lossAdvice,
     });
   }
   return [...findings, ...explainCatchUp(facts)];

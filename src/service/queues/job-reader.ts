@@ -6,6 +6,7 @@
  * at once, and their batches are kept for a moment: the next job is often in the same one.
  * Reads of evicted records have places of their own, so that a slow bucket delays no other job.
  */
+import { lossAdvice } from "../../common/api/damage.js";
 import { present } from "../../common/assert.js";
 import type { Clock } from "../../common/clock.js";
 import { ConcurrencyLimit } from "../../common/concurrency-limit.js";
@@ -83,7 +84,7 @@ export class JobReader {
           if (!(cause instanceof DamageError)) throw cause;
           if (isCold) this.#logDamage(cause);
           const where = isCold ? "in the bucket" : "on the leader";
-          const detail = `A job's record is damaged ${where}. Retry.`;
+          const detail = `A job's record is damaged ${where}. Retry. ${lossAdvice}`;
           throw new ProglogError("data-damaged", detail, { cause });
         }));
       if (known === undefined && bytesMax === 1 && batches[0]) this.#keep(version, batches[0]);

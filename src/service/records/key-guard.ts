@@ -16,6 +16,7 @@
  * A refusal has no entry. So before the leader refuses an append, it confirms that it still leads,
  * and checks that the append isn't a repeat whose own first try has changed the key.
  */
+import { lossAdvice } from "../../common/api/damage.js";
 import { keyConditionsMax } from "../../common/api/keys.js";
 import type { KeyCondition } from "../../common/api/keys.js";
 import { erasesKey, isErasure } from "../../common/api/removal.js";
@@ -28,6 +29,7 @@ import { repeatAnswer } from "../../replica/proposals.js";
 import type { AppendDone } from "../../replica/proposals.js";
 import { refusalError, unknownLog } from "../../replica/refusals.js";
 import type { Replica } from "../../replica/replica.js";
+import { isDamage } from "../../storage/damage.js";
 import type { KeyIndex } from "../../storage/keys/key-index.js";
 import { waitFor, waitForCall } from "../waiting.js";
 import { stillIndexing } from "./newest-of-key.js";
@@ -161,12 +163,19 @@ export class KeyGuard {
       this.#tracking.set(log, tracking);
       return tracking;
     }
-    const index = replica.keys.find(log);
-    if (index === undefined) return replica.keys.open(log);
-    if (index.to < replica.logs.at(log).endOffset) return index.follow();
+    const whole = replica.keys.find(log);
+    if (whole === undefined) return replica.keys.open(log);
+    const { later } = replica.keys;
+    const index = whole.isStuck ? later.find(log) : whole;
+    const to = replica.logs.at(log).endOffset;
+    if (index === undefined || index.to < to) {
+      return index === whole ? whole.follow() : later.reach(log, { from: whole.to, to });
+    }
     const unknown: string[] = [];
     for (const { rawKey, key, lastOffset } of conditions) {
       const last = index.lastOffset(rawKey);
+      // The key's newest record may be among those that can't be read.
+      if (last === null && index !== whole) return whole.follow();
       if (last === undefined) unknown.push(rawKey);
       if (last === undefined || last === lastOffset) continue;
       const actual = last !== null && voids.has(last) ? null : last;
@@ -283,7 +292,8 @@ async function learnAll(index: KeyIndex, rawKeys: readonly string[]): Promise<vo
 
 function uncheckable(cause: unknown): ProglogError {
   const detail = "The append's keys can't be checked on this node. It wasn't applied. Retry.";
-  return new ProglogError("unavailable", detail, { cause });
+  const advice = isDamage(cause) ? ` The log is damaged. ${lossAdvice}` : "";
+  return new ProglogError("unavailable", detail + advice, { cause });
 }
 
 function keyChanged(key: string, lastOffset: number | null): ProglogError {

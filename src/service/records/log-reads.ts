@@ -5,6 +5,7 @@
  * If the node doesn't have the record (a miss), or a range reaches the end of the log, the leader
  * must first confirm how far the log is committed (ReadIndex). Only these reads wait.
  */
+import { lossAdvice } from "../../common/api/damage.js";
 import { endOffsetOf } from "../../common/api/gapped-batch.js";
 import { needsIndex } from "../../common/api/keys.js";
 import type { RecordMatch } from "../../common/api/keys.js";
@@ -123,7 +124,7 @@ export class LogReads {
     const where = error.file.startsWith("segments/")
       ? "in the bucket."
       : "on this node. Ask another node.";
-    const detail = `${what} is damaged ${where}`;
+    const detail = `${what} is damaged ${where} ${lossAdvice}`;
     return new ProglogError("data-damaged", detail, { cause: error });
   }
 
@@ -341,7 +342,9 @@ export class LogReads {
     if (beforeCold && index.to < this.#log.records.localOffset) await beforeCold();
     // Half of the time limit, so that a client or a gateway hears the cause before it gives up.
     const { clock, options } = this.#parts;
-    const wait = { clock, timeoutMs: options.requestTimeoutMs / 2, signal };
+    const later = async (span: Readonly<Record<"from" | "to", number>>): Promise<KeyIndex> =>
+      this.#replica.keys.later.reach(this.#log.id, span);
+    const wait = { clock, timeoutMs: options.requestTimeoutMs / 2, signal, later };
     const range = { from, to: Math.min(end, this.#log.end) };
     return startOfNewest(index, { ...match, last: match.last }, range, wait).catch(
       (error: unknown) => {

@@ -19,26 +19,43 @@ interface IndexWait {
   readonly clock: Clock;
   readonly timeoutMs: number;
   readonly signal?: AbortSignal | undefined;
+  /** Builds the stand-in of an index that is stuck (replica/indexes/later-keys.ts). */
+  readonly later?: (range: Readonly<Record<"from" | "to", number>>) => Promise<KeyIndex>;
 }
 
 /**
  * Returns the offset of the first of the key's `last` records in a range, or the range's end.
  *
- * @throws ProglogError `unavailable` if the index doesn't reach the end of the range in time.
+ * @throws ProglogError `unavailable` if the index doesn't reach the end of the range in time;
+ *   DamageError if some of those records may be damaged.
  */
 export async function startOfNewest(
   index: KeyIndex,
   { key, last }: { readonly key: string; readonly last: number },
   range: { readonly from: number; readonly to: number },
-  { clock, timeoutMs, signal }: IndexWait,
+  { clock, timeoutMs, signal, later }: IndexWait,
 ): Promise<number> {
   const deadline = clock.now() + timeoutMs;
+  /** @returns The answer, if the records after the unreadable ones are enough for it. */
+  const reach = async (): Promise<number | undefined> => {
+    const wasStuck = index.isStuck;
+    const standIn = wasStuck ? await later?.({ from: index.to, to: range.to }) : undefined;
+    const found = await standIn?.newest(key, last, range);
+    if (found?.length === last) return found[0];
+    await index.reach(range.to).catch((error: unknown) => {
+      if (wasStuck || !index.isStuck) throw error;
+    });
+    return undefined;
+  };
   while (range.from < range.to) {
     if (index.to < range.to) {
       const limits = { timeoutMs: Math.max(0, deadline - clock.now()), signal };
-      const end = await waitFor(clock, index.reach(range.to), limits);
+      const reaching = reach();
+      const end = await waitFor(clock, reaching, limits);
       if (end === "aborted") break;
       if (end === "timeout") throw stillIndexing(index.to, range.to);
+      const start = await reaching;
+      if (start !== undefined) return start;
     }
     const offsets = await index.newest(key, last, range);
     if (offsets !== undefined) return offsets[0] ?? range.to;

@@ -424,7 +424,7 @@ export class CommitLog {
    *
    * @returns The new segment; undefined if the log doesn't have exactly these segments any more.
    */
-  rewrite({ inputs: ids, runs, result, stored, index }: Rewrite): SegmentRef | undefined {
+  rewrite({ inputs: ids, runs, result, stored, index, lost }: Rewrite): SegmentRef | undefined {
     const [[baseOffset] = [0]] = ids;
     const inputs = sealedFrom(this.#segments, baseOffset, ids.length);
     const isSame = ([base, generation]: (typeof ids)[number], at: number): boolean =>
@@ -439,7 +439,7 @@ export class CommitLog {
     const evicted = stored && ({ stored, isEvicted: true } as const);
     const ref = { ...id, endOffset, bytes: result.bytes, checksum: result.checksum, ...evicted };
     const output = new Segment(this.#disk, this.#options, baseOffset);
-    if (stored === undefined) this.#rewrites.add({ inputs, output, runs, index }, ref);
+    if (stored === undefined) this.#rewrites.add({ inputs, output, runs, index, lost }, ref);
     else output.sealAs(ref);
     const first = ordinalFrom(this.#segments, baseOffset);
     this.#segments = this.#segments.toSpliced(first, inputs.length, output);

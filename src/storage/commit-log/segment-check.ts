@@ -4,6 +4,7 @@
  */
 import { crc32 } from "node:zlib";
 
+import type { ByteRange } from "../bucket/bucket.js";
 import { DamageError } from "../damage.js";
 import type { Disk } from "../disk/disk.js";
 import { Segment, firstLocalIn, logDirectory, segmentPath } from "./segment.js";
@@ -25,6 +26,12 @@ export async function checkLength(disk: Disk, ref: SegmentRef): Promise<void> {
   } finally {
     await segment.close();
   }
+}
+
+/** Reads plain bytes of a segment's file, without checking them. @throws DamageError, DiskError */
+export async function readFile(disk: Disk, ref: SegmentRef, range: ByteRange): Promise<Buffer> {
+  const segment = segmentOf(disk, ref);
+  return segment.readRaw(range.position, range.bytes).finally(async () => segment.close());
 }
 
 export interface FramesCheck {

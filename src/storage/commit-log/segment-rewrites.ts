@@ -17,6 +17,7 @@ import type { Disk, DiskFile } from "../disk/disk.js";
 import { EntryError } from "../entry-error.js";
 import { writeCompressed } from "./compressed-file.js";
 import type { CompressBlock, CompressedSource } from "./compressed-file.js";
+import { salvagedBatches } from "./salvage/salvage.js";
 import type { StoredSegment } from "./segment-ref.js";
 import { batchesOfSegment } from "./segment-reader.js";
 import type { Segment, SegmentRef } from "./segment.js";
@@ -33,11 +34,13 @@ export interface Rewrite {
   readonly result: Required<Pick<SegmentRef, "generation" | "bytes" | "checksum">>;
   /** Only if the old segments are evicted: the object of the new one, which no node writes. */
   readonly stored?: StoredSegment | undefined;
+  /** Only if the removed records can't be read (format 5). There is one input then. */
+  readonly lost?: { readonly firstMs: number } | undefined;
   /** The entry that is being applied, so that a failure in the background can name it. */
   readonly index?: number | undefined;
 }
 
-interface Job extends Pick<Rewrite, "index"> {
+interface Job extends Pick<Rewrite, "index" | "lost"> {
   readonly inputs: readonly Segment[];
   readonly output: Segment;
   readonly runs: readonly number[];
@@ -179,17 +182,18 @@ export class SegmentRewrites {
     const frames = new SurvivorFrames(output.ref, removedBy(output.baseOffset, runs));
     const chunks = this.#chunksOf(job, frames);
     const largest = inputs.reduce((one, other) => (other.bytes > one.bytes ? other : one));
-    if (compress !== undefined && (await largest.isCompressed())) {
+    if (compress !== undefined && job.lost === undefined && (await largest.isCompressed())) {
       await writeChunksCompressed(file, chunks, { bytes: output.bytes, compress });
     } else await this.#writePlain(file, chunks);
     if (frames.bytes === output.bytes && frames.checksum === output.checksum) return frames.index;
     throw new DamageError(output.path, 0, "the rewritten segment differs from the leader's");
   }
 
-  async *#chunksOf({ inputs }: Job, frames: SurvivorFrames): Chunks {
+  async *#chunksOf({ inputs, runs, lost }: Job, frames: SurvivorFrames): Chunks {
     let takenBytes = 0;
     for (const input of inputs) {
-      for await (const batches of batchesOfSegment(input)) {
+      const source = lost ? salvagedBatches(input, { ...lost, runs }) : batchesOfSegment(input);
+      for await (const batches of source) {
         this.#closing.signal.throwIfAborted();
         for (const batch of batches) {
           frames.add(batch);

@@ -106,6 +106,8 @@ export class KeyIndex {
   readonly #reaching = new Map<() => void, number>();
   readonly #closing = new AbortController();
   readonly #noted: NotedLog;
+  /** The offset at which `follow` has last failed to read the log. */
+  #stuckOffset: number | undefined;
 
   /**
    * Opens the index, or starts a new one. `follow` then adds the records that aren't indexed yet.
@@ -130,6 +132,11 @@ export class KeyIndex {
   /** All records before this offset are indexed. */
   get to(): number {
     return this.#recent.to;
+  }
+
+  /** True if the next records were damaged at the last try, or their object couldn't be read. */
+  get isStuck(): boolean {
+    return this.#stuckOffset === this.to && !this.#closing.signal.aborted;
   }
 
   /** Number of keys in memory. */
@@ -215,7 +222,18 @@ export class KeyIndex {
       this.#refuseClosed();
       if (this.to < log.startOffset) await this.#startAgain(log.startOffset);
       else if (this.#isFull) await this.write();
-      else if (!(await this.#addNoted())) await this.#addNext();
+      else await this.#addFromLog();
+    }
+  }
+
+  async #addFromLog(): Promise<void> {
+    try {
+      if (!(await this.#addNoted())) await this.#addNext();
+    } catch (error) {
+      const isOfBucket =
+        error instanceof ProglogError && this.#parts.log.evicted?.at(this.to) !== undefined;
+      if (isOfBucket || error instanceof DamageError) this.#stuckOffset = this.to;
+      throw error;
     }
   }
 
@@ -271,6 +289,7 @@ export class KeyIndex {
 
   /** Drops what is indexed from an offset on. */
   async #startAgain(from: number): Promise<void> {
+    this.#stuckOffset = undefined;
     await this.#writing?.catch(() => undefined);
     const { startOffset } = this.#parts.log;
     const kept = this.#runs.filter(({ to }) => to <= from && from > startOffset);

@@ -132,7 +132,7 @@ function* notesOf(
   }
   for (const { file, what } of passedOver) yield `An older base was used. ${file}: ${what}.`;
   if (lost[0] !== undefined) {
-    const reads = "Reads of their records get data-damaged, until retention removes them.";
+    const reads = "Reads of their records get data-damaged, until proglog logs accept-damage.";
     const segments = counted(lost.length, "evicted segment");
     yield `${segments} couldn't be restored, such as ${lost[0]}. ${reads}`;
   }

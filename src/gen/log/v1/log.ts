@@ -1181,6 +1181,45 @@ export interface DeleteScheduleRequest {
 export interface DeleteScheduleResponse {
 }
 
+export interface AcceptDamageRequest {
+  log: string;
+  /** Only list what would be given up. */
+  dryRun?:
+    | boolean
+    | undefined;
+  /** Count copies that can't be reached as lost. */
+  force?:
+    | boolean
+    | undefined;
+  /** The run of the first answer. Repeat the call with it until the answer has is_done. */
+  run?: string | undefined;
+}
+
+export interface LostRange {
+  from: number;
+  /** The offset after the last one. */
+  to: number;
+}
+
+export interface AcceptDamageResponse {
+  run: string;
+  isDone: boolean;
+  /** From 0 to 1. */
+  progress: number;
+  /** The first 10 000 ranges that were given up, or would be. */
+  lost: LostRange[];
+  /** The number of offsets in all such ranges. */
+  lostCount: number;
+  /** Ranges that were kept, because a copy that wasn't read may have them. */
+  kept: LostRange[];
+  /** The number of damaged segments that other copies make whole again. */
+  repairedCount: number;
+  /** Which copies weren't read, and what else to do, in words. */
+  notes: string[];
+  /** Why the search has ended early. */
+  error?: string | undefined;
+}
+
 export interface CompactLogRequest {
   log: string;
   logId?:
@@ -8750,6 +8789,295 @@ export const DeleteScheduleResponse: MessageFns<DeleteScheduleResponse> = {
   },
 };
 
+function createBaseAcceptDamageRequest(): AcceptDamageRequest {
+  return { log: "", dryRun: undefined, force: undefined, run: undefined };
+}
+
+export const AcceptDamageRequest: MessageFns<AcceptDamageRequest> = {
+  encode(message: AcceptDamageRequest, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.log !== "") {
+      writer.uint32(10).string(message.log);
+    }
+    if (message.dryRun !== undefined) {
+      writer.uint32(16).bool(message.dryRun);
+    }
+    if (message.force !== undefined) {
+      writer.uint32(24).bool(message.force);
+    }
+    if (message.run !== undefined) {
+      writer.uint32(34).string(message.run);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): AcceptDamageRequest {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseAcceptDamageRequest();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.log = reader.string();
+            continue;
+          }
+          case 2: {
+            if (tag !== 16) {
+              break;
+            }
+
+            message.dryRun = reader.bool();
+            continue;
+          }
+          case 3: {
+            if (tag !== 24) {
+              break;
+            }
+
+            message.force = reader.bool();
+            continue;
+          }
+          case 4: {
+            if (tag !== 34) {
+              break;
+            }
+
+            message.run = reader.string();
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseLostRange(): LostRange {
+  return { from: 0, to: 0 };
+}
+
+export const LostRange: MessageFns<LostRange> = {
+  encode(message: LostRange, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.from !== 0) {
+      if (BigInt.asUintN(64, BigInt(message.from)) !== BigInt(message.from)) {
+        throw new globalThis.Error("value provided for field BigInt(message.from) of type uint64 too large");
+      }
+      writer.uint32(8).uint64(BigInt(message.from));
+    }
+    if (message.to !== 0) {
+      if (BigInt.asUintN(64, BigInt(message.to)) !== BigInt(message.to)) {
+        throw new globalThis.Error("value provided for field BigInt(message.to) of type uint64 too large");
+      }
+      writer.uint32(16).uint64(BigInt(message.to));
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): LostRange {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseLostRange();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 8) {
+              break;
+            }
+
+            message.from = longToNumber(reader.uint64());
+            continue;
+          }
+          case 2: {
+            if (tag !== 16) {
+              break;
+            }
+
+            message.to = longToNumber(reader.uint64());
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseAcceptDamageResponse(): AcceptDamageResponse {
+  return {
+    run: "",
+    isDone: false,
+    progress: 0,
+    lost: [],
+    lostCount: 0,
+    kept: [],
+    repairedCount: 0,
+    notes: [],
+    error: undefined,
+  };
+}
+
+export const AcceptDamageResponse: MessageFns<AcceptDamageResponse> = {
+  encode(message: AcceptDamageResponse, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.run !== "") {
+      writer.uint32(10).string(message.run);
+    }
+    if (message.isDone !== false) {
+      writer.uint32(16).bool(message.isDone);
+    }
+    if (message.progress !== 0) {
+      writer.uint32(25).double(message.progress);
+    }
+    for (const v of message.lost) {
+      LostRange.encode(v!, writer.uint32(34).fork()).join();
+    }
+    if (message.lostCount !== 0) {
+      if (BigInt.asUintN(64, BigInt(message.lostCount)) !== BigInt(message.lostCount)) {
+        throw new globalThis.Error("value provided for field BigInt(message.lostCount) of type uint64 too large");
+      }
+      writer.uint32(40).uint64(BigInt(message.lostCount));
+    }
+    for (const v of message.kept) {
+      LostRange.encode(v!, writer.uint32(50).fork()).join();
+    }
+    if (message.repairedCount !== 0) {
+      writer.uint32(56).uint32(message.repairedCount);
+    }
+    for (const v of message.notes) {
+      writer.uint32(66).string(v!);
+    }
+    if (message.error !== undefined) {
+      writer.uint32(74).string(message.error);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): AcceptDamageResponse {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseAcceptDamageResponse();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.run = reader.string();
+            continue;
+          }
+          case 2: {
+            if (tag !== 16) {
+              break;
+            }
+
+            message.isDone = reader.bool();
+            continue;
+          }
+          case 3: {
+            if (tag !== 25) {
+              break;
+            }
+
+            message.progress = reader.double();
+            continue;
+          }
+          case 4: {
+            if (tag !== 34) {
+              break;
+            }
+
+            message.lost.push(LostRange.decode(reader, reader.uint32()));
+            continue;
+          }
+          case 5: {
+            if (tag !== 40) {
+              break;
+            }
+
+            message.lostCount = longToNumber(reader.uint64());
+            continue;
+          }
+          case 6: {
+            if (tag !== 50) {
+              break;
+            }
+
+            message.kept.push(LostRange.decode(reader, reader.uint32()));
+            continue;
+          }
+          case 7: {
+            if (tag !== 56) {
+              break;
+            }
+
+            message.repairedCount = reader.uint32();
+            continue;
+          }
+          case 8: {
+            if (tag !== 66) {
+              break;
+            }
+
+            message.notes.push(reader.string());
+            continue;
+          }
+          case 9: {
+            if (tag !== 74) {
+              break;
+            }
+
+            message.error = reader.string();
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
 function createBaseCompactLogRequest(): CompactLogRequest {
   return { log: "", logId: undefined, offset: undefined, waitMs: undefined };
 }
@@ -11356,6 +11684,20 @@ export const LogService = {
       Buffer.from(ListErasuresResponse.encode(value).finish()),
     responseDeserialize: (value: Buffer): ListErasuresResponse => ListErasuresResponse.decode(value),
   },
+  /**
+   * Starts to give up the records of a log that have no good copy, and says how far that has come.
+   * New in release 0.5.0.
+   */
+  acceptDamage: {
+    path: "/log.v1.Log/AcceptDamage" as const,
+    requestStream: false as const,
+    responseStream: false as const,
+    requestSerialize: (value: AcceptDamageRequest): Buffer => Buffer.from(AcceptDamageRequest.encode(value).finish()),
+    requestDeserialize: (value: Buffer): AcceptDamageRequest => AcceptDamageRequest.decode(value),
+    responseSerialize: (value: AcceptDamageResponse): Buffer =>
+      Buffer.from(AcceptDamageResponse.encode(value).finish()),
+    responseDeserialize: (value: Buffer): AcceptDamageResponse => AcceptDamageResponse.decode(value),
+  },
 } as const;
 
 export interface LogServer extends UntypedServiceImplementation {
@@ -11448,6 +11790,11 @@ export interface LogServer extends UntypedServiceImplementation {
   erase: handleUnaryCall<EraseRequest, EraseResponse>;
   /** Lists the erasures of a log, a page at a time. */
   listErasures: handleUnaryCall<ListErasuresRequest, ListErasuresResponse>;
+  /**
+   * Starts to give up the records of a log that have no good copy, and says how far that has come.
+   * New in release 0.5.0.
+   */
+  acceptDamage: handleUnaryCall<AcceptDamageRequest, AcceptDamageResponse>;
 }
 
 export interface LogClient extends Client {
@@ -12024,6 +12371,25 @@ export interface LogClient extends Client {
     metadata: Metadata,
     options: Partial<CallOptions>,
     callback: (error: ServiceError | null, response: ListErasuresResponse) => void,
+  ): ClientUnaryCall;
+  /**
+   * Starts to give up the records of a log that have no good copy, and says how far that has come.
+   * New in release 0.5.0.
+   */
+  acceptDamage(
+    request: AcceptDamageRequest,
+    callback: (error: ServiceError | null, response: AcceptDamageResponse) => void,
+  ): ClientUnaryCall;
+  acceptDamage(
+    request: AcceptDamageRequest,
+    metadata: Metadata,
+    callback: (error: ServiceError | null, response: AcceptDamageResponse) => void,
+  ): ClientUnaryCall;
+  acceptDamage(
+    request: AcceptDamageRequest,
+    metadata: Metadata,
+    options: Partial<CallOptions>,
+    callback: (error: ServiceError | null, response: AcceptDamageResponse) => void,
   ): ClientUnaryCall;
 }
 

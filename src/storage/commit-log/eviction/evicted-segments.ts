@@ -8,6 +8,7 @@ import type { ByteRange } from "../../bucket/bucket.js";
 import { removeIfThere } from "../../disk/disk.js";
 import type { Disk } from "../../disk/disk.js";
 import { segmentWith } from "../obsolete-files.js";
+import { readFile } from "../segment-check.js";
 import type { SegmentReplacer } from "../segment-replacement.js";
 import { filesOf, isEvicted, ordinalFrom } from "../segment.js";
 import type { Segment, SegmentId } from "../segment.js";
@@ -50,6 +51,11 @@ export class EvictedSegments {
     const segment = this.#segmentWith(ref.baseOffset);
     if (segment?.stored?.name !== ref.stored.name) return undefined;
     return this.#parts.watched(segment, async () => segment.readKeys(range));
+  }
+
+  /** Reads plain bytes from the file that a segment may still have. @throws DamageError */
+  async readFile({ isEvicted: _, ...ref }: StoredRef, range: ByteRange): Promise<Buffer> {
+    return readFile(this.#parts.disk, ref, range);
   }
 
   /**

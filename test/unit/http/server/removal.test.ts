@@ -56,6 +56,14 @@ afterAll(async () => {
 }, 60_000);
 
 describe.each(["follower", "gateway"])("through a %s", (server) => {
+  test("a search for lost records runs on the leader", async () => {
+    const ask = async (given: object) => send(server, "POST /logs/first/accept-damage", given);
+    const { run } = (await jsonOf(await ask({}))) as { run: string };
+    expect(await jsonOf(await ask({ run }))).toMatchObject({ run, isDone: true, lost: [] });
+    await expectProblem(await ask({ force: "no" }), 400, "invalid-request");
+    await expectProblem(await ask({ run: "other" }), 409, "unsafe-change");
+  });
+
   test("the local limits of a topic reach its partitions, and are checked", async () => {
     const topic = `events-${server}`;
     const admin = kafkaJs([kafkaAddr]).admin();

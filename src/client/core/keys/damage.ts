@@ -1,0 +1,40 @@
+/**
+ * Has the leader search a log for lost records, and waits for the end. The leader stops a search
+ * if nobody asks about it, so each answer is followed by the next question.
+ */
+import type { DamageReport } from "../../../common/api/damage.js";
+import { ProglogError } from "../../../common/errors.js";
+import type { CallOptions, Calls } from "../calls.js";
+
+/** The options of `client.cluster.acceptDamage`. `timeoutMs` limits each answer of the cluster. */
+export interface AcceptDamageOptions extends CallOptions {
+  /** Only list what would be given up. */
+  readonly dryRun?: boolean | undefined;
+  /** Count copies that can't be reached as lost. */
+  readonly force?: boolean | undefined;
+  /** Gets what has been found so far, about twice a second. If it throws, the call ends. */
+  readonly onProgress?: ((report: DamageReport) => void) | undefined;
+}
+
+export async function acceptDamage(
+  calls: Calls,
+  log: string,
+  options: AcceptDamageOptions,
+): Promise<DamageReport> {
+  const { dryRun = false, force = false, onProgress = () => undefined } = options;
+  const types = [log, dryRun, force, onProgress].map((given) => typeof given);
+  if (types.join() !== "string,boolean,boolean,function" || log === "") {
+    const detail = "acceptDamage takes a log's name, booleans for dryRun and force, and a function";
+    throw new ProglogError("invalid-request", `${detail} for onProgress.`);
+  }
+  const ask = async (run?: string): Promise<DamageReport> =>
+    calls.change(options, ["dryRun", "force", "onProgress"], async (limits) =>
+      calls.ask("acceptDamage", { log, dryRun, force, run }, limits),
+    );
+  for (let report = await ask(); ; report = await ask(report.run)) {
+    onProgress(report);
+    if (report.error !== undefined)
+      throw new ProglogError("unavailable", report.error, { outcome: null });
+    if (report.isDone) return report;
+  }
+}

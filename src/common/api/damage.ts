@@ -1,0 +1,50 @@
+/**
+ * The operation that gives up the lost records of a log (docs/operate/damage.md). A record is lost
+ * if no member and no object of its segment has a good copy.
+ */
+
+/** The first disk format in which a rewrite can give up records that it can't read. */
+export const formatWithLosses = 5;
+
+/** The last sentence of errors and findings about records that may be lost. */
+export const lossAdvice = "If no copy is left, run proglog logs accept-damage.";
+
+export interface AcceptDamageRequest {
+  readonly log: string;
+  /** Only list what would be given up. */
+  readonly dryRun?: boolean | undefined;
+  /** Count copies that can't be reached as lost. */
+  readonly force?: boolean | undefined;
+  /** In a repeat: the `run` of the first answer. */
+  readonly run?: string | undefined;
+}
+
+/** Adjacent offsets whose records can't be read. */
+export interface LostRange {
+  /** The first offset. */
+  readonly from: number;
+  /** The offset after the last one. */
+  readonly to: number;
+}
+
+/** What the search for a log's lost records has found so far. */
+export interface DamageReport {
+  /** Names this search. */
+  readonly run: string;
+  /** False while the search goes on. */
+  readonly isDone: boolean;
+  /** From 0 to 1. */
+  readonly progress: number;
+  /** The first 10 000 ranges that were given up, or would be without `dryRun`. */
+  readonly lost: readonly LostRange[];
+  /** The number of offsets in all such ranges. */
+  readonly lostCount: number;
+  /** The first 10 000 ranges that were kept, because a copy that wasn't read may have them. */
+  readonly kept: readonly LostRange[];
+  /** The number of damaged segments that other copies make whole again. */
+  readonly repairedCount: number;
+  /** Which copies weren't read, and what else to do, in words. */
+  readonly notes: readonly string[];
+  /** Only if the search has ended early: why. */
+  readonly error?: string | undefined;
+}

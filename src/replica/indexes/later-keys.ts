@@ -1,0 +1,112 @@
+/**
+ * Stand-ins for indexes by key that can't get past unreadable records. A stand-in covers only the
+ * segments after the last unreadable one. So it knows the newest records of the keys that it has,
+ * and nothing about other keys.
+ *
+ * A stand-in is built when a call needs it. Its files are deleted when the real index goes on, by a
+ * wipe, and after a start.
+ */
+import { ProglogError } from "../../common/errors.js";
+import { segmentWith } from "../../storage/commit-log/obsolete-files.js";
+import type { SegmentRef } from "../../storage/commit-log/segment.js";
+import type { Disk } from "../../storage/disk/disk.js";
+import type { KeyIndex } from "../../storage/keys/key-index.js";
+
+export interface LaterKeysParts {
+  readonly disk: Disk;
+  readonly segmentsOf: (log: number) => readonly SegmentRef[];
+  /** Opens an index of a log as if the log started at `from()`. */
+  readonly open: (log: number, directory: string, from: () => number) => Promise<KeyIndex>;
+}
+
+interface StandIn {
+  readonly index: KeyIndex;
+  readonly start: { offset: number };
+}
+
+const directory = "keys-later";
+
+export class LaterKeys {
+  readonly #parts: LaterKeysParts;
+  readonly #standIns = new Map<number, StandIn>();
+  /** The last opening or deletion. They run one after the other. It never rejects. */
+  #changing: Promise<unknown> = Promise.resolve();
+  #mayHaveFiles = true;
+  #isClosed = false;
+
+  constructor(parts: LaterKeysParts) {
+    this.#parts = parts;
+  }
+
+  find(log: number): KeyIndex | undefined {
+    return this.#standIns.get(log)?.index;
+  }
+
+  /**
+   * Builds a log's stand-in up to an offset.
+   *
+   * @param from Where the real index is stuck.
+   * @throws DiskError, ProglogError
+   */
+  async reach(
+    log: number,
+    { from, to }: Readonly<Record<"from" | "to", number>>,
+  ): Promise<KeyIndex> {
+    const after = (offset: number): number =>
+      segmentWith(this.#parts.segmentsOf(log), offset)?.endOffset ?? offset;
+    const { index, start } = await this.#inTurn(async () => this.#open(log, after(from)));
+    while (index.to < to) {
+      await index.reach(to).catch((error: unknown) => {
+        if (!index.isStuck || after(index.to) === index.to) throw error;
+        start.offset = Math.max(start.offset, after(index.to));
+      });
+    }
+    return index;
+  }
+
+  async #open(log: number, offset: number): Promise<StandIn> {
+    const known = this.#standIns.get(log);
+    if (this.#isClosed) throw new ProglogError("unavailable", "The node is stopping.");
+    if (known !== undefined) return known;
+    if (this.#standIns.size === 0) await this.#clear();
+    this.#mayHaveFiles = true;
+    const start = { offset };
+    const index = await this.#parts.open(log, `${directory}/${log}`, () => start.offset);
+    this.#standIns.set(log, { index, start });
+    return { index, start };
+  }
+
+  /** Durably deletes all stand-ins, unless each is still needed. @throws DiskError */
+  async clearUnless(isNeeded: (log: number) => boolean): Promise<void> {
+    const logs = [...this.#standIns.keys()];
+    if (!this.#mayHaveFiles || (logs.length > 0 && logs.every(isNeeded))) return;
+    await this.#inTurn(async () => this.#clear());
+  }
+
+  async #clear(): Promise<void> {
+    const { disk } = this.#parts;
+    await this.#closeAll();
+    if ((await disk.list("")).includes(directory)) {
+      await disk.removeTree(directory);
+      await disk.syncDirectory("");
+    }
+    this.#mayHaveFiles = false;
+  }
+
+  async #closeAll(): Promise<void> {
+    const all = [...this.#standIns.values()];
+    this.#standIns.clear();
+    for (const { index } of all) await index.close();
+  }
+
+  async #inTurn<T>(change: () => Promise<T>): Promise<T> {
+    const changing = this.#changing.then(change);
+    this.#changing = changing.catch(() => undefined);
+    return changing;
+  }
+
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    await this.#inTurn(async () => this.#closeAll());
+  }
+}

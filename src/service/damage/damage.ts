@@ -1,0 +1,105 @@
+/**
+ * The service that gives up lost records. A search may take hours, so a call only starts it, and
+ * the caller asks again until it's done. A search ends with the term, or when nobody asks any more.
+ *
+ * One search runs at a time, because it holds whole segments in memory.
+ */
+import { formatWithLosses } from "../../common/api/damage.js";
+import type { AcceptDamageRequest, DamageReport } from "../../common/api/damage.js";
+import type { Timer } from "../../common/clock.js";
+import { ProglogError } from "../../common/errors.js";
+import { RateLimit } from "../../replica/rate-limit.js";
+import { noLeaderError, notApplied } from "../leader.js";
+import type { ReplicatedLogs } from "../logs/replicated-logs.js";
+import { waitFor } from "../waiting.js";
+import { DamageSearch } from "./search.js";
+import type { SearchOrder, SearchParts } from "./search.js";
+
+export interface DamageParts extends Omit<SearchParts, "rateLimit" | "signal"> {
+  readonly logs: ReplicatedLogs;
+  readonly bytesPerSecond: number;
+}
+
+interface Run {
+  readonly id: string;
+  readonly search: DamageSearch;
+  readonly stop: AbortController;
+  timer?: Timer;
+}
+
+/** How long a repeat waits for the end. */
+const pollMs = 500;
+/** A search is stopped and forgotten if nobody has asked about it for this long. */
+const unaskedMs = 15_000;
+/** Of the searches that have ended, this many keep their reports. */
+const runsMax = 16;
+
+export class Damage {
+  readonly #parts: DamageParts;
+  /** By id, oldest first. */
+  readonly #runs = new Map<string, Run>();
+  #startedCount = 0;
+
+  constructor(parts: DamageParts) {
+    this.#parts = parts;
+    parts.replica.whileLeading((_, signal) => {
+      signal.addEventListener("abort", () => this.#runs.forEach((run) => this.#forget(run)));
+    });
+  }
+
+  /** @throws ProglogError `unsafe-change` while a member runs an older release, among others. */
+  async accept(request: AcceptDamageRequest, signal?: AbortSignal): Promise<DamageReport> {
+    const { replica, logs, clock } = this.#parts;
+    const { dryRun = false, force = false } = request;
+    if (!replica.isLeader) throw noLeaderError(replica);
+    await logs.catchUp();
+    await logs.confirmLead();
+    const { id: log } = await logs.find(request.log).catch(notApplied);
+    if (!dryRun && request.run === undefined) {
+      await replica.formats.raise();
+      replica.formats.require(formatWithLosses);
+    }
+    const run =
+      request.run === undefined ? this.#start({ log, dryRun, force }) : this.#runs.get(request.run);
+    if (run?.search.order.log !== log) throw interrupted();
+    run.timer?.cancel();
+    run.timer = clock.setTimer(unaskedMs, () => this.#forget(run));
+    // The first answer comes at once, so that the caller knows the search before it has results.
+    if (request.run !== undefined)
+      await waitFor(clock, run.search.ended, { timeoutMs: pollMs, signal });
+    return run.search.report(run.id);
+  }
+
+  /** Joins the search that is under way if it's the same, so that a retry does no harm. */
+  #start(order: SearchOrder): Run {
+    const { replica } = this.#parts;
+    if (!replica.isLeader) throw noLeaderError(replica);
+    const runs = [...this.#runs.values()];
+    const running = runs.find(({ search }) => !search.isDone);
+    if (running !== undefined) {
+      if (JSON.stringify(running.search.order) === JSON.stringify(order)) return running;
+      throw new ProglogError("overloaded", "Another search for lost records is under way. Retry.");
+    }
+    for (const old of runs.slice(0, -runsMax)) this.#forget(old);
+    const stop = new AbortController();
+    const rateLimit = new RateLimit({ ...this.#parts, creditMsMax: 50 });
+    const search = new DamageSearch({ ...this.#parts, rateLimit, signal: stop.signal }, order);
+    this.#startedCount += 1;
+    const run = { id: `${replica.term}-${this.#startedCount}`, search, stop };
+    this.#runs.set(run.id, run);
+    return run;
+  }
+
+  #forget({ id, stop, timer }: Run): void {
+    timer?.cancel();
+    stop.abort(interrupted());
+    this.#runs.delete(id);
+  }
+}
+
+function interrupted(): ProglogError {
+  const detail =
+    "The search for lost records was interrupted, perhaps by an election. Start it again. " +
+    "The log event records-given-up names what it has given up.";
+  return new ProglogError("unsafe-change", detail, { retryable: false, outcome: null });
+}

@@ -1,0 +1,97 @@
+/**
+ * Collects what all copies together have of a segment. It changes nothing.
+ *
+ * The files of the members come before the objects, because only their needed parts are read.
+ */
+import { crc32 } from "node:zlib";
+
+import type { Steps } from "../../common/work-budget.js";
+import { checksumBytes, withChecksumInSteps } from "../../storage/bucket/objects.js";
+import { objectBytesOf } from "../../storage/bucket/segment-object.js";
+import { intactFrames, readInto, wholeOf } from "../../storage/commit-log/salvage/salvage.js";
+import type { ReadCopy, Stretch } from "../../storage/commit-log/salvage/salvage.js";
+import { isEvicted, segmentName } from "../../storage/commit-log/segment.js";
+import type { SegmentRef } from "../../storage/commit-log/segment.js";
+import { Copies } from "./copies.js";
+import type { CopiesParts } from "./copies.js";
+
+export interface Remains {
+  readonly ref: SegmentRef;
+  /** The segment's bytes. Those in the gaps mean nothing. */
+  readonly plain: Buffer;
+  /** What no copy has, as far as it could be read. */
+  readonly gaps: readonly Stretch[];
+  /** True if other copies had frames that this node's file lacks. */
+  readonly isBetter: boolean;
+  /** One sentence for each copy that wasn't read, and may have what is in the gaps. */
+  readonly doubts: readonly string[];
+}
+
+const checkedBytes = 1024 * 1024;
+
+/** @returns undefined if the copy from which this node serves the segment is intact. */
+export async function remainsOf(parts: CopiesParts, ref: SegmentRef): Promise<Remains | undefined> {
+  const { replica, members } = parts;
+  const lane = replica.budget.lane("background");
+  if (isEvicted(ref)) {
+    const { name } = ref.stored;
+    const object = await new Copies(parts, ref).download(name, objectBytesOf(ref.stored));
+    const intact = await lane.run(withChecksumInSteps(name, [object.subarray(0, -checksumBytes)]));
+    if (intact.at(-1)?.equals(object.subarray(-checksumBytes)) === true) return undefined;
+  }
+  const copies = new Copies(parts, ref);
+  const plain = Buffer.alloc(ref.bytes);
+  await readInto(plain, copies.file(), wholeOf(ref));
+  if (!isEvicted(ref) && (await lane.run(checksumOf(plain))) === ref.checksum) return undefined;
+  const own = await lane.run(gapsIn(ref, plain, [wholeOf(ref)]));
+  let gaps = own;
+  const fill = async (read: ReadCopy): Promise<void> => {
+    for (const gap of gaps) await readInto(plain, read, gap);
+    gaps = await lane.run(gapsIn(ref, plain, gaps));
+  };
+  for (const member of members()) await fill(copies.file(member));
+  for (const name of copies.objectNames())
+    if (gaps.length > 0) await fill(await copies.object(name));
+  if (gaps.length === 0 && (await lane.run(checksumOf(plain))) !== ref.checksum) {
+    throw new Error(`The frames of ${segmentName(ref)} are valid, but its checksum is wrong.`);
+  }
+  const doubts = Array.from(
+    copies.unreached,
+    ([name, why]) => `The copy ${name} can't be read: ${why}`,
+  );
+  if (ref.stored === undefined && (replica.bucket.state?.bases.length ?? 0) > 0) {
+    doubts.push("The backup in the bucket may have these records. Only a restore can read them.");
+  }
+  const isBetter = countIn(gaps) < countIn(own);
+  return { ref, plain, gaps, isBetter, doubts: gaps.length > 0 ? doubts : [] };
+}
+
+/** The number of offsets. */
+export function countIn(ranges: readonly Pick<Stretch, "from" | "to">[]): number {
+  return ranges.reduce((sum, { from, to }) => sum + to - from, 0);
+}
+
+function* checksumOf(plain: Buffer): Steps<number> {
+  let checksum = 0;
+  for (let at = 0; at < plain.length; at += checkedBytes) {
+    const part = plain.subarray(at, at + checkedBytes);
+    checksum = crc32(part, checksum);
+    yield part.length / 8192;
+  }
+  return checksum;
+}
+
+function* gapsIn(ref: SegmentRef, plain: Buffer, stretches: readonly Stretch[]): Steps<Stretch[]> {
+  const gaps: Stretch[] = [];
+  for (const stretch of stretches) {
+    let { from, position } = stretch;
+    for (const { header, position: found, bytes } of intactFrames(ref, plain, stretch)) {
+      if (header.key > from) gaps.push({ from, to: header.key, position, endPosition: found });
+      from = header.key + header.count;
+      position = found + bytes.length;
+      yield 0.25 + bytes.length / 8192;
+    }
+    if (from < stretch.to) gaps.push({ ...stretch, from, position });
+  }
+  return gaps;
+}

@@ -1,0 +1,167 @@
+/**
+ * One pass of `logs accept-damage` over a log, on the leader (ADR-0063). For each segment in turn:
+ *
+ * 1. Read the copy that the leader serves. If it's intact, the other members repair theirs from it.
+ * 2. Otherwise fill its gaps from the other members and from its objects (remains.ts).
+ * 3. If gaps are left and a copy couldn't be read, leave the segment alone, unless forced.
+ * 4. Otherwise propose a rewrite that makes holes of the gaps (replacing.ts).
+ */
+import type { DamageReport, LostRange } from "../../common/api/damage.js";
+import type { Logger } from "../../observability/logger.js";
+import { unknownLog } from "../../replica/refusals.js";
+import { segmentWith } from "../../storage/commit-log/obsolete-files.js";
+import { segmentName } from "../../storage/commit-log/segment.js";
+import type { SegmentRef } from "../../storage/commit-log/segment.js";
+import { keepsKeys } from "../records/key-guard.js";
+import type { CopiesParts } from "./copies.js";
+import { countIn, remainsOf } from "./remains.js";
+import type { Remains } from "./remains.js";
+import { replaceWith } from "./replacing.js";
+import type { ReplacingParts } from "./replacing.js";
+
+export interface SearchParts extends CopiesParts, ReplacingParts {
+  readonly logger: Pick<Logger, "warn">;
+}
+
+export interface SearchOrder {
+  readonly log: number;
+  readonly dryRun: boolean;
+  readonly force: boolean;
+}
+
+const rangesMax = 10_000;
+const notesMax = 1000;
+/** A seal, a compaction or an eviction may each change a segment while it's read. */
+const triesMax = 8;
+
+export class DamageSearch {
+  readonly order: SearchOrder;
+  /** Never rejects. */
+  readonly ended: Promise<void>;
+  readonly #parts: SearchParts;
+  readonly #lost: LostRange[] = [];
+  readonly #kept: LostRange[] = [];
+  readonly #notes = new Set<string>();
+  readonly #counts = { progress: 0, lostCount: 0, repairedCount: 0 };
+  #end: Pick<DamageReport, "error"> | undefined;
+  #hasChanged = false;
+
+  constructor(parts: SearchParts, order: SearchOrder) {
+    this.#parts = parts;
+    this.order = order;
+    this.ended = this.#run().then(
+      () => {
+        this.#end = {};
+      },
+      (error: unknown) => {
+        this.#end = { error: (error as Error).message };
+      },
+    );
+  }
+
+  get isDone(): boolean {
+    return this.#end !== undefined;
+  }
+
+  report(run: string): DamageReport {
+    const lists = { lost: [...this.#lost], kept: [...this.#kept], notes: [...this.#notes] };
+    return { run, isDone: this.isDone, ...this.#counts, ...lists, ...this.#end };
+  }
+
+  async #run(): Promise<void> {
+    const { replica } = this.#parts;
+    const { log } = this.order;
+    const { segments, endOffset } = replica.logs.stateOf(log);
+    const from = segments[0]?.baseOffset ?? endOffset;
+    for (let offset = from; offset < endOffset; offset = await this.#visit(offset)) {
+      this.#counts.progress = (offset - from) / (endOffset - from);
+    }
+    this.#counts.progress = 1;
+    if (!this.#hasChanged) return;
+    // Until then, a start of the node would still find the damaged files.
+    await replica.checkpoint(true);
+    if (this.#kept.length === 0 && keepsKeys(replica, log))
+      await (await replica.keys.open(log)).purge();
+  }
+
+  /** Deals with the segment that has an offset. @returns The offset at which to go on. */
+  async #visit(offset: number): Promise<number> {
+    const { replica, signal } = this.#parts;
+    const { log } = this.order;
+    for (let tries = 1; ; tries += 1) {
+      signal.throwIfAborted();
+      if (!replica.logs.has(log)) throw unknownLog("The log was deleted.");
+      const { segments, endOffset } = replica.logs.stateOf(log);
+      const ref = segmentWith(segments, offset);
+      if (ref === undefined) return segments[0]?.baseOffset ?? endOffset;
+      if (await this.#try(ref, ref === segments.at(-1))) return ref.endOffset;
+      if (tries === triesMax) throw new Error(`${segmentName(ref)} keeps changing.`);
+    }
+  }
+
+  /** @returns False if the segment has changed, and must be read again. */
+  async #try(ref: SegmentRef, isNewest: boolean): Promise<boolean> {
+    const { replica, logger, signal } = this.#parts;
+    const { log, dryRun, force } = this.order;
+    await replica.logs.at(log).sync();
+    const remains = await remainsOf(this.#parts, ref);
+    signal.throwIfAborted();
+    if (remains === undefined) return true;
+    if (!replica.logs.holds(ref)) return false;
+    // A new object would be a further copy.
+    const now = segmentWith(replica.logs.stateOf(log).segments, ref.baseOffset);
+    if (now?.stored?.name !== ref.stored?.name || now?.isEvicted !== ref.isEvicted) return false;
+    const { gaps, doubts } = remains;
+    if (doubts.length > 0 && !force) {
+      extend(this.#kept, gaps);
+      this.#note(doubts);
+      return true;
+    }
+    const warnings = this.#warningsFor(remains);
+    if (!dryRun) {
+      if (isNewest) await replica.change("cleaning", { type: "seal", log }, Infinity);
+      if (isNewest || !(await replaceWith(this.#parts, remains))) return false;
+      this.#hasChanged = true;
+      const name = replica.logTable.nameOf(log);
+      for (const { from, to } of gaps) logger.warn({ log: name, from, to }, "records-given-up");
+    }
+    extend(this.#lost, gaps);
+    this.#note([...warnings, ...doubts]);
+    this.#counts.lostCount += countIn(gaps);
+    if (gaps.length === 0) this.#counts.repairedCount += 1;
+    return true;
+  }
+
+  #warningsFor({ ref: { log, stored }, gaps }: Remains): string[] {
+    const { cleaning, bucket } = this.#parts.replica;
+    const warnings = cleaning
+      .unfinishedOf(log)
+      .filter(
+        ({ offset, removed }) =>
+          !removed && gaps.some(({ from, to }) => from <= offset && offset < to),
+      )
+      .map(
+        ({ offset }) => `The erasure at offset ${offset} has lost its key. Erase that key again.`,
+      );
+    const oldestMs = bucket.state?.bases[0]?.atMs ?? Infinity;
+    if (gaps.length === 0 || stored === undefined || oldestMs > stored.lastMs) return warnings;
+    const command = "proglog restore --local --until";
+    return [
+      ...warnings,
+      `Until it expires, the backup may still give some lost records to ${command}.`,
+    ];
+  }
+
+  #note(notes: readonly string[]): void {
+    for (const note of notes) if (this.#notes.size < notesMax) this.#notes.add(note);
+  }
+}
+
+/** Adds later ranges to a list, and joins adjacent ones. */
+function extend(list: LostRange[], ranges: readonly LostRange[]): void {
+  for (const { from, to } of ranges) {
+    const last = list.at(-1);
+    if (last?.to === from) list[list.length - 1] = { from: last.from, to };
+    else if (list.length < rangesMax) list.push({ from, to });
+  }
+}

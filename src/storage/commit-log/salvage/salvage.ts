@@ -1,0 +1,127 @@
+/**
+ * Finds what is left of a damaged segment: the frames that are intact in any of its copies.
+ *
+ * All copies have the same frames at the same positions. So each further copy is read only where
+ * the earlier ones have left gaps. The whole segment is in memory.
+ *
+ * Invariant: `batchesAround` gives the same batches for every copy that has all surviving frames,
+ * whatever it has in place of the lost ones. Changing them needs a new disk format (ADR-0063).
+ */
+import { holeOf } from "../../../common/holes.js";
+import type { RecordBatch } from "../../../common/record.js";
+import { isDamage } from "../../damage.js";
+import { frameAlignmentBytes, frameBytesOf, isBodyValid, readHeader } from "../../frame.js";
+import { blockBytes } from "../compressed-file.js";
+import { isFrameOf } from "../segment.js";
+import type { LocatedFrame, Segment, SegmentRef } from "../segment.js";
+import { batchesIn, removedBy } from "../survivors.js";
+
+/** Reads exactly these plain bytes of a copy. @returns undefined if it lacks any of them. */
+export type ReadCopy = (position: number, bytes: number) => Promise<Buffer | undefined>;
+
+/** Adjacent frames of a segment: the offsets `from` to before `to`, and where they are stored. */
+export type Stretch = Readonly<Record<"from" | "to" | "position" | "endPosition", number>>;
+
+/** What a rewrite says about lost records. */
+export interface Loss {
+  /** As `removedBy` takes them. Each run consists of whole frames. */
+  readonly runs: readonly number[];
+  /** The timestamp of a hole at the start of the segment. */
+  readonly firstMs: number;
+}
+
+export function wholeOf({ baseOffset, endOffset, bytes }: SegmentRef): Stretch {
+  return { from: baseOffset, to: endOffset, position: 0, endPosition: bytes };
+}
+
+/** For the `catch` of a `ReadCopy`. */
+export function unlessDamage(error: unknown): undefined {
+  if (!isDamage(error)) throw error;
+  return undefined;
+}
+
+/** Copies the readable bytes of a stretch into `plain`, and leaves the others as they are. */
+export async function readInto(plain: Buffer, read: ReadCopy, stretch: Stretch): Promise<void> {
+  for (let { position } = stretch; position < stretch.endPosition;) {
+    // A compressed file fails every read that touches a damaged block.
+    const bytes = Math.min(stretch.endPosition - position, blockBytes - (position % blockBytes));
+    const block = (await read(position, bytes)) ?? (await readStart(read, position, bytes));
+    block?.copy(plain, position);
+    position += bytes;
+  }
+}
+
+/** The longest readable start of a range in which a copy may end. */
+async function readStart(read: ReadCopy, position: number, tooMany: number): ReturnType<ReadCopy> {
+  let longest = await read(position, 1);
+  for (let high = tooMany; longest !== undefined && longest.length + 1 < high;) {
+    const middle = (longest.length + high) >> 1;
+    const part = await read(position, middle);
+    if (part === undefined) high = middle;
+    else longest = part;
+  }
+  return longest;
+}
+
+/** The intact frames in a stretch, in order. After a damaged header, it searches for the next. */
+export function* intactFrames(
+  ref: SegmentRef,
+  plain: Buffer,
+  stretch = wholeOf(ref),
+): Generator<LocatedFrame, void> {
+  let { from: offset, position } = stretch;
+  let latestMs = 0;
+  while (position < stretch.endPosition) {
+    const header = readHeader(plain, position);
+    const isInPlace =
+      header !== undefined &&
+      isFrameOf(ref, header) &&
+      header.key >= offset &&
+      header.key + header.count <= stretch.to &&
+      header.timestampMs >= latestMs &&
+      position + frameBytesOf(header) <= stretch.endPosition;
+    if (!isInPlace) {
+      position += frameAlignmentBytes;
+      continue;
+    }
+    const bytes = plain.subarray(position, position + frameBytesOf(header));
+    if (isBodyValid(bytes, 0, header)) yield { header, position, bytes };
+    position += bytes.length;
+    offset = header.key + header.count;
+    latestMs = header.timestampMs;
+  }
+}
+
+/** The batches of a segment, with holes in place of lost and of damaged frames. */
+export function* batchesAround(
+  ref: SegmentRef,
+  plain: Buffer,
+  { runs, firstMs }: Loss,
+): Generator<RecordBatch, void> {
+  const isLost = removedBy(ref.baseOffset, runs);
+  let offset = ref.baseOffset;
+  let latestMs = firstMs;
+  for (const frame of intactFrames(ref, plain)) {
+    const { key, count } = frame.header;
+    if (isLost(key, frame.bytes, 0)) continue;
+    if (key > offset) yield holeOf(offset, key - offset, latestMs);
+    for (const batch of batchesIn(frame)) {
+      latestMs = batch.timestampMs;
+      yield batch;
+    }
+    offset = key + count;
+  }
+  if (offset < ref.endOffset) yield holeOf(offset, ref.endOffset - offset, latestMs);
+}
+
+/** As `batchesOfSegment`, for a rewrite that gives up lost records. @throws DiskError */
+export async function* salvagedBatches(
+  segment: Segment,
+  loss: Loss,
+): AsyncGenerator<Iterable<RecordBatch>, void, undefined> {
+  const { ref } = segment;
+  const plain = Buffer.alloc(ref.bytes);
+  const read: ReadCopy = async (...range) => segment.readRaw(...range).catch(unlessDamage);
+  await readInto(plain, read, wholeOf(ref));
+  yield batchesAround(ref, plain, loss);
+}

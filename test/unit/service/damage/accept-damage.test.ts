@@ -1,0 +1,289 @@
+/** Giving up lost records, in simulated clusters. Three records fill a segment. */
+import { PassThrough } from "node:stream";
+
+import { describe, expect, test } from "vitest";
+
+import { runProglog } from "../../../../src/cli/proglog/command-line.js";
+import type { LogSettings } from "../../../../src/common/api/log-description.js";
+import { present } from "../../../../src/common/assert.js";
+import { segmentPath } from "../../../../src/storage/commit-log/segment.js";
+import { startBucketCluster } from "../../../support/bucket-cluster.js";
+import type { BucketClusterOptions } from "../../../support/bucket-cluster.js";
+import { startSource } from "../../agent/offline/bucket/source.js";
+import { surroundingsOf } from "../../cli/proglog/run-with.js";
+import { startWithBucket } from "../bucket/world.js";
+import { coreOf } from "../cleaning/world.js";
+
+const noBucket = { bucket: undefined };
+const alone = { nodes: 1, options: { ...noBucket, repair: "tolerate" } } as const;
+
+/** Eleven records, each with a key of its own. */
+async function start(options: BucketClusterOptions, settings: LogSettings = { keys: true }) {
+  const world = await startWithBucket(settings, options);
+  const { cluster, nodes, id, expected } = world;
+  for (let offset = 0; offset < 11; offset += 1) await world.fill(1, `k${offset}`);
+  await cluster.advance(8000);
+  for (const node of cluster.nodes) await world.run(coreOf(node).replica.checkpoint(true));
+  const refs = world.segments();
+  const refAt = (offset: number) => present(refs[Math.floor(offset / 3)], "it's in the log");
+  const disk = (name = "n1") => present(nodes.get(name), "the node exists").disk;
+  const path = (offset: number): string => segmentPath(refAt(offset));
+  const positionOf = (offset: number): number => ((offset % 3) * refAt(0).bytes) / 3;
+  const restart = async (): Promise<void> => {
+    for (const node of cluster.nodes) await node.restart();
+    await cluster.settle();
+  };
+  return {
+    ...world,
+    disk,
+    path,
+    positionOf,
+    restart,
+    log: cluster.client().log("users"),
+    objectAt: (offset: number): string => world.keyOf(refAt(offset).stored?.name ?? ""),
+    /** A frame's header has 64 bytes. */
+    flip(name: string, offset: number, at = 500): void {
+      disk(name).corrupt(path(offset), positionOf(offset) + at, 1);
+    },
+    async accept(...flags: string[]) {
+      const complaints: string[] = [];
+      const stdout = new PassThrough();
+      const around = surroundingsOf(cluster.client(), complaints, stdout);
+      const code = await runProglog(["logs", "accept-damage", "users", ...flags], around);
+      return { code, printed: String(stdout.read() ?? "").trim(), notes: complaints.join("\n") };
+    },
+    /** All members have the same intact segments with all other records, even after a restart. */
+    async expectWithout(...lost: number[]): Promise<void> {
+      await world.fill(1);
+      await cluster.advance(5000);
+      await restart();
+      await cluster.advance(3000);
+      for (const node of cluster.nodes) {
+        const { logs } = coreOf(node).replica;
+        expect(await world.read(node)).toEqual(expected.filter((_, at) => !lost.includes(at)));
+        expect(logs.stateOf(id).segments).toEqual(world.segments());
+        for (const { baseOffset } of world.segments()) {
+          expect(await world.run(logs.at(id).findDamage(baseOffset))).toBeUndefined();
+        }
+      }
+      expect((await this.accept()).printed).toBe("users: no record is lost");
+    },
+  };
+}
+
+type World = Awaited<ReturnType<typeof start>>;
+
+describe("a single node", () => {
+  test.each<[string, number[], (world: World) => unknown]>([
+    ["a damaged record", [4], (one) => one.flip("n1", 4)],
+    ["a damaged header", [3], (one) => one.flip("n1", 3, 9)],
+    ["a short file", [4, 5], (one) => one.disk().truncateFile(one.path(4), one.positionOf(4) + 3)],
+    ["a missing file", [0, 1, 2], async (one) => one.run(one.disk().remove(one.path(0)))],
+    ["damage in the newest segment", [9], (one) => one.flip("n1", 9, 9)],
+    ["a missing newest segment", [9, 10], async (one) => one.run(one.disk().remove(one.path(9)))],
+  ])("gives up only what %s has cost", async (_, lost, damage) => {
+    const world = await start(alone);
+    await world.cluster.node("n1").stop();
+    await damage(world);
+    await world.restart();
+    const before = world.segments();
+    const text = lost.length > 1 ? `offsets ${lost[0]} to ${lost.at(-1)}` : `offset ${lost[0]}`;
+    expect((await world.accept("--dry-run")).printed).toBe(`users: would give up ${text}`);
+    expect(world.segments()).toEqual(before);
+    expect(await world.accept()).toEqual({ code: 0, printed: `users: gave up ${text}`, notes: "" });
+    await world.expectWithout(...lost);
+  });
+
+  test("gives up a damaged block of a compressed file", async () => {
+    const world = await start({ ...alone, options: { ...alone.options, compress: true } });
+    const isCompressed = () => world.disk().snapshotBytes(world.path(3))?.includes("PLBROTLI");
+    await world.cluster.until(() => isCompressed() === true, { timeoutMs: 3_600_000 });
+    world.flip("n1", 3, 60);
+    expect((await world.accept()).printed).toBe("users: gave up offsets 3 to 5");
+    await world.expectWithout(3, 4, 5);
+  });
+
+  test("goes on with its queues, keys and erasures", async () => {
+    const world = await start(alone, { keys: true, tombstoneMs: 1000 });
+    world.flip("n1", 4);
+    await world.restart();
+    const worked: number[] = [];
+    world.log
+      .queue("mail")
+      .work((job) => void worked.push(job.offset), { onError: () => undefined });
+    await world.erase("k5");
+    await world.cluster.advance(3000);
+    expect(worked).not.toContain(10);
+    expect(await world.erasures()).toMatchObject([{ state: "pending" }]);
+    await expect(world.read()).rejects.toThrow("proglog logs accept-damage");
+    expect(await world.log.stream("k10").last()).toMatchObject({ offset: 10 });
+    await world.accept();
+    await world.untilErased();
+    await world.cluster.until(() => worked.includes(10));
+    expect(await world.filesWith("k5")).toEqual([]);
+    await world.log.stream("k4").append("again", { lastOffset: null });
+  });
+
+  test("names an erasure whose key is lost", async () => {
+    const world = await start(alone);
+    world.flip("n1", 4);
+    await world.erase("k5");
+    await world.restart();
+    world.flip("n1", 11, 70);
+    expect((await world.accept()).notes).toContain("The erasure at offset 11 has lost its key.");
+  });
+});
+
+describe("three members", () => {
+  test("keep each record that one of them has", async () => {
+    const world = await start({ options: noBucket });
+    const [leader = "", second = "", third = ""] = world.cluster.nodes
+      .toSorted((one) => (one === world.cluster.leader() ? -1 : 0))
+      .map(({ name }) => name);
+    world.disk(leader).truncateFile(world.path(3), 0);
+    world.disk(second).truncateFile(world.path(3), world.positionOf(4) + 100);
+    for (const offset of [3, 4]) world.flip(third, offset);
+    expect((await world.accept()).printed).toBe("users: gave up offset 4");
+    await world.expectWithout(4);
+  });
+
+  test.each([
+    ["entries", 0],
+    ["a snapshot", 60],
+  ])("need --force while one is down, which follows by %s", async (_, count) => {
+    const short = { raftLogFileBytes: 16_384, checkpointBytes: 8192, raftLogKeepBytes: 0 };
+    const world = await start({ options: { ...noBucket, ...(count > 0 && short) } });
+    const { nodes } = world.cluster;
+    const down = present(
+      nodes.find((one) => one !== world.cluster.leader()),
+      "one follows",
+    );
+    await down.stop();
+    for (const { name } of nodes) if (name !== down.name) world.flip(name, 3);
+    const refused = await world.accept();
+    expect(refused).toMatchObject({ code: 1, printed: "users: can't read offset 3" });
+    expect(refused.notes).toContain(`The copy on ${down.name} can't be read`);
+    expect(await world.accept("--force")).toMatchObject({ code: 0 });
+    await world.fill(count);
+    await down.restart();
+    await world.expectWithout(3);
+    expect(world.logged("segment-damaged").filter(({ node }) => node === down.name)).toEqual([]);
+    expect(world.logged("snapshot-transfer-ended").length > 0).toBe(count > 0);
+  });
+
+  test("refuse while one of them knows only format 4", async () => {
+    const { cluster } = await startBucketCluster({ options: noBucket, limits: { format: 4 } });
+    const { replica } = coreOf(cluster.leader());
+    for (const member of replica.status().configuration.voters)
+      replica.hearAddress({ ...member, format: 4 });
+    const accepting = cluster.client().cluster.acceptDamage("default");
+    await expect(accepting).rejects.toMatchObject({ code: "unsafe-change" });
+    expect(replica.formats.applied).toBe(4);
+  });
+
+  test("run one search at a time, which ends with the term", async () => {
+    const world = await start({ options: { ...noBucket, repairBytesPerSecond: 100 } });
+    const ask = async (more = {}) => world.call("acceptDamage", { log: "users", ...more });
+    const { run } = await ask();
+    expect(await ask()).toMatchObject({ run, isDone: false });
+    await expect(ask({ force: true })).rejects.toMatchObject({ code: "overloaded" });
+    await world.cluster.advance(16_000);
+    await expect(ask({ run })).rejects.toThrow("was interrupted");
+    const next = await ask({ force: true });
+    await world.restart();
+    await expect(ask({ run: next.run })).rejects.toThrow("was interrupted");
+  });
+});
+
+describe("with a bucket", () => {
+  const evicting = { keys: true, localBytes: 1 };
+
+  test("bad objects cost only their bad records", async () => {
+    const world = await start({}, evicting);
+    world.store.lose(world.objectAt(0));
+    world.store.flip(world.objectAt(4), world.positionOf(4) + 9);
+    // This hits the object's index.
+    world.store.flip(world.objectAt(6), 3 * world.positionOf(1) + 9);
+    expect(await world.cluster.client().cluster.acceptDamage("users")).toMatchObject({
+      lost: [
+        { from: 0, to: 3 },
+        { from: 4, to: 5 },
+      ],
+      repairedCount: 1,
+    });
+    await world.expectWithout(0, 1, 2, 4);
+    const { findings } = await world.cluster.client().cluster.explain();
+    expect(findings.filter(({ severity }) => severity === "error")).toEqual([]);
+  });
+
+  test("an object whose reads fail needs --force, and an outage costs nothing", async () => {
+    const world = await start({ nodes: 1 }, evicting);
+    world.store.onRequest = () => "down";
+    expect(await world.accept("--force")).toMatchObject({ code: 1, printed: "" });
+    world.store.onRequest = ({ operation, keys }) =>
+      operation === "get" && keys[0] === world.objectAt(3) ? "down" : undefined;
+    expect(await world.accept()).toMatchObject({
+      code: 1,
+      printed: "users: can't read offsets 3 to 5",
+    });
+    await world.accept("--force");
+    await world.expectWithout(3, 4, 5);
+  });
+
+  test.each([false, true])("an object repairs a file; compressed: %s", async (compress) => {
+    const world = await start({ nodes: 1, options: { compress } });
+    world.flip("n1", 3, 60);
+    expect((await world.accept()).printed).toContain("repaired 1 of its segments");
+    await world.expectWithout();
+  });
+
+  test.each(["missing", "failing"])(
+    "keys after a %s object work, and others don't guess",
+    async (how) => {
+      const world = await start({ nodes: 1 }, evicting);
+      const key = world.objectAt(3);
+      const object = present(world.store.bytesOf(key), "it's uploaded");
+      if (how === "missing") world.store.lose(key);
+      else world.store.onRequest = ({ keys }) => (keys[0] === key ? "down" : undefined);
+      await world.restart();
+      const later = world.log.stream("k7");
+      await later.append("new", { lastOffset: 7 });
+      await expect(later.append("old", { lastOffset: 7 })).rejects.toMatchObject({
+        code: "key-changed",
+      });
+      expect(await later.last()).toMatchObject({ offset: 11 });
+      const timeoutMs = 8000;
+      await expect(world.log.stream("k1").last({ timeoutMs })).rejects.toThrow();
+      await expect(
+        world.log.stream("k4").append("first", { lastOffset: null, timeoutMs }),
+      ).rejects.toThrow();
+      world.store.onRequest = undefined;
+      world.store.plant(key, object);
+      expect(await world.log.stream("k4").last()).toMatchObject({ offset: 4 });
+      await world.cluster.advance(5000);
+      expect(await world.run(world.disk().list(""))).not.toContain("keys-later");
+    },
+  );
+
+  test("a restore has the same holes", async () => {
+    const source = await startSource({ localBytes: 1 });
+    await source.fill(8);
+    await source.cluster.advance(8000);
+    const segments = () => source.core().replica.logs.stateOf(1).segments;
+    await source.time.wait(source.core().replica.logs.sync());
+    source.store.lose(source.keys("segments/")[0] ?? "");
+    source.nodes.get("n1")?.disk.corrupt(segmentPath({ log: 1, baseOffset: 6 }), 500, 1);
+    // The journal has the newest segment's records.
+    expect(await source.client.cluster.acceptDamage("orders")).toMatchObject({
+      lost: [{ from: 0, to: 3 }],
+      kept: [{ from: 6, to: 7 }],
+    });
+    await source.client.cluster.acceptDamage("orders", { force: true });
+    await source.mark();
+    const heir = await source.revive();
+    expect(await heir.texts()).toEqual(["k 3", "k 4", "k 5", "k 7"]);
+    expect(heir.restored.checkpoint.named?.logs[0]?.state.segments).toMatchObject(
+      segments().map(({ checksum }) => ({ checksum })),
+    );
+  });
+});
