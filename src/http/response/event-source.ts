@@ -15,6 +15,11 @@ import { waitFor } from "../../service/waiting.js";
 
 /** The pause before the log is read again after a temporary error. */
 const pauseMs = 500;
+/**
+ * After this many tries, the stream ends. The node may be outvoted or cut off, and a load balancer
+ * can only choose another one when the event source reconnects.
+ */
+const triesMax = 20;
 
 /** A log, and where a stream of it starts. */
 export interface StreamStart {
@@ -36,7 +41,7 @@ export interface EventSourceRequest extends Omit<StreamRequest, "from"> {
  * that says where the stream starts.
  *
  * @param find Finds the log and the start. Called until it succeeds.
- * @throws ProglogError if the error isn't temporary, or comes after the first record.
+ * @throws ProglogError if the error isn't temporary, lasts, or comes after the first record.
  */
 export async function* eventBatches(
   find: () => Promise<StreamStart>,
@@ -46,7 +51,7 @@ export async function* eventBatches(
   const { signal } = request;
   let start: StreamStart | undefined;
   let hasRecords = false;
-  for (;;) {
+  for (let tries = 1; ; tries += 1) {
     try {
       start ??= await found(find(), clock, signal);
       if (request.isResumed) await checkReached(start, request);
@@ -63,6 +68,7 @@ export async function* eventBatches(
     } catch (thrown) {
       const error = ProglogError.from(thrown);
       if (hasRecords || signal.aborted || !isPassing(error, request)) throw thrown;
+      if (error.retryable && tries >= triesMax) throw thrown;
     }
     await sleep(clock, pauseMs, signal);
   }

@@ -5,7 +5,9 @@ import { describe, expect, onTestFinished, test, vi } from "vitest";
 
 import { systemBudget, systemClock } from "../../../src/common/system.js";
 import { eventBatches } from "../../../src/http/response/event-source.js";
+import { outvoted } from "../../../src/replica/refusals.js";
 import { HandClock, turns } from "../client/hand-clock.js";
+import { manualClock } from "../storage/simulated.js";
 import {
   call,
   eventually,
@@ -324,6 +326,19 @@ describe("an event source", () => {
       expect((await batches.next()).value).toMatchObject({ offset, count: 1 });
       await batches.return();
     }
+  });
+
+  test("is released by a node that keeps failing, so that it can reach another", async () => {
+    const clock = manualClock();
+    const request = { isResumed: false, follow: true, signal: never };
+    const onEnd = vi.fn();
+    const batches = eventBatches(async () => Promise.reject(outvoted()), clock, request);
+    void batches.next().catch(onEnd);
+    while (clock.now() < 60_000) {
+      await new Promise(setImmediate);
+      clock.advance(500);
+    }
+    expect(onEnd.mock.calls).toMatchObject([[{ code: "unavailable" }]]);
   });
 
   test("gets no record twice if reading fails for a moment", async () => {
