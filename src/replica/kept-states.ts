@@ -5,7 +5,7 @@
  * Invariant: a state is taken right after its entry, never while a snapshot is being installed.
  */
 import type { Clock } from "../common/clock.js";
-import type { Lane } from "../common/work-budget.js";
+import type { Lane, Steps } from "../common/work-budget.js";
 import { digestOf } from "../machine/state-digest.js";
 import type { StateDigest } from "../machine/state-digest.js";
 import type { StateMachine } from "../machine/state-machine.js";
@@ -22,7 +22,7 @@ interface Kept {
   askedMs: number;
   /** From its entry on, until somebody wants the digest. */
   state?: Checkpoint | undefined;
-  digest?: Promise<StateDigest>;
+  digest?: Promise<StateDigest | undefined>;
 }
 
 /** Beyond this, the oldest is dropped, and whoever wanted it starts again. */
@@ -62,7 +62,8 @@ export class KeptStates {
   async digestAt(index: number, signal: AbortSignal): Promise<StateDigest | undefined> {
     const kept = this.#kept.get(index);
     if (kept?.state !== undefined) {
-      kept.digest = this.#parts.lane.run(digestOf(kept.state), signal);
+      const steps = whileWanted(digestOf(kept.state), () => this.#kept.get(index) === kept);
+      kept.digest = this.#parts.lane.run(steps, signal);
       kept.state = undefined;
     }
     return kept?.digest;
@@ -74,4 +75,14 @@ export class KeptStates {
       if (this.#parts.clock.now() - askedMs > keptMs) this.#kept.delete(index);
     }
   }
+}
+
+/** Abandoned work would pile up on a slow node, and delay each later comparison further. */
+function* whileWanted<T>(steps: Steps<T>, isWanted: () => boolean): Steps<T | undefined> {
+  while (isWanted()) {
+    const step = steps.next();
+    if (step.done === true) return step.value;
+    yield step.value;
+  }
+  return undefined;
 }

@@ -33,8 +33,10 @@ const triesMax = 8;
 const pauseMs = 200;
 /** The load has ended if nobody applies an entry for this long. */
 const quietMs = 1000;
-/** A member that needs longer to reach the entry and work out its checksums is left out. */
-const timeoutMs = 30_000;
+/** A member that needs longer to reach the entry is left out. */
+const reachMs = 30_000;
+/** The checksums of full tables take seconds of processor time, and a busy node has little. */
+const workMs = 5 * 60_000;
 
 /** @returns undefined if fewer than two members have given their checksums. */
 export async function survey(
@@ -75,6 +77,8 @@ async function collect(
     if (furthestOf(answers) > progress.index)
       progress = { index: furthestOf(answers), atMs: nowMs };
     const isOutOfReach = progress.index < index && nowMs - progress.atMs > quietMs;
+    const reached = answers.filter((one) => !one.hasPassed && one.appliedIndex >= index);
+    const timeoutMs = reached.length > ready.length ? workMs : reachMs;
     if (ready.length === members.length || isOutOfReach || nowMs - startMs > timeoutMs)
       return ready;
   }
