@@ -54,6 +54,8 @@ export class Comparing {
   #outvoted: Difference | undefined;
   #isSaved: boolean;
   #found: Difference | undefined;
+  /** The members that were outvoted when they last took part. */
+  readonly #stoppedIds = new Set<string>();
   /** The last comparison that included this node. */
   #compared: { readonly index: number; readonly atMs: number };
   /** True if this node must make a comparison, whatever others do. */
@@ -96,12 +98,17 @@ export class Comparing {
     return !this.#isWanted && this.difference === undefined;
   }
 
+  /** True if this node knows of a difference, or of a member that has stopped because of one. */
+  get #isWatching(): boolean {
+    return this.difference !== undefined || [...this.#stoppedIds].some((id) => this.#isMember(id));
+  }
+
   /** Answers another member. */
   async answer(request: StateRequest): Promise<StateAnswer> {
     if (request.isAlarm) this.#hurry();
     const answer = await this.#answer(request);
     // A node that knows of a difference has to find out for itself whether that has ended.
-    if ("logs" in answer.tables && !answer.isAlarmed) this.#noteCompared(request.index);
+    if ("logs" in answer.tables && !this.#isWatching) this.#noteCompared(request.index);
     return answer;
   }
 
@@ -164,7 +171,7 @@ export class Comparing {
     const { index, atMs } = this.#compared;
     // The leader comes first, so that one comparison usually serves all.
     const waitMs = replica.isLeader ? intervalMs : 1.5 * intervalMs;
-    const isOpen = replica.appliedIndex > index || this.difference !== undefined;
+    const isOpen = replica.appliedIndex > index || this.#isWatching;
     return isOpen && clock.now() - atMs >= waitMs;
   }
 
@@ -213,7 +220,9 @@ export class Comparing {
     const difference = await this.#differenceIn({ index, answers });
     const outvoted = new Set(difference && outvotedIn(difference).map(({ id }) => id));
     for (const { id, isOutvoted } of answers) {
-      if (id !== own) replica.noteOutvoted(id, isOutvoted || outvoted.has(id));
+      if (isOutvoted || outvoted.has(id)) this.#stoppedIds.add(id);
+      else this.#stoppedIds.delete(id);
+      if (id !== own) replica.noteOutvoted(id, this.#stoppedIds.has(id));
     }
     if (difference === undefined) {
       // A difference doesn't end just because one of its sides is down.

@@ -8,6 +8,7 @@ import { present } from "../../../src/common/assert.js";
 import { ProglogError } from "../../../src/common/errors.js";
 import type { CursorTable } from "../../../src/machine/cursor-table.js";
 import type { LogTable } from "../../../src/machine/log-table.js";
+import type { Disk } from "../../../src/storage/disk/disk.js";
 import { TestCluster } from "../../../src/testing/index.js";
 import type { TestNode } from "../../../src/testing/index.js";
 import { insidesOf } from "../../../src/testing/insides.js";
@@ -17,10 +18,11 @@ const coreOf = (node: TestNode | undefined): NodeCore => present(node?.life, "it
 
 async function start(nodes = 3, intervalMs = compareMs) {
   const options = { nodes };
-  insidesOf.set(options, () => (parts) => ({
-    ...parts,
-    limits: { ...parts.limits, compareMs: intervalMs },
-  }));
+  const disks = new Map<string, Disk>();
+  insidesOf.set(options, () => (parts) => {
+    disks.set(parts.directory.identity.nodeId, parts.directory.disk);
+    return { ...parts, limits: { ...parts.limits, compareMs: intervalMs } };
+  });
   const cluster = await TestCluster.start(options);
   onTestFinished(async () => cluster.close());
   const client = cluster.client();
@@ -35,6 +37,7 @@ async function start(nodes = 3, intervalMs = compareMs) {
   };
   return {
     cluster,
+    disks,
     orders,
     run,
     leader: present(cluster.leader(), "a node leads"),
@@ -112,6 +115,25 @@ test("an outvoted member with the longest log passes it on, and then hands over"
   await cluster.node("n3").restart();
   expect((await orders.produce("next")).offset).toBe(3);
   expect(cluster.leader()?.name).toBe("n3");
+});
+
+test("a member that is kept after its difference has ended can lead again", async () => {
+  const { cluster, disks, leader, follower, compare, stopped, run } = await start();
+  const { id = "" } = follower.life?.self ?? {};
+  for (const nodes of [[follower], cluster.nodes]) {
+    for (const { replica } of nodes.map(coreOf)) {
+      (replica.logTable as LogTable).apply({ change: [{ log: 1, retentionMs: 1e9 }] });
+    }
+    await compare();
+    expect(stopped()).toEqual([follower.name]);
+  }
+  await run(present(disks.get(id), "it has a disk").remove("outvoted.json"));
+  await follower.restart();
+  cluster.network({});
+  await cluster.advance(3 * compareMs);
+  await run(coreOf(leader).replica.transfer(id));
+  await cluster.until(() => cluster.leader() === follower);
+  expect(stopped()).toEqual([]);
 });
 
 test("no snapshot replaces the state of an outvoted member", async () => {
