@@ -9,6 +9,8 @@ import type { Clock } from "../../common/clock.js";
 import { parseJson } from "../../common/text/parse-json.js";
 import type { Configuration, Member } from "../../raft/index.js";
 import { parseConfiguration } from "../../replica/entry-frame.js";
+import { loadOutvoted } from "../../service/comparing/outvoted-file.js";
+import type { OwnDirectory } from "../../service/comparing/outvoted-file.js";
 import { emptyCheckpoint } from "../../storage/checkpoint/checkpoint.js";
 import { DamageError } from "../../storage/damage.js";
 import type { Disk } from "../../storage/disk/disk.js";
@@ -47,6 +49,8 @@ export interface Survey extends Reach {
   readonly voters: readonly Member[];
   readonly learners: readonly Member[];
   readonly damage: readonly Fault[];
+  /** Only if the node has stopped serving, because most members had another state. */
+  readonly isOutvoted?: true | undefined;
   /** An entry that the recovery would fail to apply. The offsets are those before it. */
   readonly badEntry?: BadEntry | undefined;
   /** Only with `--before-entry`, if the node has that entry. The offsets are those before it. */
@@ -124,9 +128,14 @@ export async function surveyOf(
     voters,
     learners,
     damage,
+    ...(await outvotedOf({ disk, identity })),
     badEntry,
     dropped,
   };
+}
+
+async function outvotedOf(directory: OwnDirectory): Promise<Pick<Survey, "isOutvoted">> {
+  return (await loadOutvoted(directory)) === undefined ? {} : { isOutvoted: true };
 }
 
 function placeIn(
@@ -143,7 +152,7 @@ function placeIn(
 
 /** The comparison of several directories. */
 export interface Comparison {
-  /** The most complete Raft log first. Among equal ones, an undamaged directory comes first. */
+  /** The most complete Raft log first. Among equal ones, damaged and outvoted nodes come last. */
   readonly order: readonly Survey[];
   /** The directory to recover; undefined if none was surveyed. */
   readonly best: Survey | undefined;
@@ -167,6 +176,7 @@ export function compare(surveys: readonly Survey[]): Comparison {
       b.lastTerm - a.lastTerm ||
       b.lastIndex - a.lastIndex ||
       a.damage.length - b.damage.length ||
+      Number(a.isOutvoted === true) - Number(b.isOutvoted === true) ||
       b.commitIndex - a.commitIndex,
   );
   const [best] = order;

@@ -94,6 +94,12 @@ export function verdictLines({ best, missing, isComplete }: Comparison): string[
   const lines = [
     `Recover ${best.name ?? best.nodeId}. It has the most complete log of these nodes.`,
   ];
+  if (best.isOutvoted === true) {
+    lines.push(
+      "But it was outvoted: most members had another state, and the new cluster would get this one.",
+      "First decide which side is right. See docs/operate/damage.md#members-differ",
+    );
+  }
   if (best.badEntry !== undefined) return [...lines, ...badEntryLines(best.badEntry)];
   const { dropped } = best;
   if (isComplete && dropped === undefined) {

@@ -17,8 +17,11 @@ import {
 } from "../../../../src/agent/offline/survivors.js";
 import type { Survey } from "../../../../src/agent/offline/survivors.js";
 import { nodeOptions } from "../../../../src/agent/options/options.js";
+import { verdictLines } from "../../../../src/cli/proglog-node/recover-lines.js";
+import { present } from "../../../../src/common/assert.js";
 import { decodeBatch, encodeRecords } from "../../../../src/common/record.js";
 import { encodeCommand } from "../../../../src/machine/command.js";
+import { saveOutvoted } from "../../../../src/service/comparing/outvoted-file.js";
 import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
 import { DamageError } from "../../../../src/storage/damage.js";
 import { DiskError, readWholeFile, writeAll } from "../../../../src/storage/disk/disk.js";
@@ -443,6 +446,21 @@ describe("a survey", () => {
     expect(isFurther(survey("b", 3, 4), survey("a", 2, 90))).toBe(true);
     expect(isFurther(survey("b", 3, 4), survey("c", 3, 4))).toBe(false);
     expect(isFurther(survey("a", 2, 90), survey("b", 3, 4))).toBe(false);
+  });
+
+  test("warns of an outvoted member, and prefers another with the same Raft log", async () => {
+    const disk = await survivor();
+    const identity = present(await readIdentity(disk), "it has an identity");
+    const checkpoint = await new SimulatedCheckpoints(disk).load();
+    const inspection = { held: { identity, checkpoint, raft: undefined }, faults: [], lines: [] };
+    const look = async (): Promise<Survey> =>
+      present(await surveyOf("/a", { disk, clock: manualClock() }, inspection), "it's a node's");
+    const plain = await look();
+    await saveOutvoted({ disk, identity }, { index: 1, parts: [], sides: [], verdict: "outvoted" });
+    const outvoted = await look();
+    expect(compare([outvoted, plain]).best).toBe(plain);
+    expect(verdictLines(compare([outvoted])).join()).toContain("was outvoted");
+    expect(verdictLines(compare([plain])).join()).not.toContain("outvoted");
   });
 
   test("prefers an undamaged directory among those with the same Raft log", () => {
