@@ -1,7 +1,7 @@
 /** The families of runs. A family says which features a run has, and its seed decides the rest. */
 import { SeededRandom } from "../../src/testing/seeded-random.js";
 import { withBadDay } from "./bad-day.js";
-import { withBucket } from "./bucket/plan.js";
+import { withBucket, withMishap } from "./bucket/plan.js";
 import { withKafka } from "./model/kafka/plan.js";
 import { modelPlan } from "./model/plan.js";
 import { withControls, withQueues } from "./model/queues/plan.js";
@@ -9,6 +9,7 @@ import { withRemoval } from "./model/removal/plan.js";
 import { withSchedules } from "./model/schedules/plan.js";
 import { basePlan, departureClasses, spoilingClasses } from "./plan.js";
 import type { FaultClass, Plan } from "./plan.js";
+import { withSmallDisks } from "./room/plan.js";
 import { withSuccessions } from "./succession/plan.js";
 
 interface Family {
@@ -45,6 +46,8 @@ const families = {
   removal: ofModel(9_000_000, removalPlan),
   bucket: ofModel(9_010_000, (plan, random) => withBucket(anyFeatures(plan, random))),
   restore: ofModel(10_000_000, restorePlan, 4000),
+  room: ofModel(11_000_000, (plan) => withSmallDisks(withRemoval(plan)), 6000),
+  backup: ofModel(12_000_000, (plan, random) => withMishap(anyFeatures(plan, random)), 2000),
 } satisfies Record<string, Family>;
 
 export type FamilyName = keyof typeof families;

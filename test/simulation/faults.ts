@@ -81,7 +81,7 @@ export class Faults {
     rates.clear();
     for (const node of nodes) {
       node.disk.onCall = undefined;
-      node.disk.capacityBytes = Number.MAX_SAFE_INTEGER;
+      node.disk.capacityBytes = this.#world.diskBytes;
       node.process?.setRate(1);
       if (node.isPaused) node.resume();
     }
@@ -520,6 +520,7 @@ export class Faults {
    * damaged, or if it was removed and still has the disk of the old member.
    */
   look(node: SimulatedNode): void {
+    this.#giveUpIfTooSmall(node);
     if (node.life === undefined && !this.#damaged.has(node)) {
       if (!node.isRunning) this.startNode(node);
       return;
@@ -548,7 +549,17 @@ export class Faults {
     this.renew(node);
   }
 
-  /** Nodes that can't start because their disks are damaged. */
+  /** The manual's way out for a member that has no room for a snapshot beside its old records. */
+  #giveUpIfTooSmall(node: SimulatedNode): void {
+    if (node.disk.capacityBytes !== this.#world.plan.diskBytes || this.#damaged.has(node)) return;
+    const obstacle = node.life?.core.catchUp.obstacle;
+    if (obstacle?.includes("needs a snapshot") !== true) return;
+    this.#world.note(node.name, "given up", obstacle);
+    this.#world.count("members replaced for a snapshot");
+    this.#damaged.add(node);
+  }
+
+  /** Nodes that an operator must replace, mostly because their disks are damaged. */
   readonly #damaged = new Set<SimulatedNode>();
 
   /**
@@ -611,10 +622,11 @@ export class Faults {
 
   #fill(node: SimulatedNode): void {
     const used = node.disk.fileSystem.usedBytes();
-    node.disk.capacityBytes = used + this.#random.pick([0, 4096, 40_000, 100_000]);
+    const left = this.#random.pick([0, 4096, 40_000, 100_000]);
+    node.disk.capacityBytes = Math.min(used + left, this.#world.diskBytes);
     this.#world.inject("full-disk", node.name, `${String(node.disk.roomBytes())} bytes left`);
     this.#later(this.#random.exponential(3000), () => {
-      node.disk.capacityBytes = Number.MAX_SAFE_INTEGER;
+      node.disk.capacityBytes = this.#world.diskBytes;
       this.#world.note(node.name, "heal", "disk has space");
     });
   }

@@ -110,6 +110,8 @@ export interface Plan {
   readonly programs: readonly ProgramKind[];
   /** Only some families have these (families.ts). */
   readonly model?: ModelPlan;
+  /** The size of every disk. */
+  readonly diskBytes?: number;
   readonly badDay?: BadDay;
   readonly bucket?: BucketPlan;
   /** How each cluster after the first one is founded. */

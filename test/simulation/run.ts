@@ -28,6 +28,7 @@ import type { SeedRun } from "./families.js";
 import type { Plan } from "./plan.js";
 import { SimulatedProgram } from "./programs/programs.js";
 import { Recording } from "./recording.js";
+import { ExtraRoom } from "./room/extra-room.js";
 import type { Way } from "./succession/plan.js";
 import { Succession } from "./succession/succession.js";
 import type { TraceEvent } from "./trace.js";
@@ -92,6 +93,7 @@ class Run {
   #faults: Faults;
   #lastFaultyStep: number;
   readonly #damages: Damages;
+  readonly #extraRoom: ExtraRoom;
   readonly #recording: Recording | undefined;
   readonly #writers: SimulatedClient[] = [];
   readonly #readers: SimulatedClient[] = [];
@@ -111,6 +113,7 @@ class Run {
     this.#world = new World(plan, new Trace(options.keepEvents ?? 300));
     this.#invariants = new Invariants(this.#world);
     this.#logInvariants = new LogInvariants(this.#world);
+    this.#extraRoom = new ExtraRoom(this.#world);
     this.#recording = options.isRecorded === true ? new Recording(this.#world) : undefined;
     const isOver = (): boolean => this.#isFaultyPhaseOver;
     this.#faults = new Faults(this.#world, isOver);
@@ -184,6 +187,7 @@ class Run {
     try {
       this.#startNodes();
       this.#startClients();
+      if (this.#world.plan.diskBytes !== undefined) await this.#fillDisks();
       if (this.#model === undefined) this.#startFaults();
       else this.#startModel(this.#model);
       await this.#advance(() => this.#isFaultyPhaseOver);
@@ -208,6 +212,15 @@ class Run {
         node.start();
       });
     }
+  }
+
+  /** This takes many steps, which don't count as steps with faults. */
+  async #fillDisks(): Promise<void> {
+    const { network, plan, simulation } = this.#world;
+    network.faults = { ...plan.link, lossRate: 0, duplicateRate: 0, longDelayRate: 0 };
+    if (this.#model) await this.#await(this.#model.fill(), () => "The records don't fit.");
+    network.faults = plan.link;
+    this.#lastFaultyStep += simulation.stepCount;
   }
 
   #startFaults(): void {
@@ -338,6 +351,7 @@ class Run {
       if (node !== undefined) {
         this.#invariants.check(node);
         this.#logInvariants.check(node);
+        this.#extraRoom.check(node);
         this.#world.wallClocks.look(node);
       }
       if (this.#world.failures.length > 0) this.#faults.tend();
@@ -373,6 +387,10 @@ class Run {
     const { bucket, plan } = this.#world;
     if (bucket !== undefined) await this.#awaitBucket(bucket, bucket.finish());
     await this.#judge();
+    if (plan.diskBytes !== undefined) this.#world.count("clusters at rest on small disks");
+    if (bucket !== undefined && plan.bucket?.mishap !== undefined) {
+      await this.#awaitBucket(bucket, bucket.suffer(plan.bucket.mishap));
+    }
     if (bucket === undefined || plan.bucket?.hasRecovery !== true) return;
     await this.#settle("come to rest for a recovery");
     // No operator starts the nodes again.

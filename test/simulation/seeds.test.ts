@@ -46,18 +46,20 @@ function diverse(runs: readonly SeedRun[], count: number): SeedRun[] {
 // One test and one process, because a process takes twice as long for its first ten runs.
 test("seeds with all faults, features and tiny limits pass", async () => {
   const runs = [
-    ...diverse(first(200, "core"), 48),
+    ...diverse(first(200, "core"), 45),
     ...diverse(first(40, "damage"), 14),
     ...diverse(first(30, "logs"), 8),
-    ...first(18, "model"),
+    ...first(15, "model"),
     ...first(10, "queues"),
     ...first(8, "kafka"),
     ...first(8, "bad-day"),
     ...first(2, "bad-kafka"),
     ...first(4, "schedules"),
-    ...first(14, "removal"),
-    ...first(8, "bucket"),
+    ...first(9, "removal"),
+    ...first(5, "bucket"),
     ...first(10, "restore"),
+    runOf("room", 4),
+    ...first(3, "backup"),
   ];
   const failures: string[] = [];
   const summary = await runMany(runs, { jobs: 1 }, ({ failure }) => {

@@ -117,6 +117,11 @@ export class World {
     for (let at = 1; at <= plan.nodeCount; at += 1) this.#addNode(`n${String(at)}`);
   }
 
+  /** The size of a disk that no fault has filled. */
+  get diskBytes(): number {
+    return this.plan.diskBytes ?? Number.MAX_SAFE_INTEGER;
+  }
+
   get hasNamedLogs(): boolean {
     return this.namedLogs.size > 0 || this.plan.model !== undefined;
   }
@@ -183,6 +188,7 @@ export class World {
         this.simulation.schedule(delayMs, run, owner);
       },
       latencyMsMax: this.plan.diskLatencyMsMax,
+      capacityBytes: this.diskBytes,
     });
   }
 
@@ -239,6 +245,7 @@ export class World {
           );
         }
         this.checkEvent(name, event, text);
+        if (event === "disk-space" && text.includes("true")) this.count("disks that ran low");
         if (event === "damaged-not-wiped") this.unwiped.add(name);
         if (event === "segment-repaired") this.repairedCount += 1;
       };

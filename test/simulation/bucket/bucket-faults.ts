@@ -20,6 +20,8 @@ export class BucketFaults {
   lastLateMs = 0;
   /** The keys of uploads that were delayed, or that came from a deposed leader. */
   readonly strays = new Set<string>();
+  /** The nodes that can't reach the bucket, even after the other faults. */
+  readonly barred = new Set<string>();
   readonly #world: World;
   readonly #plan: BucketPlan;
   readonly #site: Site;
@@ -33,7 +35,7 @@ export class BucketFaults {
     this.#plan = plan;
     this.#site = site;
     this.#random = new SeededRandom(world.plan.seed, "bucket faults");
-    site.store.onRequest = (request) => this.#verdictOf(request);
+    site.store.onRequest = (request) => site.lastingFault(request) ?? this.#verdictOf(request);
   }
 
   start(isOver: () => boolean): void {
@@ -67,6 +69,7 @@ export class BucketFaults {
   #verdictOf({ caller, operation, keys }: BucketRequest): BucketVerdict {
     const world = this.#world;
     const random = this.#random;
+    if (this.barred.has(caller)) return "down";
     if (!world.nodes.some(({ name }) => name === caller)) {
       if (!random.chance(Math.min(guestFaultRate, this.#plan.faultRate))) return "ok";
       return random.pick(["down", "lost-answer"] as const);

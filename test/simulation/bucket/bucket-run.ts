@@ -14,16 +14,24 @@ import type { Ledger } from "../model/ledger.js";
 import type { World } from "../world.js";
 import { BucketFaults } from "./bucket-faults.js";
 import { ClusterObjects } from "./cluster-objects.js";
+import { Copy } from "./copy.js";
+import { decay } from "./decay.js";
 import { Heir } from "./heir.js";
 import type { HeirParts } from "./heir.js";
-import type { BucketPlan } from "./plan.js";
+import type { BucketPlan, Mishap } from "./plan.js";
 import { Restores } from "./restores.js";
-import type { Source } from "./restores.js";
+import type { StillSource } from "./restores.js";
 import { Site } from "./site.js";
 
 /** As it is before any run watches it. */
 const plainApply = Reflect.get(StateMachine.prototype, "apply");
 const lookMs = 100;
+
+interface ReadBack {
+  /** It began after this entry. */
+  readonly index: number;
+  readonly isWhole: boolean;
+}
 
 export class BucketRun {
   readonly site: Site;
@@ -32,6 +40,8 @@ export class BucketRun {
   objects: ClusterObjects;
   /** Describes what the run is waiting for. */
   awaited = "";
+  /** In runs with decay, each with the bucket at its end. */
+  readonly readBacks: (ReadBack & { readonly source: StillSource })[] = [];
   readonly #world: World;
   readonly #plan: BucketPlan;
   readonly #random: SeededRandom;
@@ -39,8 +49,9 @@ export class BucketRun {
   readonly #restores: Restores;
   readonly #clusters: ClusterObjects[];
   /** The objects that would be left if all nodes had been destroyed at a random entry. */
-  #remains: Source | undefined;
+  #remains: StillSource | undefined;
   #remainsCount = 0;
+  #copy: Copy | undefined;
   #isFaulty = (): boolean => false;
 
   constructor(world: World, plan: BucketPlan, ledger: Ledger) {
@@ -75,6 +86,7 @@ export class BucketRun {
         nodes.some(({ life }) => life?.core.replica.bucket === machine.bucket),
       );
       const applied = (cluster === this.objects ? watched : plainApply).call(machine, input);
+      this.#copy?.note(machine);
       if (cluster === undefined || input.index <= cluster.state.appliedIndex) return applied;
       cluster.note(machine.capture());
       if (cluster === this.objects) this.#note(input);
@@ -96,7 +108,7 @@ export class BucketRun {
     if (!this.#isFaulty() || (state.bucket?.bases.length ?? 0) === 0) return;
     this.#remainsCount += 1;
     if (this.#random.chance(1 / this.#remainsCount)) {
-      this.#remains = { site: this.site.copy(), state };
+      this.#remains = this.copyOfBucket();
     }
   }
 
@@ -114,15 +126,38 @@ export class BucketRun {
   noteEvent(event: string, fields: object): void {
     if (/^(bucket|backup)-|^segment-(uploaded|evicted)/.test(event)) this.#world.count(event);
     if (event === "backup-uploaded") this.objects.noteUpload((fields as { index: number }).index);
-    if (event === "bucket-forked" || event === "bucket-object-missing") {
+    if (event === "backup-read-back" && this.#plan.mishap === "decay") {
+      this.readBacks.push({ ...(fields as ReadBack), source: this.copyOfBucket() });
+    }
+    const { object = "" } = fields as { object?: string };
+    const isDecayed = this.site.decayed.has(`${this.objects.clusterId}/${object}`);
+    const isWrong =
+      event === "bucket-forked"
+        ? this.#copy === undefined
+        : event === "bucket-object-missing" && !isDecayed;
+    if (isWrong) {
       this.#world.fail("bucket", `a node wrongly reports ${event} ${JSON.stringify(fields)}`);
     }
+  }
+
+  copyOfBucket(): StillSource {
+    const { state, uploadedIndex } = this.objects;
+    return { site: this.site.copy(), state, uploadedIndex };
+  }
+
+  /** Call this after all other checks, because records may be lost. */
+  async suffer(mishap: Mishap): Promise<void> {
+    this.awaited = `the ${mishap} doesn't end`;
+    if (mishap === "decay") return decay(this.#world, this, this.#restores);
+    this.#copy = new Copy(this.#world, this, this.#restores);
+    await this.#copy.run();
   }
 
   /** Call this once the healed cluster serves. */
   async finish(): Promise<void> {
     await sleep(this.#clock, this.faults.lastLateMs - this.#world.simulation.nowMs);
     await this.#tidy(this.objects);
+    if (this.#plan.mishap !== undefined) return;
     if (this.#remains !== undefined) await this.#restoreRemains(this.#remains);
     if (this.#world.plan.options.backupKeepMs === 0) return;
     if (this.#plan.hasTwin || this.#remains === undefined) await this.#restoreBeside();
@@ -131,8 +166,9 @@ export class BucketRun {
   /** Waits until a cluster has done its work, and has deleted all that it doesn't need now. */
   async #tidy(objects: ClusterObjects): Promise<void> {
     const { appliedIndex } = objects.state;
-    // With wrong clocks, an object may be retired for hours.
-    const keepsRetired = !this.#world.wallClocks.areTrusted;
+    // With wrong clocks, an object may be retired for hours. Before a mishap, the backup is kept
+    // for longer than the run takes.
+    const keepsRetired = !this.#world.wallClocks.areTrusted || this.#plan.mishap !== undefined;
     const unneeded = new Set(objects.unneeded(keepsRetired));
     for (;;) {
       const orphan = objects.unneeded(keepsRetired).find((name) => unneeded.has(name));
@@ -143,13 +179,14 @@ export class BucketRun {
     }
   }
 
-  async #restoreRemains(source: Source): Promise<void> {
+  async #restoreRemains(source: StillSource): Promise<void> {
     const { site, state } = source;
     const random = this.#random;
     this.awaited = "a restore doesn't end";
     const own = site.store.keys(`${state.clusterId}/`);
     const whole = await this.#restores.restore(source, undefined);
     if (random.chance(0.2)) site.spoil(random.pick(own), random.pick(["flip", "flip", "lose"]));
+    await this.#restores.checkAndProve(source);
     const early = await this.#restores.restore(source, this.#restores.anyTime(source));
     const founded = early ?? whole;
     if (founded === undefined || random.chance(0.5)) return;

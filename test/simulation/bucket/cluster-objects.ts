@@ -42,10 +42,12 @@ export class ClusterObjects {
     return base === undefined ? 0 : reachOf(this.#names(), base.index);
   }
 
-  /** The names of the objects that the cluster has. */
+  /** The names of the objects that the cluster has, or would have without decay. */
   #names(): string[] {
     const prefix = `${this.clusterId}/`;
-    const names = this.#site.store.keys(prefix).map((key) => key.slice(prefix.length));
+    const { store, decayed } = this.#site;
+    const keys = [...new Set([...store.keys(prefix), ...decayed.keys()])].sort();
+    const names = keys.map((key) => key.slice(prefix.length));
     return names.filter((name) => name.includes("/"));
   }
 
@@ -65,6 +67,8 @@ export class ClusterObjects {
   }
 
   #checkEvicted(name: string): void {
+    // Decay may come after the leader has read the object.
+    if (this.#site.decayed.has(`${this.clusterId}/${name}`)) return;
     const what = `entry ${this.state.appliedIndex} leaves a segment only in ${name}`;
     this.#world.fail("needed-object", `${what}, which is damaged or lost`);
   }
@@ -117,7 +121,8 @@ export class ClusterObjects {
   #isWhole(base: BaseRow, names: readonly string[]): boolean {
     const folder = baseFolderOf(base);
     if (!names.includes(`${folder}end`)) return false;
-    const end = this.#site.store.read(`${this.clusterId}/${folder}end`);
+    const key = `${this.clusterId}/${folder}end`;
+    const end = this.#site.decayed.get(key) ?? this.#site.store.read(key);
     const { partCount } = JSON.parse(end.toString("utf8", 0, end.length - 4)) as {
       partCount: number;
     };

@@ -22,7 +22,12 @@ export interface BucketPlan {
   readonly hasRecovery: boolean;
   /** Whether the first read of each rewritten segment is slow, even after the other faults. */
   readonly slowsRewrites: boolean;
+  /** What happens to the bucket at the end of the run. */
+  readonly mishap?: Mishap;
 }
+
+/** See decay.ts and copy.ts. */
+export type Mishap = "decay" | "copy";
 
 export const bucketAddress = "s3://simulated/proglog";
 
@@ -76,5 +81,28 @@ export function withBucket(plan: Plan): Plan {
     model: { ...plan.model, limits: modelLimits, ...(rarely && { removal: rarely }) },
     options: { ...plan.options, ...options },
     limits: { ...nodeLimits, bucket: limits },
+  };
+}
+
+/** Adds a bucket that decays in the end, or that a copy of the cluster uses too. */
+export function withMishap(given: Plan): Plan {
+  const { bucket, options, limits, ...plan } = withBucket(given);
+  if (bucket === undefined) return given;
+  const random = new SeededRandom(plan.seed, "mishap");
+  const mishap = options.backupKeepMs === 0 || random.chance(0.3) ? "copy" : "decay";
+  const reading = {
+    readBackPauseMs: random.pick([1, 20]),
+    checkBytes: random.pick([1500, 1 << 20]),
+  };
+  // With rare bases, damage isn't made harmless before anybody could find it.
+  const bases = random.chance(0.7) && { baseMs: 60_000, baseBytes: 1 << 30 };
+  // An erasure isn't done until the backup has expired.
+  const isLong = options.backupKeepMs > 0 && plan.model?.removal === undefined;
+  return {
+    ...plan,
+    healsQuorumFirst: false,
+    bucket: { ...bucket, mishap, hasTwin: false, hasRecovery: false },
+    options: { ...options, logsMax: 1000, ...(isLong && { backupKeepMs: 60_000 }) },
+    limits: { ...limits, bucket: { ...limits.bucket, ...reading, ...bases } },
   };
 }

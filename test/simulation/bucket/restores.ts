@@ -4,7 +4,10 @@
  * about an object that was spoiled, or deleted meanwhile.
  */
 import { UnreachableTime } from "../../../src/agent/offline/bucket/backup-catalog.js";
+import { BucketCalls } from "../../../src/agent/offline/bucket/bucket-calls.js";
+import { checkBucket } from "../../../src/agent/offline/bucket/check-bucket.js";
 import { restoreFromBucket } from "../../../src/agent/offline/bucket/restore-from-bucket.js";
+import type { RestoredFromBucket } from "../../../src/agent/offline/bucket/restore-from-bucket.js";
 import { recover } from "../../../src/agent/offline/recover.js";
 import { isLocal } from "../../../src/storage/checkpoint/checkpoint.js";
 import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.js";
@@ -13,7 +16,9 @@ import { baseName } from "../../../src/storage/bucket/objects.js";
 import type { BaseId } from "../../../src/storage/bucket/objects.js";
 import { SeededRandom } from "../../../src/testing/seeded-random.js";
 import { SimulatedCheckpoints } from "../../../src/testing/simulated/checkpoints.js";
+import type { SimulatedDisk } from "../../../src/testing/simulated/disk.js";
 import type { SimulatedNode } from "../../../src/testing/simulated/node.js";
+import { SimulatedProcess } from "../../../src/testing/simulated/process.js";
 import { wholeBytes } from "../durable-image.js";
 import type { Ledger } from "../model/ledger.js";
 import { toolOn } from "../succession/offline-tool.js";
@@ -35,6 +40,12 @@ export interface Past {
 export interface Source {
   readonly site: Site;
   readonly state: Checkpoint;
+}
+
+/** A copy of the bucket, which no cluster changes. */
+export interface StillSource extends Source {
+  /** The last entry that a leader had reported as uploaded. */
+  readonly uploadedIndex: number;
 }
 
 /** The entry that a restore has to reach, by the newest kept base that is old enough. */
@@ -77,16 +88,7 @@ export class Restores {
     const what = `a restore until ${untilMs ?? "the end"} after entry ${state.appliedIndex}`;
     world.note("", "restore", `${what}: ${JSON.stringify([goal, state.bucket])}`);
     const removedCount = site.removed.length;
-    const disk = world.newDisk();
-    const tool = toolOn(world, disk, this.#random);
-    const result = await restoreFromBucket({
-      ...tool,
-      bucket: site.view("restore", tool.clock),
-      clusterId: state.clusterId,
-      untilMs,
-      nodeName: "restored",
-      keepsRetention: true,
-    }).catch((error: unknown) => error as Error);
+    const { disk, result } = await this.attempt(source, untilMs);
     // A living original may delete what the restore has chosen.
     const isStill = site.removed.length === removedCount;
     if (result instanceof Error) {
@@ -105,6 +107,67 @@ export class Restores {
     const isWarned = result.erasures.hasGap && site.spoiled.size > 0;
     const erasedIndex = isStill && !isWarned ? (goal?.reach ?? 0) : 0;
     return this.#compared(what, made, { index: result.index, erasedIndex });
+  }
+
+  /** Restores to a new disk, and checks nothing. */
+  async attempt(
+    { site, state }: Source,
+    untilMs: number | undefined,
+  ): Promise<{ disk: SimulatedDisk; result: RestoredFromBucket | Error }> {
+    const disk = this.#world.newDisk();
+    const tool = toolOn(this.#world, disk, this.#random);
+    const result = await restoreFromBucket({
+      ...tool,
+      bucket: site.view("restore", tool.clock),
+      clusterId: state.clusterId,
+      untilMs,
+      nodeName: "restored",
+      keepsRetention: true,
+    }).catch((error: unknown) => error as Error);
+    return { disk, result };
+  }
+
+  /** Restores a backup that has been found whole. No damage excuses a failure. */
+  async prove(source: StillSource, witness: "a read-back" | "a check"): Promise<void> {
+    const world = this.#world;
+    const { site, uploadedIndex } = source;
+    const what = `${witness} has found the backup whole, but a restore`;
+    const { disk, result } = await this.attempt(source, undefined);
+    if (result instanceof Error)
+      return world.violate("backup", `${what} fails: ${result.stack ?? ""}`);
+    const { index, checkpoint: state } = result;
+    if (index < uploadedIndex)
+      world.violate("backup", `${what} ends at ${index}, not ${uploadedIndex}`);
+    this.#compared(
+      what,
+      { site, disk: disk.crash("lose-unsynced"), state },
+      { index, erasedIndex: 0 },
+    );
+    world.count(`restores after ${witness}`);
+  }
+
+  /** Runs `bucket check`. It may fail only after damage, and a restore must work if it passes. */
+  async checkAndProve(source: StillSource): Promise<void> {
+    const world = this.#world;
+    const { site, state } = source;
+    const clock = new SimulatedProcess(world.simulation);
+    const calls = new BucketCalls({
+      bucket: site.view("check", clock),
+      clock,
+      random: this.#random,
+    });
+    const [fault] = (await checkBucket(calls, state.clusterId)).faults;
+    if (fault !== undefined) {
+      if (site.spoiled.size > 0) return world.count("checks that found damage");
+      return world.violate("backup", `a check wrongly reports ${JSON.stringify(fault)}`);
+    }
+    // If the newest objects of the journal are lost, nothing in the bucket tells of them.
+    const prefix = `${state.clusterId}/`;
+    const lasts = site.store
+      .keys(prefix)
+      .map((key) => journalEntriesOf(key.slice(prefix.length))?.[1] ?? 0);
+    const uploadedIndex = Math.min(source.uploadedIndex, Math.max(...lasts));
+    await this.prove({ ...source, uploadedIndex }, "a check");
   }
 
   #goalOf({ site, state }: Source, untilMs = Infinity): Goal | undefined {

@@ -6,7 +6,7 @@ import type { Clock } from "../../../src/common/clock.js";
 import type { Bucket } from "../../../src/storage/bucket/bucket.js";
 import { SeededRandom } from "../../../src/testing/seeded-random.js";
 import { SimulatedStore } from "../../../src/testing/simulated/bucket.js";
-import type { BucketRequest } from "../../../src/testing/simulated/bucket.js";
+import type { BucketRequest, BucketVerdict } from "../../../src/testing/simulated/bucket.js";
 import { SimulatedProcess } from "../../../src/testing/simulated/process.js";
 import type { World } from "../world.js";
 import type { ClusterObjects } from "./cluster-objects.js";
@@ -14,15 +14,23 @@ import { bucketAddress } from "./plan.js";
 
 const ownKey = /^([\da-f-]{36})\/(?:segments|journal|bases|probes)\//;
 
+/** The caller's name of a node's copy is this, and the node's name. */
+export const copyPrefix = "copy of ";
+
 export class Site {
   readonly store: SimulatedStore;
   readonly clusters: ClusterObjects[] = [];
   /** The objects that the simulator has damaged or removed. */
   readonly spoiled = new Set<string>();
+  /** What the objects that have decayed should have, until a request removes them. */
+  readonly decayed = new Map<string, Buffer>();
+  /** Uploads fail while the objects have this size together. */
+  capacityBytes = Infinity;
   /** The objects that requests have removed, oldest first. */
   readonly removed: string[] = [];
   readonly #world: World;
   readonly #clock: Clock;
+  readonly #failing = new Set<string>();
   readonly #foreign = new Set<string>();
 
   constructor(world: World) {
@@ -31,6 +39,31 @@ export class Site {
     this.#clock = new SimulatedProcess(world.simulation);
     this.store = new SimulatedStore({ ...bucket, random: new SeededRandom(seed, "store") });
     this.store.onChange = (request) => this.#check(request);
+    this.store.onRequest = (request) => this.lastingFault(request);
+  }
+
+  get usedBytes(): number {
+    return this.store.keys().reduce((sum, key) => sum + this.store.read(key).length, 0);
+  }
+
+  /** How a request fails, however often it's repeated. */
+  lastingFault({ operation, keys, from = keys.join() }: BucketRequest): BucketVerdict | undefined {
+    const isRead = operation === "get" || operation === "copy";
+    if (isRead && this.#failing.has(from) && this.store.bytesOf(from) !== undefined) return "down";
+    if (operation !== "put" || this.capacityBytes === Infinity) return undefined;
+    if (this.usedBytes < this.capacityBytes) return undefined;
+    this.#world.count("uploads to a full bucket");
+    return "full";
+  }
+
+  /** Unlike `spoil`, this may hit an object that nothing can replace. */
+  decay(key: string, kind: "flip" | "lose" | "cut" | "fail"): void {
+    const bytes = this.store.read(key);
+    this.decayed.set(key, bytes);
+    this.spoiled.add(key);
+    if (kind === "fail") this.#failing.add(key);
+    else if (kind === "cut") this.store.plant(key, bytes.subarray(0, bytes.length >> 1));
+    else this.store[kind](key);
   }
 
   view(caller: string, clock: Clock): Bucket {
@@ -43,6 +76,7 @@ export class Site {
     const site = new Site(this.#world);
     for (const key of this.store.keys()) site.store.plant(key, this.store.read(key));
     for (const key of this.spoiled) site.spoiled.add(key);
+    for (const key of this.#failing) site.#failing.add(key);
     return site;
   }
 
@@ -63,7 +97,10 @@ export class Site {
   }
 
   #check({ caller, operation, keys }: BucketRequest): void {
-    const own = this.clusters.find(({ nodes }) => nodes.some(({ name }) => name === caller));
+    const node = caller.replace(copyPrefix, "");
+    if (node !== caller)
+      this.#world.count(operation === "remove" ? "deletions by copies" : "uploads by copies");
+    const own = this.clusters.find(({ nodes }) => nodes.some(({ name }) => name === node));
     for (const key of keys) {
       const [, id] = ownKey.exec(key) ?? [];
       // A restore belongs to no cluster, and writes only under a new id.
@@ -74,5 +111,6 @@ export class Site {
     if (operation !== "remove") return;
     this.removed.push(...keys);
     own?.noteRemoval(caller, keys);
+    for (const key of keys) this.decayed.delete(key);
   }
 }

@@ -43,6 +43,8 @@ export interface Feature {
   readonly actions: Readonly<Record<string, Action>>;
   /** Runs once, when the first program starts. */
   readonly prepare?: (program: Program) => Promise<unknown>;
+  /** Runs once, beside the actions. It must end when the program is stopped. */
+  readonly accompany?: (program: Program) => Promise<void>;
   /** Makes calls that a healthy quorum must serve. It is repeated until it resolves to true. */
   readonly probe?: (program: Program) => Promise<boolean>;
   /** Like `probe`, for what needs all members. It resolves to what is still missing. */

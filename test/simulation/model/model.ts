@@ -4,6 +4,7 @@
  */
 import { SeededRandom } from "../../../src/testing/seeded-random.js";
 import type { FinalLog } from "../history/history.js";
+import { fillBallast } from "../room/ballast.js";
 import type { World } from "../world.js";
 import { appends } from "./appends.js";
 import { isRefused } from "./call.js";
@@ -104,11 +105,19 @@ export class Model {
     };
   }
 
+  /** Fills most of each small disk. */
+  async fill(): Promise<void> {
+    await fillBallast(this.#scene, this.#programs[0]);
+  }
+
   /** Lets the programs work. Resolves when they are stopped and all their calls have ended. */
   async work(): Promise<void> {
     const [first] = this.#programs;
     await Promise.all(this.#features.map(async ([, { prepare }]) => prepare?.(first)));
-    await Promise.all(this.#programs.map(async (program) => this.#work(program)));
+    await Promise.all([
+      ...this.#programs.map(async (program) => this.#work(program)),
+      ...this.#features.map(async ([, { accompany }]) => accompany?.(first)),
+    ]);
   }
 
   /**

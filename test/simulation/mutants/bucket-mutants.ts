@@ -77,4 +77,13 @@ export const bucketMutants: readonly Mutant[] = [
     find: "cleanIndex: Math.min(reachable, backup.firstIndex),",
     replace: "cleanIndex: replica.appliedIndex,",
   },
+  {
+    name: "backup-read-back-skips-the-journal",
+    rule: "R-B4",
+    why: "a backup with a damaged journal is reported as whole",
+    family: "backup",
+    file: "src/service/bucket/read-back.ts",
+    find: "return range.last > from && range.first <= index;",
+    replace: "return false;",
+  },
 ];

@@ -18,6 +18,7 @@ import { queueMutants } from "./queue-mutants.js";
 import { removalMutants } from "./removal-mutants.js";
 import { restoreMutants } from "./restore-mutants.js";
 import { retentionMutants } from "./retention-mutants.js";
+import { roomMutants } from "./room-mutants.js";
 import { scheduleMutants } from "./schedule-mutants.js";
 import { storageMutants } from "./storage-mutants.js";
 
@@ -36,6 +37,7 @@ export const mutants: readonly Mutant[] = [
   ...inFamily("bad-day", badDayMutants),
   ...inFamily("schedules", scheduleMutants),
   ...inFamily("removal", removalMutants),
+  ...inFamily("room", roomMutants),
   ...inFamily("bucket", bucketMutants),
   ...inFamily("restore", restoreMutants),
   ...inFamily("schedules", comparisonMutants),

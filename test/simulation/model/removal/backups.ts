@@ -11,10 +11,14 @@ import { DamageError } from "../../../../src/storage/damage.js";
 import type { Scene } from "../feature.js";
 import type { Program } from "../program.js";
 
-export async function backUp({ world }: Scene, program: Program): Promise<void> {
+export async function backUp(
+  { world }: Scene,
+  program: Program,
+  pausesMs = [0, 100, 1000],
+): Promise<void> {
   const { random } = program;
   const node = random.pick(world.nodes);
-  const pauseMs = random.pick([0, 100, 1000]);
+  const pauseMs = random.pick(pausesMs);
   const pieces: Buffer[] = [];
   const sending = program.reach(node.host, 5000, async (at) => {
     const { replica, snapshots } = at.core();

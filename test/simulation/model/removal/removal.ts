@@ -3,6 +3,7 @@
  * and segments.ts what it leaves on the disks. After the faults, a quorum must end each compaction,
  * and the whole cluster each erasure.
  */
+import { eraseBallast } from "../../room/ballast.js";
 import type { Feature, Scene } from "../feature.js";
 import type { Handle } from "../handle.js";
 import type { Program } from "../program.js";
@@ -47,6 +48,9 @@ export function removal(scene: Scene): Feature {
       ...(plan.hasBackups && {
         backUp: { weight: 20, isLong: true, isEssential: true, run: save },
       }),
+    },
+    accompany: async (program) => {
+      if (world.plan.diskBytes !== undefined) await eraseBallast(scene, program, erasures);
     },
     watch: () => traces.watch(),
     probe: async (program) => {

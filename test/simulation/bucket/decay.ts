@@ -1,0 +1,84 @@
+/**
+ * A bucket that loses and damages any object, fails some keys permanently, and fills up, while the
+ * cluster writes and its leaders die. A read-back must end after that, and two rules hold:
+ *
+ * - If a read-back began after the last damage and has found the backup whole, a restore succeeds,
+ *   and equals the model at the last uploaded entry. The same holds if `bucket check` passes.
+ * - The backup stays broken only if an evicted segment has lost its object.
+ */
+import { allSegments } from "../../../src/storage/checkpoint/checkpoint.js";
+import { SeededRandom } from "../../../src/testing/seeded-random.js";
+import type { World } from "../world.js";
+import type { BucketRun } from "./bucket-run.js";
+import type { Restores } from "./restores.js";
+import { Scribe } from "./scribe.js";
+
+export async function decay(world: World, run: BucketRun, restores: Restores): Promise<void> {
+  const random = new SeededRandom(world.plan.seed, "decay");
+  const scribe = new Scribe(world, world.network, "scribe");
+  const { site, objects } = run;
+  await scribe.begin();
+  // A check reads all that is there, so a loss is what it could overlook.
+  for (let left = 3; left > 0; left -= 1) {
+    const source = run.copyOfBucket();
+    const key = anyKey(run, random);
+    world.note("", "check", `without ${key ?? "any loss"}`);
+    if (key !== undefined) source.site.spoil(key, "lose");
+    await restores.checkAndProve(source);
+  }
+  if (random.chance(0.3)) {
+    site.capacityBytes = site.usedBytes + random.pick([0, 500, 5000]);
+    world.inject("bucket-full", "", `${site.capacityBytes} bytes`);
+  }
+  let damageIndex = 0;
+  for (let left = random.pick([1, 1, 2, 4]); left > 0; left -= 1) {
+    damageAny(world, run, random);
+    damageIndex = objects.state.appliedIndex;
+    if (random.chance(0.2)) killLeader(world);
+    await scribe.write(random.pick([0, 1, 4]));
+  }
+  if (site.capacityBytes < Infinity) await scribe.pause(random.exponential(2000));
+  site.capacityBytes = Infinity;
+  run.awaited = "no read-back ends after the last damage";
+  const first = (): (typeof run.readBacks)[number] | undefined =>
+    run.readBacks.find(({ index }) => index > damageIndex);
+  let readBack = first();
+  for (; readBack === undefined; readBack = first()) {
+    if (objects.state.bucket?.notes?.reading && random.chance(0.03)) killLeader(world);
+    await scribe.pause(100);
+  }
+  const { isWhole, source } = readBack;
+  run.awaited = "a restore after a read-back doesn't end";
+  const isLost = allSegments(source.state).some(
+    ({ isEvicted, stored }) =>
+      isEvicted === true && site.spoiled.has(`${objects.clusterId}/${stored?.name ?? ""}`),
+  );
+  if (isWhole) await restores.prove(source, "a read-back");
+  else if (isLost) world.count("read-backs that found a loss");
+  else world.violate("backup", "a read-back leaves a finding, but no evicted segment is lost");
+  await restores.checkAndProve(source);
+}
+
+/** The run's operator starts it again. */
+function killLeader(world: World): void {
+  const leader = world.leader();
+  if (leader === undefined) return;
+  world.inject("kill", leader.name, "");
+  leader.crash("kill");
+}
+
+/** The newest objects matter most, so they are hit more often. */
+function anyKey({ site, objects }: BucketRun, random: SeededRandom): string | undefined {
+  const folder = random.pick(["segments", "journal", "journal", "bases"]);
+  const all = site.store.keys(`${objects.clusterId}/${folder}/`);
+  const keys = all.filter((key) => !site.spoiled.has(key)).slice(random.pick([0, -3]));
+  return keys.length === 0 ? undefined : random.pick(keys);
+}
+
+function damageAny(world: World, run: BucketRun, random: SeededRandom): void {
+  const key = anyKey(run, random);
+  if (key === undefined) return;
+  const kind = random.pick(["flip", "flip", "lose", "cut", "fail"] as const);
+  world.inject(`object-${kind}`, "", key);
+  run.site.decay(key, kind);
+}
