@@ -96,7 +96,7 @@ export function verdictLines({ best, missing, isComplete }: Comparison): string[
   ];
   if (best.isOutvoted === true) {
     lines.push(
-      "But it was outvoted: most members had another state, and the new cluster would get this one.",
+      "But it was outvoted: most members had another state, and the recovery keeps this one.",
       "First decide which side is right. See docs/operate/damage.md#members-differ",
     );
   }

@@ -69,7 +69,7 @@ async function collect(
 ): Promise<Answered[]> {
   const startMs = clock.now();
   let progress = { index: 0, atMs: startMs };
-  for (let members = all; ; await sleep(clock, pauseMs, signal)) {
+  for (let members = all; ;) {
     const answers = await ask(members, { index, wantsTables: true });
     const ready = answers.filter(({ tables }) => "logs" in tables);
     members = membersOf(answers.filter(({ hasPassed }) => !hasPassed));
@@ -81,6 +81,7 @@ async function collect(
     const timeoutMs = reached.length > ready.length ? workMs : reachMs;
     if (ready.length === members.length || isOutOfReach || nowMs - startMs > timeoutMs)
       return ready;
+    await sleep(clock, pauseMs, signal);
   }
 }
 
