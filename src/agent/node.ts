@@ -521,6 +521,7 @@ class Node implements RunningNode {
       limits: { recordBytesMax: options.maxRecordBytes, appendBytesMax: appendBytesMax(options) },
       connectionsMax: this.#files.kafka,
       isInTouch: () => isLeader() || core.cluster.readiness().ready,
+      isOutvoted: () => replica.isOutvoted,
       electionTimeoutMs: options.electionTimeoutMs,
       logger: this.#logger,
       tracer: this.#tracer,

@@ -3,13 +3,15 @@
  *
  * Clients keep asking the broker that they are connected to, for as long as it answers. So a node
  * that is cut off, removed or far behind must look like a broker that is down. An ordinary election
- * must not count, and a leader is never absent.
+ * must not count, and a leader is absent only if it's outvoted.
  */
 import type { Clock } from "../common/clock.js";
 
 export interface AbsenceSources {
   /** True if this node leads, or knows its leader and keeps up with it. */
   readonly isInTouch: () => boolean;
+  /** True if this node has stopped serving. Even its list of topics may be wrong. */
+  readonly isOutvoted: () => boolean;
   readonly electionTimeoutMs: number;
 }
 
@@ -28,9 +30,10 @@ export class Absence {
     this.#clock = clock;
   }
 
-  /** True if the node has been out of touch for too long. Call this regularly. */
+  /** True if the node is outvoted, or has been out of touch for too long. Call this regularly. */
   check(): boolean {
-    const { isInTouch, electionTimeoutMs } = this.#sources;
+    const { isInTouch, isOutvoted, electionTimeoutMs } = this.#sources;
+    if (isOutvoted()) return true;
     const nowMs = this.#clock.now();
     this.#sinceMs = isInTouch() ? undefined : (this.#sinceMs ?? nowMs);
     const patienceMs = Math.max(patienceMsMin, patienceTimeouts * electionTimeoutMs);

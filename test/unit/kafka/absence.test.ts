@@ -10,7 +10,8 @@ test.each([
 ])("with an election timeout of %i ms, a node is absent after %i ms", (electionTimeoutMs, ms) => {
   const clock = manualClock();
   let isInTouch = false;
-  const absence = new Absence({ isInTouch: () => isInTouch, electionTimeoutMs }, clock);
+  const sources = { isInTouch: () => isInTouch, isOutvoted: () => false, electionTimeoutMs };
+  const absence = new Absence(sources, clock);
   const after = (passedMs: number): boolean => {
     clock.advance(passedMs);
     return absence.check();
@@ -20,4 +21,9 @@ test.each([
   expect(after(0)).toBe(false);
   isInTouch = false;
   expect([after(0), after(ms - 1)]).toEqual([false, false]);
+});
+
+test("an outvoted node is absent at once", () => {
+  const sources = { isInTouch: () => false, isOutvoted: () => true, electionTimeoutMs: 600 };
+  expect(new Absence(sources, manualClock()).check()).toBe(true);
 });
