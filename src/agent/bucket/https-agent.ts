@@ -4,11 +4,12 @@
  *
  * No error shows the proxy's address, because it may have a password.
  */
+import { lookup } from "node:dns/promises";
 import { readFileSync } from "node:fs";
 import { request as httpRequest } from "node:http";
 import { Agent, request as httpsRequest } from "node:https";
 import type { AgentOptions, RequestOptions } from "node:https";
-import { isIP, isIPv6 } from "node:net";
+import { BlockList, isIP, isIPv6 } from "node:net";
 import { unescape } from "node:querystring";
 import type { Duplex } from "node:stream";
 import { createSecureContext, rootCertificates } from "node:tls";
@@ -18,17 +19,24 @@ import { BucketError } from "../../storage/bucket/bucket.js";
 const tunnelMsMax = 15_000;
 const proxyAdvice = "Check HTTPS_PROXY, or add the store's host to NO_PROXY.";
 
+const privateRanges = [
+  ...["127.0.0.0/8", "10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "100.64.0.0/10"],
+  ...["::1/128", "fc00::/7"],
+];
+
 type Env = Readonly<Record<string, string | undefined>>;
 
 /** A wrong variable fails the requests, and doesn't keep a node from starting. */
 export class StoreAgent extends Agent {
   readonly #env: Env;
+  readonly #endpointHost: string | undefined;
   /** Ends the tunnels that are being opened. */
   readonly #opening = new Set<() => void>();
   #trust: Pick<AgentOptions, "secureContext"> | undefined;
 
-  constructor(options: AgentOptions, env: Env) {
+  constructor(options: AgentOptions, env: Env, endpoint: string | undefined) {
     super(options);
+    this.#endpointHost = endpoint && new URL(endpoint).hostname.replace(/[[\]]/g, "");
     this.#env = env;
   }
 
@@ -41,7 +49,10 @@ export class StoreAgent extends Agent {
       const host = options.host ?? "";
       const target = `${isIPv6(host) ? `[${host}]` : host}:${options.port ?? 443}`;
       const proxy = proxyFor([host, target], this.#env);
-      const tunnel = proxy && { socket: await this.#tunnel(proxy, target) };
+      // A proxy for the internet rarely reaches a private store, and release 0.4.0 used none.
+      const isDirect =
+        proxy === undefined || (host === this.#endpointHost && (await isPrivate(host)));
+      const tunnel = !isDirect && { socket: await this.#tunnel(proxyUrlOf(proxy), target) };
       return super.createConnection({ ...options, ...this.#trust, ...tunnel });
     };
     // Node.js takes an error without a socket, which its types don't say.
@@ -90,6 +101,17 @@ export class StoreAgent extends Agent {
   }
 }
 
+/** False for a name that this machine can't resolve, because a proxy may know it. */
+async function isPrivate(host: string): Promise<boolean> {
+  const familyOf = (address: string) => (isIPv6(address) ? "ipv6" : "ipv4");
+  const list = new BlockList();
+  for (const [start = "", bits] of privateRanges.map((range) => range.split("/"))) {
+    list.addSubnet(start, Number(bits), familyOf(start));
+  }
+  const found = await lookup(host, { all: true }).catch(() => []);
+  return found.some(({ address }) => list.check(address, familyOf(address)));
+}
+
 /** The bundle adds to the usual authorities, so that a store that was trusted stays so. */
 function trustOf(env: Env): Pick<AgentOptions, "secureContext"> {
   const { AWS_CA_BUNDLE: path = "", NODE_EXTRA_CA_CERTS: extraPath = "" } = env;
@@ -112,7 +134,7 @@ function textIn(path: string): string {
 }
 
 /** @param names The host, with and without its port. */
-function proxyFor(names: readonly string[], env: Env): URL | undefined {
+function proxyFor(names: readonly string[], env: Env): string | undefined {
   const given = [env["https_proxy"], env["HTTPS_PROXY"]].find(Boolean);
   const direct = [env["no_proxy"], env["NO_PROXY"]].find(Boolean) ?? "";
   const matches = (entry: string): boolean =>
@@ -126,6 +148,10 @@ function proxyFor(names: readonly string[], env: Env): URL | undefined {
   ) {
     return undefined;
   }
+  return given;
+}
+
+function proxyUrlOf(given: string): URL {
   const text = given.includes("://") ? given : `http://${given}`;
   if (/^https?:/i.test(text) && URL.canParse(text)) return new URL(text);
   throw new BucketError("refused", "HTTPS_PROXY must be an address such as http://proxy:3128.");

@@ -87,7 +87,7 @@ function configOf(parts: S3BucketParts): S3ClientConfig & { ignoreCache: true } 
     logger: silent,
     requestHandler: {
       httpAgent: new HttpAgent(pool),
-      httpsAgent: new StoreAgent(pool, process.env),
+      httpsAgent: new StoreAgent(pool, process.env, parts.endpoint),
       socketTimeout: silenceMsMax,
     },
   };

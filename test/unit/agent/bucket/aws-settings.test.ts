@@ -109,23 +109,33 @@ test("AWS_CA_BUNDLE names a private authority", async () => {
 
 test("requests to S3 and STS go through HTTPS_PROXY, unless NO_PROXY has the host", async () => {
   const { endpoint, port, proxyHost, tunnels } = await secureStore();
+  vi.stubEnv("AWS_ENDPOINT_URL_S3", endpoint);
+  vi.stubEnv("AWS_REGION", "us-east-1");
   useRole(`https://localhost:${port}`);
   vi.stubEnv("HTTPS_PROXY", `http://ada:p%40ss@${proxyHost}`);
-  expect(await read(endpoint)).toBe("object");
+  expect(await read()).toBe("object");
   const targets = new Set(tunnels.splice(0).map(({ url }) => url));
   expect([...targets]).toEqual([`localhost:${port}`, `127.0.0.1:${port}`]);
 
   vi.stubEnv("NO_PROXY", "host, 127.0.0.1");
-  expect(await read(endpoint)).toBe("object");
+  expect(await read()).toBe("object");
   expect(tunnels.map(({ url }) => url)).toEqual([`localhost:${port}`]);
   vi.stubEnv("AWS_CA_BUNDLE", "");
-  expect(await read(endpoint)).toContain("isn't trusted");
+  expect(await read()).toContain("isn't trusted");
 });
 
 test("a proxy's refusal is named, without its password", async () => {
   const { endpoint, proxyHost } = await secureStore();
+  vi.stubEnv("AWS_ENDPOINT_URL_S3", endpoint);
+  vi.stubEnv("AWS_REGION", "us-east-1");
   vi.stubEnv("HTTPS_PROXY", `ada:hidden@${proxyHost}`);
-  expect(await read(endpoint)).toMatch(/^BucketError: The proxy answered 407\. Check [^@]*$/);
+  expect(await read()).toMatch(/^BucketError: The proxy answered 407\. Check [^@]*$/);
+});
+
+test.each(["127.0.0.1", "localhost"])("--bucket-endpoint at %s needs no NO_PROXY", async (host) => {
+  const { port, proxyHost } = await secureStore();
+  vi.stubEnv("HTTPS_PROXY", proxyHost);
+  expect(await read(`https://${host}:${port}`)).toBe("object");
 });
 
 test("a profile's region counts, unless --bucket-endpoint is given", async () => {
