@@ -192,7 +192,7 @@ export class BucketAccess {
   }
 
   /** Forgets the failures of a leader's work that is done. @param start Of their purposes. */
-  forget(start: "segments" | "bases" | "journal" | "deletion"): void {
+  forget(start: "segments" | "bases" | "journal" | "deletion" | "copy"): void {
     for (const [kind, { purpose }] of this.#failures) {
       if (purpose?.startsWith(start) === true) this.#succeeded(kind);
     }

@@ -99,9 +99,18 @@ export class Deletion {
       this.#isSweepDue = true;
       await this.#parts.journal.end();
     } else if (oldest !== undefined && oldest !== bases[0]) {
+      const kept = oldest === bases.at(-1) && (await this.#isLost(oldest)) ? bases.at(-2) : oldest;
+      if (kept === undefined || kept === bases[0]) return;
       this.#isSweepDue = true;
-      await change(this.#parts, { type: "expired", index: oldest.index });
+      await change(this.#parts, { type: "expired", index: kept.index });
     }
+  }
+
+  /** A base that would be the only one is looked at first. If it's lost, a gap follows it. */
+  async #isLost({ index }: { readonly index: number }): Promise<boolean> {
+    const { notes, onSurvey } = this.#parts;
+    if (notes.now.gapIndex !== index + 1) await onSurvey(await survey(this.#parts));
+    return notes.now.gapIndex === index + 1;
   }
 
   #dueRetired(): string[] {

@@ -42,21 +42,31 @@ export class Inheritance {
     const { sources } = stateOf(this.#parts);
     if (sources === undefined) return false;
     const left = (this.#left ??= await this.#lacking());
+    const needed = this.#needed();
     for (const name of [...left].slice(0, roundCountMax)) {
-      await this.#copy(name, sources);
       left.delete(name);
+      if (!needed.has(name)) continue;
+      await this.#copy(name, sources).catch((error: unknown) => {
+        // It goes to the end, because a store may be unable to copy a damaged object.
+        left.add(name);
+        throw error;
+      });
     }
-    return left.size === 0 && change(this.#parts, { type: "copied" });
+    if (left.size > 0) return false;
+    this.#parts.access.forget("copy");
+    return change(this.#parts, { type: "copied" });
   }
 
   /** A base may still need a retired object, so those count too. */
-  async #lacking(): Promise<Set<string>> {
-    const { replica, access, signal } = this.#parts;
+  #needed(): Set<string> {
+    const { replica, signal } = this.#parts;
     signal.throwIfAborted();
-    const left = new Set([
-      ...storedSegments(replica.logs).keys(),
-      ...replica.bucket.retired.keys(),
-    ]);
+    return new Set([...storedSegments(replica.logs).keys(), ...replica.bucket.retired.keys()]);
+  }
+
+  async #lacking(): Promise<Set<string>> {
+    const { access, signal } = this.#parts;
+    const left = this.#needed();
     for await (const name of access.names("segments/", signal)) left.delete(name);
     return left;
   }

@@ -33,7 +33,7 @@ import { ReadBack } from "./read-back.js";
 import type { Survey } from "./survey.js";
 import { change, keepMsOf, stateOf } from "./term.js";
 
-export interface LeaderWorkParts extends Omit<JournalParts, "notes"> {
+export interface LeaderWorkParts extends Omit<JournalParts, "notes" | "stalls"> {
   readonly bytesPerSecond: number;
   readonly compress: CompressBlock | undefined;
   readonly peers: Pick<PeerCalls, "call">;
@@ -81,7 +81,7 @@ export class BucketLeaderWork {
       ...given,
       save: async (fields) => change(given, { type: "noted", notes: fields }),
     });
-    const parts = { ...given, rateLimit, notes };
+    const parts = { ...given, rateLimit, notes, stalls: new Map<string, number>() };
     this.#parts = parts;
     this.journal = new Journal(parts);
     this.offloading = new Offloading(parts);

@@ -147,7 +147,12 @@ export class ReadBack {
   async #finish({ beganMs, index }: ReadBackRow): Promise<void> {
     const { notes, healing, logger } = this.#parts;
     if (lacksBase(this.#parts)) return;
-    const isWhole = healing.lost.length === 0 && notes.now.strangers?.isForeign !== true;
+    const { gapIndex = 0, replacedIndex = 0 } = notes.now;
+    const base = stateOf(this.#parts).bases.findLast((one) => one.index <= index);
+    // The objects that have replaced the bad ones prove nothing until they were read too.
+    const wasBroken = (base?.index ?? Infinity) < Math.max(gapIndex, replacedIndex);
+    const isWhole =
+      !wasBroken && healing.lost.length === 0 && notes.now.strangers?.isForeign !== true;
     const whole = isWhole && { wholeMs: beganMs };
     await notes.update(() => ({ reading: null, read: { beganMs, index }, ...whole }));
     logger.info({ index, isWhole }, "backup-read-back");

@@ -24,6 +24,8 @@ export interface TermParts {
   /** Aborts when the term ends, or the node stops. */
   readonly signal: AbortSignal;
   readonly notes: Notes;
+  /** Since when each read of a range has timed out or found the store busy (verifying.ts). */
+  readonly stalls: Map<string, number>;
   /** This node's `--backup-keep-ms`. */
   readonly ownKeepMs: number;
 }

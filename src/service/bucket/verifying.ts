@@ -16,6 +16,9 @@ import type { TermParts } from "./term.js";
 export type Verdict = "intact" | "damaged" | "unreadable";
 
 const triesMax = 4;
+/** A slow or busy store gets this many times `retryMsMax` before the object is suspected. */
+const stallPausesMax = 30;
+const stallsMax = 100;
 
 /**
  * @param beforeRead Is awaited before each range.
@@ -49,6 +52,31 @@ export async function readRange(
   name: string,
   range: ByteRange,
 ): Promise<Buffer | Exclude<Verdict, "intact">> {
+  const { clock, limits, stalls } = parts;
+  const place = `${name} ${range.position}`;
+  const sinceMs = stalls.get(place) ?? clock.now();
+  const isStalled = clock.now() - sinceMs >= stallPausesMax * limits.retryMsMax;
+  stalls.delete(place);
+  if (isStalled) {
+    // On a thin link, a large read times out although a small one works.
+    const byte = await readRepeatedly(parts, name, { ...range, bytes: 1 }, { isStalled });
+    if (typeof byte === "string") return byte;
+  }
+  try {
+    return await readRepeatedly(parts, name, range, { isStalled: false });
+  } catch (error) {
+    if (stalls.size === stallsMax) stalls.clear();
+    if (!isStalled) stalls.set(place, sinceMs);
+    throw error;
+  }
+}
+
+async function readRepeatedly(
+  parts: TermParts,
+  name: string,
+  range: ByteRange,
+  { isStalled }: { readonly isStalled: boolean },
+): Promise<Buffer | Exclude<Verdict, "intact">> {
   const { access, clock, limits, signal } = parts;
   for (let count = 1; ; count += 1) {
     const startMs = clock.now();
@@ -57,9 +85,8 @@ export async function readRange(
       return read.length === range.bytes ? read : "damaged";
     } catch (error) {
       if (isNotFound(error)) return "damaged";
-      if (error instanceof BusyStore) throw error;
-      // On a thin link, a large read times out although a small one works.
-      if (!(error instanceof BucketError) || clock.now() - startMs >= limits.requestMs) throw error;
+      const isSlow = error instanceof BusyStore || clock.now() - startMs >= limits.requestMs;
+      if (!(error instanceof BucketError) || (isSlow && !isStalled)) throw error;
     }
     await readAnother(parts, name);
     if (count === triesMax) return "unreadable";
