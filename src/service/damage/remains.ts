@@ -8,6 +8,7 @@ import { crc32 } from "node:zlib";
 import type { Steps } from "../../common/work-budget.js";
 import { checksumBytes, withChecksumInSteps } from "../../storage/bucket/objects.js";
 import { objectBytesOf } from "../../storage/bucket/segment-object.js";
+import { markOf } from "../../storage/bucket/writers.js";
 import { intactFrames, readInto, wholeOf } from "../../storage/commit-log/salvage/salvage.js";
 import type { ReadCopy, Stretch } from "../../storage/commit-log/salvage/salvage.js";
 import { isEvicted, segmentName } from "../../storage/commit-log/segment.js";
@@ -59,11 +60,20 @@ export async function remainsOf(parts: CopiesParts, ref: SegmentRef): Promise<Re
     copies.unreached,
     ([name, why]) => `The copy ${name} can't be read: ${why}`,
   );
-  if (ref.stored === undefined && (replica.bucket.state?.bases.length ?? 0) > 0) {
-    doubts.push("The backup in the bucket may have these records. Only a restore can read them.");
+  if (mayBeInBackup(parts, ref)) {
+    doubts.push("The backup in the bucket may have these records. Try proglog restore --local.");
   }
   const isBetter = countIn(gaps) < countIn(own);
   return { ref, plain, gaps, isBetter, doubts: gaps.length > 0 ? doubts : [] };
+}
+
+/** A base from before a segment's upload, with the journal after it, doesn't need that object. */
+function mayBeInBackup({ replica }: CopiesParts, { stored }: SegmentRef): boolean {
+  const [oldest] = replica.bucket.state?.bases ?? [];
+  if (oldest === undefined) return false;
+  if (stored === undefined) return true;
+  const mark = markOf(stored.name);
+  return mark === undefined ? oldest.atMs <= stored.lastMs : oldest.index <= mark.index;
 }
 
 /** The number of offsets. */

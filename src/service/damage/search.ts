@@ -132,9 +132,9 @@ export class DamageSearch {
     return true;
   }
 
-  #warningsFor({ ref: { log, stored }, gaps }: Remains): string[] {
-    const { cleaning, bucket } = this.#parts.replica;
-    const warnings = cleaning
+  #warningsFor({ ref: { log }, gaps }: Remains): string[] {
+    const { cleaning } = this.#parts.replica;
+    return cleaning
       .unfinishedOf(log)
       .filter(
         ({ offset, removed }) =>
@@ -143,13 +143,6 @@ export class DamageSearch {
       .map(
         ({ offset }) => `The erasure at offset ${offset} has lost its key. Erase that key again.`,
       );
-    const oldestMs = bucket.state?.bases[0]?.atMs ?? Infinity;
-    if (gaps.length === 0 || stored === undefined || oldestMs > stored.lastMs) return warnings;
-    const command = "proglog restore --local --until";
-    return [
-      ...warnings,
-      `Until it expires, the backup may still give some lost records to ${command}.`,
-    ];
   }
 
   #note(notes: readonly string[]): void {

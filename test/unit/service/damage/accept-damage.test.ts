@@ -199,7 +199,7 @@ describe("with a bucket", () => {
   const evicting = { keys: true, localBytes: 1 };
 
   test("bad objects cost only their bad records", async () => {
-    const world = await start({}, evicting);
+    const world = await start({ options: { backupKeepMs: 0 } }, evicting);
     world.store.lose(world.objectAt(0));
     world.store.flip(world.objectAt(4), world.positionOf(4) + 9);
     // This hits the object's index.
@@ -273,10 +273,13 @@ describe("with a bucket", () => {
     await source.time.wait(source.core().replica.logs.sync());
     source.store.lose(source.keys("segments/")[0] ?? "");
     source.nodes.get("n1")?.disk.corrupt(segmentPath({ log: 1, baseOffset: 6 }), 500, 1);
-    // The journal has the newest segment's records.
+    // The journal has the records of both segments.
     expect(await source.client.cluster.acceptDamage("orders")).toMatchObject({
-      lost: [{ from: 0, to: 3 }],
-      kept: [{ from: 6, to: 7 }],
+      lost: [],
+      kept: [
+        { from: 0, to: 3 },
+        { from: 6, to: 7 },
+      ],
     });
     await source.client.cluster.acceptDamage("orders", { force: true });
     await source.mark();
