@@ -82,7 +82,11 @@ export async function restoreFromBucket(parts: BucketRestoreParts): Promise<Rest
   const copies = { hasBegun: false };
   const write = async (room: RestoreRoom) => {
     const source = { ...parts, calls, clusterId, catalog, room };
-    const { base, lost: bad, ...replayed } = await restoreLogs(source, usable);
+    const logs = await restoreLogs(source, usable).catch(async (error: unknown) => {
+      if (error instanceof UnreachableTime) await checkNotForgotten(calls, clusterId);
+      throw error;
+    });
+    const { base, lost: bad, ...replayed } = logs;
     await checkNotForgotten(calls, clusterId);
     let state = replayed.checkpoint;
     if (bad[0] !== undefined) {

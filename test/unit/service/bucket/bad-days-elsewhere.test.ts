@@ -121,9 +121,16 @@ test("a slow reader misses nothing while its segments are evicted", async () => 
 test("a restore that expiry overtakes fails, and never ends early", async () => {
   const source = await startSource({}, { options: { backupKeepMs: 10_000 } });
   const untilMs = await source.fill(10);
+  const hasPlan = () =>
+    source.store.requests.some(
+      ({ caller, keys }) => caller === "test" && keys[0]?.endsWith("bases/"),
+    );
   const isJournalList = (keys: readonly string[]) => keys.some((key) => key.endsWith("journal/"));
   source.store.onRequest = ({ caller, keys }) =>
-    caller === "test" && isJournalList(keys) && source.bases().some(({ atMs }) => atMs <= untilMs)
+    caller === "test" &&
+    isJournalList(keys) &&
+    hasPlan() &&
+    source.bases().some(({ atMs }) => atMs <= untilMs)
       ? "down"
       : undefined;
   await expect(source.restore({ untilMs })).rejects.toThrow("The backup lacks the entries");

@@ -121,11 +121,13 @@ test("a restore fails if its cluster is forgotten meanwhile", async () => {
   await source.fill(10);
   await source.cluster.node("n1").stop();
   const { bucket, calls, clusterId } = source;
+  let hasPlan = false;
   const forgetting = Object.assign(Object.create(null) as typeof bucket, {
     address: bucket.address,
     get: bucket.get.bind(bucket),
     async list(...call: Parameters<typeof bucket.list>) {
-      if (call[0].prefix.endsWith("journal/")) await forgetCluster(calls, clusterId);
+      hasPlan ||= call[0].prefix.endsWith("bases/");
+      if (hasPlan && call[0].prefix.endsWith("journal/")) await forgetCluster(calls, clusterId);
       return bucket.list(...call);
     },
   });
