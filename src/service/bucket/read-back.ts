@@ -151,9 +151,8 @@ export class ReadBack {
     const base = stateOf(this.#parts).bases.findLast((one) => one.index <= index);
     // The objects that have replaced the bad ones prove nothing until they were read too.
     const wasBroken = (base?.index ?? Infinity) < Math.max(gapIndex, replacedIndex);
-    const isWhole =
-      !wasBroken && healing.lost.length === 0 && notes.now.strangers?.isForeign !== true;
-    const whole = isWhole && { wholeMs: beganMs };
+    const isWhole = healing.lost.length === 0 && notes.now.strangers?.isForeign !== true;
+    const whole = isWhole && !wasBroken && { wholeMs: beganMs };
     await notes.update(() => ({ reading: null, read: { beganMs, index }, ...whole }));
     logger.info({ index, isWhole }, "backup-read-back");
   }
