@@ -17,6 +17,7 @@ import type { ProducerLimits } from "../../machine/producers.js";
 import { StateMachine } from "../../machine/state-machine.js";
 import type { Logger } from "../../observability/logger.js";
 import type { Member, NodeId } from "../../raft/index.js";
+import { checkpointTexts } from "../../storage/checkpoint/checkpoint-text.js";
 import { allSegments, isLocal } from "../../storage/checkpoint/checkpoint.js";
 import type { Checkpoint, CheckpointStore } from "../../storage/checkpoint/checkpoint.js";
 import type { CommitLogs } from "../../storage/commit-log/commit-logs.js";
@@ -50,6 +51,8 @@ export interface SnapshotReceivingParts {
 const fullRetryMs = 500;
 /** A snapshot that didn't fit is asked for again after this time, because it may have shrunk. */
 const shortageMs = 10_000;
+/** Other work gets a turn after this much of a checkpoint has been measured. */
+const measuredBytesMax = 256 * 1024;
 
 /** A snapshot is larger than the room on this node's disk. */
 export class Shortage extends Error {
@@ -73,6 +76,8 @@ export class SnapshotReceiving implements SnapshotPort {
   /** Set while the last snapshot that was offered doesn't fit. */
   shortage: Shortage | undefined;
   #askAgainMs = 0;
+  /** The room for the checkpoint of the last snapshot that was offered. */
+  #checkpointBytes = 0;
 
   constructor(parts: SnapshotReceivingParts) {
     this.#parts = parts;
@@ -187,17 +192,30 @@ export class SnapshotReceiving implements SnapshotPort {
     }
   }
 
-  /** The old segments stay until the new ones are complete. @throws Shortage */
+  /** The old segments stay until the new ones and their checkpoint are saved. @throws Shortage */
   async #checkRoom(checkpoint: Checkpoint, incoming: IncomingSegments): Promise<void> {
     const { disk, clock } = this.#parts;
     const lacking = allSegments(checkpoint).filter(
       (ref) => isLocal(ref) && (incoming.has(ref) || !isSame(ref, this.#ownOf(ref))),
     );
-    const neededBytes = bytesIn(lacking) - bytesIn(incoming.held());
+    this.#checkpointBytes = await this.#roomFor(checkpoint);
+    const neededBytes = bytesIn(lacking) - bytesIn(incoming.held()) + this.#checkpointBytes;
     const freeBytes = await disk.freeBytes();
     this.shortage = neededBytes > freeBytes ? new Shortage({ neededBytes, freeBytes }) : undefined;
     this.#askAgainMs = clock.now() + shortageMs;
     if (this.shortage !== undefined) throw this.shortage;
+  }
+
+  /** Twice the size of its text, because the store writes a row to its log and to a table. */
+  async #roomFor(checkpoint: Checkpoint): Promise<number> {
+    let [bytes, pausedBytes] = [0, 0];
+    for (const text of checkpointTexts(checkpoint)) {
+      bytes += Buffer.byteLength(text);
+      if (bytes - pausedBytes < measuredBytesMax) continue;
+      pausedBytes = bytes;
+      await sleep(this.#parts.clock, 0, this.#parts.signal);
+    }
+    return 2 * bytes;
   }
 
   /** @throws Error if this node's segments differ from those that the checkpoint names. */
@@ -255,9 +273,11 @@ export class SnapshotReceiving implements SnapshotPort {
     for (;;) {
       try {
         await write();
+        this.shortage = undefined;
         return;
       } catch (error) {
         if (!(error instanceof DiskError) || error.fault !== "full") throw error;
+        this.shortage = new Shortage({ neededBytes: this.#checkpointBytes, freeBytes: 0 });
         await sleep(clock, fullRetryMs, signal);
       }
     }

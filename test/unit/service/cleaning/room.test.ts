@@ -1,6 +1,7 @@
 /** The room that compaction and erasure take, and what happens on a disk that lacks it. */
 import { expect, test } from "vitest";
 
+import { bytesIn } from "../../../../src/storage/commit-log/segment.js";
 import { TestCluster } from "../../../../src/testing/index.js";
 import type { TestNode } from "../../../../src/testing/index.js";
 import { insidesOf } from "../../../../src/testing/insides.js";
@@ -150,3 +151,27 @@ test("compaction frees outdated segments first if the oldest one has no room", a
   expect(isDone).toBe(true);
   expect(await read()).toHaveLength(60);
 });
+
+test.each(["from the start", "in the end"])(
+  "a member says so if it lacks room for a snapshot's checkpoint %s",
+  async (when) => {
+    const { cluster, core, node, id, remove, erasures, isLevel } = await filled();
+    cluster.partition([node]);
+    await remove("k1");
+    await cluster.advance(61_000);
+    await erasures();
+    await cluster.advance(3000);
+    const bytes = bytesIn(core().replica.logs.stateOf(id).segments);
+    if (when === "from the start") node.fillDisk({ leaveBytes: bytes + 100 });
+    else {
+      diskOf(node).onCall = ({ operation, path }) =>
+        operation === "write" && path.includes("checkpoint") ? "full" : "ok";
+    }
+    cluster.heal();
+    await cluster.advance(8000);
+    expect(coreOf(node).catchUp.obstacle).toContain("needs a snapshot");
+    expect(diskOf(node).roomBytes()).toBeGreaterThan(bytes / 2);
+    leaveRoom(node, 21);
+    await cluster.until(() => isLevel(node));
+  },
+);
