@@ -8,6 +8,7 @@
 import { UnreachableTime } from "../../../src/agent/offline/bucket/backup-catalog.js";
 import type { StateMachine } from "../../../src/machine/state-machine.js";
 import { silentLogger } from "../../../src/observability/logger.js";
+import { bucketLimits } from "../../../src/service/bucket/limits.js";
 import { allSegments } from "../../../src/storage/checkpoint/checkpoint.js";
 import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.js";
 import { SeededRandom } from "../../../src/testing/seeded-random.js";
@@ -83,9 +84,11 @@ export class Copy {
     const caller = copyPrefix + name;
     const say = (fields: object, event: string): void =>
       world.note(caller, "copy", `${event} ${JSON.stringify(fields)}`);
-    // Until the original writes, a copy can't know that it is one, and lets old bases expire
-    // (ADR-0060). With real times, that takes days.
-    const keep = isFirst && { backupKeepMs: 3_600_000 };
+    // Until the original writes, a copy can't know that it is one (ADR-0060). It lets bases expire,
+    // and takes an upload that was under way for an orphan. With real limits, that takes an hour.
+    const { retiredMs } = bucketLimits;
+    const { limits } = world.plan;
+    const keep = isFirst && { backupKeepMs: retiredMs };
     return new SimulatedNode({
       simulation: world.simulation,
       network: this.#network,
@@ -94,7 +97,7 @@ export class Copy {
       options: { ...world.optionsOf(name, false), ...keep },
       logger: { ...silentLogger, info: say, warn: say, error: say },
       membershipLookMs: 0,
-      limits: world.plan.limits,
+      limits: isFirst ? { ...limits, bucket: { ...limits.bucket, retiredMs } } : limits,
       adjust: (parts) => ({ ...parts, bucket: this.#run.site.view(caller, parts.clock) }),
       onFailed: (_node, error) => {
         if (!world.mayBeDamaged(name)) world.fail("crash", `${caller}: ${error.stack ?? ""}`);

@@ -78,12 +78,12 @@ export const bucketMutants: readonly Mutant[] = [
     replace: "cleanIndex: replica.appliedIndex,",
   },
   {
-    name: "backup-read-back-skips-the-journal",
+    name: "backup-read-back-ignores-damage",
     rule: "R-B4",
-    why: "a backup with a damaged journal is reported as whole",
+    why: "a backup with a damaged object is reported as whole",
     family: "backup",
     file: "src/service/bucket/read-back.ts",
-    find: "return range.last > from && range.first <= index;",
-    replace: "return false;",
+    find: "await healing.judge(after, await this.#read(object));",
+    replace: "await this.#read(object);",
   },
 ];
