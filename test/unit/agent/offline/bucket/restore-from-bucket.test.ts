@@ -168,7 +168,8 @@ describe("a restore", () => {
 
   test("needs only about the local size on the disk, and fails on a full one", async () => {
     const options = { segmentBytes: mebibyte, raftLogFileBytes: 4 * mebibyte };
-    const bucketLimits = { heldBytesMax: 2 ** 30 };
+    // Evictions must keep up even while the cluster rests.
+    const bucketLimits = { heldBytesMax: 2 ** 30, lookMs: 5 };
     const source = await startSource({ localBytes: mebibyte }, { options, bucketLimits });
     await source.client.createLog("trimmed", { retentionBytes: mebibyte });
     for (let at = 0; at < 100; at += 1) {
