@@ -6,6 +6,7 @@ import { expect, test } from "vitest";
 
 import { ProglogError } from "../../../src/common/errors.js";
 import { encodeRecords } from "../../../src/common/record.js";
+import { WorkBudget } from "../../../src/common/work-budget.js";
 import { producerCountMax } from "../../../src/machine/producers.js";
 import { Raft, raftDefaults } from "../../../src/raft/index.js";
 import type { Configuration, Entry, Member, Message } from "../../../src/raft/index.js";
@@ -142,7 +143,7 @@ class Bench {
       }),
       logs: Object.assign(this.commitLog, {
         default: this.commitLog,
-        hold: () => nothing,
+        removal: { hold: () => nothing, retry: later },
         onRecords: nothing,
         onRewritten: nothing,
         unsyncedCount: 0,
@@ -158,6 +159,7 @@ class Bench {
         },
         close: later,
       },
+      budget: new WorkBudget(this.clock),
       disk: { freeBytes: async () => Promise.resolve(1e12) },
       logger: { debug: nothing, info: nothing, warn: nothing, error: nothing },
       transport: {

@@ -337,7 +337,8 @@ test("a follower holds back a worker's error for a moment, or until a new leader
   const heldMs = async (): Promise<number> => {
     const startMs = cluster.nowMs;
     await run(follower.queues.holdBack(undefined));
-    return cluster.nowMs - startMs;
+    // Virtual times are fractions, whose difference can be off in its last digit.
+    return Number((cluster.nowMs - startMs).toFixed(6));
   };
   expect(await heldMs()).toBeGreaterThanOrEqual(400);
   const transfer = cluster.leader()?.life?.core.replica.transfer();
