@@ -113,7 +113,10 @@ export class Copy {
     if (result instanceof Error) {
       world.note("", "restore", result.message);
       const isFork = /two (histories|versions)/.test(result.message);
-      if (isFork) return world.count("restores that refused two histories");
+      if (isFork) {
+        world.count("restores that refused two histories");
+        return;
+      }
       if (untilMs !== undefined && result instanceof UnreachableTime) return;
       const { site, state } = source;
       if ([...site.spoiled].some((key) => concerns(result, key, state.clusterId))) return;

@@ -158,7 +158,10 @@ export class Restores {
     });
     const [fault] = (await checkBucket(calls, state.clusterId)).faults;
     if (fault !== undefined) {
-      if (site.spoiled.size > 0) return world.count("checks that found damage");
+      if (site.spoiled.size > 0) {
+        world.count("checks that found damage");
+        return;
+      }
       return world.violate("backup", `a check wrongly reports ${JSON.stringify(fault)}`);
     }
     // If the newest objects of the journal are lost, nothing in the bucket tells of them.
