@@ -2,6 +2,8 @@
  * `proglog/testing` as its users see it: time, determinism, faults and wrong use. The tests check
  * the promises of docs/guide/testing-your-program.md.
  */
+import { AsyncLocalStorage } from "node:async_hooks";
+
 import { afterEach, describe, expect, test, vi } from "vitest";
 
 import { Client, ProglogError, json } from "../../../src/index.js";
@@ -114,12 +116,26 @@ describe("time", () => {
 
   test("moves under fake timers that leave setImmediate alone", async () => {
     vi.useFakeTimers({ toFake: ["setTimeout", "setInterval", "Date"] });
+    // Connections of earlier files in this process set timers too, so this counts only the test's.
+    const inTest = new AsyncLocalStorage<boolean>();
+    let timerCount = 0;
+    for (const name of ["setTimeout", "setInterval"] as const) {
+      const fake = globalThis[name];
+      vi.stubGlobal(name, (...given: [() => void, number]) => {
+        if (inTest.getStore() === true) timerCount += 1;
+        return fake(...given);
+      });
+    }
     try {
-      const cluster = await started({ nodes: 1 });
-      await cluster.client().produce("x");
-      await cluster.advance(1000);
-      expect(vi.getTimerCount()).toBe(0);
+      await inTest.run(true, async () => {
+        const cluster = await started({ nodes: 1 });
+        await cluster.client().produce("x");
+        await cluster.advance(1000);
+      });
+      expect(timerCount).toBe(0);
     } finally {
+      inTest.disable();
+      vi.unstubAllGlobals();
       vi.useRealTimers();
     }
   });
