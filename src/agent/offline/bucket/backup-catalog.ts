@@ -35,6 +35,8 @@ export interface Base extends BaseId {
 
 /** A base whose end marker can't be read, or that lacks a part. */
 interface BrokenBase extends BaseId {
+  /** 0 if it is unknown. */
+  readonly atMs: number;
   readonly damage: DamageError;
 }
 

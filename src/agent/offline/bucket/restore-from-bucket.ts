@@ -162,7 +162,10 @@ function basesBefore({ whole, broken }: Catalog, untilMs: number): Base[] {
     throw broken.at(-1)?.damage ?? new UnreachableTime("The cluster has no complete backup.");
   }
   const first = timeText(byTime[0]?.atMs ?? 0);
-  const fault = `The backup doesn't go back to ${timeText(untilMs)}`;
+  const oldest = whole[0]?.index ?? 0;
+  const { damage } = broken.findLast(({ index, atMs }) => index < oldest && atMs <= untilMs) ?? {};
+  const why = damage ? `, and an older base is damaged (${damage.file}: ${damage.what})` : "";
+  const fault = `The backup doesn't go back to ${timeText(untilMs)}${why}`;
   throw new UnreachableTime(`${fault}. The earliest time that can be restored is ${first}.`);
 }
 

@@ -326,6 +326,20 @@ describe("evicted segments", () => {
   });
 });
 
+test.each([
+  ["lose", "/0000000000"],
+  ["flip", "/end"],
+] as const)("an error names the damaged base that a time needs (%s %s)", async (harm, part) => {
+  const source = await startSource({}, withBases);
+  const untilMs = await source.fill(7);
+  await source.nextBase();
+  await source.cluster.node("n1").stop();
+  const key = source.keys("bases/").find((each) => each.endsWith(part)) ?? "";
+  source.store[harm](key);
+
+  await expect(source.restore({ untilMs })).rejects.toThrow(`an older base is damaged (${key}: `);
+});
+
 describe("a flipped byte", () => {
   test("in any one object changes nothing, or gives an error with the last time", async () => {
     const source = await startSource({}, { ...withBases, options: { compress: true } });
