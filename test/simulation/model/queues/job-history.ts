@@ -43,10 +43,13 @@ export class JobHistory {
   readonly orders: Order[] = [];
   readonly #scene: Scene;
   readonly #runs: Runs;
+  /** The steps at which a restored or recovered cluster took over. */
+  readonly #foundings: number[] = [];
 
   constructor(scene: Scene, runs: Runs) {
     this.#scene = scene;
     this.#runs = runs;
+    scene.ledger.clusterWatchers.push(() => void this.#foundings.push(scene.ledger.now));
   }
 
   judge(): void {
@@ -158,7 +161,7 @@ export class JobHistory {
     const { haveRightSpeed } = this.#scene.world.wallClocks;
     if (!queue.settings.some(({ only, at }) => only === "newest" && at <= event.at)) return false;
     if (isEnd(before) || before?.parked?.state === "retry") return false;
-    if (haveRightSpeed && runs.some(({ heldUntil }) => heldUntil > event.at)) return false;
+    if (haveRightSpeed && runs.some((run) => this.#holds(run, event.at))) return false;
     const newer = key === undefined ? undefined : queue.log.next({ key }, offset + 1);
     return newer !== undefined && newer.index < event.index;
   }
@@ -168,7 +171,7 @@ export class JobHistory {
     const { parked, at, wallMs } = event;
     const { haveRightSpeed } = this.#scene.world.wallClocks;
     if (parked === undefined) return false;
-    if (haveRightSpeed && runs.some(({ heldUntil }) => heldUntil > at)) return false;
+    if (haveRightSpeed && runs.some((run) => this.#holds(run, at))) return false;
     const attempt = (before?.parked?.attempts ?? 0) + 1;
     const tries = runs.filter((run) => run.attempt === attempt);
     if (parked.attempts === attempt - 1) {
@@ -195,6 +198,11 @@ export class JobHistory {
       (sinceMs ?? record.wallMs) + pauseMs,
       wallMs + backoffMsMax,
     );
+  }
+
+  /** A restored or recovered cluster knows of no older lease, whatever its handler believes. */
+  #holds({ heldUntil, grant }: Run, at: number): boolean {
+    return heldUntil > at && !this.#foundings.some((step) => grant.at < step && step <= at);
   }
 
   /** Returns true if a time lies in this range, or if nothing about time is promised. */
