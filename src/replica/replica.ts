@@ -308,6 +308,15 @@ export class Replica {
     return this.#loop.applier.machine.keyMemory(this.nowMs());
   }
 
+  /**
+   * What leases add to a term, so that they differ from those of a lost cluster. It is 0 in a
+   * cluster that was restored before format 5, whose older members add nothing.
+   */
+  get leaseTermFloor(): number {
+    const { restored } = this.#loop.applier.machine;
+    return restored?.fromClusterId === undefined ? 0 : restored.leaderEpoch;
+  }
+
   /** Kafka's leader epoch. Unlike the term, it also rises over a restore. */
   get leaderEpoch(): number {
     return (this.#loop.applier.machine.restored?.leaderEpoch ?? 0) + this.term;

@@ -45,7 +45,7 @@ export class Holders {
 
   constructor(parts: HoldersParts) {
     this.#parts = parts;
-    this.#term = parts.replica.term;
+    this.#term = parts.replica.leaseTermFloor + parts.replica.term;
     for (const { worker, leaseMs } of parts.queue.workers.values()) {
       this.#awaited.set(worker, parts.clock.now() + leaseMs);
       this.heard(worker).joined = Promise.resolve();
@@ -199,6 +199,8 @@ export class Holders {
     const { replica, queue } = this.#parts;
     const known = this.leases.get(name.offset);
     if (name.queue !== queue.queue || name.term >= this.#term) return false;
+    // A lost cluster may have had another job at this offset.
+    if (name.term < replica.leaseTermFloor) return false;
     if (known !== undefined && (known.settling !== undefined || !isNewer(name, known)))
       return false;
     const { startOffset, endOffset } = replica.logs.boundsOf(queue.log);

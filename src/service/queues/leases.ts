@@ -10,7 +10,7 @@ import type { KeyId } from "./job-keys.js";
 export interface LeaseName extends JobStep {
   /** Of the job's key. */
   readonly hash: number;
-  /** The term of the leader that gave the lease, and the lease's number in that term. */
+  /** Its leader's term plus `Replica#leaseTermFloor`, and the lease's number in that term. */
   readonly term: number;
   readonly serial: number;
 }
