@@ -4,6 +4,9 @@
  *
  * A store may answer the read of a damaged object with an error, or reset the connection as Garage
  * does. So an object counts as damaged if its reads keep failing while other requests work.
+ *
+ * A refusal, a busy store or a timeout usually says nothing about the object. It's withheld only if
+ * the retries are used up, and even one byte of it keeps failing between reads of other objects.
  */
 import { unlessAborted } from "../../../common/abort.js";
 import { sleep } from "../../../common/clock.js";
@@ -26,6 +29,11 @@ import { DamageError, isDamage } from "../../../storage/damage.js";
 const retry = { baseMs: 100, maxMs: 5000 };
 /** An object is damaged after this many such reads in a row, if they took this long. */
 const unreadable = { countMin: 6, msMin: 5000 };
+/** An object is withheld after this many further reads. */
+const withheld = { countMin: 4, pauseMs: 1000 };
+/** Garage keeps objects up to this size with their names, and delivers them without its disks. */
+const inlineBytesMax = 3072;
+const listedMax = 3;
 /** A refusal makes the adapter load its credentials again, so it's repeated for this long. */
 const refusedMs = 3000;
 /** A call may be this slow. The bandwidth is shared by the calls that run at the same time. */
@@ -42,6 +50,8 @@ export interface BucketCallsParts {
   readonly patienceMs?: number | undefined;
   /** The same until the bucket has answered once. A wrong endpoint never answers. */
   readonly firstPatienceMs?: number | undefined;
+  /** If given, a withheld object isn't damage, but a BucketError that ends with this advice. */
+  readonly withheldAdvice?: string | undefined;
 }
 
 /** An object of a cluster. Its key is the cluster's id, a slash, and its name. */
@@ -74,8 +84,10 @@ export class BucketCalls {
   readonly #abort = (): void => {
     for (const one of this.#tries) one.abort(this.#parts.signal?.reason);
   };
-  /** The keys of the objects that the store can't deliver. */
-  readonly #unreadable = new Set<string>();
+  /** The objects that the store doesn't deliver, by key. */
+  readonly #unreadable = new Map<string, DamageError>();
+  /** The largest objects that listings have shown. */
+  #listed: readonly ListedObject[] = [];
   /** An object that the store has delivered. Small ones may be kept apart from the others. */
   #largest: ListedObject | undefined;
   #hasAnswered = false;
@@ -91,8 +103,8 @@ export class BucketCalls {
   /** Reads an object or a range of it, without a check. */
   async get({ key, bytes }: ListedObject, range?: ByteRange): Promise<Buffer> {
     const { bucket, clock } = this.#parts;
-    const damage = () => new DamageError(key, 0, "the store can't deliver the object");
-    if (this.#unreadable.has(key)) throw damage();
+    const known = this.#unreadable.get(key);
+    if (known !== undefined) throw known;
     let failedMs: readonly number[] = [];
     const read: Try<Buffer> = async (end) => {
       try {
@@ -105,13 +117,58 @@ export class BucketCalls {
         failedMs = isOwn ? [...failedMs, clock.now()] : [];
         const isLong = clock.now() - (failedMs[0] ?? Infinity) >= unreadable.msMin;
         if (!isLong || failedMs.length < unreadable.countMin) throw error;
-        this.#unreadable.add(key);
-        throw damage();
+        throw this.#giveUp(key, "the store can't deliver the object");
       }
     };
-    const contents = await this.#call(range?.bytes ?? bytes, read);
+    const contents = await this.#call(range?.bytes ?? bytes, read).catch(async (error: unknown) => {
+      if (!mayWithhold(error) || !(await this.#isWithheld({ key, bytes }, range))) throw error;
+      const { withheldAdvice } = this.#parts;
+      throw withheldAdvice === undefined
+        ? this.#giveUp(key, `the store delivers other objects, but not this one (${error.message})`)
+        : new BucketError(
+            error.fault,
+            `The store delivers other objects, but not ${key}. ${error.message} ${withheldAdvice}`,
+          );
+    });
     if (bytes > (this.#largest?.bytes ?? 0)) this.#largest = { key, bytes };
     return contents;
+  }
+
+  #giveUp(key: string, what: string): DamageError {
+    const damage = new DamageError(key, 0, what);
+    this.#unreadable.set(key, damage);
+    return damage;
+  }
+
+  async #isWithheld(object: ListedObject, range: ByteRange | undefined): Promise<boolean> {
+    for (let count = 0; await this.#deliversOtherThan(object); count += 1) {
+      if (count === withheld.countMin) return true;
+      await this.#pause(withheld.pauseMs);
+      if (!mayWithhold(await this.#faultAt(object.key, range?.position))) break;
+    }
+    return false;
+  }
+
+  /** A listing wouldn't do, because it needs another right. */
+  async #deliversOtherThan({ key, bytes }: ListedObject): Promise<boolean> {
+    const smallBytes = bytes > inlineBytesMax ? inlineBytesMax : 0;
+    for (const other of [this.#largest, ...this.#listed]) {
+      if (other === undefined || other.key === key || other.bytes <= smallBytes) continue;
+      if ((await this.#faultAt(other.key)) === undefined) return true;
+    }
+    return false;
+  }
+
+  /** Tries once to read one byte. */
+  async #faultAt(key: string, position = 0): Promise<BucketError | undefined> {
+    const { bucket } = this.#parts;
+    try {
+      await this.#try(0, async (end) => bucket.get(key, { position, bytes: 1 }, end), true);
+      return undefined;
+    } catch (error) {
+      if (error instanceof BucketError) return error;
+      throw error;
+    }
   }
 
   async #servesOthers(key: string, end: AbortSignal): Promise<boolean> {
@@ -156,6 +213,10 @@ export class BucketCalls {
     do {
       const asked = { ...request, page };
       const found = await this.#call(0, async (end) => this.#parts.bucket.list(asked, end));
+      const seen = new Map([...this.#listed, ...found.objects].map((one) => [one.key, one]));
+      this.#listed = [...seen.values()]
+        .sort((one, other) => other.bytes - one.bytes)
+        .slice(0, listedMax);
       yield* found.objects;
       page = found.next;
     } while (page !== undefined);
@@ -191,10 +252,13 @@ export class BucketCalls {
         failedMs ??= clock.now();
         if (clock.now() - failedMs >= this.#patienceFor(error)) throw error;
       }
-      const pause = new AbortController();
-      const delayMs = backoffMs(random, attempt, retry);
-      await this.#watched(pause, sleep(clock, delayMs, pause.signal));
+      await this.#pause(backoffMs(random, attempt, retry));
     }
+  }
+
+  async #pause(ms: number): Promise<void> {
+    const pause = new AbortController();
+    await this.#watched(pause, sleep(this.#parts.clock, ms, pause.signal));
   }
 
   #patienceFor(error: BucketError): number {
@@ -229,6 +293,11 @@ export class BucketCalls {
       if (this.#tries.size === 0) signal?.removeEventListener("abort", this.#abort);
     }
   }
+}
+
+function mayWithhold(error: unknown): error is BucketError {
+  if (!(error instanceof BucketError) || error instanceof StaleCredentials) return false;
+  return error.fault === "refused" || error instanceof BusyStore;
 }
 
 type Try<T> = (end: AbortSignal) => Promise<T>;

@@ -30,8 +30,8 @@ async function stopWithOneBase(source: Source): Promise<void> {
 }
 
 describe("a bad segment that every base names", () => {
-  test.each(["flipped", "missing", "undeliverable"])(
-    "costs only itself if it's %s",
+  test.each(["flipped", "missing", "down", "refused", "hang", "busy"] as const)(
+    "costs only itself with the fault: %s",
     async (how) => {
       const source = await startSource({ keys: true }, withBases);
       await source.client.log("orders").queue("mails").set({});
@@ -43,8 +43,11 @@ describe("a bad segment that every base names", () => {
       if (how === "flipped") source.store.flip(key);
       else if (how === "missing") source.store.lose(key);
       else {
-        source.store.onRequest = ({ operation, keys }) =>
-          operation === "get" && keys[0] === key ? "down" : undefined;
+        source.store.onRequest = ({ operation, keys }) => {
+          if (operation !== "get" || keys[0] !== key) return undefined;
+          if (how === "busy") throw new BusyStore("503");
+          return how;
+        };
       }
 
       expect(await faultsOf(source)).toContain(key);
@@ -94,6 +97,30 @@ test.each([new BusyStore("slow down"), new StaleCredentials("expired")])(
     };
     expect(await source.restore({ acceptsDamage: true })).toMatchObject({ holes: [] });
     expect(source.cluster.nowMs).toBeGreaterThanOrEqual(endMs);
+  },
+);
+
+test.each(["refused", "hang", "expired", "slow"] as const)(
+  "a fault of all reads is no damage: %s",
+  async (how) => {
+    const source = await startSource({}, withBases);
+    await source.fill(12);
+    await source.nextBase();
+    await stopWithOneBase(source);
+    for (const run of [
+      async () => faultsOf(source),
+      async () => source.restore({ acceptsDamage: true }),
+    ]) {
+      let hasBegun = false;
+      source.store.onRequest = ({ operation, keys, range }) => {
+        hasBegun ||= keys[0] === source.keys("segments/")[1];
+        if (!hasBegun || operation !== "get") return undefined;
+        if (how === "expired") throw new StaleCredentials("expired");
+        if (how === "slow") return range?.bytes === 1 ? undefined : "hang";
+        return how;
+      };
+      await expect(run()).rejects.toMatchObject({ name: "BucketError" });
+    }
   },
 );
 
