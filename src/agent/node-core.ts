@@ -416,6 +416,7 @@ export class NodeCore {
       replica: this.replica,
       logs: this.logs,
       members: () => this.#others(),
+      isStoreOf: this.bucket.isStoreOf,
       readObject: this.bucket.readObject,
       withObject: this.bucket.withObject,
       bytesPerSecond: this.#parts.options.repairBytesPerSecond,

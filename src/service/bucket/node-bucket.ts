@@ -19,6 +19,7 @@ import { BucketError, isNotFound } from "../../storage/bucket/bucket.js";
 import type { Bucket, ByteRange } from "../../storage/bucket/bucket.js";
 import { ObjectReads } from "../../storage/bucket/object-reads.js";
 import { segmentOfObject } from "../../storage/bucket/objects.js";
+import { markOf } from "../../storage/bucket/writers.js";
 import type { CompressBlock } from "../../storage/commit-log/compressed-file.js";
 import { bytesIn } from "../../storage/commit-log/segment.js";
 import type { Disk } from "../../storage/disk/disk.js";
@@ -223,6 +224,23 @@ export class NodeBucket {
   ): Promise<Buffer> => {
     if (this.#access !== undefined) return this.#get(this.#access, name, range, signal);
     throw new ProglogError("unavailable", "The node runs without --bucket.");
+  };
+
+  /**
+   * True if this node's store has any object from the writer of this one. Others prove nothing,
+   * because a leader with a wrong endpoint fills the wrong store too. @throws BucketError
+   */
+  readonly isStoreOf = async (name: string, signal: AbortSignal): Promise<boolean> => {
+    const { clusterId: own, bucket } = this.#opened;
+    const writer = markOf(name)?.writer;
+    for (const clusterId of [own, ...(bucket.state?.sources ?? [])]) {
+      for (const folder of ["segments/", "journal/"]) {
+        for await (const other of this.#access?.objects(folder, signal, { clusterId }) ?? []) {
+          if (markOf(other.name)?.writer === writer) return true;
+        }
+      }
+    }
+    return false;
   };
 
   /** As `Offloading.withObject`, for the rewrite of evicted segments. @throws ProglogError */

@@ -29,6 +29,8 @@ export interface CopiesParts {
   /** The other members, at their current addresses. */
   readonly members: () => readonly Member[];
   readonly readObject: (name: string, range: ByteRange, signal: AbortSignal) => Promise<Buffer>;
+  /** True if the leader's store shows that it's the one to which an object was uploaded. */
+  readonly isStoreOf: (name: string, signal: AbortSignal) => Promise<boolean>;
   readonly rateLimit: RateLimit;
   readonly signal: AbortSignal;
 }
@@ -39,6 +41,9 @@ const retryMs = 300;
 const failuresMax = 4;
 /** Stores keep objects in blocks of about this size, and may fail only the damaged ones. */
 const objectReadBytes = 1024 * 1024;
+const wrongStore =
+  "The leader's store shows no sign that it ever had this object. " +
+  "Check --bucket-endpoint on every node.";
 
 export class Copies {
   /** Why a copy couldn't be read, by its name. */
@@ -78,6 +83,18 @@ export class Copies {
       return id !== undefined && segmentPath(id) === segmentPath(this.#ref);
     });
     return stored ? [stored.name, ...earlier] : earlier;
+  }
+
+  /** False if the leader may have asked the wrong store. The object is unreached then. */
+  async confirmStore(name: string): Promise<boolean> {
+    const { isStoreOf, signal } = this.#parts;
+    const why = await isStoreOf(name, signal).then(
+      (isIt) => (isIt ? undefined : wrongStore),
+      (error: unknown) => (error as Error).message,
+    );
+    const copy = `in the object ${name}`;
+    if (why !== undefined && !this.unreached.has(copy)) this.unreached.set(copy, why);
+    return why === undefined;
   }
 
   /** The first bytes of an object, with zeros for those that can't be read. */

@@ -24,7 +24,7 @@ export interface Remains {
   readonly gaps: readonly Stretch[];
   /** True if other copies had frames that this node's file lacks. */
   readonly isBetter: boolean;
-  /** One sentence for each copy that wasn't read, and may have what is in the gaps. */
+  /** One sentence for each copy that wasn't read, and may make a change needless. */
   readonly doubts: readonly string[];
 }
 
@@ -56,15 +56,19 @@ export async function remainsOf(parts: CopiesParts, ref: SegmentRef): Promise<Re
   if (gaps.length === 0 && (await lane.run(checksumOf(plain))) !== ref.checksum) {
     throw new Error(`The frames of ${segmentName(ref)} are valid, but its checksum is wrong.`);
   }
+  // Even a repair would replace a good object with one in the wrong store.
+  const isInDoubt =
+    gaps.length > 0 || (isEvicted(ref) && !(await copies.confirmStore(ref.stored.name)));
+  if (gaps.length > 0) for (const name of copies.objectNames()) await copies.confirmStore(name);
   const doubts = Array.from(
     copies.unreached,
     ([name, why]) => `The copy ${name} can't be read: ${why}`,
   );
-  if (mayBeInBackup(parts, ref)) {
+  if (gaps.length > 0 && mayBeInBackup(parts, ref)) {
     doubts.push("The backup in the bucket may have these records. Try proglog restore --local.");
   }
   const isBetter = countIn(gaps) < countIn(own);
-  return { ref, plain, gaps, isBetter, doubts: gaps.length > 0 ? doubts : [] };
+  return { ref, plain, gaps, isBetter, doubts: isInDoubt ? doubts : [] };
 }
 
 /** A base from before a segment's upload, with the journal after it, doesn't need that object. */

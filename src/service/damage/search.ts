@@ -3,7 +3,8 @@
  *
  * 1. Read the copy that the leader serves. If it's intact, the other members repair theirs from it.
  * 2. Otherwise fill its gaps from the other members and from its objects (remains.ts).
- * 3. If gaps are left and a copy couldn't be read, leave the segment alone, unless forced.
+ * 3. If gaps are left and a copy couldn't be read, leave the segment alone, unless forced. The same
+ *    holds for an evicted segment without gaps, if the leader may have the wrong store.
  * 4. Otherwise propose a rewrite that makes holes of the gaps (replacing.ts).
  */
 import type { DamageReport, LostRange } from "../../common/api/damage.js";
@@ -113,7 +114,7 @@ export class DamageSearch {
     if (now?.stored?.name !== ref.stored?.name || now?.isEvicted !== ref.isEvicted) return false;
     const { gaps, doubts } = remains;
     if (doubts.length > 0 && !force) {
-      extend(this.#kept, gaps);
+      extend(this.#kept, gaps.length > 0 ? gaps : [{ from: ref.baseOffset, to: ref.endOffset }]);
       this.#note(doubts);
       return true;
     }

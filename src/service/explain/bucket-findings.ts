@@ -177,7 +177,9 @@ function explainObjects({ isForked, missingCount, isCopying, checks }: BucketFac
         `Those records can't be read: ${listed(checks?.lost ?? [], "object")}.`,
       action:
         "Put the objects back, such as from a versioned bucket. The leader checks again within " +
-        `an hour. Turn off any rule of the bucket that expires objects. ${lossAdvice}`,
+        "an hour. Turn off any rule of the bucket that expires objects, and check " +
+        "--bucket-endpoint on every node. A member may have kept the files: then " +
+        `proglog logs accept-damage uploads them again. ${lossAdvice}`,
     });
   }
   if (isCopying) {

@@ -216,6 +216,41 @@ describe("with a bucket", () => {
     expect(findings.filter(({ severity }) => severity === "error")).toEqual([]);
   });
 
+  test("another store's bucket of the same name needs --force, even after uploads to it", async () => {
+    const world = await start({ nodes: 1, options: { backupKeepMs: 0 } }, evicting);
+    await world.cluster.node("n1").stop();
+    for (const key of world.store.keys()) world.store.lose(key);
+    await world.restart();
+    await world.fill(6);
+    await world.cluster.until(() => world.names("segments/").length > 0);
+    await world.restart();
+    const refused = await world.accept();
+    expect(refused).toMatchObject({ code: 1, printed: "users: can't read offsets 0 to 8" });
+    expect(refused.notes).toContain("--bucket-endpoint");
+    expect((await world.accept("--force")).printed).toBe("users: gave up offsets 0 to 8");
+  });
+
+  test("a file that a member has kept is uploaded again, but not to a doubtful store", async () => {
+    const world = await start({ options: { backupKeepMs: 0 } });
+    const { cluster, store } = world;
+    store.faults.set(cluster.followers()[0]?.name ?? "", "down");
+    await cluster.client().createLog("users", evicting);
+    await cluster.advance(5000);
+    const objects = store.keys().map((key) => [key, store.read(key)] as const);
+    for (const [key] of objects) store.lose(key);
+    store.faults.clear();
+    expect(await world.accept()).toMatchObject({
+      code: 1,
+      printed: "users: can't read offsets 0 to 8",
+    });
+    for (const [key, bytes] of objects) if (key !== world.objectAt(3)) store.plant(key, bytes);
+    await cluster.advance(10_000);
+    const { findings } = await cluster.client().cluster.explain();
+    expect(findings.map(({ action }) => action).join()).toContain("uploads them again");
+    expect((await world.accept()).printed).toContain("repaired 1 of its segments");
+    await world.expectWithout();
+  });
+
   test("an object whose reads fail needs --force, and an outage costs nothing", async () => {
     const world = await start({ nodes: 1 }, evicting);
     world.store.onRequest = () => "down";
