@@ -71,7 +71,7 @@ export interface RestoredFromBucket extends RestoredIds, Reached {
  */
 export async function restoreFromBucket(parts: BucketRestoreParts): Promise<RestoredFromBucket> {
   const { disk, random, skipsCheck = false, target = parts.bucket } = parts;
-  const calls = new BucketCalls(parts);
+  const calls = callsTo(parts.bucket, parts);
   const clusterId = await chooseCluster(calls, parts.clusterId);
   const catalog = await catalogOf(calls, clusterId);
   const usable = outsideForks(
@@ -99,7 +99,7 @@ export async function restoreFromBucket(parts: BucketRestoreParts): Promise<Rest
     copies.hasBegun = refs.length > 0;
     const owners = ownersOf(clusterId, state);
     const onCopied = (count: number): void => parts.onProgress?.("copies", count, refs.length);
-    const to = target === parts.bucket ? calls : new BucketCalls({ ...parts, bucket: target });
+    const to = target === parts.bucket ? calls : callsTo(target, parts);
     const wanted = { to, owners, clusterId: ids.clusterId, refs, skipsCheck, onCopied };
     const lost = copies.hasBegun ? await copySegments(calls, wanted) : [];
     parts.signal?.throwIfAborted();
@@ -127,6 +127,13 @@ export async function restoreFromBucket(parts: BucketRestoreParts): Promise<Rest
       cause: error,
     });
   }
+}
+
+/** An object that the store withholds may be intact, so only the operator can pass it over. */
+function callsTo(bucket: Bucket, parts: BucketRestoreParts): BucketCalls {
+  const withheldAdvice =
+    parts.acceptsDamage === true ? undefined : "To treat it as lost, add --accept-damage.";
+  return new BucketCalls({ ...parts, bucket, withheldAdvice });
 }
 
 /** The bases whose history is clear. @throws UnreachableTime without any. */

@@ -124,6 +124,16 @@ test.each(["refused", "hang", "expired", "slow"] as const)(
   },
 );
 
+test("a restore passes over a refused base only with --accept-damage", async () => {
+  const source = await startSource({}, withBases);
+  await source.fill(7);
+  await source.nextBase();
+  const key = source.keys("bases/").at(-1);
+  source.store.onRequest = ({ keys }) => (keys[0] === key ? "refused" : undefined);
+  await expect(source.restore()).rejects.toThrow("add --accept-damage");
+  expect(await source.restore({ acceptsDamage: true })).toMatchObject({ holes: [] });
+});
+
 test("a local restore only reads, and its result needs no bucket", async () => {
   const source = await startSource({ localBytes: 4000 }, withBases);
   await source.fill(15);
