@@ -15,7 +15,7 @@ import { UsageError } from "../../options/usage-error.js";
 import { asDamage, MissingObject, objectOf } from "./bucket-calls.js";
 import type { BucketCalls, ClusterObject } from "./bucket-calls.js";
 import { ForkSearch, isForeignBase } from "./histories.js";
-import type { Fork } from "./histories.js";
+import type { Fork, Writers } from "./histories.js";
 import { journalOf } from "./journal-reading.js";
 import { workAhead } from "./work-ahead.js";
 
@@ -30,7 +30,7 @@ export interface Base extends BaseId {
   readonly end: ClusterObject;
   readonly parts: readonly ClusterObject[];
   /** The writers of the journal beside it. */
-  readonly writers: ReadonlySet<string>;
+  readonly writers: Writers;
 }
 
 /** A base whose end marker can't be read, or that lacks a part. */

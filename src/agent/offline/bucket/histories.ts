@@ -6,6 +6,7 @@
  * history overlap only after a failed upload or an election, so comparing them costs little.
  */
 import type { Entry } from "../../../raft/index.js";
+import type { JournalRange } from "../../../storage/bucket/objects.js";
 import { markOf } from "../../../storage/bucket/writers.js";
 import type { Checkpoint } from "../../../storage/checkpoint/checkpoint.js";
 import { DamageError } from "../../../storage/damage.js";
@@ -33,13 +34,46 @@ export function isInFork(forks: readonly Fork[], index: number): boolean {
   return forks.some(({ first, last }) => first <= index && index <= last);
 }
 
+/** What each leader has uploaded of the journal, perhaps with gaps, by its id (writers.ts). */
+export type Writers = ReadonlyMap<string, JournalRange>;
+
+/** True if a base has another history than the journal. */
+export async function isForeignBase(
+  calls: BucketCalls,
+  writers: Writers,
+  base: Checkpoint,
+): Promise<boolean> {
+  return (await lacksWriter(calls, writers, base)) || hasForeignSequel(calls, writers, base);
+}
+
+/**
+ * True if the entry after a base comes neither from the base's leader nor from a later one. A base
+ * may be ahead of its own journal, so that only the other history has uploaded that entry.
+ */
+async function hasForeignSequel(
+  calls: BucketCalls,
+  writers: Writers,
+  { clusterId, appliedIndex, appliedTerm, bucket }: Checkpoint,
+): Promise<boolean> {
+  const own = writers.get(bucket?.notes?.writers?.at(-1)?.id ?? "");
+  const next = appliedIndex + 1;
+  const sequels = [...writers.values()].filter(({ first, last }) => first <= next && next <= last);
+  if (sequels.length === 0 || sequels.some((uploads) => uploads === own)) return false;
+  if (sequels.every(({ term }) => term <= (own?.term ?? 0))) return true;
+  const hasLast = ({ first }: JournalRange): boolean => first <= appliedIndex;
+  for await (const piece of journalFromEntry(calls, clusterId, appliedIndex, hasLast)) {
+    return piece.kind === "entries" && piece.entries[0]?.term !== appliedTerm;
+  }
+  return false;
+}
+
 /**
  * True if the journal lacks the entry with which a base's leader became a writer. A copy that was
  * killed may have written a base, but no journal that could overlap.
  */
-export async function isForeignBase(
+async function lacksWriter(
   calls: BucketCalls,
-  writers: ReadonlySet<string>,
+  writers: Writers,
   { clusterId, appliedIndex, bucket }: Checkpoint,
 ): Promise<boolean> {
   const writer = bucket?.notes?.writers?.at(-1);
@@ -64,8 +98,7 @@ interface Compared {
 export class ForkSearch {
   /** Oldest first. */
   readonly forks: Fork[] = [];
-  /** The leaders that have uploaded any of the journal (writers.ts). */
-  readonly writers = new Set<string>();
+  readonly writers = new Map<string, JournalRange>();
   readonly #calls: BucketCalls;
   /** The objects that a later one may overlap. The one that reaches furthest is first. */
   #open: Compared[] = [];
@@ -77,7 +110,14 @@ export class ForkSearch {
   /** Takes the next object of the journal's listing. */
   async add(object: JournalObject): Promise<void> {
     const mark = markOf(object.name);
-    if (mark !== undefined) this.writers.add(mark.writer);
+    if (mark !== undefined) {
+      const known = this.writers.get(mark.writer);
+      this.writers.set(mark.writer, {
+        first: known?.first ?? object.first,
+        last: Math.max(known?.last ?? 0, object.last),
+        term: object.term,
+      });
+    }
     const added = { object };
     const open = this.#open.filter((one) => one.object.last >= object.first);
     for (const earlier of open) if (await this.#compare(earlier, added)) break;

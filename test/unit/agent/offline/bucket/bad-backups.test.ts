@@ -249,6 +249,23 @@ describe("after a copy of a node has run", () => {
     expect(await (await source.revive()).texts()).toEqual(source.texts);
   });
 
+  test.each([0, 1])("base %d isn't joined to the other history's longer journal", async (nth) => {
+    const [source, copy] = await twins();
+    await copy.cluster.node("n1").stop();
+    await copy.cluster.node("n1").restart();
+    await copy.cluster.advance(2000);
+    const [short, long] = nth === 0 ? [source, copy] : [copy, source];
+    const uploaded = short.keys("journal/");
+    await short.fill(2, "short");
+    await short.nextBase();
+    await long.fill(30, "long");
+    await long.cluster.node("n1").stop();
+    plant(short, long, uploaded);
+    plant(short, long, [...short.keys("bases/"), ...short.keys("segments/")]);
+
+    await expect(long.restore()).rejects.toThrow(/another history.*two histories/);
+  });
+
   test("a restore stops before the fork, until a later base has settled it", async () => {
     const [source, copy] = await twins();
     plant(copy, source, copy.keys("journal/"), "f");
