@@ -96,10 +96,15 @@ test("an erasure isn't done while a member is down, and then no file has the key
 
   const { offset } = await users.erase(erased.key);
   await until("the tombstone to go", async () => (await users.read(offset)).isRemoved || undefined);
-  const waiting = await until("the other members to wipe their disks", async () => {
-    const [erasure] = await users.erasures();
-    return /^member n3[^\n]*$/.test(erasure?.waitsFor.join("\n") ?? "") ? erasure : undefined;
-  });
+  // For a minute, the leader expects the member back.
+  const waiting = await until(
+    "the other members to wipe their disks",
+    async () => {
+      const [erasure] = await users.erasures();
+      return /^member n3[^\n]*$/.test(erasure?.waitsFor.join("\n") ?? "") ? erasure : undefined;
+    },
+    { timeoutMs: 120_000 },
+  );
   expect(waiting).toMatchObject({ offset, state: "pending" });
 
   absent.restart();
