@@ -65,11 +65,14 @@ function isHeard(state: RaftState, id: NodeId): boolean {
   return state.tickCount - progress.heardTick <= state.options.electionTicks;
 }
 
-/** True if the member is heard and accepts entries. One that has lost entries refuses them. */
+/**
+ * True if the member is heard and accepts entries. One that has lost entries refuses them, and one
+ * that needs a snapshot may have no room for it.
+ */
 function canStore(state: RaftState, id: NodeId): boolean {
-  const { tickCount, options } = state;
-  const hasForgotten = state.progress.get(id)?.hasForgotten(options.electionTicks, tickCount);
-  return isHeard(state, id) && hasForgotten === false;
+  const progress = state.progress.get(id);
+  if (progress === undefined || progress.state === "snapshot") return false;
+  return isHeard(state, id) && !progress.hasForgotten(state.options.electionTicks, state.tickCount);
 }
 
 /** The configuration after the change, or the reason why the change makes no sense. */

@@ -124,6 +124,9 @@ test("a member says that its snapshot can't fit, and doesn't fill its disk", asy
   expect(findings[0]?.detail).toContain("a snapshot of 2 MiB");
   expect(ifStopped.map(({ writes }) => writes).sort()).toEqual(["go-on", "stop", "stop"]);
   expect(coreOf(node).cluster.readiness().ready).toBe(false);
+  const { id } = coreOf(cluster.node("n2")).replica.status();
+  const removing = core().replica.changeConfiguration({ type: "remove", id });
+  await expect(run(removing)).rejects.toMatchObject({ code: "unsafe-change" });
   expect(await run(diskOf(node).freeBytes())).toBeGreaterThan(8 * segmentBytes);
   leaveRoom(node, 100);
   await cluster.until(() => isLevel(node));
