@@ -146,7 +146,7 @@ export class Restores {
     world.count(`restores after ${witness}`);
   }
 
-  /** Runs `bucket check`. It may fail only after damage, and a restore must work if it passes. */
+  /** Runs `bucket check`. It may fail only at damage or a gap. If it passes, a restore must work. */
   async checkAndProve(source: StillSource): Promise<void> {
     const world = this.#world;
     const { site, state } = source;
@@ -160,6 +160,13 @@ export class Restores {
     if (fault !== undefined) {
       if (site.spoiled.size > 0) {
         world.count("checks that found damage");
+        return;
+      }
+      // After an outage, the leader may have left a gap. Until a base follows, the check is right.
+      const { journal, bases = [] } = state.bucket ?? {};
+      const last = Number(/^the entries \d+ to (\d+) are missing$/.exec(fault.what)?.[1]);
+      if (last <= (journal?.startIndex ?? 0) && bases.every(({ index }) => index < last)) {
+        world.count("checks that found an open gap");
         return;
       }
       return world.violate("backup", `a check wrongly reports ${JSON.stringify(fault)}`);
