@@ -99,7 +99,9 @@ export class Offsets {
     if (row === undefined || fault !== undefined) return;
     const { states } = this.#place(row.log, row.name);
     const { offset = -1, usedMs = 0 } = states.at(-1) ?? {};
-    const hasRightClocks = !this.#scene.world.plan.faults.has("clocks");
+    // If most clocks are wrong, the cluster's time can fall, and two stamps don't give an age.
+    const { plan, wallClocks } = this.#scene.world;
+    const hasRightClocks = !plan.faults.has("clocks") && wallClocks.areTrusted;
     if (change.type === "expire" && isGone && hasRightClocks) {
       const ageMs = nowMs - usedMs;
       if (ageMs < this.#plan.limits.unusedMs) this.#fail("lost", `${row.name} expired at ${ageMs}`);
