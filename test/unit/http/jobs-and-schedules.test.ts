@@ -54,7 +54,8 @@ beforeAll(async () => {
   const argv = { "access-file": accessFile, join: seed, "http-addr": address };
   const inputs = { argv, env: {}, hostname: "gateway", readFile: () => "" };
   servers.set("gateway", await startGateway(gatewayOptions(resolveOptions(inputs)), silentLogger));
-  await until("a gateway", async () => (await fetch(`${urlOf("gateway")}/readyz`)).ok || undefined);
+  for (const name of servers.keys())
+    await until(`the ${name}`, async () => (await fetch(`${urlOf(name)}/readyz`)).ok || undefined);
   await until("disk format 4", async () => {
     const { status } = await sender("leader")("PUT", "/logs/default/queues/q", { activeMax: 1 });
     return status < 300 || undefined;
