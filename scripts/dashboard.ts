@@ -2,7 +2,7 @@
  * Makes src/gen/dashboard-assets.ts, which has the dashboard's files as text.
  *
  * The build only compiles TypeScript, so the files that browsers get must be in a module. They are
- * bundled and minified. After a change in src/http/dashboard, run
+ * bundled and minified. After a change in src/dashboard, run
  * `npm run gen`; a test fails until then.
  */
 import { readFileSync } from "node:fs";
@@ -11,7 +11,7 @@ import { join, resolve } from "node:path";
 import { buildSync } from "esbuild";
 
 const root = resolve(import.meta.dirname, "..");
-const sources = join(root, "src/http/dashboard");
+const sources = join(root, "src/dashboard");
 /** The module, relative to the root of the project. */
 export const assetsPath = "src/gen/dashboard-assets.ts";
 
@@ -20,7 +20,7 @@ const lineLengthMax = 76;
 
 const head = `/**
  * The dashboard's files as browsers get them, by name. scripts/dashboard.ts generates this module
- * from src/http/dashboard.
+ * from src/dashboard.
  */
 
 export const dashboardAssets: Readonly<Record<string, string>> = {

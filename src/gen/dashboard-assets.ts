@@ -1,6 +1,6 @@
 /**
  * The dashboard's files as browsers get them, by name. scripts/dashboard.ts generates this module
- * from src/http/dashboard.
+ * from src/dashboard.
  */
 
 export const dashboardAssets: Readonly<Record<string, string>> = {

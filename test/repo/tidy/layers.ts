@@ -21,6 +21,7 @@ export const layers: Readonly<Record<string, number>> = {
   observability: 1,
   client: 2,
   machine: 2,
+  dashboard: 3,
   replica: 3,
   service: 4,
   gateway: 5,
@@ -38,6 +39,7 @@ const top = "src";
 /** Modules that may import only these modules, whatever their layers. */
 const allowedOnly: Readonly<Record<string, readonly string[]>> = {
   client: ["gen", "wire", "common"],
+  dashboard: ["client", "common"],
   service: ["replica", "machine", "raft", "storage", "security", "observability", "wire", "common"],
 };
 

@@ -15,13 +15,8 @@ import type { ClusterStatus } from "../../../src/common/api/cluster-status.js";
 import { queueDefaults } from "../../../src/common/api/queues.js";
 import { unreadAt } from "../../../src/service/cursors/unread.js";
 import { dashboardAssets } from "../../../src/gen/dashboard-assets.js";
-import { logRows, queueConcerns } from "../../../src/http/dashboard/data/attention.js";
-import {
-  formatted,
-  pageOf,
-  recordOf,
-  visible,
-} from "../../../src/http/dashboard/data/record-text.js";
+import { logRows, queueConcerns } from "../../../src/dashboard/data/attention.js";
+import { formatted, pageOf, recordOf, visible } from "../../../src/dashboard/data/record-text.js";
 import {
   latencyOf,
   niceAbove,
@@ -29,15 +24,15 @@ import {
   rateOf,
   stepsOf,
   withPoint,
-} from "../../../src/http/dashboard/data/samples.js";
-import type { Point } from "../../../src/http/dashboard/data/samples.js";
-import { dashboardOf, verdictOf } from "../../../src/http/dashboard/data/verdict.js";
+} from "../../../src/dashboard/data/samples.js";
+import type { Point } from "../../../src/dashboard/data/samples.js";
+import { dashboardOf, verdictOf } from "../../../src/dashboard/data/verdict.js";
 import { Access } from "../../../src/security/access.js";
 import { filesUnder, read, root } from "../../repo/tidy/tree.js";
 import { accessContent, bearer } from "../../support/security/tokens.js";
 import { call, expectProblem, jsonOf, post, startGateway } from "./harness.js";
 
-const sources = filesUnder("src/http/dashboard").filter((path) => !path.endsWith(".json"));
+const sources = filesUnder("src/dashboard").filter((path) => !path.endsWith(".json"));
 const page = dashboardAssets["index.html"] ?? "";
 
 describe("the dashboard's files", () => {
@@ -47,7 +42,7 @@ describe("the dashboard's files", () => {
 
   test("have scripts that pass type checks", { timeout: 120_000 }, async () => {
     const compiler = join(root, "node_modules/typescript/bin/tsc");
-    const options = [compiler, "-p", join(root, "src/http/dashboard/tsconfig.json")];
+    const options = [compiler, "-p", join(root, "src/dashboard/tsconfig.json")];
     await promisify(execFile)(process.execPath, options);
   });
 
@@ -76,7 +71,7 @@ describe("the dashboard's files", () => {
     for (const path of sources) expect(read(path), path).not.toMatch(markup);
     for (const path of sources) expect(read(path), path).not.toMatch(kept);
     const inTab = sources.filter((path) => /sessionStorage/i.test(read(path)));
-    expect(inTab).toEqual(["src/http/dashboard/data/requests.ts"]);
+    expect(inTab).toEqual(["src/dashboard/data/requests.ts"]);
   });
 });
 

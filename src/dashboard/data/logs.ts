@@ -1,0 +1,170 @@
+/**
+ * Fetches logs with their rates, and follows the records of one log.
+ *
+ * Requests for records carry the log's id. So if the log is deleted and another one gets its name,
+ * the page never mixes their records.
+ */
+import { webClock } from "../../client/core/web-system.js";
+import type { LogDescription } from "../../common/api/log-description.js";
+import { startOfLast } from "../../common/api/record-count.js";
+import type { Offsets } from "../../common/api/record-count.js";
+import { erasesKey } from "../../common/api/removal.js";
+import { pathOf } from "./address.js";
+import type { Parameters } from "./address.js";
+import type { RatedLog } from "./attention.js";
+import type { Load, Round } from "./poll.js";
+import { pageOf } from "./record-text.js";
+import type { RecordPage, ShownRecord } from "./record-text.js";
+import { Problem } from "./requests.js";
+import { rateOf, sumOf, withPoint } from "./samples.js";
+import type { Point } from "./samples.js";
+
+/** How many records a page has. */
+const pageRecords = 50;
+/** How many of the newest records are shown. */
+const newestMax = 100;
+
+/** Logs, and the history of their total rate. */
+export interface RatedLogs {
+  readonly logs: readonly RatedLog[];
+  readonly points: readonly Point[];
+}
+
+/** Adds the rates since the round before. */
+export function rated(listed: readonly LogDescription[], before?: RatedLogs): RatedLogs {
+  const atMs = webClock.wallNow();
+  const elapsedMs = atMs - (before?.points.at(-1)?.atMs ?? atMs);
+  const ends = new Map(before?.logs.map(({ id, endOffset }) => [id, endOffset]));
+  const logs = listed.map((log) => {
+    const rate = rateOf(log.endOffset - (ends.get(log.id) ?? 0), elapsedMs);
+    return { ...log, rate };
+  });
+  const total = rateOf(0, elapsedMs) === null ? null : sumOf(logs, ({ rate }) => rate ?? 0);
+  return { logs, points: withPoint(before?.points, { atMs, values: [total] }) };
+}
+
+/** The path of a log's records. This node answers from its own copy, even without a leader. */
+export function recordsPath({ name, id }: LogDescription, parameters: Parameters): string {
+  return pathOf(["logs", name, "data"], { id, ...parameters, consistency: "local" });
+}
+
+async function readPage(
+  round: Round,
+  log: LogDescription,
+  parameters: Parameters,
+): Promise<RecordPage> {
+  return pageOf(await round.text(recordsPath(log, parameters)));
+}
+
+/** Fetches the records of a stretch of offsets, or only the first of them. */
+type ReadStretch = (stretch: Offsets, limit: number) => Promise<RecordPage>;
+
+function stretchReader(round: Round, log: LogDescription): ReadStretch {
+  return async ({ start, end }, limit) => readPage(round, log, { from: start, to: end, limit });
+}
+
+/** How to fetch the last records before a place. */
+interface Backwards {
+  /** Fetches those of the last offsets. */
+  readonly read: (count: number) => Promise<RecordPage>;
+  /** Undefined if `read` counts records, as a read by key does. */
+  readonly further: ReadStretch | undefined;
+  /** By default, the end of the log. */
+  readonly end?: number;
+}
+
+/**
+ * Fetches up to `count` records. A node cuts off the end of a page that has too many bytes. Then
+ * this asks for fewer records. If holes leave room in the page, it looks further back.
+ */
+async function readLast(how: Backwards, count: number): Promise<RecordPage> {
+  const page = await how.read(count);
+  const { length } = page.records;
+  const end = endOf(page, how.end);
+  const isCut = length > 0 && length < count && (page.next ?? 0) < end;
+  if (isCut) return readLast(how, Math.min(length, Math.floor(count / 2)));
+  if (how.further === undefined) return page;
+  const records = page.records.filter(({ offset }) => offset < end);
+  const before = { start: page.startOffset ?? 0, end: records[0]?.offset ?? end };
+  const { found, isAll } = await lastIn(before, count - records.length, how.further);
+  const all = [...found, ...records];
+  // A hole at the start of the log has no page of its own.
+  const startOffset = isAll ? (all[0]?.offset ?? end) : before.start;
+  return { ...page, records: all, startOffset, next: Math.min(page.next ?? end, end) };
+}
+
+/** The last records of a range with holes. There are fewer if they are too large for one page. */
+async function lastIn(
+  range: Offsets,
+  count: number,
+  read: ReadStretch,
+): Promise<{ readonly found: readonly ShownRecord[]; readonly isAll: boolean }> {
+  const found: ShownRecord[] = [];
+  let reached = range.end;
+  await startOfLast(count, range, async (stretch, max) => {
+    const { records, next } = await read(stretch, max + 1);
+    if (records.length > max) return undefined;
+    if ((next ?? 0) < stretch.end) return found.length > 0 ? max : undefined;
+    found.unshift(...records);
+    reached = stretch.start;
+    return records.length;
+  });
+  return { found, isAll: reached <= range.start };
+}
+
+/** The offsets of the records before and after one; outside of the log if there is none. */
+export function neighboursOf(log: LogDescription, offset: number): Load<[number, number]> {
+  return async (round) => {
+    const after = await readPage(round, log, { from: offset + 1, limit: 1 });
+    const range = { start: after.startOffset ?? 0, end: offset };
+    const [previous] = (await lastIn(range, 1, stretchReader(round, log))).found;
+    return [previous?.offset ?? -1, after.records[0]?.offset ?? after.next ?? offset + 1];
+  };
+}
+
+/** An open page must not keep showing what has been erased. */
+function withoutErased(records: readonly ShownRecord[]): ShownRecord[] {
+  const tombstones = records.filter(erasesKey);
+  const erases = (tombstone: ShownRecord, { offset, key, keyBytes }: ShownRecord): boolean =>
+    offset < tombstone.offset && key === tombstone.key && keyBytes === tombstone.keyBytes;
+  return records.filter((record) => !tombstones.some((tombstone) => erases(tombstone, record)));
+}
+
+const endOf = ({ endOffset = 0 }: RecordPage, end = Infinity): number => Math.min(end, endOffset);
+
+/** One page. `from` is what the node accepts, or `before:OFFSET` for the page that ends there. */
+export function pageFrom(log: LogDescription, from: string, key: string): Load<RecordPage> {
+  const end = Number(/^before:(\d+)$/.exec(from)?.[1]);
+  return async (round) => {
+    if (Number.isNaN(end)) return readPage(round, log, { from, key, limit: pageRecords });
+    const read = async (limit: number): Promise<RecordPage> =>
+      readPage(round, log, { from: Math.max(0, end - limit), key, limit });
+    const further = key === "" ? stretchReader(round, log) : undefined;
+    const count = Math.max(1, Math.min(pageRecords, end - log.startOffset));
+    return readLast({ read, further, end }, count);
+  };
+}
+
+/**
+ * Keeps the newest records, of one key if `key` isn't empty. It asks only for records that it
+ * doesn't have, and skips ahead if there are too many. A stream would make a busy node send them
+ * all.
+ */
+export function newestRecords(log: LogDescription, key: string): Load<RecordPage> {
+  return async (round, before) => {
+    const read = async (count: number): Promise<RecordPage> =>
+      readPage(round, log, key === "" ? { from: -count } : { key, last: count });
+    const newest = { read, further: key === "" ? stretchReader(round, log) : undefined };
+    if (before?.next == null) return readLast(newest, newestMax);
+    const following = { from: before.next, key, limit: newestMax };
+    const page = await readPage(round, log, following).catch((error: unknown) => {
+      if (error instanceof Problem && error.code === "offset-trimmed") return undefined;
+      throw error;
+    });
+    if (page === undefined) return readLast(newest, newestMax);
+    // The page is full, so it shows how many records fit into one.
+    if ((page.next ?? 0) < endOf(page)) return readLast(newest, page.records.length || newestMax);
+    const records = withoutErased([...before.records, ...page.records]);
+    return { ...page, records: records.slice(-newestMax) };
+  };
+}

@@ -1,0 +1,150 @@
+/**
+ * Keeps data current by asking the node again and again.
+ *
+ * An open page must cost a node little, however many logs there are. So the pause after an answer
+ * grows with the answer's size, and a hidden page rarely asks. After a failure, the last data stay,
+ * and the pauses grow to ten seconds.
+ */
+import { useEffect, useRef, useState } from "preact/hooks";
+
+import { webClock } from "../../client/core/web-system.js";
+import type { Timer } from "../../common/clock.js";
+import { parseJson } from "../../common/text/parse-json.js";
+import { pathOf } from "./address.js";
+import type { Parameters } from "./address.js";
+import { problemOf, request } from "./requests.js";
+import type { Problem, Sending } from "./requests.js";
+import { Signal } from "./signal.js";
+
+/** On average, a poll gets at most this many bytes in a millisecond. */
+const bytesPerMs = 60;
+const retryMsMax = 10_000;
+const hiddenMs = 20_000;
+
+/** Changes when all data should be fetched at once. */
+const outdated = new Signal(undefined);
+document.addEventListener("visibilitychange", () => {
+  if (!document.hidden) refresh();
+});
+
+/** Fetches all data now, for example because the user has changed something. */
+export function refresh(): void {
+  outdated.set(undefined);
+}
+
+/** Sends the requests of one round of a poll, and counts the bytes of their answers. */
+export class Round {
+  bytes = 0;
+  readonly #signal: AbortSignal;
+
+  constructor(signal: AbortSignal) {
+    this.#signal = signal;
+  }
+
+  async blob(path: string, sending: Sending = {}): Promise<Blob> {
+    const body = await request(path, { ...sending, signal: this.#signal });
+    this.bytes += body.size;
+    return body;
+  }
+
+  async text(path: string, sending?: Sending): Promise<string> {
+    return (await this.blob(path, sending)).text();
+  }
+
+  async json<Answer>(path: string, sending?: Sending): Promise<Answer> {
+    return parseJson(await this.text(path, sending)) as Answer;
+  }
+
+  /** All pages of a list. The last segment of its path is also the field with its items. */
+  async list<Item>(segments: readonly string[], parameters: Parameters = {}): Promise<Item[]> {
+    type Page = { next?: string | null } & Record<string, Item[]>;
+    const items: Item[] = [];
+    let after: string | undefined;
+    do {
+      const page = await this.json<Page>(pathOf(segments, { ...parameters, after }));
+      items.push(...(page[segments.at(-1) ?? ""] ?? []));
+      after = page.next ?? undefined;
+    } while (after !== undefined);
+    return items;
+  }
+}
+
+/** The newest data with their time, and the failure of the last round if it had one. */
+export interface Polled<Value> {
+  readonly value?: Value | undefined;
+  readonly atMs?: number | undefined;
+  readonly problem?: Problem | undefined;
+}
+
+/** Fetches the data. It gets those of the round before. */
+export type Load<Value> = (round: Round, before: Value | undefined) => Promise<Value>;
+
+/** How often a poll asks. */
+export interface Pace {
+  /** The shortest pause; two seconds by default. With `Infinity`, the data are fetched once. */
+  readonly everyMs?: number;
+  /** The longest pause after a large answer; half a minute by default. */
+  readonly everyMsMax?: number;
+  /** How many times more a byte of these data costs the node than a byte of a list. */
+  readonly weight?: number;
+  /** True: the first pause is the shortest, because a rate needs two samples. */
+  readonly hasRates?: boolean;
+  /** While this is true, nothing is fetched, and the data stay. */
+  readonly isPaused?: boolean;
+}
+
+/** Polls while the component is shown. If `key` changes, the old data are dropped. */
+export function usePoll<Value>(key: string, load: Load<Value>, pace: Pace = {}): Polled<Value> {
+  const [, draw] = useState({});
+  const held = useRef<{ key: string; polled: Polled<Value> }>({ key, polled: {} });
+  if (held.current.key !== key) held.current = { key, polled: {} };
+  const state = held.current;
+  useEffect(() => {
+    if (pace.isPaused === true) return undefined;
+    return poll(load, pace, state.polled, (polled) => {
+      state.polled = polled;
+      draw({});
+    });
+  }, [state, pace.isPaused]);
+  return state.polled;
+}
+
+/** Returns a function that ends the polling. */
+function poll<Value>(
+  load: Load<Value>,
+  { everyMs = 2000, everyMsMax = 30_000, weight = 1, hasRates = false }: Pace,
+  polled: Polled<Value>,
+  show: (polled: Polled<Value>) => void,
+): () => void {
+  let timer: Timer | undefined;
+  let running: AbortController | undefined;
+  let [failures, rounds] = [0, 0];
+  const stop = (): void => {
+    timer?.cancel();
+    running?.abort();
+  };
+  const run = async (): Promise<void> => {
+    stop();
+    const { signal } = (running = new AbortController());
+    const round = new Round(signal);
+    const next = await load(round, polled.value).then(
+      (value): Polled<Value> => ({ value, atMs: webClock.wallNow() }),
+      (error: unknown) => ({ ...polled, problem: problemOf(error) }),
+    );
+    if (signal.aborted) return;
+    show((polled = next));
+    failures = next.problem === undefined ? 0 : failures + 1;
+    rounds += 1;
+    const costMs = Math.min(everyMsMax, (weight * round.bytes) / bytesPerMs);
+    const forSize = hasRates && rounds === 1 ? 0 : costMs;
+    const least = failures > 0 ? Math.min(retryMsMax, 500 * 2 ** failures) : everyMs;
+    const pauseMs = Math.max(least, forSize, document.hidden ? hiddenMs : 0);
+    if (pauseMs < Infinity) timer = webClock.setTimer(pauseMs, () => void run());
+  };
+  void run();
+  const stopListening = outdated.listen(() => void run());
+  return () => {
+    stopListening();
+    stop();
+  };
+}

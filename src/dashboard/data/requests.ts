@@ -1,0 +1,161 @@
+/**
+ * Sends the page's requests to its node, with the token that a node with an access file asks for.
+ * The token is kept only for this tab and this node.
+ *
+ * Invariant: after the node has refused a token, the page sends nothing until there is a new one.
+ */
+import { webClock } from "../../client/core/web-system.js";
+import { parseJson } from "../../common/text/parse-json.js";
+import { Signal } from "./signal.js";
+
+const storedName = "proglog-token";
+
+/** Whether the page waits for the user to type a token. */
+export interface Access {
+  readonly token: string;
+  readonly state: "open" | "asking" | "refused";
+}
+
+/** The current token, and what the node thinks of it. */
+export const access = new Signal<Access>({
+  token: inStorage((storage) => storage.getItem(storedName)) ?? "",
+  state: "open",
+});
+
+/** The name of the node or gateway that serves the page. */
+export const serverName = new Signal("");
+
+/** An error that the node has sent, or the lack of an answer. */
+export class Problem extends Error {
+  /** One of docs/reference/errors.md, or `no-answer`. */
+  readonly code: string;
+  readonly outcome: string | null;
+
+  constructor(sent: { detail?: string; code?: string; outcome?: string | null } = {}) {
+    super(sent.detail ?? "The node didn't answer.");
+    this.code = sent.code ?? "no-answer";
+    this.outcome = sent.outcome === undefined ? "unknown" : sent.outcome;
+  }
+}
+
+/** Makes a `Problem` of anything that was thrown. */
+export function problemOf(error: unknown): Problem {
+  if (error instanceof Problem) return error;
+  return new Problem({ detail: `The page can't use the answer: ${String(error)}`, code: "page" });
+}
+
+/** Uses the tab's storage. If the browser forbids that, a reload loses the token. */
+function inStorage<Result>(use: (storage: Storage) => Result): Result | undefined {
+  try {
+    return use(sessionStorage);
+  } catch {
+    return undefined;
+  }
+}
+
+/** Takes a typed token. The next answer shows whether the node accepts it. */
+export function signIn(token: string): void {
+  access.set({ token, state: "open" });
+}
+
+/** Forgets the token. The reload removes everything that the page shows. */
+export function signOut(): void {
+  // An answer that arrives before the reload must not store the token again.
+  access.set({ token: "", state: "open" });
+  inStorage((storage) => storage.removeItem(storedName));
+  location.reload();
+}
+
+/** The options of a request. Its body is JSON. */
+export interface Sending {
+  readonly method?: "POST" | "PUT" | "DELETE";
+  readonly headers?: Readonly<Record<string, string>>;
+  readonly body?: string;
+  readonly signal?: AbortSignal;
+  readonly timeoutMs?: number;
+}
+
+/** Returns the body of a successful answer. The browser doesn't store it. @throws Problem */
+export async function request(path: string, sending: Sending = {}): Promise<Blob> {
+  return (await send(path, sending)).body;
+}
+
+async function send(path: string, sending: Sending): Promise<{ status: number; body: Blob }> {
+  const { token, state } = access.value;
+  if (state !== "open") throw new Problem();
+  const { timeoutMs = 15_000, ...init } = sending;
+  const headers = new Headers(init.headers);
+  if (init.body !== undefined) headers.set("Content-Type", "application/json");
+  // encodeURI doesn't change a valid token, and makes any other text safe to send.
+  if (token !== "") headers.set("Authorization", `Bearer ${encodeURI(token)}`);
+  const end = new AbortController();
+  const abort = (): void => end.abort();
+  const timer = webClock.setTimer(timeoutMs, abort);
+  init.signal?.addEventListener("abort", abort);
+  try {
+    const how = { cache: "no-store", redirect: "error", signal: end.signal } as const;
+    const response = await fetch(path, { ...init, ...how, headers });
+    // A late answer may refuse an old token, not the one that was typed since.
+    if (token === access.value.token) note(response, token);
+    if (response.ok) return { status: response.status, body: await response.blob() };
+    throw new Problem((await response.json()) as object);
+  } catch (error) {
+    throw error instanceof Problem ? error : new Problem();
+  } finally {
+    timer.cancel();
+    init.signal?.removeEventListener("abort", abort);
+  }
+}
+
+/** Sends a change with a ticket, so that it can't undo a later one if it's held up on its way. */
+export async function requestChange(path: string, sending: Sending): Promise<Blob> {
+  return request(await withTicket(path), sending);
+}
+
+/**
+ * Creates a log or a queue, and never changes one that exists.
+ *
+ * @param what Starts the sentence that says so, such as "The log orders".
+ */
+export async function requestCreation(path: string, fields: object, what: string): Promise<void> {
+  const body = JSON.stringify({ ...fields, ifNew: true });
+  const { status } = await send(await withTicket(path), { method: "PUT", body });
+  if (status === 201) return;
+  throw new Problem({ code: "exists", detail: `${what} already exists.`, outcome: "not_applied" });
+}
+
+/** Throws the error of a request that had to come before a change, as the error of that change. */
+export function unsent(error: unknown): never {
+  const { code, message } = problemOf(error);
+  throw new Problem({ code, detail: message, outcome: "not_applied" });
+}
+
+async function withTicket(path: string): Promise<string> {
+  try {
+    const { ticket } = parseJson(await (await request("ticket")).text()) as { ticket: string };
+    return `${path}${path.includes("?") ? "&" : "?"}ticket=${encodeURIComponent(ticket)}`;
+  } catch (error) {
+    const { code } = problemOf(error);
+    // The leader runs an older release, or so does the node behind a load balancer.
+    if (code === "unsafe-change" || code === "not-found") return path;
+    return unsent(error);
+  }
+}
+
+function note({ status, ok, headers }: Response, token: string): void {
+  const name = headers.get("X-Proglog-Node");
+  if (name !== null && name !== serverName.value) serverName.set(name);
+  if (ok && token !== "") inStorage((storage) => storage.setItem(storedName, token));
+  if (status !== 401 || access.value.state !== "open") return;
+  inStorage((storage) => storage.removeItem(storedName));
+  access.set({ token: "", state: token === "" ? "asking" : "refused" });
+}
+
+/** Follows a link to the node. The browser would do so without the token. */
+export function followWithToken(event: MouseEvent & { currentTarget: HTMLAnchorElement }): void {
+  if (access.value.token === "" || event.ctrlKey || event.metaKey || event.shiftKey) return;
+  event.preventDefault();
+  void request(event.currentTarget.href)
+    .catch((error: unknown) => new Blob([problemOf(error).message], { type: "text/plain" }))
+    .then((body) => location.assign(URL.createObjectURL(body)));
+}

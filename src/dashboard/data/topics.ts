@@ -1,0 +1,27 @@
+/**
+ * Fetches topics and Kafka's groups, and says which partitions something covers.
+ * A topic's partitions come from the list of logs, which nodes of every release have.
+ */
+import { partitionOf, topicOf } from "../../common/api/log-description.js";
+import type { LogDescription } from "../../common/api/log-description.js";
+import { pathOf } from "./address.js";
+import { rated } from "./logs.js";
+import type { RatedLogs } from "./logs.js";
+import { usePoll } from "./poll.js";
+import type { Polled } from "./poll.js";
+
+/** Polls the logs of a topic, in the order of their partitions. A plain log is its only one. */
+export function useTopic(topic: string): Polled<RatedLogs> {
+  return usePoll<RatedLogs>(topic, async (round, before) => {
+    const first = await round.json<LogDescription>(pathOf(["logs", topic]));
+    const named = await round.list<LogDescription>(["logs"], { prefix: `${topic}~` });
+    const others = named.filter(({ name }) => topicOf(name) === topic);
+    others.sort((one, other) => partitionOf(one.name) - partitionOf(other.name));
+    return rated([first, ...others], before);
+  });
+}
+
+/** The path of a group. Its name is in the query, because a path can't have the name `..`. */
+export function groupPath(name: string, ...further: readonly string[]): string {
+  return pathOf(["groups", "-", ...further], { name });
+}

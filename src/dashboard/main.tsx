@@ -1,0 +1,190 @@
+/**
+ * The dashboard: the frame around the pages, and which page an address shows.
+ *
+ * The frame asks the node for the cluster's state on every page. If the node doesn't answer, the
+ * page keeps showing the last data, and says how old they are.
+ */
+import { render } from "preact";
+import type { VNode } from "preact";
+import { useEffect, useRef } from "preact/hooks";
+
+import type { ClusterStatus } from "../common/api/cluster-status.js";
+import { topicOf } from "../common/api/log-description.js";
+import type { LogDescription } from "../common/api/log-description.js";
+import { address, linkTo } from "./data/address.js";
+import { clockTime } from "./data/format.js";
+import { rated } from "./data/logs.js";
+import type { RatedLogs } from "./data/logs.js";
+import { refresh, usePoll } from "./data/poll.js";
+import type { Polled } from "./data/poll.js";
+import { visible } from "./data/record-text.js";
+import { access, followWithToken, serverName, signOut } from "./data/requests.js";
+import { useSignal } from "./data/signal.js";
+import { verdictOf } from "./data/verdict.js";
+import type { Verdict } from "./data/verdict.js";
+import { ClusterPage } from "./pages/cluster.js";
+import { GroupPage } from "./pages/group.js";
+import { GroupsPage } from "./pages/groups.js";
+import { LogPage } from "./pages/log.js";
+import { Overview } from "./pages/overview.js";
+import { QueuePage } from "./pages/queue.js";
+import { QueuesPage } from "./pages/queues.js";
+import { TopicPage } from "./pages/topic.js";
+import { Dialogs } from "./parts/actions.js";
+import { Chip, Heading, Spoken } from "./parts/basics.js";
+import { SignIn } from "./parts/sign-in.js";
+
+/** The title, the path and the picture of each section. */
+const sections = [
+  ["Logs", [], "M4 6h16M4 12h16M4 18h10"],
+  ["Queues", ["queues"], "M3 8l9-4 9 4-9 4zM3 12.5l9 4 9-4M3 17l9 4 9-4"],
+  [
+    "Groups",
+    ["groups"],
+    "M9 5a3 3 0 100 6 3 3 0 000-6M3 20a6 6 0 0112 0M16 5.3a3 3 0 010 5.4M21 20a6 6 0 00-3-5.2",
+  ],
+  ["Cluster", ["cluster"], "M4 4h16v7H4zM4 14h16v7H4zM8 7.5h.1M8 17.5h.1"],
+] as const;
+
+function App(): VNode {
+  const { state, token } = useSignal(access);
+  const server = useSignal(serverName);
+  if (state !== "open") return <SignIn server={server} isRefused={state === "refused"} />;
+  return <Frame server={server} hasToken={token !== ""} />;
+}
+
+function Frame(props: { readonly server: string; readonly hasToken: boolean }): VNode {
+  const { path } = useSignal(address);
+  const cluster = usePoll("cluster", async (round) =>
+    round.json<ClusterStatus>("cluster", { timeoutMs: 5000 }),
+  );
+  const verdict = cluster.value && verdictOf(cluster.value);
+  const isLost = cluster.problem !== undefined;
+  const main = useRef<HTMLElement>(null);
+  const page = path.join("/");
+  const shown = useRef(page);
+  useEffect(() => {
+    const state = isLost ? "No answer" : `${props.server}: ${verdict?.title ?? "Connecting"}`;
+    document.title = visible([state, ...path.slice(-1), "proglog"].join(" · "));
+    if (shown.current === page) return;
+    shown.current = page;
+    main.current?.focus();
+    scrollTo(0, 0);
+  });
+  return (
+    <div class={isLost ? "frame stale" : "frame"}>
+      <button type="button" class="skip" onClick={() => main.current?.focus()}>
+        Skip to the content
+      </button>
+      <Side {...props} cluster={cluster} verdict={verdict} />
+      <main ref={main} tabIndex={-1}>
+        {isLost && <Banner cluster={cluster} />}
+        {!isLost && verdict && verdict.tone !== "good" && page !== "cluster" && (
+          <p class={`notice ${verdict.tone}`}>
+            <strong>{verdict.title}.</strong> {visible(verdict.text)}
+          </p>
+        )}
+        <Page status={cluster.value} />
+      </main>
+      <footer>
+        {["cluster", "metrics", "readyz?verbose", "openapi.json"].map((target) => (
+          <a href={target} onClick={followWithToken}>
+            /{target.replace("?verbose", "")}
+          </a>
+        ))}
+      </footer>
+      <Dialogs />
+      <Spoken text={verdict && !isLost ? `${verdict.title}. ${verdict.text}` : ""} everyMs={4000} />
+    </div>
+  );
+}
+
+function Page({ status }: { readonly status: ClusterStatus | undefined }): VNode {
+  const { path } = address.value;
+  const [section, name, part, queue] = path;
+  // Several pages need the rates of all logs, and share their history.
+  const logs = usePoll<RatedLogs>(
+    "logs",
+    async (round, before) => rated(await round.list<LogDescription>(["logs"]), before),
+    { hasRates: true, isPaused: name !== undefined && section !== "groups" },
+  );
+  const all = logs.value?.logs ?? [];
+  const key = path.join("/");
+  if (name === undefined) {
+    if (section === undefined || section === "logs" || section === "topics")
+      return <Overview logs={logs} />;
+    if (section === "queues") return <QueuesPage logs={all} />;
+    if (section === "groups") return <GroupsPage logs={all} />;
+    if (section === "cluster") return <ClusterPage status={status} logs={logs} />;
+  } else if (part === undefined) {
+    if (section === "logs") return <LogPage key={key} name={name} />;
+    if (section === "topics") return <TopicPage key={key} name={topicOf(name)} />;
+    if (section === "groups") return <GroupPage key={key} name={name} logs={all} />;
+  } else if (section === "logs" && part === "queues" && queue) {
+    return <QueuePage key={key} log={name} name={queue} />;
+  }
+  return <Heading title="There is no such page" above={[["Logs", linkTo([])]]} />;
+}
+
+function Side(props: {
+  readonly server: string;
+  readonly hasToken: boolean;
+  readonly cluster: Polled<ClusterStatus>;
+  readonly verdict: Verdict | undefined;
+}): VNode {
+  const { path } = address.value;
+  const { problem, atMs } = props.cluster;
+  const current = path[2] ?? (path[0] === "logs" || path[0] === "topics" ? undefined : path[0]);
+  const old = atMs === undefined ? "No answer" : `As of ${clockTime(atMs)}`;
+  return (
+    <header>
+      <a class="brand" href={linkTo([])}>
+        <img src="dashboard/icon.svg" alt="" width="28" height="28" /> proglog
+      </a>
+      <nav aria-label="Sections">
+        {sections.map(([title, segments, picture]) => (
+          <a href={linkTo(segments)} aria-current={segments[0] === current ? "page" : undefined}>
+            <svg viewBox="0 0 24 24" aria-hidden="true">
+              <path d={picture} />
+            </svg>
+            {title}
+          </a>
+        ))}
+      </nav>
+      <div class="server">
+        <span id="server">{props.server}</span>
+        <span id="health">
+          {problem === undefined ? (
+            <Chip tone={props.verdict?.tone ?? "plain"}>
+              {props.verdict ? `Cluster: ${props.verdict.title}` : "Connecting"}
+            </Chip>
+          ) : (
+            <Chip tone="bad">{old}</Chip>
+          )}
+        </span>
+        {props.hasToken && (
+          <button type="button" onClick={signOut}>
+            Forget the token
+          </button>
+        )}
+      </div>
+    </header>
+  );
+}
+
+function Banner({ cluster: { atMs, problem } }: { readonly cluster: Polled<unknown> }): VNode {
+  return (
+    <div class="notice bad banner" role="alert">
+      <p>
+        <strong>{atMs === undefined ? "No answer." : "Connection lost."}</strong>{" "}
+        {visible(problem?.message ?? "", 500)} The page keeps asking.{" "}
+        {atMs !== undefined && `It shows data from ${clockTime(atMs)}.`}
+      </p>
+      <button type="button" onClick={refresh}>
+        Retry now
+      </button>
+    </div>
+  );
+}
+
+render(<App />, document.getElementById("app") ?? document.body);

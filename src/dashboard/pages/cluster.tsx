@@ -1,0 +1,189 @@
+/**
+ * The cluster as the node describes it: a verdict, the facts, the members, and how fast it appends.
+ * On a gateway, the description comes from a member.
+ */
+import type { VNode } from "preact";
+
+import { webClock } from "../../client/core/web-system.js";
+import type { ClusterStatus, MemberStatus } from "../../common/api/cluster-status.js";
+import { count, duration } from "../data/format.js";
+import type { RatedLogs } from "../data/logs.js";
+import { usePoll } from "../data/poll.js";
+import type { Polled } from "../data/poll.js";
+import { visible } from "../data/record-text.js";
+import { serverName } from "../data/requests.js";
+import { latencyOf, percentile, withPoint } from "../data/samples.js";
+import type { Histogram, Point } from "../data/samples.js";
+import { dashboardOf, verdictOf } from "../data/verdict.js";
+import { Card, Chip, Facts, Heading } from "../parts/basics.js";
+import { BucketCard } from "../parts/bucket.js";
+import { FindingsCard, useExplanation } from "../parts/findings.js";
+import { Plot } from "../parts/plot.js";
+import { Table } from "../parts/table.js";
+import type { Column } from "../parts/table.js";
+import { RatePlot } from "./overview.js";
+
+/** A member with this many entries of lag is marked as behind. */
+const lagWarned = 1000;
+/** Percentiles cover the appends of this time, because a single sample may have too few. */
+const windowMs = 5000;
+
+interface OfCluster {
+  readonly status: ClusterStatus;
+}
+
+/** The page of the cluster. */
+export function ClusterPage(props: {
+  readonly status: ClusterStatus | undefined;
+  readonly logs: Polled<RatedLogs>;
+}): VNode {
+  const { status } = props;
+  const explanation = useExplanation(status === undefined);
+  if (status === undefined) return <Heading title="Cluster" />;
+  const { tone, title, text } = verdictOf(status);
+  const isRefused = status.readOnly || status.leader === null;
+  return (
+    <>
+      <Heading title="Cluster">
+        <span class="note">
+          Id <code>{status.clusterId ?? "none yet"}</code>
+        </span>
+      </Heading>
+      <p id="verdict" class={`notice ${tone}`}>
+        <strong>{title}.</strong> {visible(text)}
+      </p>
+      <Facts
+        as="tiles"
+        facts={[
+          ["Leader", visible(status.leader?.name ?? "none")],
+          ["Writes", isRefused ? "refused" : "accepted", isRefused && "bad"],
+          ["Term", count(status.term)],
+          ["Commit index", count(status.commitIndex)],
+          ["Applied index", count(status.appliedIndex)],
+          ["End of default", count(status.endOffset)],
+        ]}
+      />
+      <Members status={status} />
+      <div class="pair">
+        <RatePlot title="Appends to all logs" of={props.logs.value} />
+        <Latency status={status} />
+      </div>
+      <BucketCard of={explanation} />
+      <FindingsCard findings={explanation?.findings ?? []} />
+    </>
+  );
+}
+
+const isSelf = ({ node }: ClusterStatus, id: string | undefined): boolean =>
+  id === node.id && node.name === serverName.value;
+
+function MemberLink(props: { readonly name: string; readonly httpAddr: string }): VNode {
+  const href = dashboardOf(props.httpAddr, location);
+  return href === undefined ? <>{visible(props.name)}</> : <a href={href}>{visible(props.name)}</a>;
+}
+
+function unknownOr(value: number | null): VNode {
+  if (value !== null) return <>{count(value)}</>;
+  return <span class="note">unknown</span>;
+}
+
+const columns: readonly Column<MemberStatus>[] = [
+  {
+    title: "Role",
+    cell: ({ role, voter }) => (
+      <>
+        <span class={`chip ${role}`}>{role}</span>
+        <span class="sub">{voter ? "voter" : "no vote"}</span>
+      </>
+    ),
+  },
+  {
+    title: "Health",
+    cell: ({ alive, lastContactMs: ms }) => (
+      <>
+        <Chip tone={alive ? "good" : "bad"}>{alive ? "reachable" : "unreachable"}</Chip>
+        <span class="sub">{ms === null ? "" : ms === 0 ? "now" : `${duration(ms)} ago`}</span>
+      </>
+    ),
+  },
+  {
+    title: "Lag in entries",
+    kind: "number",
+    cell: ({ lag }) =>
+      (lag ?? 0) < lagWarned ? unknownOr(lag) : <b class="warn">{unknownOr(lag)}</b>,
+  },
+  { title: "Match index", kind: "number", cell: ({ matchIndex }) => unknownOr(matchIndex) },
+  { title: "gRPC address", cell: ({ rpcAddr }) => <code>{visible(rpcAddr)}</code> },
+];
+
+function Members({ status }: OfCluster): VNode {
+  const { members, node, leader, source } = status;
+  const alone = `As only ${visible(node.name)} sees them, because it has no contact with a leader`;
+  const ofOthers = source === "leader" ? "As the leader sees them" : alone;
+  const caption = isSelf(status, leader?.id) ? "As this node, the leader, sees them" : ofOthers;
+  const nameOf = (member: MemberStatus): VNode => {
+    const tags = Object.entries(member.tags ?? {}).map((tag) => tag.join("="));
+    return (
+      <>
+        {isSelf(status, member.id) ? visible(member.name) : <MemberLink {...member} />}
+        {isSelf(status, member.id) && <span class="note"> this node</span>}
+        <code class="sub">{visible([member.httpAddr, ...tags].join(" "))}</code>
+      </>
+    );
+  };
+  return (
+    <Card id="members" title="Members" tools={<span class="note">{caption}</span>}>
+      <Table
+        title="Members"
+        columns={[{ title: "Member", cell: nameOf }, ...columns]}
+        rows={members.toSorted((a, b) => a.name.localeCompare(b.name, "en", { numeric: true }))}
+        idOf={({ id }) => id}
+        empty="This node doesn't belong to a cluster yet."
+      />
+    </Card>
+  );
+}
+
+interface Latencies {
+  readonly samples: readonly { readonly atMs: number; readonly histogram: Histogram }[];
+  readonly points: readonly Point[];
+}
+
+function withMetrics(text: string, before: Latencies | undefined): Latencies {
+  const sample = { atMs: webClock.wallNow(), histogram: latencyOf(text) };
+  const { samples = [], points } = before ?? {};
+  const recent = samples.filter((one) => one.atMs >= sample.atMs - windowMs);
+  const start = recent[0] ?? samples.at(-1);
+  const values = [0.5, 0.99]
+    .map((share) => percentile(start?.histogram, sample.histogram, share))
+    .map((seconds) => seconds && seconds * 1000);
+  return { samples: [...recent, sample], points: withPoint(points, { atMs: sample.atMs, values }) };
+}
+
+/** Only the leader measures appends, so the plot of another node links to the leader's. */
+function Latency({ status }: OfCluster): VNode {
+  const { leader } = status;
+  const isLeading = isSelf(status, leader?.id);
+  const { value, problem } = usePoll<Latencies>(
+    "metrics",
+    async (round, before) => withMetrics(await round.text("metrics"), before),
+    { hasRates: true, weight: 4, isPaused: !isLeading },
+  );
+  const lines = [
+    ["p50", "blue"],
+    ["p99", "amber"],
+  ] as const;
+  return (
+    <Plot title="Append latency" lines={lines} points={value?.points} format={duration}>
+      {isLeading
+        ? (problem?.message ?? "Appends that this node answered, estimated from buckets.")
+        : "Only the leader measures appends."}
+      {!isLeading && leader && (
+        <>
+          {" See "}
+          <MemberLink {...leader} />.
+        </>
+      )}
+    </Plot>
+  );
+}

@@ -1,0 +1,214 @@
+/**
+ * The jobs of a queue that are in one state, in pages, with the buttons that run or drop them.
+ * The page asks before it drops a job, and before it changes all jobs at once.
+ */
+import type { VNode } from "preact";
+import { useEffect, useState } from "preact/hooks";
+
+import { errorSummary, jobErrorOf } from "../../common/api/job-error.js";
+import type { QueueStatus } from "../../common/api/queues.js";
+import { parseJson } from "../../common/text/parse-json.js";
+import { address, linkTo, linkWith, pathOf } from "../data/address.js";
+import { count, counted } from "../data/format.js";
+import { usePoll } from "../data/poll.js";
+import { pageOf, visible } from "../data/record-text.js";
+import type { ShownRecord } from "../data/record-text.js";
+import { requestChange } from "../data/requests.js";
+import { Action } from "../parts/actions.js";
+import { Card, Step, Time, Trouble } from "../parts/basics.js";
+import { Key, Preview } from "../parts/record.js";
+import { Table } from "../parts/table.js";
+import type { Column } from "../parts/table.js";
+
+const pageJobs = 25;
+
+/** The states whose jobs can be listed. */
+export const listedStates = ["dead", "delayed", "waiting", "active"] as const;
+
+interface JobList {
+  readonly state: (typeof listedStates)[number];
+  readonly title: string;
+  /** The text of the button that runs jobs, and the end of its path. */
+  readonly run?: readonly [text: string, route: string];
+  /** Selects a part of the delayed jobs, and says what happens to the other part. */
+  readonly part?: { readonly hasFailed: "true" | "false"; readonly others: string };
+}
+
+const delayed = { state: "delayed", run: ["Run", "run"] } as const;
+const lists: Readonly<Record<JobList["state"] | "retries" | "planned", JobList>> = {
+  dead: { state: "dead", title: "Dead jobs", run: ["Retry", "retry"] },
+  waiting: { state: "waiting", title: "Waiting jobs" },
+  active: { state: "active", title: "Active jobs" },
+  delayed: { ...delayed, title: "Delayed jobs" },
+  retries: {
+    ...delayed,
+    title: "Retries",
+    part: { hasFailed: "true", others: "Jobs that are planned for later stay as they are." },
+  },
+  planned: {
+    ...delayed,
+    title: "Planned jobs",
+    part: { hasFailed: "false", others: "Retries stay as they are." },
+  },
+};
+
+const workerColumn: Column<ShownRecord> = {
+  title: "Worker",
+  cell: ({ worker = "–" }) => visible(worker),
+};
+
+interface InQueue {
+  readonly queue: QueueStatus;
+  readonly refusal: string | undefined;
+}
+
+interface JobsProps extends InQueue {
+  readonly list: keyof typeof lists;
+}
+
+/** The retries and the planned jobs, or one list if the leader is too old to tell them apart. */
+export function DelayedJobs(props: InQueue): VNode {
+  const [isOlder, setOlder] = useState(false);
+  if (isOlder) return <Jobs key="all" {...props} list="delayed" />;
+  return (
+    <>
+      <Jobs {...props} list="retries" onOlder={() => setOlder(true)} />
+      <Jobs {...props} list="planned" />
+    </>
+  );
+}
+
+/** The table of jobs. */
+export function Jobs(props: JobsProps & { readonly onOlder?: () => void }): VNode {
+  const { queue, list } = props;
+  const { state, title, part } = lists[list];
+  // The retries share their page with the planned jobs.
+  const [id, place] =
+    list === "retries" ? [list, "retriesFrom" as const] : ["jobs", "from" as const];
+  const from = address.value.query[place];
+  const parameters = { id: queue.id, from, hasFailed: part?.hasFailed, limit: pageJobs };
+  const path = pathOf(["logs", queue.log, "queues", queue.name, state], parameters);
+  const polled = usePoll(path, async (round) => pageOf(await round.text(path)));
+  useEffect(() => {
+    if (polled.problem?.code === "unsafe-change") props.onOlder?.();
+  });
+  const next = polled.value?.next ?? undefined;
+  const hasJobs = part ? from !== undefined || polled.value?.records[0] : queue[state] > 0;
+  return (
+    <Card id={id} title={title} tools={hasJobs && <Buttons {...props} />}>
+      <Trouble of={polled} what="the jobs" />
+      <Table
+        title={title}
+        columns={columnsOf(props)}
+        rows={polled.value?.records}
+        hasFailed={polled.problem !== undefined}
+        idOf={({ offset }) => offset}
+        empty={`There are no ${from === undefined ? "" : "more "}${title.toLowerCase()}.`}
+      />
+      {(from !== undefined || next !== undefined) && (
+        <div class="card-foot">
+          <Step to={from !== undefined && linkWith({ [place]: "" })}>First</Step>
+          <Step to={next !== undefined && linkWith({ [place]: next })}>Next</Step>
+        </div>
+      )}
+    </Card>
+  );
+}
+
+function columnsOf(props: JobsProps): Column<ShownRecord>[] {
+  const { queue, list } = props;
+  const time = list === "dead" ? "Died" : "Due";
+  return [
+    {
+      title: "Offset",
+      kind: "tight",
+      cell: ({ offset }) => (
+        <a href={linkTo(["logs", queue.log], { from: offset, record: offset })}>{count(offset)}</a>
+      ),
+    },
+    { title: "Key", cell: (job) => <Key record={job} /> },
+    {
+      title: list === "planned" ? "Value" : "Value and last error",
+      kind: "wide",
+      cell: (job) => (
+        <>
+          <Preview record={job} />
+          {job.error != null && <LastError text={job.error} />}
+        </>
+      ),
+    },
+    ...(list === "active" ? [workerColumn] : []),
+    { title: "Attempts", kind: "number", cell: ({ attempt = 0 }) => count(attempt) },
+    { title: time, kind: "tight", cell: ({ diedAt, dueAt = "" }) => <Time at={diedAt ?? dueAt} /> },
+    {
+      title: "Actions",
+      kind: "actions",
+      cell: ({ offset }) => <Buttons {...props} offset={offset} />,
+    },
+  ];
+}
+
+/** The buttons for the job with this offset, or for all jobs. */
+function Buttons(props: JobsProps & { readonly offset?: number }): VNode {
+  const { queue, refusal, offset } = props;
+  const { state, title, part, run: [run, route] = [] } = lists[props.list];
+  const isAll = offset === undefined;
+  const which = isAll ? `all ${title.toLowerCase()}` : `job ${offset}`;
+  const selection = { id: queue.id, offsets: offset, hasFailed: part?.hasFailed };
+  const path = ["logs", queue.log, "queues", queue.name, state];
+  const send = async (method: "POST" | "DELETE", segments: string[]): Promise<string> => {
+    const answer = await requestChange(pathOf(segments, selection), {
+      method,
+    });
+    return counted((parseJson(await answer.text()) as { count: number }).count, "job");
+  };
+  const covered = part?.others ?? `The queue has ${counted(queue[state], `${state} job`)}.`;
+  const there = isAll ? `${covered} ` : "";
+  const runs = <p>{there}Workers get them as soon as they are free.</p>;
+  const stops = state === "active" && "The worker is told to stop, but may have done the work. ";
+  const drops = (
+    <p>
+      {there}
+      {stops}A dropped job never runs again. Its record stays in the log.
+    </p>
+  );
+  return (
+    <>
+      {run && route && (
+        <Action
+          change={async () => `${await send("POST", [...path, route])} will run now.`}
+          refusal={refusal}
+          label={`${run} ${which}`}
+          {...(isAll && { question: { title: `${run} ${which}?`, body: runs, verb: run } })}
+        >
+          {isAll ? `${run} all` : run}
+        </Action>
+      )}
+      <Action
+        change={async () => `Dropped ${await send("DELETE", path)}.`}
+        refusal={refusal}
+        label={`Drop ${which}`}
+        question={{ title: `Drop ${which}?`, body: drops, verb: "Drop" }}
+        isDangerous
+      >
+        {isAll ? "Drop all" : "Drop"}
+      </Action>
+    </>
+  );
+}
+
+/** An error on one line. Its other lines are folded, so that they don't fill the table. */
+function LastError({ text }: { readonly text: string }): VNode {
+  const summary = errorSummary(jobErrorOf(text));
+  return (
+    <>
+      <code class="error">{visible(summary)}</code>
+      {summary !== text && (
+        <details>
+          <summary>Show the whole error</summary>
+          <code class="error">{visible(text)}</code>
+        </details>
+      )}
+    </>
+  );
+}

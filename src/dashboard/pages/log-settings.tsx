@@ -1,0 +1,170 @@
+/**
+ * Creates a log, and shows, changes or deletes one. A change of a topic covers all its partitions,
+ * and each question says so.
+ */
+import type { VNode } from "preact";
+
+import type { LogDescription } from "../../common/api/log-description.js";
+import { atMost } from "../../common/api/record-count.js";
+import { removalDefaults } from "../../common/api/removal.js";
+import { go, linkTo, pathOf } from "../data/address.js";
+import { count, counted, size } from "../data/format.js";
+import { visible } from "../data/record-text.js";
+import { request, requestChange, requestCreation, unsent } from "../data/requests.js";
+import { sumOf } from "../data/samples.js";
+import { exactDuration, logFields } from "../data/settings.js";
+import { useTopic } from "../data/topics.js";
+import { Action, useRefusal } from "../parts/actions.js";
+import { Card, Facts, Trouble } from "../parts/basics.js";
+import { localFacts } from "../parts/bucket.js";
+import { changesIn, NameField, nameIn, SettingFields } from "../parts/setting-fields.js";
+import { removalFacts } from "./compaction.js";
+
+/** The button that creates a log. */
+export function CreateLog(): VNode {
+  const settings = { fields: logFields, values: { keys: false, compact: false } };
+  const create = async (form: HTMLFormElement): Promise<string> => {
+    const name = nameIn(form, "name");
+    await requestCreation(pathOf(["logs", name]), changesIn(form, settings), `The log ${name}`);
+    go(linkTo(["logs", name]));
+    return `Created the log ${name}.`;
+  };
+  const body = (
+    <>
+      <NameField title="Name" name="name" />
+      <SettingFields {...settings} />
+    </>
+  );
+  return (
+    <Action
+      form={{ title: "Create a log", body, verb: "Create", submit: create }}
+      refusal={useRefusal(undefined, "admin")}
+      isPrimary
+    >
+      Create a log
+    </Action>
+  );
+}
+
+/** A log, or a topic with all its partitions, and why the user may not change it. */
+export interface OfTopic {
+  /** The first partition, which stands for the topic. */
+  readonly log: LogDescription;
+  readonly partitions: readonly LogDescription[];
+  readonly refusal: string | undefined;
+}
+
+/** The settings of a log, or of a topic with all its partitions. */
+export function LogSettings({ topic }: { readonly topic: string }): VNode {
+  const polled = useTopic(topic);
+  const refusal = useRefusal(topic, "admin");
+  const partitions = polled.value?.logs ?? [];
+  const [log] = partitions;
+  if (log === undefined) return <Trouble of={polled} what="the settings" />;
+  const { id, retentionMs, retentionBytes, keys } = log;
+  const tools = (
+    <>
+      <Change log={log} partitions={partitions} refusal={refusal} />
+      <Delete log={log} partitions={partitions} refusal={refusal} />
+    </>
+  );
+  return (
+    <Card id="settings" title="Settings" tools={tools}>
+      <div class="card-body">
+        <Covers log={log} partitions={partitions} />
+        <Facts
+          as="list"
+          facts={[
+            ["Retention by age", retentionMs === 0 ? "no limit" : exactDuration(retentionMs)],
+            ["Retention by size", retentionBytes === 0 ? "no limit" : size(retentionBytes)],
+            ["Index by key", keys === true ? indexState(partitions) : "off"],
+            ...removalFacts(log),
+            ...localFacts(log, partitions),
+            ["Id", id],
+          ]}
+        />
+      </div>
+    </Card>
+  );
+}
+
+function indexState(partitions: readonly LogDescription[]): string {
+  const left = sumOf(partitions, (log) => log.endOffset - (log.indexedOffset ?? log.endOffset));
+  return left > 0 ? `on; this node still has to index ${counted(left, "record")}` : "on";
+}
+
+function Covers({ log, partitions }: Omit<OfTopic, "refusal">): VNode | null {
+  if (partitions.length === 1) return null;
+  return (
+    <p>
+      These settings apply to each of the {count(partitions.length)} partitions of the topic{" "}
+      {visible(log.name)}.
+    </p>
+  );
+}
+
+function Change({ log, partitions, refusal }: OfTopic): VNode {
+  const { name, id, retentionMs, retentionBytes, keys = false, compact = false } = log;
+  const { compactAfterMs, tombstoneMs } = { ...removalDefaults, ...log };
+  const values = { retentionMs, retentionBytes, keys, compact, compactAfterMs, tombstoneMs };
+  const { localMs = 0, localBytes = 0 } = log;
+  const settings = { fields: logFields, values: { ...values, localMs, localBytes } };
+  const submit = async (form: HTMLFormElement): Promise<string> => {
+    const body = JSON.stringify(changesIn(form, settings));
+    if (body === "{}") return "Nothing was changed.";
+    // A PUT can't name the log's id, and would create a deleted log again. This read fails instead.
+    await request(pathOf(["logs", name, "cursors"], { logId: id })).catch(unsent);
+    await requestChange(pathOf(["logs", name]), { method: "PUT", body });
+    const all = partitions.length === 1 ? "" : `all ${count(partitions.length)} partitions of `;
+    return `Changed the settings of ${all}${name}.`;
+  };
+  const body = (
+    <>
+      <Covers log={log} partitions={partitions} />
+      <SettingFields {...settings} />
+      <p class="note">
+        A lower retention deletes the older records permanently. So does compaction, with all but
+        the newest record of each key. Records beyond a local limit stay only in the bucket, if
+        there is one.
+      </p>
+    </>
+  );
+  return (
+    <Action
+      form={{ title: `Change the settings of ${visible(name)}`, body, verb: "Save", submit }}
+      refusal={refusal}
+      label="Change the settings"
+    >
+      Change
+    </Action>
+  );
+}
+
+function Delete({ log: { name, id }, partitions, refusal }: OfTopic): VNode {
+  const noun = partitions.length === 1 ? "log" : "topic";
+  const all = partitions.length === 1 ? "" : `all ${count(partitions.length)} partitions with `;
+  const records = sumOf(partitions, (log) => log.endOffset - log.startOffset);
+  const change = async (): Promise<string> => {
+    await requestChange(pathOf(["logs", name], { id }), { method: "DELETE" });
+    go(linkTo([]), "replace");
+    return `Deleted the ${noun} ${name}.`;
+  };
+  const body = (
+    <p>
+      This deletes {all}
+      {atMost(partitions)}
+      {counted(records, "record")}, and the {noun}'s cursors, queues and schedules. You can't undo
+      it.
+    </p>
+  );
+  return (
+    <Action
+      change={change}
+      refusal={refusal ?? (id === 0 ? "The default log can't be deleted." : undefined)}
+      question={{ title: `Delete the ${noun} ${visible(name)}?`, body, verb: "Delete", name }}
+      isDangerous
+    >
+      Delete the {noun}
+    </Action>
+  );
+}

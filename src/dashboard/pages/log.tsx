@@ -1,0 +1,135 @@
+/**
+<<<<<<< HEAD
+ * The page of one log: its records, a search, cursors, queues, schedules, removals and settings.
+=======
+ * The page of one log: records, a search, cursors, queues, schedules, removals and settings.
+>>>>>>> af0f8be7 (Sort two crowded folders, and list compaction in the changelog)
+ * If another log gets its name, everything that belonged to the old one is dropped, except for
+ * what the user has typed.
+ */
+import type { VNode } from "preact";
+
+import { topicOf } from "../../common/api/log-description.js";
+import type { CursorDescription, LogDescription } from "../../common/api/log-description.js";
+import { mayHaveHoles } from "../../common/api/record-count.js";
+import { address, linkTo, linkWith, pathOf } from "../data/address.js";
+import type { RatedLog } from "../data/attention.js";
+import { count, known, recordsTitle, short, size } from "../data/format.js";
+import { rated } from "../data/logs.js";
+import type { RatedLogs } from "../data/logs.js";
+import { usePoll } from "../data/poll.js";
+import { Refusal, useRefusal } from "../parts/actions.js";
+import { Facts, Heading, Tabs, Trouble } from "../parts/basics.js";
+import { PartitionNotice } from "../parts/partition.js";
+import { AppendForm } from "./append.js";
+import { CursorList } from "./cursors.js";
+import { LogSettings } from "./log-settings.js";
+import { CreateQueue } from "./queue-settings.js";
+import { QueueList, useQueues } from "./queues.js";
+import { Records } from "./records.js";
+import { Removal } from "./removal.js";
+import { Schedules } from "./schedules.js";
+import { Search } from "./search.js";
+
+/** The page of the log with this name. */
+export function LogPage({ name }: { readonly name: string }): VNode {
+  const path = pathOf(["logs", name]);
+  const polled = usePoll<RatedLogs>(path, async (round, before) =>
+    rated([await round.json<LogDescription>(path)], before),
+  );
+  const refusal = useRefusal(name);
+  const isGone = polled.problem?.code === "unknown-log";
+  const lastSeen = polled.value?.logs[0];
+  const log = isGone ? undefined : lastSeen;
+  const isAppending = address.value.query.append !== undefined;
+  return (
+    <>
+      <Heading title={name} above={[["Logs", linkTo([])]]}>
+        {log && (
+          <a
+            class="button primary"
+            href={linkWith({ append: isAppending ? "" : 1 })}
+            aria-expanded={isAppending}
+          >
+            Append a record
+          </a>
+        )}
+      </Heading>
+      <Trouble of={isGone ? { problem: polled.problem } : polled} what="this log" />
+      {log && <PartitionNotice log={log}>{coverageOf(name)}</PartitionNotice>}
+      {log && <Indexing log={log} />}
+      <Refusal reason={refusal} />
+      {isAppending && lastSeen && <AppendForm log={lastSeen} refusal={refusal} />}
+      {log && <Parts key={log.id} log={log} refusal={refusal} />}
+    </>
+  );
+}
+
+function coverageOf(name: string): string {
+  const { tab } = address.value.query;
+  if (tab === "settings") return "The settings belong to the whole topic.";
+  if (tab === "removal" && topicOf(name) === name) return "This tab covers the whole topic.";
+  return "This page covers only this partition.";
+}
+
+function Indexing({ log }: { readonly log: LogDescription }): VNode | null {
+  const { indexedOffset, endOffset } = log;
+  if (indexedOffset === undefined) return null;
+  return (
+    <p id="indexing" class="notice plain">
+      <strong>This node is still building the index by key.</strong> It has reached offset{" "}
+      {count(indexedOffset)} of {count(endOffset)}.
+    </p>
+  );
+}
+
+function Parts(props: { readonly log: RatedLog; readonly refusal: string | undefined }): VNode {
+  const { log } = props;
+  const { name, startOffset, endOffset } = log;
+  const cursors = usePoll(name, async (round) =>
+    round.list<CursorDescription>(["logs", name, "cursors"]),
+  );
+  const queues = useQueues(name);
+  const named = address.value.query.tab;
+  const tab =
+    ["search", "cursors", "queues", "schedules", "removal", "settings"].find(
+      (one) => one === named,
+    ) ?? "records";
+  const lag = cursors.value?.length ? Math.max(...cursors.value.map((one) => one.lag)) : undefined;
+  return (
+    <>
+      <Facts
+        as="tiles"
+        facts={[
+          ["Records/s", known(log.rate, short)],
+          [recordsTitle(mayHaveHoles(log)), count(endOffset - startOffset)],
+          ["Size", size(log.bytes)],
+          ["Start offset", count(startOffset)],
+          ["End offset", count(endOffset)],
+          ["Largest lag", known(lag, count)],
+        ]}
+      />
+      <Tabs
+        current={tab}
+        tabs={[
+          ["records", "Records"],
+          ["search", "Search"],
+          ["cursors", "Cursors", known(cursors.value?.length, count)],
+          ["queues", "Queues", known(queues.value?.length, count)],
+          ["schedules", "Schedules"],
+          ["removal", "Compact and erase"],
+          ["settings", "Settings"],
+        ]}
+      />
+      {tab === "records" && <Records log={log} />}
+      {tab === "search" && <Search logs={[log]} />}
+      {tab === "cursors" && <CursorList {...props} cursors={cursors} />}
+      {tab === "queues" && (
+        <QueueList queues={queues} tools={<CreateQueue log={log} logs={[]} />} />
+      )}
+      {tab === "schedules" && <Schedules {...props} />}
+      {tab === "removal" && <Removal name={name} />}
+      {tab === "settings" && <LogSettings topic={topicOf(name)} />}
+    </>
+  );
+}

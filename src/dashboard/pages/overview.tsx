@@ -1,0 +1,135 @@
+/**
+ * The overview of all logs, with the reader of each that is furthest behind. A topic is one row.
+ * The rows appear with the logs. Cursors and queues join them when their lists have arrived.
+ */
+import type { VNode } from "preact";
+import { useMemo } from "preact/hooks";
+
+import type { CursorDescription } from "../../common/api/log-description.js";
+import { linkTo } from "../data/address.js";
+import { logRows, severityOf } from "../data/attention.js";
+import type { LogRow } from "../data/attention.js";
+import { count, counted, known, recordCount, recordsTitle, short, size } from "../data/format.js";
+import type { RatedLogs } from "../data/logs.js";
+import { usePoll } from "../data/poll.js";
+import type { Polled } from "../data/poll.js";
+import { visible } from "../data/record-text.js";
+import { sumOf } from "../data/samples.js";
+import { Concerns, Facts, Heading, Trouble } from "../parts/basics.js";
+import { BucketFindings } from "../parts/bucket.js";
+import { Plot } from "../parts/plot.js";
+import { List } from "../parts/table.js";
+import type { Column } from "../parts/table.js";
+import { CreateLog } from "./log-settings.js";
+import { useQueues } from "./queues.js";
+
+const recordsOf = ({ records }: LogRow): number => records;
+const lagOf = ({ slowest }: LogRow): number => slowest?.lag ?? -1;
+
+const columns: readonly Column<LogRow>[] = [
+  {
+    title: "Name",
+    cell: ({ name, partitions }) => (
+      <>
+        <a href={linkTo([partitions > 1 ? "topics" : "logs", name])}>{visible(name)}</a>
+        {partitions > 1 && <span class="sub">{counted(partitions, "partition")}</span>}
+      </>
+    ),
+    rank: ({ name }) => name,
+  },
+  {
+    title: "Status",
+    kind: "wide",
+    cell: ({ concerns, isChecked }) =>
+      isChecked || concerns.length > 0 ? <Concerns of={concerns} /> : "–",
+    // Small lags change all the time, and mustn't shuffle the rows.
+    rank: (row) => severityOf(row.concerns) * 1e15 + (row.concerns.length > 0 ? lagOf(row) : 0),
+  },
+  {
+    title: "Records/s",
+    kind: "number",
+    cell: ({ rate }) => known(rate, short),
+    rank: ({ rate }) => rate ?? 0,
+  },
+  {
+    title: "Records",
+    kind: "number",
+    cell: (row) => recordCount(row.records, row.hasHoles),
+    rank: recordsOf,
+  },
+  { title: "Size", kind: "number", cell: ({ bytes }) => size(bytes), rank: ({ bytes }) => bytes },
+  {
+    title: "Slowest reader",
+    kind: "long",
+    cell: ({ slowest }) => (slowest ? <Reader cursor={slowest} /> : "–"),
+  },
+  { title: "Lag", kind: "number", cell: ({ slowest }) => known(slowest?.lag, count), rank: lagOf },
+];
+
+function Reader({ cursor }: { readonly cursor: CursorDescription }): VNode {
+  const { log, name, group } = cursor;
+  const link =
+    group === undefined ? linkTo(["logs", log], { tab: "cursors" }) : linkTo(["groups", group]);
+  return <a href={link}>{visible(group ?? name)}</a>;
+}
+
+/** The first page. */
+export function Overview({ logs }: { readonly logs: Polled<RatedLogs> }): VNode {
+  // The cursors wait for the logs, so that they don't delay the first rows.
+  const cursors = usePoll("cursors", async (round) => round.list<CursorDescription>(["cursors"]), {
+    isPaused: logs.value === undefined,
+  });
+  const queues = useQueues();
+  const rows = useMemo(
+    () => logs.value && logRows(logs.value.logs, cursors.value, queues.value),
+    [logs.value, cursors.value, queues.value],
+  );
+  const troubled = cursors.value && rows?.filter(({ concerns }) => concerns.length > 0).length;
+  const lag = cursors.value && sumOf(cursors.value, (cursor) => cursor.lag);
+  const hasHoles = rows?.some((row) => row.hasHoles) === true;
+  const dead = queues.value && sumOf(queues.value, (queue) => queue.dead);
+  return (
+    <>
+      <Heading title="Logs">
+        <CreateLog />
+      </Heading>
+      <Trouble of={logs} what="the logs" />
+      <Trouble of={cursors} what="the cursors" />
+      <Trouble of={queues} what="the queues" />
+      <div class="summary">
+        <Facts
+          as="tiles"
+          facts={[
+            ["Logs", known(rows?.length, count)],
+            [recordsTitle(hasHoles), known(rows && sumOf(rows, recordsOf), count)],
+            ["Size", known(rows && sumOf(rows, ({ bytes }) => bytes), size)],
+            ["Need attention", known(troubled, count), Boolean(troubled) && "warn"],
+            ["Total lag", known(lag, count)],
+            ["Dead jobs", known(dead, count), Boolean(dead) && "bad"],
+          ]}
+        />
+        <RatePlot title="Appends to all logs" of={logs.value} />
+      </div>
+      <BucketFindings />
+      <List
+        title="All logs"
+        columns={columns}
+        rows={rows}
+        hasFailed={logs.problem !== undefined}
+        idOf={({ id }) => id}
+        textOf={({ name, slowest }) => `${name} ${slowest?.group ?? slowest?.name ?? ""}`}
+        order="Status"
+        empty="There are no logs that you may read."
+      />
+    </>
+  );
+}
+
+/** The plot of the records per second. */
+export function RatePlot(props: {
+  readonly title: string;
+  readonly of: RatedLogs | undefined;
+}): VNode {
+  const lines = [["Records/s", "blue"]] as const;
+  return <Plot title={props.title} lines={lines} points={props.of?.points} format={short} />;
+}

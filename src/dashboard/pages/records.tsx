@@ -1,0 +1,173 @@
+/**
+ * The records of a log. Without `from` in the address, the table follows the log, newest first.
+ * With it, the table is one page, oldest first. `key` narrows both.
+ */
+import type { VNode } from "preact";
+import { useLayoutEffect, useState } from "preact/hooks";
+
+import type { LogDescription } from "../../common/api/log-description.js";
+import { atMost } from "../../common/api/record-count.js";
+import { address, go, linkTo, linkWith } from "../data/address.js";
+import { count, counted, offsetOf } from "../data/format.js";
+import { newestRecords, pageFrom } from "../data/logs.js";
+import { usePoll } from "../data/poll.js";
+import type { RecordPage, ShownRecord } from "../data/record-text.js";
+import { visible } from "../data/record-text.js";
+import { Card, Chip, fieldOf, Spoken, Step, Time, Trouble } from "../parts/basics.js";
+import { Key, Preview, RecordCard } from "../parts/record.js";
+import { Table } from "../parts/table.js";
+import type { Column } from "../parts/table.js";
+
+const columns: readonly Column<ShownRecord>[] = [
+  {
+    title: "Offset",
+    kind: "tight",
+    cell: ({ offset }) => (
+      <a href={linkWith({ record: offset })} aria-label={`Read offset ${offset}`}>
+        {count(offset)}
+      </a>
+    ),
+  },
+  { title: "Time", kind: "tight", cell: ({ timestamp }) => <Time at={timestamp} /> },
+  { title: "Key", cell: (record) => <Key record={record} /> },
+  { title: "Value", kind: "wide", cell: (record) => <Preview record={record} /> },
+];
+
+/** The table of records, and the card of the chosen one. */
+export function Records({ log }: { readonly log: LogDescription }): VNode {
+  const { from = "", key = "", record = "" } = address.value.query;
+  const isFollowing = from === "";
+  const view = `${from} ${key}`;
+  const [pausedView, pause] = useState<string | undefined>(undefined);
+  // A view that the user comes back to has no records yet, so it must not be paused.
+  useLayoutEffect(() => pause(undefined), [view]);
+  const isPaused = pausedView === view;
+  const polled = usePoll<RecordPage>(
+    view,
+    isFollowing ? newestRecords(log, key) : pageFrom(log, from, key),
+    isFollowing ? { everyMs: 500, everyMsMax: 3000, isPaused } : { everyMs: Infinity },
+  );
+  const { value: page, problem } = polled;
+  const state = isPaused ? "Paused" : page && !problem ? "Live" : "Connecting";
+  const chosen = offsetOf(record);
+  const tools = isFollowing && (
+    <>
+      <Chip tone={state === "Live" ? "good" : "plain"}>{state}</Chip>
+      <button type="button" onClick={() => pause(isPaused ? undefined : view)}>
+        {isPaused ? "Resume" : "Pause"}
+      </button>
+    </>
+  );
+  const newest = isFollowing ? page?.records.at(-1)?.offset : undefined;
+  return (
+    <div class={chosen === undefined ? "split" : "split open"}>
+      {chosen !== undefined && <RecordCard log={log} offset={chosen} />}
+      <Card id="records" title={isFollowing ? "Newest records" : "Records"} tools={tools}>
+        <div class="toolbar">
+          <Jump />
+          <Paging log={log} page={page} />
+        </div>
+        <Trouble of={polled} what="the records" />
+        {problem?.code === "keys-not-kept" && (
+          <p class="card-body">
+            <a href={linkTo(["logs", log.name], { tab: "search", key })}>Search without an index</a>
+          </p>
+        )}
+        <Table
+          title={isFollowing ? "Records, newest first" : "Records, oldest first"}
+          columns={columns}
+          rows={isFollowing ? page?.records.toReversed() : page?.records}
+          idOf={({ offset }) => offset}
+          chosenId={chosen}
+          empty={isFollowing ? noRecords(log, key) : "There are no records on this page."}
+          hasFailed={problem !== undefined}
+        />
+      </Card>
+      <Spoken text={newest === undefined ? "" : `Newest offset: ${newest}.`} everyMs={20_000} />
+    </div>
+  );
+}
+
+function noRecords(log: LogDescription, key: string): string {
+  const { startOffset, endOffset } = log;
+  if (key === "" || startOffset === endOffset) return "There are no records yet.";
+  return `None of ${atMost([log])}${counted(endOffset - startOffset, "record")} has this key.`;
+}
+
+function Paging(props: {
+  readonly log: LogDescription;
+  readonly page: RecordPage | undefined;
+}): VNode {
+  const { from = "", key = "" } = address.value.query;
+  const { log, page } = props;
+  const first = page?.records[0]?.offset ?? Math.min(page?.next ?? 0, log.endOffset);
+  const older = `before:${first}`;
+  const next = page?.next ?? Infinity;
+  const hasOlder = from !== "earliest" && first > Math.max(log.startOffset, page?.startOffset ?? 0);
+  return (
+    <nav class="row" aria-label="Pages of records">
+      {key !== "" && <Step to={linkWith({ key: "", from: "" })}>Clear key {visible(key, 30)}</Step>}
+      <Step to={from !== "earliest" && linkWith({ from: "earliest" })}>Oldest</Step>
+      <Step to={key === "" && hasOlder && linkWith({ from: older })}>Older</Step>
+      <Step to={from !== "" && next < log.endOffset && linkWith({ from: next })}>Newer</Step>
+      <Step to={from !== "" && linkWith({ from: "" })}>Follow</Step>
+    </nav>
+  );
+}
+
+/** Where a typed offset, time or key leads; undefined if the text isn't one. */
+function linkOf(kind: string, typed: string): string | undefined {
+  if (kind === "Key") return linkWith({ key: typed, from: "", record: "" });
+  if (kind === "Offset") {
+    const offset = offsetOf(typed);
+    return offset === undefined ? undefined : linkWith({ key: "", from: offset, record: offset });
+  }
+  const time = new Date(typed);
+  if (Number.isNaN(time.getTime())) return undefined;
+  return linkWith({ from: `timestamp:${time.toISOString()}`, record: "" });
+}
+
+function Jump(): VNode {
+  const [kind, setKind] = useState(address.value.query.key ? "Key" : "Offset");
+  const [isWrong, setWrong] = useState(false);
+  const jump = (form: HTMLFormElement): void => {
+    const link = linkOf(kind, fieldOf(form, "place"));
+    setWrong(link === undefined);
+    if (link !== undefined) go(link);
+  };
+  const field = { name: "place", "aria-label": kind, "aria-invalid": isWrong } as const;
+  return (
+    <form
+      class="row"
+      autocomplete="off"
+      onSubmit={(event) => {
+        event.preventDefault();
+        jump(event.currentTarget);
+      }}
+    >
+      <select
+        aria-label="Jump to"
+        value={kind}
+        onChange={(event) => {
+          setKind(event.currentTarget.value);
+          setWrong(false);
+        }}
+      >
+        {["Offset", "Time", "Key"].map((name) => (
+          <option value={name}>{name}</option>
+        ))}
+      </select>
+      {kind === "Time" ? (
+        <input key={kind} {...field} type="datetime-local" step={1} />
+      ) : (
+        <input key={kind} {...field} type="text" placeholder={kind === "Key" ? "order-7" : "0"} />
+      )}
+      <button type="submit">Go</button>
+      {isWrong && (
+        <p class="fault" role="alert">
+          {kind === "Time" ? "Enter a day and a time." : "An offset is a whole number from 0."}
+        </p>
+      )}
+    </form>
+  );
+}

@@ -1,0 +1,119 @@
+/**
+ * The schedules of a log, by name, and the question before one is deleted.
+ * A log may have 100 000 of them, so the page fetches only those that it shows.
+ */
+import type { VNode } from "preact";
+
+import type { LogDescription } from "../../common/api/log-description.js";
+import type { Schedule, SchedulesPage } from "../../common/api/schedules.js";
+import { address, linkTo, linkWith, pathOf } from "../data/address.js";
+import { count } from "../data/format.js";
+import { usePoll } from "../data/poll.js";
+import { visible } from "../data/record-text.js";
+import { requestChange } from "../data/requests.js";
+import { exactDuration } from "../data/settings.js";
+import { Action } from "../parts/actions.js";
+import { Card, Step, Time, Trouble } from "../parts/basics.js";
+import { Table } from "../parts/table.js";
+import type { Column } from "../parts/table.js";
+
+const pageSchedules = 50;
+const keyLengthMax = 30;
+
+interface InLog {
+  readonly log: LogDescription;
+  readonly refusal: string | undefined;
+}
+
+/** The table of schedules. */
+export function Schedules(props: InLog): VNode {
+  const { log } = props;
+  const { from: after } = address.value.query;
+  const parameters = { logId: log.id, after, limit: pageSchedules };
+  const path = pathOf(["logs", log.name, "schedules"], parameters);
+  const polled = usePoll(path, async (round) => round.json<SchedulesPage>(path));
+  const columns: Column<Schedule>[] = [
+    { title: "Name", cell: (schedule) => <Name {...schedule} /> },
+    { title: "Rule", kind: "wide", cell: (schedule) => <Rule {...schedule} /> },
+    { title: "Next run", kind: "tight", cell: ({ nextMs }) => timeOf(nextMs) },
+    { title: "Last run", kind: "tight", cell: ({ lastMs }) => timeOf(lastMs) },
+    {
+      title: "Last record",
+      kind: "number",
+      cell: ({ lastOffset: at }) =>
+        at === null ? (
+          "–"
+        ) : (
+          <a href={linkTo(["logs", log.name], { from: at, record: at })}>{count(at)}</a>
+        ),
+    },
+    { title: "Actions", kind: "actions", cell: ({ name }) => <Delete {...props} name={name} /> },
+  ];
+  const next = polled.value?.next ?? undefined;
+  return (
+    <Card id="schedules" title="Schedules">
+      <Trouble of={polled} what="the schedules" />
+      <Table
+        title="Schedules"
+        columns={columns}
+        rows={polled.value?.schedules}
+        hasFailed={polled.problem !== undefined}
+        idOf={({ name }) => name}
+        empty={`This log has no ${after === undefined ? "" : "more "}schedules.`}
+      />
+      {(after !== undefined || next !== undefined) && (
+        <div class="card-foot">
+          <Step to={after !== undefined && linkWith({ from: "" })}>First</Step>
+          <Step to={next !== undefined && linkWith({ from: next })}>Next</Step>
+        </div>
+      )}
+    </Card>
+  );
+}
+
+function timeOf(atMs: number | null): VNode | string {
+  return atMs === null ? "–" : <Time at={new Date(atMs).toISOString()} />;
+}
+
+function Name({ name, key }: Schedule): VNode {
+  const start = visible(key, keyLengthMax) + (key.length > keyLengthMax ? "…" : "");
+  return (
+    <>
+      {visible(name)} {key !== name && <span class="sub">key {start}</span>}
+    </>
+  );
+}
+
+function Rule({ cron, timeZone = "UTC", everyMs = 0 }: Schedule): VNode {
+  if (cron === undefined) return <>every {exactDuration(everyMs)}</>;
+  return (
+    <>
+      <code>{visible(cron, 200)}</code> <span class="sub">{visible(timeZone)}</span>
+    </>
+  );
+}
+
+function Delete({ log, refusal, name }: InLog & { readonly name: string }): VNode {
+  const shown = visible(name);
+  const change = async (): Promise<string> => {
+    const path = pathOf(["logs", log.name, "schedules", name], { logId: log.id });
+    await requestChange(path, { method: "DELETE" });
+    return `Deleted the schedule ${shown}.`;
+  };
+  const body = (
+    <p>
+      Its records stay in the log. A program that declares it at its start will create it again.
+    </p>
+  );
+  return (
+    <Action
+      change={change}
+      refusal={refusal}
+      label={`Delete ${shown}`}
+      question={{ title: `Delete the schedule ${shown}?`, body, verb: "Delete" }}
+      isDangerous
+    >
+      Delete
+    </Action>
+  );
+}

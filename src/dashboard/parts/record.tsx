@@ -1,0 +1,197 @@
+/**
+ * Shows records: in short for a row of a table, and whole in a card beside the table.
+ * The card's record and its view are in the address.
+ */
+import type { VNode } from "preact";
+import { useEffect, useMemo, useRef } from "preact/hooks";
+
+import { erasesKey } from "../../common/api/removal.js";
+import type { LogDescription } from "../../common/api/log-description.js";
+import { mayHaveHoles } from "../../common/api/record-count.js";
+import { address, linkWith } from "../data/address.js";
+import { count, counted, fullTime, size } from "../data/format.js";
+import { neighboursOf, recordsPath } from "../data/logs.js";
+import { usePoll } from "../data/poll.js";
+import { formatted, hexDump, hexOfBase64, recordOf, visible } from "../data/record-text.js";
+import type { Header, ShownRecord } from "../data/record-text.js";
+import { followWithToken } from "../data/requests.js";
+import { Card, Chip, Facts, Step, Time, Trouble } from "./basics.js";
+import type { Fact } from "./basics.js";
+
+/** Characters of a value in a row, and in the card. A link leads to the whole record. */
+const lengthMax = { row: 300, card: 20_000 };
+const bytesMax = 4096;
+const headersMax = 200;
+
+interface OfRecord {
+  readonly record: ShownRecord;
+}
+
+/** A record's key, which may be bytes. */
+export function Key({ record, max = 80 }: OfRecord & { readonly max?: number }): VNode {
+  const { key, keyBytes } = record;
+  if (keyBytes !== undefined) return <Bytes base64={keyBytes} max={max / 4} />;
+  if (key === undefined || key === "")
+    return <span class="note">{key === "" ? "empty" : "–"}</span>;
+  return <code>{startOf(key, max)}</code>;
+}
+
+function startOf(text: string, max: number): string {
+  return visible(text, max) + (text.length > max ? "…" : "");
+}
+
+function Bytes({ base64, max }: { readonly base64: string; readonly max: number }): VNode {
+  return (
+    <>
+      <Chip>bytes</Chip> <code>{hexOfBase64(base64, max)}</code>
+    </>
+  );
+}
+
+/** The start of a record's value. */
+export function Preview({ record }: OfRecord): VNode {
+  const { message, form } = record;
+  if (record.isRemoved) return <Chip tone="warn">removed</Chip>;
+  if (erasesKey(record)) return <Chip tone="warn">key erased</Chip>;
+  if (form === "null") return <Chip>no value</Chip>;
+  if (form === "bytes") return <Bytes base64={message} max={16} />;
+  if (message === "") return <span class="note">empty</span>;
+  const rest = message.length - lengthMax.row;
+  return (
+    <>
+      <code class="preview">{visible(message, lengthMax.row)}</code>
+      {rest > 0 && <span class="note">{counted(rest, "more character")}</span>}
+    </>
+  );
+}
+
+/** One record with everything that it has. */
+export function RecordCard(props: {
+  readonly log: LogDescription;
+  readonly offset: number;
+}): VNode {
+  const { log, offset } = props;
+  const path = recordsPath(log, { offset });
+  const read = usePoll(path, async (round) => recordOf(await round.text(path)), {
+    everyMs: Infinity,
+  });
+  const around = usePoll(path, neighboursOf(log, offset), {
+    everyMs: Infinity,
+    isPaused: !mayHaveHoles(log),
+  });
+  const [previous, next] = around.value ?? [offset - 1, offset + 1];
+  const place = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    // When the card closes, the focus returns to where it came from.
+    const opener = document.activeElement;
+    return () => {
+      if (opener instanceof HTMLElement) opener.focus({ preventScroll: true });
+    };
+  }, []);
+  useEffect(() => {
+    if (!place.current?.contains(document.activeElement)) place.current?.focus();
+  }, [offset]);
+  const close = <Step to={linkWith({ record: "", as: "" })}>Close</Step>;
+  return (
+    <div class="beside" ref={place} tabIndex={-1}>
+      <Card id="record" title={`Record ${count(offset)}`} tools={close}>
+        <Trouble of={read} what="this record" />
+        {read.value && <Whole record={read.value} path={path} />}
+        <div class="card-foot">
+          <Step to={previous >= log.startOffset && linkWith({ record: previous })}>Previous</Step>
+          <Step to={next < log.endOffset && linkWith({ record: next })}>Next</Step>
+          <Step to={log.endOffset > 0 && linkWith({ record: log.endOffset - 1 })}>Newest</Step>
+        </div>
+      </Card>
+    </div>
+  );
+}
+
+function Whole({ record, path }: OfRecord & { readonly path: string }): VNode {
+  if (record.isRemoved) {
+    return (
+      <div class="card-body">
+        <p>
+          <Preview record={record} /> Compaction or an erasure has removed this record. No other
+          record ever gets its offset.
+        </p>
+      </div>
+    );
+  }
+  const { timestamp, producedAtMs, form, message, headers = {} } = record;
+  const plain = Object.entries(headers).map(([name, value]) => ({ name, value }));
+  const list = record.headerList ?? plain;
+  const facts: Fact[] = [["Time", <Time at={timestamp} />]];
+  if (producedAtMs !== undefined) facts.push(["Producer's time", fullTime(producedAtMs)]);
+  facts.push(["Key", <Key record={record} max={lengthMax.card} />]);
+  const length =
+    form === "bytes" ? size(atob(message).length) : counted(message.length, "character");
+  facts.push(["Value", form === "null" ? <Preview record={record} /> : `${form}, ${length}`]);
+  return (
+    <div class="card-body">
+      <Facts as="list" facts={facts} />
+      {erasesKey(record) && (
+        <p class="note">
+          This is the tombstone of an erasure, which removes the key's earlier records. Later, it is
+          removed too.
+        </p>
+      )}
+      {list.length > 0 && <h3>Headers</h3>}
+      {list.length > 0 && <Facts as="list" facts={list.slice(0, headersMax).map(headerFact)} />}
+      {form !== "null" && <Value record={record} path={path} />}
+      <p class="note">
+        {message.length > lengthMax.card || list.length > headersMax ? "This is only a part. " : ""}
+        <a href={path} onClick={followWithToken}>
+          Show all as JSON
+        </a>
+      </p>
+    </div>
+  );
+}
+
+function headerFact({ name, value, encoding }: Header): Fact {
+  const shown = startOf(name, 1000);
+  if (value === null) return [shown, <Chip>no value</Chip>];
+  if (encoding === "base64") return [shown, <Bytes base64={value} max={bytesMax} />];
+  return [shown, <code>{startOf(value, lengthMax.card)}</code>];
+}
+
+/** The value as formatted JSON, as text or as bytes, whichever it can be. */
+function Value({ record, path }: OfRecord & { readonly path: string }): VNode {
+  const { message, form } = record;
+  const pieces = useMemo(
+    () => (form === "bytes" ? undefined : formatted(message, lengthMax.card)),
+    [record],
+  );
+  const views = [...(pieces ? ["JSON"] : []), ...(form === "bytes" ? [] : ["Text"]), "Bytes"];
+  const view = views.find((name) => name === address.value.query.as) ?? views[0];
+  // The stored bytes may differ from the text, which has lost the spaces in JSON.
+  const headers = { Accept: "application/octet-stream" };
+  const bytes = usePoll(
+    path,
+    async (round) => {
+      const body = await round.blob(path, { headers });
+      const dump = hexDump(new Uint8Array(await body.slice(0, bytesMax).arrayBuffer()));
+      return body.size > bytesMax ? `${dump}\n${counted(body.size - bytesMax, "more byte")}` : dump;
+    },
+    { everyMs: Infinity, isPaused: view !== "Bytes" },
+  );
+  return (
+    <>
+      <nav class="switch" aria-label="Show the value as">
+        {views.map((name) => (
+          <a href={linkWith({ as: name })} aria-current={name === view ? "true" : undefined}>
+            {name}
+          </a>
+        ))}
+      </nav>
+      <Trouble of={bytes} what="the bytes" />
+      <pre tabIndex={0} role="group" aria-label="Value" class={view === "Bytes" ? "dump" : ""}>
+        {view === "JSON" &&
+          pieces?.map(({ kind, text }) => <span class={kind}>{visible(text)}</span>)}
+        {view === "Text" && visible(message, lengthMax.card)}
+        {view === "Bytes" && bytes.value}
+      </pre>
+    </>
+  );
+}
