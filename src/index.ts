@@ -13,7 +13,7 @@ import { readAccess } from "./agent/options/access-file.js";
 import type { NodeOptions as AllOptions } from "./agent/options/options.js";
 import { nodeOptions } from "./agent/options/options.js";
 import type { RunningNode } from "./agent/running-node.js";
-import { UsageError } from "./agent/options/usage-error.js";
+import { UsageError } from "./common/usage-error.js";
 import { Client } from "./client/client.js";
 import type { ClusterStatus } from "./client/grpc/cluster-admin.js";
 import type { SecretOptions } from "./client/grpc/secrets.js";

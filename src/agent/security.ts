@@ -11,7 +11,7 @@ import { credentialsWith } from "../wire/credentials.js";
 import { TlsFiles } from "../wire/tls/tls-files.js";
 import { accessOf } from "./options/access-file.js";
 import type { SecurityOptions } from "./options/access-file.js";
-import { UsageError } from "./options/usage-error.js";
+import { UsageError } from "../common/usage-error.js";
 import { StartError } from "./start-error.js";
 
 export interface Security {

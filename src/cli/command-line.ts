@@ -9,7 +9,7 @@ import type { Argv } from "yargs";
 
 import { gatewayOptionKeys, gatewayOptions } from "../agent/options/gateway-options.js";
 import { flagOf, optionKeys } from "../agent/options/options.js";
-import { UsageError } from "../agent/options/usage-error.js";
+import { UsageError } from "../common/usage-error.js";
 import { certsOptions, certsTable, runCerts } from "./proglog-node/certs/certs.js";
 import { clusterOptions, clusterTable, runCluster } from "./proglog-node/cluster.js";
 import { runConfig } from "./proglog-node/config.js";

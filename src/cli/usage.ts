@@ -2,7 +2,7 @@
  * Error messages that `proglog-node` and `proglog` share: for wrong usage, and for anything that
  * was thrown.
  */
-import { UsageError } from "../agent/options/usage-error.js";
+import { UsageError } from "../common/usage-error.js";
 import { mayHoldSecret } from "../common/text/secret-text.js";
 
 /** Rewrites an error message of yargs in the style of proglog's own messages. */

@@ -1,6 +1,6 @@
 /**
  * The terms on which a new cluster inherits the state of a lost one, in a restore or a recovery.
- * Each table has its rule beside it, and agent/offline/new-numbers.ts applies them all.
+ * Each table has its rule beside it, and restore/new-numbers.ts applies them all.
  */
 import type { Checkpoint, Floors, NamedLogs } from "../storage/checkpoint/checkpoint.js";
 

@@ -10,7 +10,7 @@ import {
   checkBucketEndpoint,
   parseBucketAddress,
 } from "../options/bucket-address.js";
-import { UsageError } from "../options/usage-error.js";
+import { UsageError } from "../../common/usage-error.js";
 
 export interface BucketPlace {
   /** `s3://name/prefix`. */

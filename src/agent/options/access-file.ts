@@ -10,7 +10,7 @@ import { Access } from "../../security/access.js";
 import type { AccessTerms } from "../../security/access.js";
 import type { NodeOptions } from "./options.js";
 import { readSettings } from "./settings-file.js";
-import { UsageError } from "./usage-error.js";
+import { UsageError } from "../../common/usage-error.js";
 
 export type SecurityOptions = Pick<
   NodeOptions,

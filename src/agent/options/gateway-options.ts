@@ -9,7 +9,7 @@ import type { ResolvedOptions } from "./option-sources.js";
 import { optionTable } from "./option-table.js";
 import { optionKeys } from "./options.js";
 import type { NodeOptions } from "./options.js";
-import { UsageError } from "./usage-error.js";
+import { UsageError } from "../../common/usage-error.js";
 
 type Table = typeof optionTable;
 

@@ -16,7 +16,7 @@ import type { Tags } from "../../common/tags.js";
 import { parseAddress } from "../../wire/addresses.js";
 import { bucketAddressRule, parseBucketAddress } from "./bucket-address.js";
 import { formatDuration, parseDuration } from "./duration.js";
-import { UsageError } from "./usage-error.js";
+import { UsageError } from "../../common/usage-error.js";
 
 export const kibibyte = 2 ** 10;
 export const mebibyte = 2 ** 20;

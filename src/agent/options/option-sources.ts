@@ -19,7 +19,7 @@ import {
 } from "./options.js";
 import type { OptionKey, OptionValues } from "./options.js";
 import { readSettings } from "./settings-file.js";
-import { UsageError } from "./usage-error.js";
+import { UsageError } from "../../common/usage-error.js";
 
 /** Where a value was set, and the name that it has there. */
 export type OptionSource =

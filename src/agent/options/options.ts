@@ -9,7 +9,7 @@ import { checkBucketEndpoint } from "./bucket-address.js";
 import { readValue, valueText, withDefaults } from "./option-kinds.js";
 import type { ValueOf, ValuesOf } from "./option-kinds.js";
 import { optionTable } from "./option-table.js";
-import { UsageError } from "./usage-error.js";
+import { UsageError } from "../../common/usage-error.js";
 
 /** The options of a node, and the file that some of them came from. */
 export type OptionValues = ValuesOf<typeof optionTable>;

@@ -5,7 +5,7 @@
  */
 import { parse as parseYaml, YAMLParseError } from "yaml";
 
-import { UsageError } from "./usage-error.js";
+import { UsageError } from "../../common/usage-error.js";
 
 const bytesMax = 1024 * 1024;
 

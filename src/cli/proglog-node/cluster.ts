@@ -13,7 +13,7 @@ import { withDefaults } from "../../agent/options/option-kinds.js";
 import type { OptionRows, ValuesOf } from "../../agent/options/option-kinds.js";
 import { optionTable } from "../../agent/options/option-table.js";
 import { environmentNameOf, flagOf } from "../../agent/options/options.js";
-import { UsageError } from "../../agent/options/usage-error.js";
+import { UsageError } from "../../common/usage-error.js";
 import { sleep } from "../../common/clock.js";
 import type { Access } from "../../security/access.js";
 import { NodeDisk } from "../../storage/disk/node-disk.js";

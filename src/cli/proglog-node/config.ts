@@ -15,7 +15,7 @@ import type { ResolvedOptions } from "../../agent/options/option-sources.js";
 import { optionTable } from "../../agent/options/option-table.js";
 import { flagOf, optionKeys } from "../../agent/options/options.js";
 import type { OptionKey } from "../../agent/options/options.js";
-import { UsageError } from "../../agent/options/usage-error.js";
+import { UsageError } from "../../common/usage-error.js";
 import { exitCodes } from "../surroundings.js";
 import type { Surroundings } from "../surroundings.js";
 

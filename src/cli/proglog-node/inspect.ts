@@ -5,8 +5,8 @@
  */
 import { join } from "node:path";
 
-import { entriesAfter } from "../../agent/offline/held-entries.js";
-import { tryEntries } from "../../agent/offline/trial.js";
+import { entriesAfter } from "../../restore/held-entries.js";
+import { tryEntries } from "../../restore/trial.js";
 import { emptyCheckpoint } from "../../storage/checkpoint/checkpoint.js";
 import { DiskError } from "../../storage/disk/disk.js";
 import { NodeDisk } from "../../storage/disk/node-disk.js";

@@ -4,9 +4,9 @@
  */
 import { join } from "node:path";
 
-import type { NamedReach, Reach } from "../../agent/offline/held-logs.js";
-import type { Recovered } from "../../agent/offline/recover.js";
-import type { Comparison, Survey } from "../../agent/offline/survivors.js";
+import type { NamedReach, Reach } from "../../restore/held-logs.js";
+import type { Recovered } from "../../restore/recover.js";
+import type { Comparison, Survey } from "../../restore/survivors.js";
 import { counted } from "../../service/explain/types.js";
 import { badEntryPage, badEntryText } from "../../storage/entry-error.js";
 import type { BadEntry } from "../../storage/entry-error.js";

@@ -12,13 +12,13 @@ import { join, resolve } from "node:path";
 
 import type { Argv } from "yargs";
 
-import { whyNotBefore } from "../../agent/offline/dropped-entries.js";
-import { recover } from "../../agent/offline/recover.js";
-import type { Recovered } from "../../agent/offline/recover.js";
-import { compare, isFurther, parseSurveys, surveyOf } from "../../agent/offline/survivors.js";
-import type { Survey } from "../../agent/offline/survivors.js";
+import { whyNotBefore } from "../../restore/dropped-entries.js";
+import { recover } from "../../restore/recover.js";
+import type { Recovered } from "../../restore/recover.js";
+import { compare, isFurther, parseSurveys, surveyOf } from "../../restore/survivors.js";
+import type { Survey } from "../../restore/survivors.js";
 import { nodeOptions } from "../../agent/options/options.js";
-import { UsageError } from "../../agent/options/usage-error.js";
+import { UsageError } from "../../common/usage-error.js";
 import { StartError } from "../../agent/start-error.js";
 import { systemRandom } from "../../common/system.js";
 import { LevelCheckpointStore } from "../../storage/checkpoint/level-checkpoint.js";

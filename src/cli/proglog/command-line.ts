@@ -8,7 +8,7 @@
 import yargs from "yargs";
 import type { Argv } from "yargs";
 
-import { UsageError } from "../../agent/options/usage-error.js";
+import { UsageError } from "../../common/usage-error.js";
 import type { Client } from "../../client/client.js";
 import { withState } from "../../common/traceparent.js";
 import type { SplitArguments } from "../proglog-node/node-flags.js";

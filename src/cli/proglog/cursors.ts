@@ -6,7 +6,7 @@
  */
 import type { Argv } from "yargs";
 
-import { UsageError } from "../../agent/options/usage-error.js";
+import { UsageError } from "../../common/usage-error.js";
 import type { CursorDescription } from "../../common/api/log-description.js";
 import type { SplitArguments } from "../proglog-node/node-flags.js";
 import type { ProglogCommand, RunCommand } from "./command.js";

@@ -3,7 +3,7 @@
  *
  * A test checks that docs/reference/cli.md has the same table.
  */
-import { UsageError } from "../../agent/options/usage-error.js";
+import { UsageError } from "../../common/usage-error.js";
 import { ProglogError } from "../../common/errors.js";
 
 export const exitCodes = {

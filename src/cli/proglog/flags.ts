@@ -7,7 +7,7 @@
 import type { Argv } from "yargs";
 
 import { formatDuration, parseDuration } from "../../agent/options/duration.js";
-import { UsageError } from "../../agent/options/usage-error.js";
+import { UsageError } from "../../common/usage-error.js";
 import { isToken } from "../../client/core/token.js";
 import type { SecretOptions } from "../../client/grpc/secrets.js";
 import { shownValue } from "../../common/shown-value.js";

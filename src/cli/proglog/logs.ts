@@ -8,7 +8,7 @@ import type { Argv } from "yargs";
 
 import { readValue } from "../../agent/options/option-kinds.js";
 import { optionTable } from "../../agent/options/option-table.js";
-import { UsageError } from "../../agent/options/usage-error.js";
+import { UsageError } from "../../common/usage-error.js";
 import type { Client } from "../../client/client.js";
 import type { CallOptions as AdminOptions } from "../../client/core/calls.js";
 import { topicOf } from "../../common/api/log-description.js";

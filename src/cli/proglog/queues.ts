@@ -5,7 +5,7 @@
  */
 import type { Argv } from "yargs";
 
-import { UsageError } from "../../agent/options/usage-error.js";
+import { UsageError } from "../../common/usage-error.js";
 import type { ClientLog } from "../../client/grpc/client-log.js";
 import type { QueueSettings, RangeName } from "../../common/api/queues.js";
 import { newerQueueDefaults, queueRanges } from "../../common/api/queues.js";

@@ -6,7 +6,7 @@
 import type { Argv } from "yargs";
 
 import { formatDuration } from "../../agent/options/duration.js";
-import { UsageError } from "../../agent/options/usage-error.js";
+import { UsageError } from "../../common/usage-error.js";
 import { JsonValue } from "../../client/grpc/record.js";
 import type { Schedule, ScheduleRule } from "../../common/api/schedules.js";
 import { everyMsRange } from "../../common/api/schedules.js";

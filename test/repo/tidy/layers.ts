@@ -28,6 +28,7 @@ export const layers: Readonly<Record<string, number>> = {
   membership: 5,
   http: 5,
   kafka: 5,
+  restore: 5,
   rpc: 5,
   agent: 6,
   cli: 7,

@@ -5,7 +5,7 @@
  * The copy may delete nothing that the original needs (site.ts). A restore may refuse two
  * histories, but whatever it returns is one of them at one entry.
  */
-import { UnreachableTime } from "../../../src/agent/offline/bucket/backup-catalog.js";
+import { UnreachableTime } from "../../../src/restore/bucket/backup-catalog.js";
 import type { StateMachine } from "../../../src/machine/state-machine.js";
 import { silentLogger } from "../../../src/observability/logger.js";
 import { bucketLimits } from "../../../src/service/bucket/limits.js";

@@ -1,5 +1,5 @@
 /** Which failures of a restore an object explains, if that object is damaged or gone. */
-import { UnreachableTime } from "../../../src/agent/offline/bucket/backup-catalog.js";
+import { UnreachableTime } from "../../../src/restore/bucket/backup-catalog.js";
 import { DamageError } from "../../../src/storage/damage.js";
 import { journalEntriesOf } from "./contents.js";
 

@@ -3,12 +3,12 @@
  * original there. It may fail only for a time that the backup doesn't have, or with an error
  * about an object that was spoiled, or deleted meanwhile.
  */
-import { UnreachableTime } from "../../../src/agent/offline/bucket/backup-catalog.js";
-import { BucketCalls } from "../../../src/agent/offline/bucket/bucket-calls.js";
-import { checkBucket } from "../../../src/agent/offline/bucket/check-bucket.js";
-import { restoreFromBucket } from "../../../src/agent/offline/bucket/restore-from-bucket.js";
-import type { RestoredFromBucket } from "../../../src/agent/offline/bucket/restore-from-bucket.js";
-import { recover } from "../../../src/agent/offline/recover.js";
+import { UnreachableTime } from "../../../src/restore/bucket/backup-catalog.js";
+import { BucketCalls } from "../../../src/restore/bucket/bucket-calls.js";
+import { checkBucket } from "../../../src/restore/bucket/check-bucket.js";
+import { restoreFromBucket } from "../../../src/restore/bucket/restore-from-bucket.js";
+import type { RestoredFromBucket } from "../../../src/restore/bucket/restore-from-bucket.js";
+import { recover } from "../../../src/restore/recover.js";
 import { isLocal } from "../../../src/storage/checkpoint/checkpoint.js";
 import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.js";
 import type { SegmentRef } from "../../../src/storage/commit-log/segment.js";

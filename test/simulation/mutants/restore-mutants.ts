@@ -2,7 +2,7 @@
 import type { Mutant } from "./mutant.js";
 
 const schedules = "src/machine/schedule-table.ts";
-const numbers = "src/agent/offline/new-numbers.ts";
+const numbers = "src/restore/new-numbers.ts";
 
 export const restoreMutants: readonly Mutant[] = [
   {

@@ -1,5 +1,5 @@
 /** The ports of a command that works on a disk while no node runs. */
-import type { FoundingParts } from "../../../src/agent/offline/founding.js";
+import type { FoundingParts } from "../../../src/restore/founding.js";
 import type { Random } from "../../../src/common/random.js";
 import { SimulatedCheckpoints } from "../../../src/testing/simulated/checkpoints.js";
 import type { SimulatedDisk } from "../../../src/testing/simulated/disk.js";

@@ -6,10 +6,10 @@
  * and the model's checks cover both clusters as one history. bucket/restores.ts checks restores to
  * an earlier time.
  */
-import { restoreFromBucket } from "../../../src/agent/offline/bucket/restore-from-bucket.js";
-import type { FoundingParts } from "../../../src/agent/offline/founding.js";
-import { recover } from "../../../src/agent/offline/recover.js";
-import { restore } from "../../../src/agent/offline/restore.js";
+import { restoreFromBucket } from "../../../src/restore/bucket/restore-from-bucket.js";
+import type { FoundingParts } from "../../../src/restore/founding.js";
+import { recover } from "../../../src/restore/recover.js";
+import { restore } from "../../../src/restore/restore.js";
 import { present } from "../../../src/common/assert.js";
 import { sleep } from "../../../src/common/clock.js";
 import { ProglogError } from "../../../src/common/errors.js";

@@ -1,7 +1,7 @@
 /** An entry that starts an unknown disk format is refused, and never counts as damage. */
 import { expect, test } from "vitest";
 
-import { asDamage } from "../../../src/agent/offline/bucket/bucket-calls.js";
+import { asDamage } from "../../../src/restore/bucket/bucket-calls.js";
 import { formatVersionMax } from "../../../src/storage/checkpoint/checkpoint.js";
 import { NewerFormatError } from "../../../src/storage/damage.js";
 import { controlFrame, frameKinds } from "../../../src/storage/frame.js";

@@ -9,7 +9,7 @@ import { EventEmitter, once } from "node:events";
 import { join } from "node:path";
 import { crc32 } from "node:zlib";
 
-import { Failing } from "../../../../src/agent/offline/offline-logs.js";
+import { Failing } from "../../../../src/restore/offline-logs.js";
 import { present } from "../../../../src/common/assert.js";
 import { encodeRecords } from "../../../../src/common/record.js";
 import { systemClock } from "../../../../src/common/system.js";

@@ -6,7 +6,7 @@
  */
 import { isIPv4, isIPv6 } from "node:net";
 
-import { UsageError } from "../../../agent/options/usage-error.js";
+import { UsageError } from "../../../common/usage-error.js";
 import { nodeDnsName } from "../../../common/caller.js";
 import { shownValue } from "../../../common/shown-value.js";
 

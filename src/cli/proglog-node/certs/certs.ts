@@ -8,7 +8,7 @@ import { isIPv6 } from "node:net";
 
 import { withDefaults } from "../../../agent/options/option-kinds.js";
 import type { OptionRows } from "../../../agent/options/option-kinds.js";
-import { UsageError } from "../../../agent/options/usage-error.js";
+import { UsageError } from "../../../common/usage-error.js";
 import { systemRandom } from "../../../common/system.js";
 import { tableLines } from "../../proglog/table.js";
 import { quoted } from "../../shell-words.js";

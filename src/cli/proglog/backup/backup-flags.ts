@@ -7,7 +7,7 @@ import { addAbortSignal } from "node:stream";
 
 import type { Options } from "yargs";
 
-import { UsageError } from "../../../agent/options/usage-error.js";
+import { UsageError } from "../../../common/usage-error.js";
 import type { BackupSink } from "../../../storage/backup-file.js";
 import { bucketFlags } from "../bucket/bucket-flags.js";
 import { isBucketAddress } from "../bucket/bucket-options.js";

@@ -9,7 +9,7 @@ import { readlinkSync, realpathSync, statSync } from "node:fs";
 import type { Stats } from "node:fs";
 import { basename, dirname, isAbsolute, join, sep } from "node:path";
 
-import { UsageError } from "../../../agent/options/usage-error.js";
+import { UsageError } from "../../../common/usage-error.js";
 import { ProglogError } from "../../../common/errors.js";
 import type { Random } from "../../../common/random.js";
 import { fileSink, looksLikeBackup, takenMsOf } from "../../../storage/backup-file.js";

@@ -8,7 +8,7 @@
  * Invariant: a backup starts again only if nothing of it has gone into a pipe.
  */
 import { parseInteger } from "../../../agent/options/option-kinds.js";
-import { UsageError } from "../../../agent/options/usage-error.js";
+import { UsageError } from "../../../common/usage-error.js";
 import { hasCode } from "../../../client/core/errors.js";
 import { pauseBeforeTry } from "../../../client/core/try-pause.js";
 import { secretsFrom } from "../../../client/grpc/secrets.js";

@@ -9,11 +9,11 @@ import { existsSync } from "node:fs";
 import { rmdir } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
 
-import { restore as restoreInto } from "../../../agent/offline/restore.js";
-import type { Restored, RestoreParts } from "../../../agent/offline/restore.js";
+import { restore as restoreInto } from "../../../restore/restore.js";
+import type { Restored, RestoreParts } from "../../../restore/restore.js";
 import { flagOf, nodeOptions, parseOption } from "../../../agent/options/options.js";
 import type { NodeOptions } from "../../../agent/options/options.js";
-import { UsageError } from "../../../agent/options/usage-error.js";
+import { UsageError } from "../../../common/usage-error.js";
 import { checkpointIn, countsOf } from "../../../service/logs/cluster-backups.js";
 import { BackupReader, chunksOf } from "../../../storage/backup-file.js";
 import type { Checkpoint, DefaultRetention } from "../../../storage/checkpoint/checkpoint.js";

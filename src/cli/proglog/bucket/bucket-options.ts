@@ -3,7 +3,7 @@
  * environment.
  */
 import type { BucketPlace } from "../../../agent/bucket/open-bucket.js";
-import { UsageError } from "../../../agent/options/usage-error.js";
+import { UsageError } from "../../../common/usage-error.js";
 import type { SplitArguments } from "../../proglog-node/node-flags.js";
 import { isOn, textOf, textsOf } from "../flags.js";
 import type { ProglogSurroundings } from "../surroundings.js";

@@ -5,16 +5,16 @@
 import { createInterface } from "node:readline";
 
 import { openBucket } from "../../../agent/bucket/open-bucket.js";
-import { chooseCluster, clustersIn } from "../../../agent/offline/bucket/backup-catalog.js";
-import { timeText } from "../../../agent/offline/bucket/backup-catalog.js";
-import { BucketCalls } from "../../../agent/offline/bucket/bucket-calls.js";
-import { checkBucket, noBackup } from "../../../agent/offline/bucket/check-bucket.js";
-import type { BucketCheck } from "../../../agent/offline/bucket/check-bucket.js";
-import { describeCluster, sharersOf } from "../../../agent/offline/bucket/describe-cluster.js";
-import type { ClusterDescription } from "../../../agent/offline/bucket/describe-cluster.js";
-import { forgetCluster } from "../../../agent/offline/bucket/forget-cluster.js";
-import { forkText } from "../../../agent/offline/bucket/histories.js";
-import { UsageError } from "../../../agent/options/usage-error.js";
+import { chooseCluster, clustersIn } from "../../../restore/bucket/backup-catalog.js";
+import { timeText } from "../../../restore/bucket/backup-catalog.js";
+import { BucketCalls } from "../../../restore/bucket/bucket-calls.js";
+import { checkBucket, noBackup } from "../../../restore/bucket/check-bucket.js";
+import type { BucketCheck } from "../../../restore/bucket/check-bucket.js";
+import { describeCluster, sharersOf } from "../../../restore/bucket/describe-cluster.js";
+import type { ClusterDescription } from "../../../restore/bucket/describe-cluster.js";
+import { forgetCluster } from "../../../restore/bucket/forget-cluster.js";
+import { forkText } from "../../../restore/bucket/histories.js";
+import { UsageError } from "../../../common/usage-error.js";
 import { bucketLimits } from "../../../service/bucket/limits.js";
 import { counted } from "../../../service/explain/types.js";
 import type { Bucket } from "../../../storage/bucket/bucket.js";

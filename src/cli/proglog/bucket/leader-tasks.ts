@@ -3,7 +3,7 @@
  * need no credentials for the bucket.
  */
 import { formatDuration } from "../../../agent/options/duration.js";
-import { UsageError } from "../../../agent/options/usage-error.js";
+import { UsageError } from "../../../common/usage-error.js";
 import { secretsFrom } from "../../../client/grpc/secrets.js";
 import type { BucketProgress, BucketTask } from "../../../common/api/bucket-calls.js";
 import { present } from "../../../common/assert.js";

@@ -6,12 +6,12 @@ import { resolve } from "node:path";
 
 import { openBucket } from "../../../agent/bucket/open-bucket.js";
 import type { BucketPlace } from "../../../agent/bucket/open-bucket.js";
-import { timeText } from "../../../agent/offline/bucket/backup-catalog.js";
-import { forkText } from "../../../agent/offline/bucket/histories.js";
-import type { RestoreStep } from "../../../agent/offline/bucket/replay-journal.js";
-import { restoreFromBucket } from "../../../agent/offline/bucket/restore-from-bucket.js";
-import type { RestoredFromBucket } from "../../../agent/offline/bucket/restore-from-bucket.js";
-import { UsageError } from "../../../agent/options/usage-error.js";
+import { timeText } from "../../../restore/bucket/backup-catalog.js";
+import { forkText } from "../../../restore/bucket/histories.js";
+import type { RestoreStep } from "../../../restore/bucket/replay-journal.js";
+import { restoreFromBucket } from "../../../restore/bucket/restore-from-bucket.js";
+import type { RestoredFromBucket } from "../../../restore/bucket/restore-from-bucket.js";
+import { UsageError } from "../../../common/usage-error.js";
 import { defaultLogName } from "../../../machine/log-table.js";
 import { counted } from "../../../service/explain/types.js";
 import { countsOf } from "../../../service/logs/cluster-backups.js";

@@ -5,7 +5,7 @@
  */
 import type { Argv } from "yargs";
 
-import { UsageError } from "../../../agent/options/usage-error.js";
+import { UsageError } from "../../../common/usage-error.js";
 import { isAddress } from "../../../wire/addresses.js";
 import type { SplitArguments } from "../../proglog-node/node-flags.js";
 import type { Session, RunCommand, ProglogCommand } from "../command.js";

@@ -15,7 +15,7 @@
  */
 import type { Argv } from "yargs";
 
-import { UsageError } from "../../../agent/options/usage-error.js";
+import { UsageError } from "../../../common/usage-error.js";
 import { CursorRecord } from "../../../client/core/cursors/cursor-record.js";
 import type { KeyOptions, SearchOptions } from "../../../client/core/options/key-options.js";
 import type { Consistency, ConsumeOptions } from "../../../client/core/options/read-options.js";

@@ -8,7 +8,7 @@
 import type { Argv } from "yargs";
 
 import { formatDuration } from "../../../agent/options/duration.js";
-import { UsageError } from "../../../agent/options/usage-error.js";
+import { UsageError } from "../../../common/usage-error.js";
 import type { Calls } from "../../../client/core/calls.js";
 import { partitionOf } from "../../../common/api/log-description.js";
 import type { LogDescription } from "../../../common/api/log-description.js";

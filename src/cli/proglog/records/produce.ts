@@ -7,7 +7,7 @@
  */
 import type { Argv } from "yargs";
 
-import { UsageError } from "../../../agent/options/usage-error.js";
+import { UsageError } from "../../../common/usage-error.js";
 import type { ClientLog } from "../../../client/grpc/client-log.js";
 import type { ProduceOptions, Receipt } from "../../../client/grpc/produce/producer.js";
 import { JsonValue, WholeRecord } from "../../../client/grpc/record.js";

@@ -4,7 +4,7 @@
  *
  * Invariant: every wanted record before `next` has been printed, and none after it.
  */
-import { UsageError } from "../../../agent/options/usage-error.js";
+import { UsageError } from "../../../common/usage-error.js";
 import type { From, ReadOptions } from "../../../client/core/options/read-options.js";
 import type { ClientLog } from "../../../client/grpc/client-log.js";
 import { startOfLast } from "../../../common/api/record-count.js";

@@ -5,7 +5,7 @@
  */
 import type { Argv } from "yargs";
 
-import { UsageError } from "../../../agent/options/usage-error.js";
+import { UsageError } from "../../../common/usage-error.js";
 import { atMost } from "../../../common/api/record-count.js";
 import type { TopicDescription } from "../../../common/api/topics.js";
 import type { ProglogCommand } from "../command.js";

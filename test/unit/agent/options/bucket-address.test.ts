@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { openBucket } from "../../../../src/agent/bucket/open-bucket.js";
 import { parseBucketAddress } from "../../../../src/agent/options/bucket-address.js";
 import { nodeOptions } from "../../../../src/agent/options/options.js";
-import { UsageError } from "../../../../src/agent/options/usage-error.js";
+import { UsageError } from "../../../../src/common/usage-error.js";
 
 test.each([
   ["s3://name", "s3://name", ""],

@@ -5,7 +5,7 @@ import { formatDuration, parseDuration } from "../../../../src/agent/options/dur
 import { resolveOptions } from "../../../../src/agent/options/option-sources.js";
 import { optionTable } from "../../../../src/agent/options/option-table.js";
 import { optionKeys, parseOption } from "../../../../src/agent/options/options.js";
-import { UsageError } from "../../../../src/agent/options/usage-error.js";
+import { UsageError } from "../../../../src/common/usage-error.js";
 
 test.each([
   ["500ms", 500],

@@ -9,7 +9,7 @@ import type {
   OptionInputs,
   ResolvedOptions,
 } from "../../../../src/agent/options/option-sources.js";
-import { UsageError } from "../../../../src/agent/options/usage-error.js";
+import { UsageError } from "../../../../src/common/usage-error.js";
 
 function resolve(
   inputs: Partial<Omit<OptionInputs, "readFile">> & { readonly file?: string },

@@ -18,7 +18,7 @@ import {
   optionKeys,
   parseOption,
 } from "../../../../src/agent/options/options.js";
-import { UsageError } from "../../../../src/agent/options/usage-error.js";
+import { UsageError } from "../../../../src/common/usage-error.js";
 
 describe("the option table", () => {
   const rows = Object.entries<OptionRow>(optionTable);

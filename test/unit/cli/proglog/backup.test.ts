@@ -5,7 +5,7 @@ import { join } from "node:path";
 
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 
-import { UsageError } from "../../../../src/agent/options/usage-error.js";
+import { UsageError } from "../../../../src/common/usage-error.js";
 import {
   keepBackup,
   openBackup,

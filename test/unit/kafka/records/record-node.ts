@@ -2,7 +2,7 @@
 import { Readable } from "node:stream";
 
 import type { NodeCore, NodeLimits } from "../../../../src/agent/node-core.js";
-import { restore } from "../../../../src/agent/offline/restore.js";
+import { restore } from "../../../../src/restore/restore.js";
 import { nodeOptions } from "../../../../src/agent/options/options.js";
 import { present } from "../../../../src/common/assert.js";
 import { adminApis } from "../../../../src/kafka/admin/apis.js";

@@ -1,10 +1,10 @@
 /** What has gone wrong with object storage in other systems. Each test names its report. */
 import { expect, test } from "vitest";
 
-import { checkBucket } from "../../../../src/agent/offline/bucket/check-bucket.js";
+import { checkBucket } from "../../../../src/restore/bucket/check-bucket.js";
 import { present } from "../../../../src/common/assert.js";
 import type { TestNode } from "../../../../src/testing/index.js";
-import { startSource } from "../../agent/offline/bucket/source.js";
+import { startSource } from "../../restore/bucket/source.js";
 import { coreOf } from "../cleaning/world.js";
 import { dayMs, startWithBucket } from "./world.js";
 

@@ -1,10 +1,10 @@
 /** A cluster with a bucket on the days when clocks, operators and disks go wrong. */
 import { describe, expect, test } from "vitest";
 
-import { forgetCluster } from "../../../../src/agent/offline/bucket/forget-cluster.js";
+import { forgetCluster } from "../../../../src/restore/bucket/forget-cluster.js";
 import { present } from "../../../../src/common/assert.js";
-import { startSource } from "../../agent/offline/bucket/source.js";
-import type { Source } from "../../agent/offline/bucket/source.js";
+import { startSource } from "../../restore/bucket/source.js";
+import type { Source } from "../../restore/bucket/source.js";
 import { copyDirectory, recoverNode } from "./operator.js";
 import { dayMs } from "./world.js";
 

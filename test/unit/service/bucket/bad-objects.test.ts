@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 
 import { BusyStore } from "../../../../src/storage/bucket/bucket.js";
-import { startSource } from "../../agent/offline/bucket/source.js";
+import { startSource } from "../../restore/bucket/source.js";
 import { codesOf, recoverNode, restart, runTask } from "./operator.js";
 
 const bucketLimits = { sweepMs: 5000, readBackPauseMs: 10, requestMs: 500, retryMsMax: 200 };

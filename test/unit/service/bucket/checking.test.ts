@@ -5,8 +5,8 @@ import { present } from "../../../../src/common/assert.js";
 import { bucketLimits } from "../../../../src/service/bucket/limits.js";
 import { SeededRandom } from "../../../../src/testing/seeded-random.js";
 import { SimulatedStore } from "../../../../src/testing/simulated/bucket.js";
-import { startSource } from "../../agent/offline/bucket/source.js";
-import type { Source } from "../../agent/offline/bucket/source.js";
+import { startSource } from "../../restore/bucket/source.js";
+import type { Source } from "../../restore/bucket/source.js";
 import { codesOf, restart, runTask } from "./operator.js";
 import { dayMs, startWithBucket } from "./world.js";
 

@@ -1,9 +1,9 @@
 /** What an operator does with a simulated cluster that has a bucket. */
-import { recover } from "../../../../src/agent/offline/recover.js";
+import { recover } from "../../../../src/restore/recover.js";
 import { present } from "../../../../src/common/assert.js";
 import { replaceFile } from "../../../../src/storage/disk/disk.js";
 import type { SimulatedDisk } from "../../../../src/testing/simulated/disk.js";
-import type { Source } from "../../agent/offline/bucket/source.js";
+import type { Source } from "../../restore/bucket/source.js";
 
 type Running = Pick<Source, "cluster" | "core" | "nodes" | "time">;
 

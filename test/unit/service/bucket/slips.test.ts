@@ -1,10 +1,10 @@
 /** Copies of a node, wrong options and stops, none of which may cost the backup. */
 import { expect, onTestFinished, test, vi } from "vitest";
 
-import { forgetCluster } from "../../../../src/agent/offline/bucket/forget-cluster.js";
+import { forgetCluster } from "../../../../src/restore/bucket/forget-cluster.js";
 import { present } from "../../../../src/common/assert.js";
 import { Formats } from "../../../../src/replica/formats.js";
-import { startSource } from "../../agent/offline/bucket/source.js";
+import { startSource } from "../../restore/bucket/source.js";
 import { codesOf, copyDirectory, recoverNode, restart, runTask } from "./operator.js";
 import { dayMs, startWithBucket } from "./world.js";
 

@@ -9,7 +9,7 @@ import { present } from "../../../../src/common/assert.js";
 import { segmentPath } from "../../../../src/storage/commit-log/segment.js";
 import { startBucketCluster } from "../../../support/bucket-cluster.js";
 import type { BucketClusterOptions } from "../../../support/bucket-cluster.js";
-import { startSource } from "../../agent/offline/bucket/source.js";
+import { startSource } from "../../restore/bucket/source.js";
 import { surroundingsOf } from "../../cli/proglog/run-with.js";
 import { startWithBucket } from "../bucket/world.js";
 import { coreOf } from "../cleaning/world.js";

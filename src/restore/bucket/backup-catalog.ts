@@ -1,0 +1,149 @@
+/**
+ * Finds the clusters in a bucket, makes the plan of a cluster's backup (restore-plan.ts), and opens
+ * a base. `restore`, `bucket list` and `bucket check` all start here.
+ */
+import { parseJson } from "../../common/text/parse-json.js";
+import { checkpointIn } from "../../service/logs/cluster-backups.js";
+import { BackupReader } from "../../storage/backup-file.js";
+import { basePartOf } from "../../storage/bucket/objects.js";
+import type { BaseEnd, BaseId } from "../../storage/bucket/objects.js";
+import { Inventory, partNamesOf, planRestore } from "../../storage/bucket/restore-plan.js";
+import type { RestorePlan } from "../../storage/bucket/restore-plan.js";
+import type { Checkpoint } from "../../storage/checkpoint/checkpoint.js";
+import { DamageError } from "../../storage/damage.js";
+import { UsageError } from "../../common/usage-error.js";
+import { asDamage, MissingObject, objectOf } from "./bucket-calls.js";
+import type { BucketCalls, ClusterObject } from "./bucket-calls.js";
+import { ForkSearch, isForeignBase } from "./histories.js";
+import type { Fork, Writers } from "./histories.js";
+import { journalOf } from "./journal-reading.js";
+import { workAhead } from "./work-ahead.js";
+
+/** The backup can't give the state at the wanted time. The message says which time it can give. */
+export class UnreachableTime extends Error {
+  override readonly name = "UnreachableTime";
+}
+
+/** A base with its end marker and all its parts. */
+export interface Base extends BaseId {
+  readonly atMs: number;
+  readonly end: ClusterObject;
+  readonly parts: readonly ClusterObject[];
+  /** The writers of the journal beside it. */
+  readonly writers: Writers;
+}
+
+/** A base whose end marker can't be read, or that lacks a part. */
+interface BrokenBase extends BaseId {
+  /** 0 if it is unknown. */
+  readonly atMs: number;
+  readonly damage: DamageError;
+}
+
+export interface Catalog {
+  /** Oldest first. */
+  readonly whole: readonly Base[];
+  readonly broken: readonly BrokenBase[];
+  /** Of the journal and the bases. */
+  readonly inventory: Inventory;
+  readonly plan: RestorePlan<Base>;
+  /** Oldest first. */
+  readonly forks: readonly Fork[];
+}
+
+/** A time in the form that `--until` takes. */
+export function timeText(ms: number): string {
+  return new Date(Math.min(ms, Date.UTC(9999, 11, 31))).toISOString();
+}
+
+function isClusterId(text: string): boolean {
+  return /^[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/.test(text);
+}
+
+/** The ids of the clusters that have any object. Other folders belong to somebody else. */
+export async function clustersIn(calls: BucketCalls): Promise<string[]> {
+  const ids: string[] = [];
+  for await (const { key } of calls.list({ prefix: "", isShallow: true })) {
+    if (key.endsWith("/") && isClusterId(key.slice(0, -1))) ids.push(key.slice(0, -1));
+  }
+  return ids;
+}
+
+/** The wanted cluster, or else the only one. It never guesses. @throws UsageError */
+export async function chooseCluster(calls: BucketCalls, wanted?: string): Promise<string> {
+  if (wanted !== undefined && !isClusterId(wanted)) {
+    const remedy = "Run proglog bucket list to see the ids.";
+    throw new UsageError(`${JSON.stringify(wanted)} isn't the id of a cluster. ${remedy}`);
+  }
+  const ids = await clustersIn(calls);
+  const chosen = wanted ?? (ids.length === 1 ? ids[0] : undefined);
+  if (chosen !== undefined && ids.includes(chosen)) return chosen;
+  if (ids.length === 0) throw new UsageError(`${calls.address} has no cluster. Check the prefix.`);
+  const fault = wanted === undefined ? "several clusters" : `no cluster ${wanted}`;
+  const remedy = wanted === undefined ? "Choose one with --cluster" : "It has";
+  const times = "proglog bucket list shows their times.";
+  throw new UsageError(`${calls.address} has ${fault}. ${remedy}: ${ids.join(", ")}. ${times}`);
+}
+
+/**
+ * Lists a cluster's backup. A base without an end marker is still being written, or never will be.
+ */
+export async function catalogOf(calls: BucketCalls, clusterId: string): Promise<Catalog> {
+  const [inventory, search] = [new Inventory(), new ForkSearch(calls)];
+  for await (const object of journalOf(calls, clusterId)) {
+    inventory.add(object);
+    await search.add(object);
+  }
+  // After the journal, because a cluster deletes a base before the entries that follow it.
+  const ends: (ClusterObject & BaseId)[] = [];
+  for await (const object of calls.objectsOf(clusterId, "bases/")) {
+    const id = basePartOf(object.name);
+    if (id?.part === "end") ends.push({ ...object, ...id });
+    else inventory.add(object);
+  }
+  const bases: (Base & BaseEnd & { readonly damage?: DamageError })[] = [];
+  const read = async (end: (typeof ends)[number]) =>
+    ({ end, contents: await calls.contentsOf(end).catch(asDamage) }) as const;
+  for await (const { end, contents } of workAhead(ends, read)) {
+    // A living cluster has deleted it since the listing.
+    if (contents instanceof MissingObject) continue;
+    const id = { index: end.index, term: end.term, end, writers: search.writers };
+    if (contents instanceof DamageError) {
+      bases.push({ ...id, atMs: 0, partCount: 0, parts: [], damage: contents });
+      continue;
+    }
+    inventory.add(end);
+    const marker = parseJson(contents.toString()) as BaseEnd;
+    const names = partNamesOf(id, marker.partCount);
+    const parts = names.map((name) => objectOf(clusterId, name, inventory.bytesOf(name) ?? 0));
+    bases.push({ ...marker, ...id, parts });
+  }
+  const plan = planRestore(inventory, { bases });
+  const broken = plan.brokenBases.map(({ base, missing }) => ({
+    ...base,
+    damage: base.damage ?? new MissingObject(`${clusterId}/${missing}`),
+  }));
+  const whole = plan.starts.map(({ base }) => base);
+  const forks = search.forks.filter(({ last }) => last >= (whole[0]?.index ?? 0));
+  return { whole, broken, inventory, plan, forks };
+}
+
+export interface OpenBase {
+  /** It goes on with the bytes of the segments that have no object. */
+  readonly backup: BackupReader;
+  readonly checkpoint: Checkpoint;
+}
+
+/** Reads a base as far as its checkpoint. @throws DamageError */
+export async function openBase(
+  calls: BucketCalls,
+  { end, parts, writers }: Base,
+): Promise<OpenBase> {
+  async function* contents(): AsyncGenerator<Buffer, void, undefined> {
+    for (const part of parts) yield await calls.contentsOf(part);
+  }
+  const backup = await BackupReader.open(end.key.replace(/\/end$/, ""), contents());
+  const checkpoint = checkpointIn(backup);
+  if (!(await isForeignBase(calls, writers, checkpoint))) return { backup, checkpoint };
+  throw new DamageError(end.key, 0, "the base has another history than the journal");
+}

@@ -1,0 +1,303 @@
+/**
+ * The calls that a command makes to a bucket. Each try has a time limit, and a call is repeated for
+ * two minutes while its fault may pass by itself.
+ *
+ * A store may answer the read of a damaged object with an error, or reset the connection as Garage
+ * does. So an object counts as damaged if its reads keep failing while other requests work.
+ *
+ * A refusal, a busy store or a timeout usually says nothing about the object. It's withheld only if
+ * the retries are used up, and even one byte of it keeps failing between reads of other objects.
+ */
+import { unlessAborted } from "../../common/abort.js";
+import { sleep } from "../../common/clock.js";
+import type { Clock } from "../../common/clock.js";
+import { backoffMs } from "../../common/random.js";
+import type { Random } from "../../common/random.js";
+import { bucketLimits } from "../../service/bucket/limits.js";
+import {
+  BucketError,
+  BusyStore,
+  isNotFound,
+  StaleCredentials,
+} from "../../storage/bucket/bucket.js";
+import type { Bucket, ByteRange, ListRequest } from "../../storage/bucket/bucket.js";
+import type { ListedObject } from "../../storage/bucket/bucket.js";
+import { checksumBytes, contentsOf } from "../../storage/bucket/objects.js";
+import { ObjectChecksum, wrongChecksum } from "../../storage/bucket/objects.js";
+import { DamageError, isDamage } from "../../storage/damage.js";
+
+const retry = { baseMs: 100, maxMs: 5000 };
+/** An object is damaged after this many such reads in a row, if they took this long. */
+const unreadable = { countMin: 6, msMin: 5000 };
+/** An object is withheld after this many further reads. */
+const withheld = { countMin: 4, pauseMs: 1000 };
+/** Garage keeps objects up to this size with their names, and delivers them without its disks. */
+const inlineBytesMax = 3072;
+const listedMax = 3;
+/** A refusal makes the adapter load its credentials again, so it's repeated for this long. */
+const refusedMs = 3000;
+/** A call may be this slow. The bandwidth is shared by the calls that run at the same time. */
+const bytesPerMsMin = 64;
+/** `check` reads this much at a time. */
+export const checkedBytesMax = 8 * 1024 * 1024;
+
+export interface BucketCallsParts {
+  readonly bucket: Bucket;
+  readonly clock: Clock;
+  readonly random: Random;
+  readonly signal?: AbortSignal | undefined;
+  /** How long a call is repeated after its first failure. */
+  readonly patienceMs?: number | undefined;
+  /** The same until the bucket has answered once. A wrong endpoint never answers. */
+  readonly firstPatienceMs?: number | undefined;
+  /** If given, a withheld object isn't damage, but a BucketError that ends with this advice. */
+  readonly withheldAdvice?: string | undefined;
+}
+
+/** An object of a cluster. Its key is the cluster's id, a slash, and its name. */
+export interface ClusterObject extends ListedObject {
+  readonly name: string;
+}
+
+export function objectOf(clusterId: string, name: string, bytes: number): ClusterObject {
+  return { key: `${clusterId}/${name}`, name, bytes };
+}
+
+/** The error for an object that is needed and isn't there. */
+export class MissingObject extends DamageError {
+  constructor(key: string) {
+    super(key, 0, "the object is missing");
+  }
+}
+
+/** Returns damage as a value, and throws any other error. */
+export function asDamage(error: unknown): DamageError {
+  if (isDamage(error)) return error;
+  throw error;
+}
+
+/** The methods throw a BucketError or the signal's reason, and reads also throw a DamageError. */
+export class BucketCalls {
+  readonly #parts: BucketCallsParts;
+  /** The tries under way. They share a listener, because a signal warns of more than ten. */
+  readonly #tries = new Set<AbortController>();
+  readonly #abort = (): void => {
+    for (const one of this.#tries) one.abort(this.#parts.signal?.reason);
+  };
+  /** The objects that the store doesn't deliver, by key. */
+  readonly #unreadable = new Map<string, DamageError>();
+  /** The largest objects that listings have shown. */
+  #listed: readonly ListedObject[] = [];
+  /** An object that the store has delivered. Small ones may be kept apart from the others. */
+  #largest: ListedObject | undefined;
+  #hasAnswered = false;
+
+  constructor(parts: BucketCallsParts) {
+    this.#parts = parts;
+  }
+
+  get address(): string {
+    return this.#parts.bucket.address;
+  }
+
+  /** Reads an object or a range of it, without a check. */
+  async get({ key, bytes }: ListedObject, range?: ByteRange): Promise<Buffer> {
+    const { bucket, clock } = this.#parts;
+    const known = this.#unreadable.get(key);
+    if (known !== undefined) throw known;
+    let failedMs: readonly number[] = [];
+    const read: Try<Buffer> = async (end) => {
+      try {
+        return await bucket.get(key, range, end);
+      } catch (error) {
+        if (isNotFound(error)) throw new MissingObject(key);
+        const isFault = error instanceof BucketError && error.fault === "unavailable";
+        const isOwn =
+          isFault && !(error instanceof BusyStore) && (await this.#servesOthers(key, end));
+        failedMs = isOwn ? [...failedMs, clock.now()] : [];
+        const isLong = clock.now() - (failedMs[0] ?? Infinity) >= unreadable.msMin;
+        if (!isLong || failedMs.length < unreadable.countMin) throw error;
+        throw this.#giveUp(key, "the store can't deliver the object");
+      }
+    };
+    const contents = await this.#call(range?.bytes ?? bytes, read).catch(async (error: unknown) => {
+      if (!mayWithhold(error) || !(await this.#isWithheld({ key, bytes }, range))) throw error;
+      const { withheldAdvice } = this.#parts;
+      throw withheldAdvice === undefined
+        ? this.#giveUp(key, `the store delivers other objects, but not this one (${error.message})`)
+        : new BucketError(
+            error.fault,
+            `The store delivers other objects, but not ${key}. ${error.message} ${withheldAdvice}`,
+          );
+    });
+    if (bytes > (this.#largest?.bytes ?? 0)) this.#largest = { key, bytes };
+    return contents;
+  }
+
+  #giveUp(key: string, what: string): DamageError {
+    const damage = new DamageError(key, 0, what);
+    this.#unreadable.set(key, damage);
+    return damage;
+  }
+
+  async #isWithheld(object: ListedObject, range: ByteRange | undefined): Promise<boolean> {
+    for (let count = 0; await this.#deliversOtherThan(object); count += 1) {
+      if (count === withheld.countMin) return true;
+      await this.#pause(withheld.pauseMs);
+      if (!mayWithhold(await this.#faultAt(object.key, range?.position))) break;
+    }
+    return false;
+  }
+
+  /** A listing wouldn't do, because it needs another right. */
+  async #deliversOtherThan({ key, bytes }: ListedObject): Promise<boolean> {
+    const smallBytes = bytes > inlineBytesMax ? inlineBytesMax : 0;
+    for (const other of [this.#largest, ...this.#listed]) {
+      if (other === undefined || other.key === key || other.bytes <= smallBytes) continue;
+      if ((await this.#faultAt(other.key)) === undefined) return true;
+    }
+    return false;
+  }
+
+  /** Tries once to read one byte. */
+  async #faultAt(key: string, position = 0): Promise<BucketError | undefined> {
+    const { bucket } = this.#parts;
+    try {
+      await this.#try(0, async (end) => bucket.get(key, { position, bytes: 1 }, end), true);
+      return undefined;
+    } catch (error) {
+      if (error instanceof BucketError) return error;
+      throw error;
+    }
+  }
+
+  async #servesOthers(key: string, end: AbortSignal): Promise<boolean> {
+    const { bucket } = this.#parts;
+    const other = this.#largest?.key ?? key;
+    const asking: Promise<unknown> =
+      other === key
+        ? bucket.list({ prefix: key }, end)
+        : bucket.get(other, { position: 0, bytes: 1 }, end);
+    return asking.then(() => true, isNotFound);
+  }
+
+  /** Reads an object, and returns it without its checksum. @throws DamageError */
+  async contentsOf(object: ClusterObject): Promise<Buffer> {
+    const bytes = await this.get(object);
+    try {
+      return contentsOf(object.name, bytes);
+    } catch (error) {
+      throw new DamageError(object.key, 0, asDamage(error).what);
+    }
+  }
+
+  /** Reads an object of any size, and keeps nothing of it. @throws DamageError */
+  async check(object: ClusterObject): Promise<undefined> {
+    const end = object.bytes - checksumBytes;
+    const checksum = new ObjectChecksum(object.name);
+    for (let position = 0; position <= end; position += checkedBytesMax) {
+      const bytes = Math.min(checkedBytesMax, end - position);
+      const isLast = position + bytes === end;
+      const read = await this.get(object, {
+        position,
+        bytes: bytes + (isLast ? checksumBytes : 0),
+      });
+      checksum.add(read.subarray(0, bytes));
+      if (isLast && checksum.end().equals(read.subarray(bytes))) return;
+    }
+    throw wrongChecksum(object.key);
+  }
+
+  async *list(request: Omit<ListRequest, "page">): AsyncGenerator<ListedObject, void, undefined> {
+    let page: string | undefined;
+    do {
+      const asked = { ...request, page };
+      const found = await this.#call(0, async (end) => this.#parts.bucket.list(asked, end));
+      const seen = new Map([...this.#listed, ...found.objects].map((one) => [one.key, one]));
+      this.#listed = [...seen.values()]
+        .sort((one, other) => other.bytes - one.bytes)
+        .slice(0, listedMax);
+      yield* found.objects;
+      page = found.next;
+    } while (page !== undefined);
+  }
+
+  /** The objects of a cluster whose names start like this, by name. */
+  async *objectsOf(clusterId: string, start = ""): AsyncGenerator<ClusterObject, void, undefined> {
+    for await (const { key, bytes } of this.list({ prefix: `${clusterId}/${start}` })) {
+      yield { key, bytes, name: key.slice(clusterId.length + 1) };
+    }
+  }
+
+  /** The signal doesn't end a try, because the copy would still appear, after any cleanup. */
+  async copy({ key, bytes }: ListedObject, to: string): Promise<void> {
+    await this.#call(bytes, async (end) => this.#parts.bucket.copy(key, to, end), false);
+  }
+
+  async remove(keys: readonly string[]): Promise<void> {
+    await this.#call(0, async (end) => this.#parts.bucket.remove(keys, end));
+  }
+
+  async #call<T>(bytes: number, run: Try<T>, isStoppable = true): Promise<T> {
+    const { clock, random, signal } = this.#parts;
+    let failedMs: number | undefined;
+    for (let attempt = 0; ; attempt += 1) {
+      signal?.throwIfAborted();
+      try {
+        const result = await this.#try(bytes, run, isStoppable);
+        this.#hasAnswered = true;
+        return result;
+      } catch (error) {
+        if (!(error instanceof BucketError)) throw error;
+        failedMs ??= clock.now();
+        if (clock.now() - failedMs >= this.#patienceFor(error)) throw error;
+      }
+      await this.#pause(backoffMs(random, attempt, retry));
+    }
+  }
+
+  async #pause(ms: number): Promise<void> {
+    const pause = new AbortController();
+    await this.#watched(pause, sleep(this.#parts.clock, ms, pause.signal));
+  }
+
+  #patienceFor(error: BucketError): number {
+    const { patienceMs = 120_000, firstPatienceMs = patienceMs } = this.#parts;
+    if (error.fault === "unavailable") return this.#hasAnswered ? patienceMs : firstPatienceMs;
+    if (error.fault !== "refused" || !this.#hasAnswered) return 0;
+    return error instanceof StaleCredentials ? patienceMs : refusedMs;
+  }
+
+  async #try<T>(bytes: number, run: Try<T>, isStoppable: boolean): Promise<T> {
+    const end = new AbortController();
+    const timer = this.#parts.clock.setTimer(bucketLimits.requestMs + bytes / bytesPerMsMin, () => {
+      end.abort(new BusyStore(`The bucket ${this.address} doesn't answer.`));
+    });
+    try {
+      const running = unlessAborted(run(end.signal), end.signal);
+      return await (isStoppable ? this.#watched(end, running) : running);
+    } finally {
+      timer.cancel();
+    }
+  }
+
+  async #watched<T>(end: AbortController, running: Promise<T>): Promise<T> {
+    const { signal } = this.#parts;
+    signal?.addEventListener("abort", this.#abort);
+    this.#tries.add(end);
+    if (signal?.aborted === true) this.#abort();
+    try {
+      return await running;
+    } finally {
+      this.#tries.delete(end);
+      if (this.#tries.size === 0) signal?.removeEventListener("abort", this.#abort);
+    }
+  }
+}
+
+function mayWithhold(error: unknown): error is BucketError {
+  if (!(error instanceof BucketError) || error instanceof StaleCredentials) return false;
+  return error.fault === "refused" || error instanceof BusyStore;
+}
+
+type Try<T> = (end: AbortSignal) => Promise<T>;

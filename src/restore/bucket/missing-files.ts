@@ -1,0 +1,136 @@
+/**
+ * Deals with the segments that lack their files after the replay of a restore. It downloads them,
+ * or gives up their records, whose offsets then become holes.
+ */
+import { holeOf } from "../../common/holes.js";
+import { allSegments } from "../../storage/checkpoint/checkpoint.js";
+import type { Checkpoint } from "../../storage/checkpoint/checkpoint.js";
+import { withSegments } from "../../storage/bucket/bucket-state.js";
+import { bytesIn, generationOf, logDirectory } from "../../storage/commit-log/segment.js";
+import { segmentId, segmentPath } from "../../storage/commit-log/segment.js";
+import type { SegmentRef } from "../../storage/commit-log/segment.js";
+import { SurvivorFrames } from "../../storage/commit-log/survivors.js";
+import { DamageError } from "../../storage/damage.js";
+import { DiskError, removeIfThere, syncFile, writeAll } from "../../storage/disk/disk.js";
+import type { Disk } from "../../storage/disk/disk.js";
+import { Replay } from "../replay.js";
+import type { ReplayParts } from "../replay.js";
+import { asDamage } from "./bucket-calls.js";
+import type { BucketCalls } from "./bucket-calls.js";
+import { downloadSegment, isStored } from "./segment-objects.js";
+import type { Owners } from "./segment-objects.js";
+import { workAhead } from "./work-ahead.js";
+
+/** A segment of which the bucket has no good object. */
+export interface LostSegment {
+  readonly ref: SegmentRef;
+  readonly damage: DamageError;
+  /** The timestamp that its hole gets. */
+  readonly firstMs: number;
+}
+
+interface Downloading {
+  readonly calls: BucketCalls;
+  readonly disk: Disk;
+  readonly owners: Owners;
+  /** What the base lacked. */
+  readonly lost: readonly LostSegment[];
+  readonly onProgress: (bytes: number, all: number) => void;
+}
+
+/** Gives each of these segments its file, durably. @returns Those that can't get one. */
+export async function downloadMissing(
+  { calls, disk, owners, lost, onProgress }: Downloading,
+  refs: readonly SegmentRef[],
+): Promise<LostSegment[]> {
+  const missing: SegmentRef[] = [];
+  for (const ref of refs) if ((await fileBytesOf(disk, ref)) < ref.bytes) missing.push(ref);
+  const download = async (
+    ref: SegmentRef,
+  ): Promise<LostSegment | { ref: SegmentRef; plain: Buffer }> => {
+    if (isStored(ref)) {
+      const plain = await downloadSegment(calls, owners, ref).catch(asDamage);
+      const { firstMs } = ref.stored;
+      return plain instanceof DamageError ? { ref, damage: plain, firstMs } : { ref, plain };
+    }
+    const cause = lost.find(
+      ({ ref: { log, baseOffset } }) =>
+        log === ref.log && ref.baseOffset <= baseOffset && baseOffset < ref.endOffset,
+    );
+    if (cause !== undefined) return { ...cause, ref };
+    throw new DamageError(segmentPath(ref), 0, "the rewritten segment can't be made");
+  };
+  const [left, all]: [LostSegment[], number] = [[], bytesIn(missing)];
+  let bytes = 0;
+  for await (const found of workAhead(missing, download)) {
+    if ("plain" in found) await writeSegment(disk, found.ref, [found.plain]);
+    else left.push(found);
+    bytes += found.ref.bytes;
+    onProgress(bytes, all);
+  }
+  return left;
+}
+
+/** Makes holes of lost segments. @returns The state after that. */
+export async function givenUp(
+  parts: ReplayParts,
+  state: Checkpoint,
+  lost: readonly LostSegment[],
+): Promise<Checkpoint> {
+  // A rewrite tells the tables of the loss, but it needs a file to read.
+  const standIns = new Map<string, SegmentRef>();
+  for (const one of lost) {
+    const frames = holeFor(one, one.ref.generation ?? 0);
+    await writeSegment(parts.disk, one.ref, frames.take());
+    const { bytes, checksum } = frames;
+    const { stored: _, isEvicted: _isEvicted, ...ref } = one.ref;
+    standIns.set(segmentPath(ref), { ...ref, bytes, checksum });
+  }
+  const readable = withSegments(state, (ref) => standIns.get(segmentPath(ref)) ?? ref);
+  const replay = await Replay.open(parts, readable);
+  try {
+    let generation = generationOf(allSegments(state));
+    for (const one of lost) {
+      const { log, baseOffset, endOffset } = one.ref;
+      generation += 1;
+      const { bytes, checksum } = holeFor(one, generation);
+      const inputs = [[baseOffset, one.ref.generation ?? 0]] as const;
+      const [runs, result] = [[0, endOffset - baseOffset], { generation, bytes, checksum }];
+      const change = { type: "rewrite", log, inputs, runs, result, settings: {} } as const;
+      await replay.rewrite(change, state.timestampMs);
+    }
+    return await replay.finish();
+  } finally {
+    await replay.close();
+  }
+}
+
+function holeFor({ ref, firstMs }: LostSegment, generation: number): SurvivorFrames {
+  const { log, baseOffset, endOffset } = ref;
+  const frames = new SurvivorFrames(segmentId(log, baseOffset, generation), () => true);
+  frames.add(holeOf(baseOffset, endOffset - baseOffset, firstMs));
+  frames.finish();
+  return frames;
+}
+
+async function fileBytesOf(disk: Disk, ref: SegmentRef): Promise<number> {
+  try {
+    const file = await disk.open(segmentPath(ref));
+    return await file.size().finally(async () => file.close());
+  } catch (error) {
+    if (error instanceof DiskError && error.fault === "not-found") return 0;
+    throw error;
+  }
+}
+
+async function writeSegment(disk: Disk, ref: SegmentRef, plain: readonly Buffer[]): Promise<void> {
+  await removeIfThere(disk, segmentPath(ref));
+  const file = await disk.create(segmentPath(ref));
+  try {
+    await writeAll(file, 0, ...plain);
+    await syncFile(file);
+  } finally {
+    await file.close();
+  }
+  await disk.syncDirectory(logDirectory(ref.log));
+}

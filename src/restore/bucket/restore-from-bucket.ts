@@ -1,0 +1,190 @@
+/**
+ * Creates the data directory of a new cluster of one node from the backup in a bucket: from a base,
+ * and the entries of the journal after it (founding.ts).
+ *
+ * Invariants:
+ * - The result is the whole cluster at one entry, plus a tombstone for each later erasure.
+ * - It never joins two histories (histories.ts).
+ * - It never ends earlier than was asked for, unless the backup itself ends there.
+ * - The new cluster has its own copies of the objects that it needs, because the original may be
+ *   alive and delete them. Nothing is written or deleted outside the new cluster's id.
+ */
+import { withInheritedObjects } from "../../storage/bucket/bucket-state.js";
+import type { Bucket } from "../../storage/bucket/bucket.js";
+import { basePartOf } from "../../storage/bucket/objects.js";
+import { allSegments } from "../../storage/checkpoint/checkpoint.js";
+import type { Checkpoint } from "../../storage/checkpoint/checkpoint.js";
+import { isEvicted } from "../../storage/commit-log/segment.js";
+import type { SegmentRef } from "../../storage/commit-log/segment.js";
+import { DamageError } from "../../storage/damage.js";
+import { badEntryPage, badEntryText, EntryError } from "../../storage/entry-error.js";
+import { foundCluster, founded, whileLocked } from "../founding.js";
+import type { FoundingParts, RestoredIds } from "../founding.js";
+import type { RestoreRoom } from "../restore-room.js";
+import { catalogOf, chooseCluster, timeText, UnreachableTime } from "./backup-catalog.js";
+import type { Base, Catalog } from "./backup-catalog.js";
+import { BucketCalls } from "./bucket-calls.js";
+import type { BucketCallsParts } from "./bucket-calls.js";
+import { forgetCluster } from "./forget-cluster.js";
+import { forkText, isInFork } from "./histories.js";
+import type { Fork } from "./histories.js";
+import { givenUp } from "./missing-files.js";
+import type { Reached, RestoreGoal } from "./replay-journal.js";
+import { restoreLogs } from "./restore-logs.js";
+import { copySegments, ownersOf } from "./segment-objects.js";
+
+const damageRemedy = "to restore all other records, add --accept-damage";
+
+export interface BucketRestoreParts extends FoundingParts, BucketCallsParts, RestoreGoal {
+  /** May be missing if the bucket has only one cluster. */
+  readonly clusterId?: string | undefined;
+  /** The segment size of the new cluster. Default: that of the original. */
+  readonly segmentBytes?: number | undefined;
+  /** True to restore even if objects of segments are lost. */
+  readonly acceptsDamage?: boolean | undefined;
+  /** True to copy the objects of evicted segments without reading them. */
+  readonly skipsCheck?: boolean | undefined;
+  /** True to download evicted segments too. Nothing is written to any bucket then. */
+  readonly isLocal?: boolean | undefined;
+  /** Gets the copies of evicted segments. Its `copy` reads from `bucket`, which is the default. */
+  readonly target?: Bucket | undefined;
+}
+
+export interface RestoredFromBucket extends RestoredIds, Reached {
+  readonly checkpoint: Checkpoint;
+  readonly sourceClusterId: string;
+  /** Why an older base was used. */
+  readonly passedOver: readonly DamageError[];
+  /** The objects of evicted segments that are missing or damaged. Their records are lost. */
+  readonly lost: readonly string[];
+  /** The segments that should have got a file, but have no good object. They are holes now. */
+  readonly holes: readonly SegmentRef[];
+  /** Where the histories parted, if the result is the one of two that went further. */
+  readonly fork: Fork | undefined;
+}
+
+/**
+ * Restores a cluster. If that fails, it removes what it has created.
+ *
+ * @throws UsageError if the directory can't be used, or the cluster isn't clear; UnreachableTime;
+ *   DamageError; BucketError; ProglogError `disk-full`; DiskError; the signal's reason.
+ */
+export async function restoreFromBucket(parts: BucketRestoreParts): Promise<RestoredFromBucket> {
+  const { disk, random, skipsCheck = false, target = parts.bucket } = parts;
+  const calls = callsTo(parts.bucket, parts);
+  const clusterId = await chooseCluster(calls, parts.clusterId);
+  const catalog = await catalogOf(calls, clusterId);
+  const usable = outsideForks(
+    catalog,
+    basesWithout(basesBefore(catalog, parts.untilMs ?? Infinity), parts),
+  );
+  const ids = { nodeId: random.uuid(), clusterId: random.uuid() };
+  const copies = { hasBegun: false };
+  const write = async (room: RestoreRoom) => {
+    const source = { ...parts, calls, clusterId, catalog, room };
+    const logs = await restoreLogs(source, usable).catch(async (error: unknown) => {
+      if (error instanceof UnreachableTime) await checkNotForgotten(calls, clusterId);
+      throw error;
+    });
+    const { base, lost: bad, ...replayed } = logs;
+    await checkNotForgotten(calls, clusterId);
+    let state = replayed.checkpoint;
+    if (bad[0] !== undefined) {
+      const { file, what } = bad[0].damage;
+      const fault = `${what}, and ${bad.length} of ${allSegments(state).length} segments are lost`;
+      if (parts.acceptsDamage !== true) throw new DamageError(file, 0, `${fault}; ${damageRemedy}`);
+      state = await givenUp(source, state, bad);
+    }
+    const refs = allSegments(state).filter(isEvicted);
+    copies.hasBegun = refs.length > 0;
+    const owners = ownersOf(clusterId, state);
+    const onCopied = (count: number): void => parts.onProgress?.("copies", count, refs.length);
+    const to = target === parts.bucket ? calls : callsTo(target, parts);
+    const wanted = { to, owners, clusterId: ids.clusterId, refs, skipsCheck, onCopied };
+    const lost = copies.hasBegun ? await copySegments(calls, wanted) : [];
+    parts.signal?.throwIfAborted();
+    if (lost[0] !== undefined && parts.acceptsDamage !== true) {
+      const count = `${lost.length} of ${refs.length} evicted segments are missing or damaged`;
+      throw new DamageError(`${clusterId}/${lost[0]}`, 0, `${count}; ${damageRemedy}`);
+    }
+    const { segmentBytes = state.segmentBytes } = parts;
+    const checkpoint = founded(parts, ids, { ...withInheritedObjects(state), segmentBytes });
+    const fork = catalog.forks.findLast(({ last }) => last < base.index);
+    const holes = bad.map(({ ref }) => ref);
+    return { ...replayed, checkpoint, lost, holes, fork, sourceClusterId: clusterId };
+  };
+  try {
+    const found = async () => foundCluster(parts, { ids, bytes: 0 }, write);
+    return await whileLocked(disk, undefined, found);
+  } catch (error) {
+    const { clock } = parts;
+    const cleaning = new BucketCalls({ bucket: target, clock, random, patienceMs: 10_000 });
+    // Why the restore failed matters more. `bucket list` shows what is left.
+    if (copies.hasBegun) await forgetCluster(cleaning, ids.clusterId).catch(() => undefined);
+    if (!(error instanceof EntryError)) throw error;
+    const remedy = `To restore the state before it, add --before-entry ${error.entry.index}.`;
+    throw new UnreachableTime(`${badEntryText(error.entry)} ${remedy} See ${badEntryPage}`, {
+      cause: error,
+    });
+  }
+}
+
+/** An object that the store withholds may be intact, so only the operator can pass it over. */
+function callsTo(bucket: Bucket, parts: BucketRestoreParts): BucketCalls {
+  const withheldAdvice =
+    parts.acceptsDamage === true ? undefined : "To treat it as lost, add --accept-damage.";
+  return new BucketCalls({ ...parts, bucket, withheldAdvice });
+}
+
+/** The bases whose history is clear. @throws UnreachableTime without any. */
+function outsideForks({ forks }: Catalog, bases: readonly Base[]): Base[] {
+  const usable = bases.filter(({ index }) => !isInFork(forks, index));
+  if (usable.length > 0 || forks[0] === undefined) return usable;
+  throw new UnreachableTime(`The backup has two histories: ${forkText(forks[0])}.`);
+}
+
+/** The bases that don't include the entry to leave out. @throws UnreachableTime without any. */
+function basesWithout(
+  bases: readonly Base[],
+  { beforeEntry = Infinity }: BucketRestoreParts,
+): Base[] {
+  const usable = bases.filter(({ index }) => index < beforeEntry);
+  if (usable.length > 0) return usable;
+  const first = Math.min(...bases.map(({ index }) => index));
+  const fact = `the oldest base includes the entries up to ${first}`;
+  throw new UnreachableTime(`--before-entry can't be ${beforeEntry}, because ${fact}.`);
+}
+
+/** The bases from which a time can be reached, best first. @throws Without any. */
+function basesBefore({ whole, broken }: Catalog, untilMs: number): Base[] {
+  // A base from a clock that was behind has entries that are later than its time.
+  const dated = whole.filter(({ atMs }, at) => {
+    const beforeMs = whole[at - 1]?.atMs ?? -Infinity;
+    return atMs >= beforeMs || (whole[at + 1]?.atMs ?? -Infinity) < beforeMs;
+  });
+  const byTime = dated.toSorted((one, other) => one.atMs - other.atMs);
+  const usable = untilMs === Infinity ? whole : byTime.filter(({ atMs }) => atMs <= untilMs);
+  if (usable.length > 0) return usable.toReversed();
+  if (whole.length === 0) {
+    throw broken.at(-1)?.damage ?? new UnreachableTime("The cluster has no complete backup.");
+  }
+  const first = timeText(byTime[0]?.atMs ?? 0);
+  const oldest = whole[0]?.index ?? 0;
+  const { damage } = broken.findLast(({ index, atMs }) => index < oldest && atMs <= untilMs) ?? {};
+  const why = damage ? `, and an older base is damaged (${damage.file}: ${damage.what})` : "";
+  const fault = `The backup doesn't go back to ${timeText(untilMs)}${why}`;
+  throw new UnreachableTime(`${fault}. The earliest time that can be restored is ${first}.`);
+}
+
+/**
+ * `forget` deletes the end markers first. Without this check, a journal that it has deleted would
+ * look like one that ends there.
+ *
+ * @throws UnreachableTime
+ */
+async function checkNotForgotten(calls: BucketCalls, clusterId: string): Promise<void> {
+  for await (const { name } of calls.objectsOf(clusterId, "bases/")) {
+    if (basePartOf(name)?.part === "end") return;
+  }
+  throw new UnreachableTime("The backup was deleted during the restore.");
+}

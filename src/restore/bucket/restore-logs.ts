@@ -1,0 +1,156 @@
+/**
+ * Writes the commit logs of a restore, from the base that loses the fewest records. An older base
+ * and the journal after it can make a segment again whose object is bad.
+ */
+import { present } from "../../common/assert.js";
+import type { Clock } from "../../common/clock.js";
+import { withoutBucket } from "../../storage/bucket/bucket-state.js";
+import { allSegments, isLocal } from "../../storage/checkpoint/checkpoint.js";
+import type { Checkpoint } from "../../storage/checkpoint/checkpoint.js";
+import { bytesIn, logDirectory, namedDirectory } from "../../storage/commit-log/segment.js";
+import type { SegmentRef } from "../../storage/commit-log/segment.js";
+import { DamageError } from "../../storage/damage.js";
+import type { Disk } from "../../storage/disk/disk.js";
+import { Replay } from "../replay.js";
+import type { RestoreRoom } from "../restore-room.js";
+import { writeCluster } from "../restore-writing.js";
+import { openBase, UnreachableTime } from "./backup-catalog.js";
+import type { Base } from "./backup-catalog.js";
+import { asDamage } from "./bucket-calls.js";
+import { downloadMissing } from "./missing-files.js";
+import type { LostSegment } from "./missing-files.js";
+import { replayJournal } from "./replay-journal.js";
+import type { JournalSource, Reached } from "./replay-journal.js";
+import { downloadSegment, isStored, ownersOf } from "./segment-objects.js";
+import { workAhead } from "./work-ahead.js";
+
+interface Source extends JournalSource {
+  readonly disk: Disk;
+  readonly clock: Clock;
+  readonly room: RestoreRoom;
+  readonly isLocal?: boolean | undefined;
+}
+
+interface Attempt extends Reached {
+  readonly base: Base;
+  readonly checkpoint: Checkpoint;
+  /** The segments of that state that should have a file, but have none. */
+  readonly lost: readonly LostSegment[];
+}
+
+/** @param usable Best first. @throws UnreachableTime, DamageError */
+export async function restoreLogs(
+  source: Source,
+  usable: readonly Base[],
+): Promise<Attempt & { readonly passedOver: readonly DamageError[] }> {
+  const passedOver: DamageError[] = [];
+  for (const [at, base] of usable.entries()) {
+    const first = await fromBase(source, base).catch((error: unknown) => {
+      const [why] = passedOver;
+      if (!(error instanceof UnreachableTime) || why === undefined) return asDamage(error);
+      throw new UnreachableTime(`A base can't be used (${why.message}). ${error.message}`);
+    });
+    if (first instanceof DamageError) {
+      passedOver.push(first);
+      continue;
+    }
+    const best = await improved(source, first, usable.slice(at + 1));
+    const isPassed = ({ index }: Pick<Base, "index">): boolean =>
+      best.base.index < index && index <= best.index;
+    const causes = [
+      ...(best.base === base ? [] : first.lost),
+      ...source.catalog.broken.filter(isPassed),
+    ];
+    return { ...best, passedOver: [...passedOver, ...causes.map(({ damage }) => damage)] };
+  }
+  throw present(passedOver[0], "a base was tried");
+}
+
+/** Tries the older bases that may lose less. The disk has the result afterwards. */
+async function improved(source: Source, first: Attempt, older: readonly Base[]): Promise<Attempt> {
+  const lossOf = ({ lost }: Attempt): number => bytesIn(lost.map(({ ref }) => ref));
+  let [best, isOnDisk] = [first, true];
+  for (const base of older) {
+    if (best.lost.length === 0 || !(await mayHelp(source, base, best))) continue;
+    const other = await fromBase(source, base).catch((error: unknown) =>
+      error instanceof UnreachableTime ? error : asDamage(error),
+    );
+    if (!(other instanceof Error) && other.index >= best.index && lossOf(other) < lossOf(best)) {
+      best = other;
+    }
+    isOnDisk = best === other;
+  }
+  return isOnDisk ? best : fromBase(source, best.base);
+}
+
+async function mayHelp({ calls, catalog }: Source, base: Base, best: Attempt): Promise<boolean> {
+  const { lastIndex = 0 } = catalog.plan.starts.find((start) => start.base === base) ?? {};
+  if (lastIndex < best.base.index) return false;
+  const opened = await openBase(calls, base).catch(asDamage);
+  if (opened instanceof DamageError) return false;
+  const named = new Set(allSegments(opened.checkpoint).map(({ stored }) => stored?.name));
+  return best.lost.some(({ damage }) => !named.has(damage.file.replace(/^[^/]*\//, "")));
+}
+
+async function fromBase(source: Source, base: Base): Promise<Attempt> {
+  const { disk, clusterId, room } = source;
+  for (const directory of [logDirectory(0), namedDirectory]) await disk.removeTree(directory);
+  const { checkpoint: saved, lost } = await writeBase(source, base);
+  const replay = await Replay.open({ ...source, lacksSegments: lost.length > 0 }, saved);
+  const replayed = await replayJournal(source, replay, base)
+    .then(async (reached) => ({ ...reached, base, checkpoint: await replay.finish() }))
+    .finally(async () => replay.close());
+  if (lost.length === 0 && source.isLocal !== true) return { ...replayed, lost };
+  const { checkpoint: state } = replayed;
+  const refs = keptOf(source, state);
+  room.check(bytesIn(refs));
+  const onProgress = (bytes: number, all: number): void =>
+    source.onProgress?.("downloads", bytes, all);
+  const owners = ownersOf(clusterId, state);
+  return {
+    ...replayed,
+    checkpoint: source.isLocal === true ? withoutBucket(state) : state,
+    lost: await downloadMissing({ ...source, owners, lost, onProgress }, refs),
+  };
+}
+
+/** The segments that get a file. */
+function keptOf(source: Source, state: Checkpoint): SegmentRef[] {
+  return allSegments(state).filter((ref) => source.isLocal === true || isLocal(ref));
+}
+
+/** Writes the local segments of a base. A lost one gets an empty file. */
+async function writeBase(
+  source: Source,
+  base: Base,
+): Promise<Pick<Attempt, "checkpoint" | "lost">> {
+  const { calls, disk, signal, onProgress } = source;
+  const { backup, checkpoint } = await openBase(calls, base);
+  const local = allSegments(checkpoint).filter(isLocal);
+  const all = bytesIn(local);
+  source.room.check(all);
+  const owners = ownersOf(source.clusterId, checkpoint);
+  const downloads = workAhead(local.filter(isStored), async (ref) => ({
+    ref,
+    plain: await downloadSegment(calls, owners, ref).catch(asDamage),
+  }));
+  const lost: LostSegment[] = [];
+  async function* downloaded(): AsyncGenerator<Buffer, void, undefined> {
+    const next = await downloads.next();
+    if (next.done === true) return;
+    const { ref, plain } = next.value;
+    if (plain instanceof DamageError)
+      lost.push({ ref, damage: plain, firstMs: ref.stored.firstMs });
+    else yield plain;
+  }
+  const bytesOf = (ref: SegmentRef) => (isStored(ref) ? downloaded() : backup.segment(ref));
+  let done = 0;
+  const beforeWrite = (bytes: number): void => {
+    signal?.throwIfAborted();
+    done += bytes;
+    onProgress?.("base", done, all);
+  };
+  await writeCluster({ disk, bytesOf, beforeWrite }, checkpoint);
+  await backup.finish();
+  return { checkpoint, lost };
+}

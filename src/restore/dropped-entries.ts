@@ -1,0 +1,74 @@
+/**
+ * The entries that `recover --before-entry` drops: which may be dropped, what they hold, and where
+ * their files are kept (ADR-0059).
+ */
+import { decodeConditions, decodeParts } from "../machine/command.js";
+import type { Entry } from "../raft/index.js";
+import { asideDirectory } from "../storage/damage.js";
+import { readWholeFile, replaceFile } from "../storage/disk/disk.js";
+import type { Disk } from "../storage/disk/disk.js";
+import { kindNameOf } from "../storage/entry-error.js";
+import { frameKinds, readHeader } from "../storage/frame.js";
+import { sequenceOf } from "../storage/raft-log/raft-file.js";
+import { raftLogDefaults } from "../storage/raft-log/raft-log.js";
+
+/** What a recovery before an entry loses. Repeated and refused appends count too. */
+export interface DroppedEntries {
+  readonly firstIndex: number;
+  /** The number of entries of each kind. */
+  readonly kinds: Record<string, number>;
+  /** The number of records, by the id of their log. */
+  readonly records: Record<number, number>;
+  erasureCount: number;
+  /** Entries with appends that couldn't be counted. */
+  unreadableCount: number;
+}
+
+/** Why a node can't go back to the state before an entry; undefined if it can. */
+export function whyNotBefore(
+  index: number,
+  { commitIndex, lastIndex }: Record<"commitIndex" | "lastIndex", number>,
+): string | undefined {
+  const fault = `--before-entry can't be ${index}`;
+  if (index > lastIndex) return `${fault}, because the node's last entry is ${lastIndex}.`;
+  if (index <= commitIndex) {
+    return (
+      `${fault}, because the node's checkpoint includes the entries up to ${commitIndex}. If the ` +
+      "node has been recovered already, start it. Otherwise take another node, or restore a backup."
+    );
+  }
+  return index > 2 ? undefined : `${fault}, because the first two entries found the cluster.`;
+}
+
+/** Counts an entry, which may be malformed. */
+export function noteDropped(dropped: DroppedEntries, { kind, data }: Entry): void {
+  const name = kind === "command" ? kindNameOf(data) : kind;
+  dropped.kinds[name] = (dropped.kinds[name] ?? 0) + 1;
+  const header = readHeader(data, 0);
+  if (header?.kind !== frameKinds.records && header?.kind !== frameKinds.logRecords) return;
+  try {
+    for (const { log, count, conditions } of decodeParts(data, header)) {
+      dropped.records[log] = (dropped.records[log] ?? 0) + count;
+      dropped.erasureCount += decodeConditions(conditions).filter((one) => one.erases).length;
+    }
+  } catch {
+    dropped.unreadableCount += 1;
+  }
+}
+
+/** Where a cluster's Raft files are kept. Erasures wait until an operator has deleted them. */
+export function keptDirectoryOf(clusterId: string): string {
+  return `${asideDirectory}/${clusterId}`;
+}
+
+/** Makes a durable copy of the Raft files. It can be repeated after a crash. */
+export async function keepRaftFiles(disk: Disk, kept: string): Promise<void> {
+  const { directory } = raftLogDefaults;
+  await disk.makeDirectory(`${kept}/${directory}`);
+  for (const parent of ["", asideDirectory, kept]) await disk.syncDirectory(parent);
+  for (const name of await disk.list(directory)) {
+    if (sequenceOf(name) === undefined) continue;
+    const path = `${directory}/${name}`;
+    await replaceFile(disk, `${kept}/${path}`, await readWholeFile(disk, path));
+  }
+}

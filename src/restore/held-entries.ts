@@ -1,0 +1,65 @@
+/**
+ * Reads the entries after the checkpoint from the Raft log of a stopped node.
+ *
+ * It changes nothing on disk. It uses the same rules as a starting node to check that the log fits
+ * the checkpoint (storage/checkpoint/checkpoint-check.ts).
+ */
+import type { Entry } from "../raft/index.js";
+import { decodeEntry } from "../replica/entry-frame.js";
+import {
+  checkCovered,
+  checkFollows,
+  isOvertaken,
+} from "../storage/checkpoint/checkpoint-check.js";
+import type { Checkpoint } from "../storage/checkpoint/checkpoint.js";
+import { DamageError } from "../storage/damage.js";
+import { readWholeFile } from "../storage/disk/disk.js";
+import type { Disk } from "../storage/disk/disk.js";
+import type { FoundLog } from "../storage/raft-log/raft-log-recovery.js";
+
+/** The last entry that a node has in its log, or that its checkpoint covers. */
+export interface LogEnd {
+  readonly index: number;
+  readonly term: number;
+}
+
+/**
+ * Finds the last entry in the checkpoint or the log.
+ *
+ * @throws DamageError if entries are missing between the two.
+ */
+export function logEnd({ places, coveredIndex }: FoundLog, checkpoint: Checkpoint): LogEnd {
+  const { appliedIndex, appliedTerm } = checkpoint;
+  checkCovered(coveredIndex, checkpoint);
+  checkFollows(places, checkpoint);
+  if (places.isEmpty || isOvertaken(places, checkpoint)) {
+    return { index: appliedIndex, term: appliedTerm };
+  }
+  return { index: places.lastIndex, term: places.at(places.lastIndex)?.term ?? 0 };
+}
+
+/** The entries after the checkpoint and before an index. @throws DamageError, DiskError */
+export async function* entriesAfter(
+  disk: Disk,
+  found: FoundLog,
+  checkpoint: Checkpoint,
+  beforeIndex = Infinity,
+): AsyncGenerator<Entry, void, undefined> {
+  const last = Math.min(logEnd(found, checkpoint).index, beforeIndex - 1);
+  let open: { readonly path: string; readonly bytes: Buffer } | undefined;
+  for (let index = checkpoint.appliedIndex + 1; index <= last; index += 1) {
+    const place = found.places.at(index);
+    const file = found.files.find(({ sequence }) => sequence === place?.sequence);
+    if (place === undefined || file === undefined) {
+      throw new DamageError("raft", 0, `entry ${String(index)} is missing`);
+    }
+    if (open?.path !== file.path) {
+      open = { path: file.path, bytes: await readWholeFile(disk, file.path) };
+    }
+    const entry = decodeEntry(open.bytes, place.position)?.entry;
+    if (entry?.index !== index) {
+      throw new DamageError(file.path, place.position, `entry ${String(index)} is damaged`);
+    }
+    yield entry;
+  }
+}
