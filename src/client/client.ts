@@ -14,7 +14,7 @@ import type { QueueStatus } from "../common/api/queues.js";
 import { backoffMs } from "../common/random.js";
 import { isAddress } from "../wire/addresses.js";
 import { credentialsWith } from "../wire/credentials.js";
-import { SharedBuffer } from "./core/buffer/shared-buffer.js";
+import { SharedBuffer } from "./core/shared-buffer.js";
 import { Calls } from "./core/calls.js";
 import type { Attend, CallOptions } from "./core/calls.js";
 import { ClusterAdmin } from "./core/cluster-admin.js";

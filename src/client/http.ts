@@ -18,7 +18,7 @@ import type { Random } from "../common/random.js";
 import { shownValue } from "../common/shown-value.js";
 import { traceSourceOf } from "./core/active-trace.js";
 import type { TraceOption } from "./core/active-trace.js";
-import { SharedBuffer } from "./core/buffer/shared-buffer.js";
+import { SharedBuffer } from "./core/shared-buffer.js";
 import { Calls } from "./core/calls.js";
 import type { CallOptions } from "./core/calls.js";
 import { ClusterAdmin } from "./core/cluster-admin.js";

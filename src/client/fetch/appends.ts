@@ -14,7 +14,7 @@ import { ProglogError } from "../../common/errors.js";
 import { backoffMs } from "../../common/random.js";
 import type { Random } from "../../common/random.js";
 import { tracesOfCalls } from "../core/active-trace.js";
-import type { SharedBuffer } from "../core/buffer/shared-buffer.js";
+import type { SharedBuffer } from "../core/shared-buffer.js";
 import { closedError, invalid, notApplied } from "../core/errors.js";
 import { mayBeMetAgain, ruleOut } from "../core/keys/late-tries.js";
 import type { LogLookup } from "../core/log-lookup.js";

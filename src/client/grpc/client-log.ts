@@ -9,7 +9,7 @@ import { endOffsetOf } from "../../common/api/gapped-batch.js";
 import { needsIndex } from "../../common/api/keys.js";
 import { isHole, logRecordOf } from "../../common/record.js";
 import type { LogRecord } from "../../common/record.js";
-import type { SharedBuffer } from "../core/buffer/shared-buffer.js";
+import type { SharedBuffer } from "../core/shared-buffer.js";
 import type { CursorLoop } from "../core/cursors/cursor-loop.js";
 import { CursorRecord } from "../core/cursors/cursor-record.js";
 import { closedError } from "../core/errors.js";

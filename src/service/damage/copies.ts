@@ -17,8 +17,8 @@ import { isNotFound } from "../../storage/bucket/bucket.js";
 import type { ByteRange } from "../../storage/bucket/bucket.js";
 import { segmentOfObject } from "../../storage/bucket/objects.js";
 import { CompressedFile, isCompressed } from "../../storage/commit-log/compressed-file.js";
-import { unlessDamage } from "../../storage/commit-log/salvage/salvage.js";
-import type { ReadCopy } from "../../storage/commit-log/salvage/salvage.js";
+import { unlessDamage } from "../../storage/commit-log/salvage.js";
+import type { ReadCopy } from "../../storage/commit-log/salvage.js";
 import { segmentId, segmentPath } from "../../storage/commit-log/segment.js";
 import type { SegmentRef } from "../../storage/commit-log/segment.js";
 

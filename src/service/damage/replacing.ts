@@ -8,7 +8,7 @@ import { ProglogError } from "../../common/errors.js";
 import { isHole, slicesOf } from "../../common/record.js";
 import type { RewriteChange } from "../../machine/cleaning-table.js";
 import type { Replica } from "../../replica/replica.js";
-import { batchesAround, intactFrames } from "../../storage/commit-log/salvage/salvage.js";
+import { batchesAround, intactFrames } from "../../storage/commit-log/salvage.js";
 import { isEvicted, segmentId } from "../../storage/commit-log/segment.js";
 import { SparseIndex } from "../../storage/commit-log/sparse-index.js";
 import { SurvivorFrames } from "../../storage/commit-log/survivors.js";

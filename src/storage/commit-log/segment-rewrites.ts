@@ -17,7 +17,7 @@ import type { Disk, DiskFile } from "../disk/disk.js";
 import { EntryError } from "../entry-error.js";
 import { writeCompressed } from "./compressed-file.js";
 import type { CompressBlock, CompressedSource } from "./compressed-file.js";
-import { salvagedBatches } from "./salvage/salvage.js";
+import { salvagedBatches } from "./salvage.js";
 import type { StoredSegment } from "./segment-ref.js";
 import { batchesOfSegment } from "./segment-reader.js";
 import type { Segment, SegmentRef } from "./segment.js";

@@ -11,7 +11,7 @@
 import type { Clock } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
 import { checkEncodable } from "../../../common/record.js";
-import { SharedBuffer } from "../../core/buffer/shared-buffer.js";
+import { SharedBuffer } from "../../core/shared-buffer.js";
 import { EncodedRecords } from "./encoded-records.js";
 import type { ProduceCall } from "./produce-call.js";
 

@@ -17,7 +17,7 @@ import { ProglogError } from "../../../common/errors.js";
 import { recordBytes } from "../../../common/record.js";
 import type { NewContent } from "../../../common/record.js";
 import type { TraceSource } from "../../core/active-trace.js";
-import type { SharedBuffer } from "../../core/buffer/shared-buffer.js";
+import type { SharedBuffer } from "../../core/shared-buffer.js";
 import type { Calls } from "../../core/calls.js";
 import { CursorRecord } from "../../core/cursors/cursor-record.js";
 import { invalid } from "../../core/errors.js";

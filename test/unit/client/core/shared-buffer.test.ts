@@ -1,7 +1,7 @@
 /** All logs and producers of a client share one limit, and none of them can keep the others out. */
 import { expect, onTestFinished, test } from "vitest";
 
-import { SharedBuffer } from "../../../../src/client/core/buffer/shared-buffer.js";
+import { SharedBuffer } from "../../../../src/client/core/shared-buffer.js";
 import { Backlog } from "../../../../src/client/grpc/produce/backlog.js";
 import { ProduceCall } from "../../../../src/client/grpc/produce/produce-call.js";
 import { recordBytes } from "../../../../src/common/record.js";

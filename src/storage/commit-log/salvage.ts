@@ -7,14 +7,14 @@
  * Invariant: `batchesAround` gives the same batches for every copy that has all surviving frames,
  * whatever it has in place of the lost ones. Changing them needs a new disk format (ADR-0063).
  */
-import { holeOf } from "../../../common/holes.js";
-import type { RecordBatch } from "../../../common/record.js";
-import { isDamage } from "../../damage.js";
-import { frameAlignmentBytes, frameBytesOf, isBodyValid, readHeader } from "../../frame.js";
-import { blockBytes } from "../compressed-file.js";
-import { isFrameOf } from "../segment.js";
-import type { LocatedFrame, Segment, SegmentRef } from "../segment.js";
-import { batchesIn, removedBy } from "../survivors.js";
+import { holeOf } from "../../common/holes.js";
+import type { RecordBatch } from "../../common/record.js";
+import { isDamage } from "../damage.js";
+import { frameAlignmentBytes, frameBytesOf, isBodyValid, readHeader } from "../frame.js";
+import { blockBytes } from "./compressed-file.js";
+import { isFrameOf } from "./segment.js";
+import type { LocatedFrame, Segment, SegmentRef } from "./segment.js";
+import { batchesIn, removedBy } from "./survivors.js";
 
 /** Reads exactly these plain bytes of a copy. @returns undefined if it lacks any of them. */
 export type ReadCopy = (position: number, bytes: number) => Promise<Buffer | undefined>;

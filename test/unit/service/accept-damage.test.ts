@@ -3,16 +3,16 @@ import { PassThrough } from "node:stream";
 
 import { describe, expect, test } from "vitest";
 
-import { runProglog } from "../../../../src/cli/proglog/command-line.js";
-import type { LogSettings } from "../../../../src/common/api/log-description.js";
-import { present } from "../../../../src/common/assert.js";
-import { segmentPath } from "../../../../src/storage/commit-log/segment.js";
-import { startBucketCluster } from "../../../support/bucket-cluster.js";
-import type { BucketClusterOptions } from "../../../support/bucket-cluster.js";
-import { startSource } from "../../restore/bucket/source.js";
-import { surroundingsOf } from "../../cli/proglog/run-with.js";
-import { startWithBucket } from "../bucket/world.js";
-import { coreOf } from "../cleaning/world.js";
+import { runProglog } from "../../../src/cli/proglog/command-line.js";
+import type { LogSettings } from "../../../src/common/api/log-description.js";
+import { present } from "../../../src/common/assert.js";
+import { segmentPath } from "../../../src/storage/commit-log/segment.js";
+import { startBucketCluster } from "../../support/bucket-cluster.js";
+import type { BucketClusterOptions } from "../../support/bucket-cluster.js";
+import { startSource } from "../restore/bucket/source.js";
+import { surroundingsOf } from "../cli/proglog/run-with.js";
+import { startWithBucket } from "./bucket/world.js";
+import { coreOf } from "./cleaning/world.js";
 
 const noBucket = { bucket: undefined };
 const alone = { nodes: 1, options: { ...noBucket, repair: "tolerate" } } as const;
