@@ -10,6 +10,14 @@ import type { RatedLogs } from "./logs.js";
 import { usePoll } from "./poll.js";
 import type { Polled } from "./poll.js";
 
+/** A log, or a topic with all its partitions, and why the user may not change it. */
+export interface OfTopic {
+  /** The first partition, which stands for the topic. */
+  readonly log: LogDescription;
+  readonly partitions: readonly LogDescription[];
+  readonly refusal: string | undefined;
+}
+
 /** Polls the logs of a topic, in the order of their partitions. A plain log is its only one. */
 export function useTopic(topic: string): Polled<RatedLogs> {
   return usePoll<RatedLogs>(topic, async (round, before) => {

@@ -16,10 +16,10 @@ import { request } from "../data/requests.js";
 import type { Sending } from "../data/requests.js";
 import { sumOf } from "../data/samples.js";
 import { exactDuration } from "../data/settings.js";
+import type { OfTopic } from "../data/topics.js";
 import { Action } from "../parts/actions.js";
 import { Card, Facts, Trouble } from "../parts/basics.js";
 import type { Fact } from "../parts/basics.js";
-import type { OfTopic } from "./log-settings.js";
 
 /** The pass over one partition. */
 interface Pass extends Compaction {

@@ -18,12 +18,12 @@ import type { Round } from "../data/poll.js";
 import { visible } from "../data/record-text.js";
 import { requestChange } from "../data/requests.js";
 import { exactDuration } from "../data/settings.js";
+import type { OfTopic } from "../data/topics.js";
 import type { Tone } from "../data/verdict.js";
 import { Action } from "../parts/actions.js";
 import { Card, Chip, Time, Trouble } from "../parts/basics.js";
 import { List } from "../parts/table.js";
 import type { Column } from "../parts/table.js";
-import type { OfTopic } from "./log-settings.js";
 
 const states: Readonly<Record<Erasure["state"], readonly [tone: Tone, meaning: string]>> = {
   pending: ["warn", "Some member still has the records"],

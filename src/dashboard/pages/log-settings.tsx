@@ -14,6 +14,7 @@ import { request, requestChange, requestCreation, unsent } from "../data/request
 import { sumOf } from "../data/samples.js";
 import { exactDuration, logFields } from "../data/settings.js";
 import { useTopic } from "../data/topics.js";
+import type { OfTopic } from "../data/topics.js";
 import { Action, useRefusal } from "../parts/actions.js";
 import { Card, Facts, Trouble } from "../parts/basics.js";
 import { localFacts } from "../parts/bucket.js";
@@ -44,14 +45,6 @@ export function CreateLog(): VNode {
       Create a log
     </Action>
   );
-}
-
-/** A log, or a topic with all its partitions, and why the user may not change it. */
-export interface OfTopic {
-  /** The first partition, which stands for the topic. */
-  readonly log: LogDescription;
-  readonly partitions: readonly LogDescription[];
-  readonly refusal: string | undefined;
 }
 
 /** The settings of a log, or of a topic with all its partitions. */

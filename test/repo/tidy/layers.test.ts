@@ -6,7 +6,7 @@ import { findForbiddenImports, findCycles, layers } from "./layers.js";
 import { filesUnder, read } from "./tree.js";
 
 const files = filesUnder("src")
-  .filter((path) => path.endsWith(".ts"))
+  .filter((path) => /\.tsx?$/.test(path))
   .map((path) => ({ path, text: read(path) }));
 
 describe("src", () => {

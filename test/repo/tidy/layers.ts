@@ -198,7 +198,7 @@ export function findForbiddenImports(files: readonly SourceFile[]): string[] {
 export function findCycles(files: readonly SourceFile[]): string[] {
   const edges = new Map(
     files.map((file) => [
-      file.path,
+      file.path.replace(/\.tsx$/, ".ts"),
       importsOf(file)
         .filter((specifier) => specifier.startsWith("."))
         .map((specifier) => targetOf(file.path, specifier)),
