@@ -5,7 +5,7 @@
  * instead of a binary one, the last text of each header, an empty value instead of null, and no
  * producer's time. Every other record keeps its bytes.
  */
-import { formatWithHoles } from "./api/removal.js";
+import { formatFor } from "./formats.js";
 import { stubAt, withStubs } from "./holes.js";
 import {
   decodeRecord,
@@ -17,17 +17,14 @@ import {
 } from "./record.js";
 import type { RecordBatch } from "./record.js";
 
-/** The first disk format whose records can have details. */
-export const formatWithDetails = 3;
-
 const sliceCount = 1024;
 
 /** Yields a well-formed batch as a reader that knows this format takes it, a part at a time. */
 export function* batchesFor(format: number, stored: RecordBatch): Generator<RecordBatch, void> {
-  if (format < formatWithHoles && isRemoved(stored)) {
+  if (format < formatFor.holes && isRemoved(stored)) {
     // The value is empty, not null. A typed loop of release 0.3.0 would hand a null to its program.
     for (const stubs of withStubs(stored)) yield* olderBatches(stubs);
-  } else if (format < formatWithDetails) yield* olderBatches(stored);
+  } else if (format < formatFor.details) yield* olderBatches(stored);
   else yield stored;
 }
 

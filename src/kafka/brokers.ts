@@ -7,8 +7,8 @@
  */
 import { crc32 } from "node:zlib";
 
+import { formatFor } from "../common/formats.js";
 import type { ClusterService } from "../service/api.js";
-import { formatWithGroups } from "../storage/checkpoint/checkpoint.js";
 import { parseAddress } from "../wire/addresses.js";
 import type { Broker, Leadership } from "./api.js";
 
@@ -91,7 +91,7 @@ export class Brokers implements Leadership {
 
   /** True once the disk format shows that no member runs release 0.3.0 or an earlier one. */
   get isUpgraded(): boolean {
-    return this.#sources.format() >= formatWithGroups;
+    return this.#sources.format() >= formatFor.groups;
   }
 
   /** True if this node knows a leader, even one without a Kafka address. */

@@ -11,7 +11,7 @@
  * starts.
  */
 import { assert } from "../common/assert.js";
-import { formatWithUniqueSchedules } from "../storage/checkpoint/checkpoint.js";
+import { formatFor } from "../common/formats.js";
 import type { Checkpoint, Floors } from "../storage/checkpoint/checkpoint.js";
 import type { Rows, ScheduleRow } from "../storage/checkpoint/rows.js";
 import { highest } from "./heir.js";
@@ -73,7 +73,7 @@ export class ScheduleTable {
   constructor({ schedules, floors, format = 1 }: Checkpoint, hasLog: (log: number) => boolean) {
     this.lastSchedule = floors?.schedule ?? 0;
     this.needsRepair = highest(schedules, "schedule") > this.lastSchedule;
-    this.#hasUniqueNumbers = format >= formatWithUniqueSchedules;
+    this.#hasUniqueNumbers = format >= formatFor.uniqueSchedules;
     this.#hasLog = hasLog;
     for (const row of schedules) this.#add(row);
   }

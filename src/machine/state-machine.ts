@@ -12,14 +12,8 @@ import { crc32 } from "node:zlib";
 
 import { assert, present } from "../common/assert.js";
 import type { Clock } from "../common/clock.js";
-import {
-  formatOf,
-  formatVersionMax,
-  formatWithGroups,
-  formatWithLogs,
-  formatWithQueues,
-  formatWithUniqueSchedules,
-} from "../storage/checkpoint/checkpoint.js";
+import { formatFor } from "../common/formats.js";
+import { formatOf, formatVersionMax } from "../storage/checkpoint/checkpoint.js";
 import type { Checkpoint, Floors, LogState, NamedLogs } from "../storage/checkpoint/checkpoint.js";
 import { noRows } from "../storage/checkpoint/rows.js";
 import type { CommitLogs } from "../storage/commit-log/commit-logs.js";
@@ -350,8 +344,8 @@ export class StateMachine {
       producers: this.#producers.states(),
       segments,
       ...(named === undefined ? {} : { named }),
-      ...(this.#format >= formatWithQueues && { floors }),
-      ...(this.#format >= formatWithGroups && { format: this.#format }),
+      ...(this.#format >= formatFor.floors && { floors }),
+      ...(this.#format >= formatFor.statedFormat && { format: this.#format }),
     };
     for (const table of Object.values(this.#tables)) {
       Object.assign(checkpoint, table.capture());
@@ -419,7 +413,7 @@ export class StateMachine {
         this.#startNaming();
         const changes = decodeCommand(frame, header) as LogChanges;
         const isDeletion = changes.delete?.some((log) => this.#logs.has(log)) === true;
-        if (isDeletion && this.#format >= formatWithGroups)
+        if (isDeletion && this.#format >= formatFor.wipes)
           this.#cleaning.wantWipe(header.timestampMs);
         return this.#changeLogs(changes);
       }
@@ -466,20 +460,20 @@ export class StateMachine {
   /** Format 2 has no entry of its own. It starts with the first change of logs or of a table. */
   #startNaming(): void {
     this.#position ??= this.#logs.default.endOffset;
-    this.#format = Math.max(this.#format, formatWithLogs);
+    this.#format = Math.max(this.#format, formatFor.logs);
   }
 
   #raiseFormat(format: number): void {
     assert(format <= formatVersionMax, "the disk format is known");
     const before = this.#format;
-    if (format < formatWithQueues || format <= before) return;
+    if (format < formatFor.formatEntries || format <= before) return;
     this.#format = format;
     const starts = (first: number): boolean => before < first && first <= format;
-    if (starts(formatWithQueues)) {
+    if (starts(formatFor.separateProducers)) {
       this.#cursors.epochFloor = 0;
       this.#producers.separateClients();
     }
-    if (starts(formatWithUniqueSchedules)) this.#schedules.repair();
+    if (starts(formatFor.uniqueSchedules)) this.#schedules.repair();
   }
 
   #append(added: DecodedPart, term: number): AppliedPart {

@@ -5,11 +5,7 @@
  * Invariants: nothing in a table depends on a clock or on chance. Changing a row creates a new
  * object, because a checkpoint compares the objects to find out what has changed.
  */
-import {
-  formatWithGroups,
-  formatWithLogs,
-  formatWithQueues,
-} from "../storage/checkpoint/checkpoint.js";
+import { formatFor } from "../common/formats.js";
 import type { Floors } from "../storage/checkpoint/checkpoint.js";
 import type { GroupRow, Rows } from "../storage/checkpoint/rows.js";
 import { frameKinds } from "../storage/frame.js";
@@ -52,12 +48,12 @@ export type Tables = { readonly [Name in TableName]: Table<ChangeOf<Name>, Answe
 export const tableEntries: Readonly<
   Record<TableName, { readonly kind: FrameKind; readonly format: number }>
 > = {
-  cursors: { kind: frameKinds.cursors, format: formatWithLogs },
-  queues: { kind: frameKinds.queues, format: formatWithQueues },
-  groups: { kind: frameKinds.groups, format: formatWithGroups },
-  schedules: { kind: frameKinds.schedules, format: formatWithGroups },
-  cleaning: { kind: frameKinds.cleaning, format: formatWithGroups },
-  bucket: { kind: frameKinds.bucket, format: formatWithGroups },
+  cursors: { kind: frameKinds.cursors, format: formatFor.cursors },
+  queues: { kind: frameKinds.queues, format: formatFor.queues },
+  groups: { kind: frameKinds.groups, format: formatFor.groups },
+  schedules: { kind: frameKinds.schedules, format: formatFor.schedules },
+  cleaning: { kind: frameKinds.cleaning, format: formatFor.holes },
+  bucket: { kind: frameKinds.bucket, format: formatFor.bucket },
 };
 
 /** The table that entries of this kind change. */

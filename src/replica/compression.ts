@@ -10,8 +10,9 @@ import { crc32 } from "node:zlib";
 
 import { setRoutineTimer } from "../common/clock.js";
 import type { Clock } from "../common/clock.js";
+import { formatFor } from "../common/formats.js";
 import type { Logger } from "../observability/logger.js";
-import { formatOf, formatWithGroups } from "../storage/checkpoint/checkpoint.js";
+import { formatOf } from "../storage/checkpoint/checkpoint.js";
 import type { Checkpoint } from "../storage/checkpoint/checkpoint.js";
 import type { CommitLogs } from "../storage/commit-log/commit-logs.js";
 import { writeCompressed } from "../storage/commit-log/compressed-file.js";
@@ -92,7 +93,7 @@ export class Compression {
 
   async #look(): Promise<void> {
     const { logs, format, checkpoint, clock } = this.#parts;
-    if (format() < formatWithGroups) return;
+    if (format() < formatFor.compression) return;
     // A repair or a snapshot has brought plain files.
     if (this.#replacedCount !== logs.replacedCount) this.#doneBelow.clear();
     this.#replacedCount = logs.replacedCount;
@@ -168,7 +169,7 @@ export class Compression {
 
 /** For each log, the offset below which a checkpoint allows compression. */
 function sealedIn(checkpoint: Checkpoint | undefined): ReadonlyMap<number, number> {
-  if (checkpoint === undefined || formatOf(checkpoint) < formatWithGroups) return new Map();
+  if (checkpoint === undefined || formatOf(checkpoint) < formatFor.compression) return new Map();
   const states = [checkpoint, ...(checkpoint.named?.logs ?? []).map(({ state }) => state)];
   const newest = states.flatMap(({ segments }) => segments.at(-1) ?? []);
   return new Map(newest.map(({ log, baseOffset }) => [log, baseOffset]));

@@ -6,8 +6,9 @@
  * - From then on, nobody has to be asked again, so a majority is enough.
  */
 import { ProglogError } from "../common/errors.js";
+import { formatFor } from "../common/formats.js";
 import type { Member } from "../raft/index.js";
-import { formatVersionMax, formatWithLogs } from "../storage/checkpoint/checkpoint.js";
+import { formatVersionMax } from "../storage/checkpoint/checkpoint.js";
 import type { ReplicaLoop } from "./loop.js";
 
 export class Formats {
@@ -48,8 +49,8 @@ export class Formats {
     if (this.applied >= formatVersionMax) return;
     if (this.#raising === undefined) {
       let format = formatVersionMax;
-      while (format > formatWithLogs && this.#refusal(format) !== undefined) format -= 1;
-      if (format <= Math.max(this.applied, formatWithLogs)) return;
+      while (format > formatFor.logs && this.#refusal(format) !== undefined) format -= 1;
+      if (format <= Math.max(this.applied, formatFor.logs)) return;
       this.#expect(format);
       this.#raising = this.#propose(format).finally(() => {
         this.#raising = undefined;
@@ -70,10 +71,10 @@ export class Formats {
    */
   require(format: number): void {
     // Format 2 starts with its first entry. Later ones start with an entry of their own.
-    if ((format === formatWithLogs ? this.needed : this.applied) >= format) return;
+    if ((format === formatFor.logs ? this.needed : this.applied) >= format) return;
     const refusal = this.#refusal(format);
     if (refusal !== undefined) throw refusal;
-    if (format > formatWithLogs)
+    if (format > formatFor.logs)
       throw new ProglogError("unavailable", "The format isn't raised yet. Retry.");
     this.#expect(format);
   }
@@ -83,7 +84,7 @@ export class Formats {
     const { raft, addresses } = this.#loop;
     const { id: own, configuration } = raft.status();
     const formatOf = ({ id }: Member): number | undefined =>
-      wanted === formatWithLogs || this.#loop.isHeard(id) ? addresses.heard(id)?.format : undefined;
+      wanted === formatFor.logs || this.#loop.isHeard(id) ? addresses.heard(id)?.format : undefined;
     const members = [...configuration.voters, ...configuration.learners];
     const other = members.find((member) => member.id !== own && (formatOf(member) ?? 0) < wanted);
     if (other === undefined) return undefined;

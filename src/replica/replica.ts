@@ -7,6 +7,7 @@
 import type { WipeState } from "../common/api/removal.js";
 import { present } from "../common/assert.js";
 import { ProglogError } from "../common/errors.js";
+import { formatFor } from "../common/formats.js";
 import type { WorkBudget } from "../common/work-budget.js";
 import { encodeCommand } from "../machine/command.js";
 import type { Append } from "../machine/command.js";
@@ -17,7 +18,6 @@ import { tableEntries } from "../machine/table.js";
 import type { AnswerOf, ChangeOf, TableName } from "../machine/table.js";
 import { hasQuorum } from "../raft/index.js";
 import type { ConfigurationChange, Event, NodeId, RaftStatus } from "../raft/index.js";
-import { formatWithLogs, formatWithQueues } from "../storage/checkpoint/checkpoint.js";
 import type { Checkpoint } from "../storage/checkpoint/checkpoint.js";
 import type { CommitLogs } from "../storage/commit-log/commit-logs.js";
 import { frameKinds } from "../storage/frame.js";
@@ -473,7 +473,7 @@ export class Replica {
   /** Proposes all appends of one turn together. */
   #proposeTaken(): void {
     try {
-      if (this.formats.applied < formatWithQueues && this.#loop.proposals.hasSince) {
+      if (this.formats.applied < formatFor.separateProducers && this.#loop.proposals.hasSince) {
         // An entry of an earlier term may still raise the format. Then `since` must stay, or the
         // append could be applied twice. All appends wait, so that they keep their order.
         if (this.isLeader && !this.hasAppliedInTerm) {
@@ -565,7 +565,7 @@ export class Replica {
    * @throws ProglogError
    */
   async changeLogs(changes: LogChanges): Promise<void> {
-    this.formats.require(formatWithLogs);
+    this.formats.require(formatFor.logs);
     this.#logChanges.add(changes);
     try {
       await this.#command(frameKinds.logs, changes);

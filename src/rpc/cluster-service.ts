@@ -9,6 +9,7 @@ import type { Server, ServerWritableStream, UntypedServiceImplementation } from 
 
 import { unlessAborted } from "../common/abort.js";
 import { ProglogError } from "../common/errors.js";
+import { formatFor } from "../common/formats.js";
 import { parseTags } from "../common/tags.js";
 import { ClusterServiceService } from "../gen/cluster/v1/cluster.js";
 import type {
@@ -27,7 +28,6 @@ import type { Member } from "../raft/message.js";
 import type { Introduction } from "../replica/transport.js";
 import type { ClusterProposal, ClusterService } from "../service/api.js";
 import type { ClusterBackups } from "../service/logs/cluster-backups.js";
-import { formatWithQueues } from "../storage/checkpoint/checkpoint.js";
 import { requireAddress } from "../wire/addresses.js";
 import { addMethods } from "./operations.js";
 import { tolerant } from "./server/call-gate.js";
@@ -143,7 +143,7 @@ function backupHandler(backups: ClusterBackups, gate: CallGate): UntypedServiceI
     backups.send(async (data) => {
       const written = new Promise<unknown>((resolve) => call.write({ data }, resolve));
       await unlessAborted(written, signal);
-    }, call.request.format ?? formatWithQueues),
+    }, call.request.format ?? formatFor.describedBackups),
   );
   return { backup };
 }

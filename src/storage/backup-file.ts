@@ -43,9 +43,9 @@
 import { crc32 } from "node:zlib";
 
 import { newerSettings } from "../common/api/log-description.js";
-import { formatWithHoles } from "../common/api/removal.js";
 import { assert } from "../common/assert.js";
 import { ProglogError } from "../common/errors.js";
+import { formatFor } from "../common/formats.js";
 import { isRemoved } from "../common/older-records.js";
 import { randomInteger } from "../common/random.js";
 import type { Random } from "../common/random.js";
@@ -53,7 +53,7 @@ import { countStoredRecords } from "../common/record.js";
 import type { RecordBatch } from "../common/record.js";
 import { parseJson } from "../common/text/parse-json.js";
 import { ByteQueue } from "./byte-queue.js";
-import { formatVersionMax, formatWithQueues } from "./checkpoint/checkpoint.js";
+import { formatVersionMax } from "./checkpoint/checkpoint.js";
 import type { LogRow } from "./checkpoint/checkpoint.js";
 import type { SegmentRef } from "./commit-log/segment.js";
 import { DamageError, NewerFormatError } from "./damage.js";
@@ -171,8 +171,8 @@ export function encodeBackupDescription(contents: BackupContents): Buffer {
   const head = Buffer.alloc(backupDescriptionBytes);
   head.writeUInt16BE(kinds[contents.kind], 0);
   // An older release can read the backup, unless the cluster or the log uses a newer format.
-  const ofLog = isLog && hasNewerSettings(contents.log) ? formatWithHoles : undefined;
-  head.writeUInt16BE((isLog ? ofLog : contents.format) ?? formatWithQueues, 2);
+  const ofLog = isLog && hasNewerSettings(contents.log) ? formatFor.holes : undefined;
+  head.writeUInt16BE((isLog ? ofLog : contents.format) ?? formatFor.describedBackups, 2);
   head.writeUInt32BE(text.length, 4);
   head.writeUInt32BE(crc32(text), 8);
   head.writeUInt32BE(crc32(head.subarray(0, 12)), 12);

@@ -6,8 +6,8 @@
 import { lookup } from "node:dns";
 import { isIP } from "node:net";
 
-import { formatWithHoles } from "../../common/api/removal.js";
 import { ProglogError } from "../../common/errors.js";
+import { formatFor } from "../../common/formats.js";
 import type { LogRecord } from "../../common/record.js";
 import { LogService as logMethods } from "../../gen/log/v1/log.js";
 import { formatAddress, requireAddress } from "../../wire/addresses.js";
@@ -77,7 +77,7 @@ class NodeChannel implements NodeCalls {
       follow,
       log,
       logName,
-      format: formatWithHoles,
+      format: formatFor.holes,
       purgeCount: purgeCount === undefined ? undefined : BigInt(purgeCount),
       ...match,
     };

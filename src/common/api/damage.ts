@@ -3,9 +3,6 @@
  * if no member and no object of its segment has a good copy.
  */
 
-/** The first disk format in which a rewrite can give up records that it can't read. */
-export const formatWithLosses = 5;
-
 /** The last sentence of errors and findings about records that may be lost. */
 export const lossAdvice = "If no copy is left, run proglog logs accept-damage.";
 

@@ -8,9 +8,6 @@ export const removedHeader = "proglog-removed";
 /** Marks the tombstone of an erasure. */
 export const erasedHeader = "proglog-erased";
 
-/** The first disk format in which records can be removed. */
-export const formatWithHoles = 4;
-
 /** The values of settings that a log hasn't been given. */
 export const removalDefaults = { compactAfterMs: 0, tombstoneMs: 24 * 60 * 60 * 1000 } as const;
 

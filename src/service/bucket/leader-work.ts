@@ -12,10 +12,10 @@
 import type { BucketProgress, BucketReport } from "../../common/api/bucket-calls.js";
 import { setRoutineTimer, sleep } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
+import { formatFor } from "../../common/formats.js";
 import type { Member } from "../../raft/index.js";
 import { SpareRateLimit } from "../../replica/rate-limit.js";
 import { BucketError } from "../../storage/bucket/bucket.js";
-import { formatWithGroups } from "../../storage/checkpoint/checkpoint.js";
 import type { CompressBlock } from "../../storage/commit-log/compressed-file.js";
 import type { PeerCalls } from "../peer-calls.js";
 import { basePeriodMs, lacksBase, sealLarge, takeBase } from "./bases.js";
@@ -216,7 +216,7 @@ export class BucketLeaderWork {
       if (!access.hasWritten) return;
       await this.#inheritance.checkAddress();
       await replica.formats.raise();
-      replica.formats.require(formatWithGroups);
+      replica.formats.require(formatFor.bucket);
       const isNew = await change(this.#parts, { type: "attach", address });
       if (isNew) logger.info({ bucket: address }, "bucket-attached");
     }

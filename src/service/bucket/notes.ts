@@ -2,11 +2,11 @@
  * What a leader has found out about the bucket, for itself and for the next leaders. Before disk
  * format 5, no entry can hold the notes, so they last only for the term.
  */
+import { formatFor } from "../../common/formats.js";
 import type { Random } from "../../common/random.js";
 import type { Replica } from "../../replica/replica.js";
 import { newWriterId, originOf, withMark } from "../../storage/bucket/writers.js";
 import type { Origin } from "../../storage/bucket/writers.js";
-import { formatWithBucketNotes } from "../../storage/checkpoint/checkpoint.js";
 import type { BucketNotes } from "../../storage/checkpoint/checkpoint.js";
 
 /** An orphan of an older writer than these is reported instead of deleted. */
@@ -50,7 +50,7 @@ export class Notes {
   async #save(edited: BucketNotes): Promise<void> {
     const { replica } = this.#parts;
     const notes = { ...this.#unsaved, ...edited };
-    if (replica.formats.applied < formatWithBucketNotes) {
+    if (replica.formats.applied < formatFor.bucketNotes) {
       this.#unsaved = notes;
       return;
     }

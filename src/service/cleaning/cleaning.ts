@@ -4,9 +4,10 @@
  */
 import { checkRange } from "../../common/api/queues.js";
 import type * as api from "../../common/api/removal.js";
-import { formatWithHoles, removalWaitMsMax } from "../../common/api/removal.js";
+import { removalWaitMsMax } from "../../common/api/removal.js";
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
+import { formatFor } from "../../common/formats.js";
 import { erasureTombstone } from "../../common/holes.js";
 import type { Logger } from "../../observability/logger.js";
 import { unknownLog } from "../../replica/refusals.js";
@@ -166,7 +167,7 @@ export class Cleaning {
     const { log, work } = await this.#lead(request);
     requireKeys(replica, log);
     await replica.formats.raise();
-    replica.formats.require(formatWithHoles);
+    replica.formats.require(formatFor.holes);
     // Nobody knows in which partition producers have put the key.
     const others = logTable.partitionsOf(log).slice(1);
     checkRoom(replica, log, others.length + 1);

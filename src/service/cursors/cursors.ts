@@ -11,11 +11,11 @@ import type { CursorsPage, Listing } from "../../common/api/operations.js";
 import { present } from "../../common/assert.js";
 import type { Clock, Timer } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
+import { formatFor } from "../../common/formats.js";
 import type { CursorAnswer, CursorChange } from "../../machine/cursor-table.js";
 import { checkHolder, checkRange } from "../../common/api/queues.js";
 import { cursorError } from "../../replica/refusals.js";
 import type { Replica } from "../../replica/replica.js";
-import { formatWithQueues } from "../../storage/checkpoint/checkpoint.js";
 import type { CursorRow } from "../../storage/checkpoint/rows.js";
 import type { CursorDescription, CursorRequest, CursorsService } from "../api.js";
 import { leaderHint, noLeaderError, notApplied } from "../leader.js";
@@ -209,7 +209,7 @@ export class Cursors implements CursorsService {
     if (known === undefined && (reset ? row.offset === offset : row.offset >= offset)) return row;
     const { cursor } = row;
     if (reset) return this.#apply({ type: "set", cursor, offset, epoch });
-    if (from === undefined || this.#parts.replica.formats.applied >= formatWithQueues) {
+    if (from === undefined || this.#parts.replica.formats.applied >= formatFor.cursorTerms) {
       return this.#apply({ type: "move", cursor, offset, epoch, from });
     }
     // Older members would ignore `from`, so the leader checks it alone.
@@ -257,7 +257,7 @@ export class Cursors implements CursorsService {
         if (row.holder === "" && line[0] === place) {
           const claim = { type: "claim", cursor, holder, epoch: row.epoch } as const;
           // Older members wouldn't store the lease.
-          const isStored = replica.formats.applied >= formatWithQueues;
+          const isStored = replica.formats.applied >= formatFor.cursorTerms;
           const claimed = await this.#tryApply(isStored ? { ...claim, leaseMs } : claim);
           if (claimed.fault === undefined) {
             const held = present(claimed.row, "a claimed cursor exists");

@@ -7,10 +7,10 @@
  */
 import { present } from "../../common/assert.js";
 import type { Clock } from "../../common/clock.js";
+import { formatFor } from "../../common/formats.js";
 import { isUnused } from "../../machine/cursor-table.js";
 import type { Commit, CommitFault, CursorChange } from "../../machine/cursor-table.js";
 import type { Replica } from "../../replica/replica.js";
-import { formatWithGroups, formatWithQueues } from "../../storage/checkpoint/checkpoint.js";
 import type { CursorRow } from "../../storage/checkpoint/rows.js";
 import { noLeaderError } from "../leader.js";
 import type { ReplicatedLogs } from "../logs/replicated-logs.js";
@@ -98,7 +98,7 @@ export class GroupOffsets {
     if (!replica.isLeader) throw noLeaderError(replica);
     await logs.catchUp();
     await replica.formats.raise();
-    replica.formats.require(formatWithQueues);
+    replica.formats.require(formatFor.topics);
     const faultOf = ({ log, note }: GroupOffset): OffsetFault | undefined => {
       if (Buffer.byteLength(note) > noteBytesMax) return "note-too-large";
       return replica.logTable.find(log) === undefined ? "unknown" : undefined;
@@ -188,7 +188,7 @@ export class GroupOffsets {
     const kept = rows.filter(({ name }) => names.has(name));
     const keeps = kept.map(({ cursor }): CursorChange => ({ type: "keep", cursor }));
     // An older format can't tell a group that was idle from a cluster that was stopped.
-    if (rows.length === 0 || replica.formats.applied < formatWithGroups) return this.#change(keeps);
+    if (rows.length === 0 || replica.formats.applied < formatFor.groups) return this.#change(keeps);
     const nowMs = replica.nowMs();
     await this.#change([{ type: "look", nowMs, gapMsMax: missedLooksMax * lookMs }, ...keeps]);
     const beforeMs = nowMs - unusedMs;

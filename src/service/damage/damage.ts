@@ -4,10 +4,10 @@
  *
  * One search runs at a time, because it holds whole segments in memory.
  */
-import { formatWithLosses } from "../../common/api/damage.js";
 import type { AcceptDamageRequest, DamageReport } from "../../common/api/damage.js";
 import type { Timer } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
+import { formatFor } from "../../common/formats.js";
 import { RateLimit } from "../../replica/rate-limit.js";
 import { noLeaderError, notApplied } from "../leader.js";
 import type { ReplicatedLogs } from "../logs/replicated-logs.js";
@@ -57,7 +57,7 @@ export class Damage {
     const { id: log } = await logs.find(request.log).catch(notApplied);
     if (!dryRun && request.run === undefined) {
       await replica.formats.raise();
-      replica.formats.require(formatWithLosses);
+      replica.formats.require(formatFor.losses);
     }
     const run =
       request.run === undefined ? this.#start({ log, dryRun, force }) : this.#runs.get(request.run);

@@ -9,18 +9,14 @@ import { unlessAborted } from "../../common/abort.js";
 import { assert, present } from "../../common/assert.js";
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
+import { formatFor } from "../../common/formats.js";
 import type { Random } from "../../common/random.js";
 import type { Replica } from "../../replica/replica.js";
 import type { SnapshotSending } from "../../replica/snapshot/snapshot-sending.js";
 import { BackupWriter, backupHeaderBytes } from "../../storage/backup-file.js";
 import type { BackupReader, BackupSink } from "../../storage/backup-file.js";
 import { checkpointTexts, decodeCheckpoint } from "../../storage/checkpoint/checkpoint-text.js";
-import {
-  allSegments,
-  formatOf,
-  formatVersionMax,
-  formatWithGroups,
-} from "../../storage/checkpoint/checkpoint.js";
+import { allSegments, formatOf, formatVersionMax } from "../../storage/checkpoint/checkpoint.js";
 import type { Checkpoint } from "../../storage/checkpoint/checkpoint.js";
 import type { QueueRow } from "../../storage/checkpoint/rows.js";
 import { generationOf } from "../../storage/commit-log/segment.js";
@@ -127,7 +123,7 @@ function tooFull(): ProglogError {
 function inFormat(formatMax: number, checkpoint: Checkpoint): Checkpoint {
   if (formatOf(checkpoint) <= formatMax) return checkpoint;
   // Format 5 has the same rows as format 4.
-  if (formatMax === formatWithGroups) return { ...checkpoint, format: formatMax };
+  if (formatMax === formatFor.statedFormat) return { ...checkpoint, format: formatMax };
   return inFormat3(checkpoint);
 }
 

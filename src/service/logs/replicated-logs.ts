@@ -6,9 +6,9 @@
  * a log already has the wanted settings. Then it first confirms that it still leads.
  */
 import { newerSettings, topicOf } from "../../common/api/log-description.js";
-import { formatWithHoles } from "../../common/api/removal.js";
 import { ProglogError } from "../../common/errors.js";
 import type { Outcome } from "../../common/errors.js";
+import { formatFor } from "../../common/formats.js";
 import { defaultLogName } from "../../machine/log-table.js";
 import type { Retention, TopicFields } from "../../machine/log-table.js";
 import { unknownLog } from "../../replica/refusals.js";
@@ -171,7 +171,7 @@ export class ReplicatedLogs implements LogsService, LogChanges {
     if (isFull || ifNew || this.#has(name, settings)) await this.confirmLead();
     if (!this.#has(name, settings)) await replica.formats.raise();
     const isNewer = newerSettings.some((setting) => settings[setting] !== undefined);
-    if (isNewer && !this.#has(name, settings)) replica.formats.require(formatWithHoles);
+    if (isNewer && !this.#has(name, settings)) replica.formats.require(formatFor.holes);
     const isNew = this.describe(name) === undefined && (await this.create(name, settings));
     const log = this.describe(name);
     if (log === undefined) {

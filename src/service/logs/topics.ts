@@ -16,9 +16,9 @@ import {
 import type { LogSettings } from "../../common/api/log-description.js";
 import type { In } from "../../common/api/operations.js";
 import { checkRange } from "../../common/api/queues.js";
-import { formatWithHoles } from "../../common/api/removal.js";
 import type { TopicDescription, TopicsPage } from "../../common/api/topics.js";
 import { ProglogError } from "../../common/errors.js";
+import { formatFor } from "../../common/formats.js";
 import { defaultLogName } from "../../machine/log-table.js";
 import { unknownLog } from "../../replica/refusals.js";
 import type { Replica } from "../../replica/replica.js";
@@ -59,8 +59,6 @@ interface Trial {
   readonly isTrial?: boolean | undefined;
 }
 
-/** The first disk format with topics, and with everything else that Kafka's clients store. */
-const formatWithTopics = 3;
 /** The most bytes of all settings of a topic, as JSON. */
 export const configBytesMax = 4096;
 /** Keeps a topic's id apart from the ids that Kafka reserves, which start with zeros. */
@@ -194,7 +192,7 @@ export class Topics {
 
   /** True if the cluster can store what Kafka's clients send. */
   get isReady(): boolean {
-    return this.#replica.formats.applied >= formatWithTopics;
+    return this.#replica.formats.applied >= formatFor.topics;
   }
 
   /** Raises the disk format. @throws ProglogError `unsafe-change` if a member may be too old. */
@@ -206,7 +204,7 @@ export class Topics {
 
   async #raise(): Promise<void> {
     await this.#replica.formats.raise();
-    this.#replica.formats.require(formatWithTopics);
+    this.#replica.formats.require(formatFor.topics);
   }
 
   async #lead(): Promise<void> {
@@ -279,7 +277,7 @@ export class Topics {
   /** The settings that the cluster's disk format has. */
   #storable(settings: Omit<TopicSettings, "config">): LogSettings {
     const { retentionBytes, retentionMs } = settings;
-    const hasNewer = this.#replica.formats.applied >= formatWithHoles;
+    const hasNewer = this.#replica.formats.applied >= formatFor.holes;
     return { retentionBytes, retentionMs, ...(hasNewer && newerOf(settings)) };
   }
 

@@ -7,14 +7,9 @@
  * Asserted in `#load`.
  */
 import { delayHeaders } from "../../common/api/queues.js";
-import {
-  erasedHeader,
-  formatWithHoles,
-  isErasure,
-  isStub,
-  removedHeader,
-} from "../../common/api/removal.js";
+import { erasedHeader, isErasure, isStub, removedHeader } from "../../common/api/removal.js";
 import { assert, present } from "../../common/assert.js";
+import { formatFor } from "../../common/formats.js";
 import type { RecordBatch } from "../../common/record.js";
 import { cutOut, decodeBatch, eachKeyPlace, isHole } from "../../common/record.js";
 import type { Replica } from "../../replica/replica.js";
@@ -158,7 +153,7 @@ export class JobIndex {
     const mayBeTimed =
       records.includes("proglog-") && headerNames.some((name) => records.includes(name));
     const nowMs = mayBeTimed ? this.#replica.nowMs() : 0;
-    const knowsRemovals = this.#replica.formats.applied >= formatWithHoles;
+    const knowsRemovals = this.#replica.formats.applied >= formatFor.holes;
     for (const record of mayBeTimed ? decodeBatch(batch) : []) {
       const isPassed = knowsRemovals && (isErasure(record) || isStub(record));
       const job = isPassed ? noJobAt(record.offset) : jobOf(record, nowMs);

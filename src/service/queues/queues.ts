@@ -11,11 +11,11 @@ import type * as api from "../../common/api/queues.js";
 import { checkRange, newerQueueDefaults, queueDefaults } from "../../common/api/queues.js";
 import { assert } from "../../common/assert.js";
 import { ProglogError } from "../../common/errors.js";
+import { formatFor } from "../../common/formats.js";
 import type { JobStep, Queue } from "../../machine/queues/queue-table.js";
 import { queueCountMax } from "../../machine/queues/queue-table.js";
 import type { Logger } from "../../observability/logger.js";
 import { jobError, refusalError, stopping, unknownLog } from "../../replica/refusals.js";
-import { formatWithGroups } from "../../storage/checkpoint/checkpoint.js";
 import { noLeaderError, notApplied } from "../leader.js";
 import type { ReplicatedLogs } from "../logs/replicated-logs.js";
 import { checkName } from "../logs/replicated-logs.js";
@@ -371,7 +371,7 @@ export class Queues {
   async #requireFormat4(): Promise<void> {
     const { formats } = this.#parts.replica;
     await formats.raise();
-    formats.require(formatWithGroups);
+    formats.require(formatFor.newerQueues);
   }
 
   /** The settings to store. @throws ProglogError if the log or the cluster can't keep them. */
@@ -385,7 +385,7 @@ export class Queues {
     if (given.only === "newest") requireKeys(replica, log);
     if (all.some(([name, value]) => value !== (defaultOf(name) ?? value)))
       await this.#requireFormat4();
-    if (replica.formats.applied >= formatWithGroups) return given;
+    if (replica.formats.applied >= formatFor.newerQueues) return given;
     return Object.fromEntries(all.filter(([name]) => defaultOf(name) === undefined));
   }
 

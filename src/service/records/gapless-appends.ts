@@ -13,6 +13,7 @@
  * be compared count as other records, so they may be stored twice, but are never lost.
  */
 import { ProglogError } from "../../common/errors.js";
+import { formatFor } from "../../common/formats.js";
 import type { Lane } from "../../common/work-budget.js";
 import { isRemoved } from "../../common/older-records.js";
 import { cutOut } from "../../common/record.js";
@@ -23,7 +24,6 @@ import type { ProducerSequence, Remembered } from "../../machine/producers.js";
 import type { Span } from "../../observability/tracing.js";
 import type { Appended } from "../../replica/proposals.js";
 import type { Replica } from "../../replica/replica.js";
-import { formatWithGroups } from "../../storage/checkpoint/checkpoint.js";
 import { isTrimmedError } from "../../storage/commit-log/trimmed.js";
 import type { LogService } from "../api.js";
 import { proposeVoid } from "./outcome.js";
@@ -113,7 +113,7 @@ export class GaplessAppends {
       held.push(first);
       rest = first.count < rest.count ? partOf(rest, first.count, rest.count) : undefined;
     }
-    if (rest === undefined || formats.applied < formatWithGroups) return { held, rest };
+    if (rest === undefined || formats.applied < formatFor.producerDigests) return { held, rest };
     const producer = { ...rest.producer, digest: await this.#digestOf(rest) };
     return { held, rest: { ...rest, producer } };
   }

@@ -5,8 +5,8 @@
  * Invariant: a leader confirms that it still leads before it refuses an append without an entry.
  */
 import { ProglogError } from "../../common/errors.js";
+import { formatFor } from "../../common/formats.js";
 import { withoutErasures } from "../../common/holes.js";
-import { formatWithDetails } from "../../common/older-records.js";
 import { countRecords } from "../../common/record.js";
 import type { Append } from "../../machine/command.js";
 import type { CursorStep } from "../../machine/cursor-table.js";
@@ -65,7 +65,7 @@ export class LogAppends {
     if (!this.#replica.isLeader) {
       return this.#produceElsewhere({ ...request, log, logName: this.#log.meantName }, options);
     }
-    if (request.hasDetails === true) this.#replica.formats.require(formatWithDetails);
+    if (request.hasDetails === true) this.#replica.formats.require(formatFor.details);
     const { records, producer, cursor: move, ifUnchanged } = request;
     const timeoutMs = this.#timeoutMs(request);
     const startMs = this.#parts.clock.now();
@@ -128,7 +128,7 @@ export class LogAppends {
   /** An import can bring details to a cluster that no Kafka client has used. */
   #needsNewerFormat({ hasDetails }: AppendRequest): boolean {
     const { formats, isLeader } = this.#replica;
-    return hasDetails === true && isLeader && formats.applied < formatWithDetails;
+    return hasDetails === true && isLeader && formats.applied < formatFor.details;
   }
 
   /** The answer to an append that isn't new, as far as the applied entries show. */

@@ -6,11 +6,11 @@ import { checkRange } from "../../common/api/queues.js";
 import type * as api from "../../common/api/schedules.js";
 import { scheduledAtHeader } from "../../common/api/schedules.js";
 import { ProglogError } from "../../common/errors.js";
+import { formatFor } from "../../common/formats.js";
 import { decodeRecord, encodeRecords, recordBytes } from "../../common/record.js";
 import { parseJson } from "../../common/text/parse-json.js";
 import { isSame, scheduleBytesMax, scheduleCountMax } from "../../machine/schedule-table.js";
 import { unknownLog } from "../../replica/refusals.js";
-import { formatWithUniqueSchedules } from "../../storage/checkpoint/checkpoint.js";
 import type { ScheduleRow } from "../../storage/checkpoint/rows.js";
 import { leaderHint, noLeaderError, notApplied } from "../leader.js";
 import type { ReplicatedLogs } from "../logs/replicated-logs.js";
@@ -133,7 +133,7 @@ export class Schedules {
   async #beforeChange(): Promise<void> {
     const { replica } = this.#parts;
     await replica.formats.raise();
-    if (replica.schedules.needsRepair) replica.formats.require(formatWithUniqueSchedules);
+    if (replica.schedules.needsRepair) replica.formats.require(formatFor.uniqueSchedules);
   }
 
   /** Confirms that this node leads, and finds the log. @throws ProglogError */

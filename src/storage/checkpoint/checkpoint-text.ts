@@ -7,10 +7,11 @@
  * going on with its old rules. Before format 3, the first line has everything. From format 4 on,
  * the first line names its format, and has `rows` instead of `rowCount`, so 0.3.0 refuses it too.
  */
+import { formatFor } from "../../common/formats.js";
 import { parseInSteps, stringifyInSteps } from "../../common/json-steps.js";
 import { parseJson } from "../../common/text/parse-json.js";
 import type { SegmentRef } from "../commit-log/segment.js";
-import { formatVersionMax, formatWithGroups, fromStored, storedRef } from "./checkpoint.js";
+import { formatVersionMax, fromStored, storedRef } from "./checkpoint.js";
 import type { Checkpoint, Floors, NamedLogs, StoredCheckpoint } from "./checkpoint.js";
 import { isCount, isText, noRows, rowCodecs } from "./rows.js";
 import type { ProducerRow } from "./rows.js";
@@ -158,12 +159,12 @@ function check(isRight: boolean): asserts isRight {
 }
 
 function isHead(head: Head): boolean {
-  const { floors, named, wipes, bucket, startOffset = 0, format = formatWithGroups } = head;
+  const { floors, named, wipes, bucket, startOffset = 0, format = formatFor.statedFormat } = head;
   const indexes = [head.appliedIndex, head.appliedTerm, head.configurationIndex];
   return (
     [...indexes, startOffset, head.endOffset, head.timestampMs, head.segmentBytes].every(isCount) &&
     [head.configuration, head.clusterId].every(isText) &&
-    format >= formatWithGroups &&
+    format >= formatFor.statedFormat &&
     format <= formatVersionMax &&
     head.segments.every(isRef) &&
     (!wipes || [wipes.index, wipes.doneIndex, wipes.wantedMs ?? 0].every(isCount)) &&

@@ -5,22 +5,13 @@
  * be replayed. Losing the newest checkpoint is harmless if the Raft log reaches back to the
  * previous checkpoint. The node checks this when it starts.
  */
+import { formatFor } from "../../common/formats.js";
 import type { SegmentRef } from "../commit-log/segment.js";
 import { noRows } from "./rows.js";
 import type { Rows } from "./rows.js";
 
 /** The newest disk format that this release knows. */
 export const formatVersionMax = 5;
-/** The first disk format that has named logs and cursors. */
-export const formatWithLogs = 2;
-/** The disk format of release 0.3.0: queues, topics, offsets of groups, and `Floors`. */
-export const formatWithQueues = 3;
-/** The disk format of release 0.4.0. docs/reference/formats.md lists what it adds. */
-export const formatWithGroups = 4;
-/** The disk format of release 0.5.0, in which no schedule gets the number of another one. */
-export const formatWithUniqueSchedules = 5;
-/** The first disk format that has `BucketNotes`. */
-export const formatWithBucketNotes = 5;
 
 /** A named log's description. Never changed in place. */
 export interface LogRow {
@@ -229,8 +220,8 @@ export interface Checkpoint extends Rows {
 /** The disk format that a node must know to go on from this state. */
 export function formatOf(state: Pick<Checkpoint, "named" | "floors" | "format">): number {
   const { named, floors, format } = state;
-  if (floors !== undefined) return format ?? formatWithQueues;
-  return named === undefined ? 1 : formatWithLogs;
+  if (floors !== undefined) return format ?? formatFor.floors;
+  return named === undefined ? 1 : formatFor.logs;
 }
 
 /** The segments of all logs. */

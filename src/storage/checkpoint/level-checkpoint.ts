@@ -22,19 +22,12 @@ import { crc32 } from "node:zlib";
 import { Level } from "level";
 
 import type { Clock } from "../../common/clock.js";
+import { formatFor } from "../../common/formats.js";
 import { parseJson } from "../../common/text/parse-json.js";
 import type { SegmentRef } from "../commit-log/segment.js";
 import { DamageError, NewerFormatError } from "../damage.js";
 import { levelError } from "../disk/node-disk.js";
-import {
-  allSegments,
-  formatOf,
-  formatVersionMax,
-  formatWithGroups,
-  formatWithQueues,
-  fromStored,
-  storedRef,
-} from "./checkpoint.js";
+import { allSegments, formatOf, formatVersionMax, fromStored, storedRef } from "./checkpoint.js";
 import type {
   Checkpoint,
   CheckpointStore,
@@ -145,7 +138,7 @@ export class LevelCheckpointStore implements CheckpointStore {
 
   #checkpointOf(meta: Meta): Checkpoint {
     const { format, segmentCount: _1, producerCount: _2, rowCount: _3, named, ...rest } = meta;
-    const fields = format >= formatWithGroups ? { ...rest, format } : rest;
+    const fields = format >= formatFor.statedFormat ? { ...rest, format } : rest;
     const rows = { ...noRows };
     for (const [name, { prefix }] of rowCodecs)
       Object.assign(rows, { [name]: this.#valuesOf(prefix) });
@@ -260,7 +253,7 @@ function metaOf(checkpoint: Checkpoint): Meta {
     ...(named !== undefined && { named: { ...counters, ...counts } }),
     segmentCount: allSegments(checkpoint).length,
     producerCount: checkpoint.producers.length,
-    ...(format >= formatWithQueues && { rowCount }),
+    ...(format >= formatFor.floors && { rowCount }),
   } as Meta;
 }
 

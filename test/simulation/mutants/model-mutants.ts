@@ -75,7 +75,7 @@ export const modelMutants: readonly Mutant[] = [
     rule: "R-L1",
     why: "after a restart with one node down, nobody can create a log or a cursor",
     file: "src/replica/formats.ts",
-    find: "if ((format === formatWithLogs ? this.needed : this.applied) >= format) return;",
+    find: "if ((format === formatFor.logs ? this.needed : this.applied) >= format) return;",
     replace: "",
   },
   {

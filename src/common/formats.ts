@@ -1,0 +1,52 @@
+/**
+ * Which disk format each feature needs. docs/reference/formats.md describes the formats.
+ *
+ * Never change the number of a released feature: members of all releases must agree on it.
+ */
+
+/** The first disk format that has each feature. */
+export const formatFor = {
+  // Release 0.2.0
+  logs: 2,
+  cursors: 2,
+
+  // Release 0.3.0
+  queues: 3,
+  /** Topics, and the offsets of Kafka's groups. */
+  topics: 3,
+  /** What a record of Kafka's clients can have besides its key, value and headers. */
+  details: 3,
+  /** A checkpoint has `Floors`, and counts its rows. */
+  floors: 3,
+  /** An entry raises the format. */
+  formatEntries: 3,
+  /** A claim stores its lease, and a move says where it starts. */
+  cursorTerms: 3,
+  /** Clients have a table of producers of their own, and `since` refers to it. */
+  separateProducers: 3,
+  /** Backups that start with a description. */
+  describedBackups: 3,
+
+  // Release 0.4.0
+  /** The members of Kafka's groups, and how long a group has been idle. */
+  groups: 4,
+  schedules: 4,
+  /** Records can be removed, by compaction or erasure. */
+  holes: 4,
+  wipes: 4,
+  bucket: 4,
+  compression: 4,
+  /** The settings and changes of queues that release 0.3.0 doesn't have. */
+  newerQueues: 4,
+  /** The table of producers has the digests of appends. */
+  producerDigests: 4,
+  /** A checkpoint says which format it has. */
+  statedFormat: 4,
+
+  // Release 0.5.0
+  /** No schedule gets the number of another one. */
+  uniqueSchedules: 5,
+  bucketNotes: 5,
+  /** A rewrite can give up records that it can't read. */
+  losses: 5,
+} as const;
