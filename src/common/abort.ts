@@ -1,7 +1,101 @@
 /**
- * Waits that end when a signal aborts. The work that is waited for goes on, unless it has the
- * signal too.
+ * Listens to abort signals, combines them, and ends waits at a signal or a deadline. The work that
+ * is waited for goes on, unless it has the signal too.
+ *
+ * Programs often pass one signal to all their calls, and Node.js warns of a leak if a signal has
+ * more than ten listeners. So all callers of `onAbort` share one listener.
  */
+import type { Clock } from "./clock.js";
+import { ProglogError } from "./errors.js";
+
+interface Watch {
+  readonly runs: Set<() => void>;
+  readonly listener: () => void;
+}
+
+const watches = new WeakMap<AbortSignal, Watch>();
+
+/**
+ * Checks the option `signal`. `null` means no signal, as for `fetch`.
+ *
+ * @throws ProglogError `invalid-request` for any other value that isn't a signal, such as an
+ *   `AbortController`.
+ */
+export function signalOf(given: unknown): AbortSignal | undefined {
+  if (given === undefined || given === null) return undefined;
+  const { aborted, addEventListener } = Object(given) as Partial<AbortSignal>;
+  const isSignal = typeof aborted === "boolean" && typeof addEventListener === "function";
+  if (isSignal) return given as AbortSignal;
+  throw new ProglogError("invalid-request", "Option signal must be an AbortSignal.");
+}
+
+/**
+ * Runs a function when a signal aborts. Does nothing if the signal has already aborted.
+ *
+ * @param run Must not throw, and must not be registered for this signal yet.
+ * @returns A function that unregisters `run`.
+ */
+export function onAbort(signal: AbortSignal, run: () => void): () => void {
+  const { runs, listener } = watches.get(signal) ?? watch(signal);
+  if (runs.size === 0) signal.addEventListener("abort", listener, { once: true });
+  runs.add(run);
+  return () => {
+    runs.delete(run);
+    if (runs.size === 0) signal.removeEventListener("abort", listener);
+  };
+}
+
+function watch(signal: AbortSignal): Watch {
+  const runs = new Set<() => void>();
+  const listener = (): void => {
+    // One of these functions may unregister another, which then doesn't run.
+    for (const run of runs) {
+      runs.delete(run);
+      run();
+    }
+  };
+  const made = { runs, listener };
+  watches.set(signal, made);
+  return made;
+}
+
+/**
+ * Aborts a controller when the first of some signals does, or has, with the same reason.
+ *
+ * @returns A function that stops listening to the signals.
+ */
+export function forwardAbort(sources: readonly AbortSignal[], to: AbortController): () => void {
+  const abort = (): void => to.abort(sources.find(({ aborted }) => aborted)?.reason);
+  const forgets = sources.map((source) => onAbort(source, abort));
+  if (sources.some(({ aborted }) => aborted)) abort();
+  return () => {
+    for (const forget of forgets) forget();
+  };
+}
+
+export interface LinkedAbort {
+  /** Aborts when the first of its sources does, with the same reason. */
+  readonly signal: AbortSignal;
+  /** Aborts the signal and stops listening to the sources. */
+  end(): void;
+}
+
+/**
+ * Combines several signals into one, without leaving listeners on them afterwards. Some platforms
+ * that the HTTP client runs on don't have `AbortSignal.any` yet.
+ *
+ * @throws ProglogError `invalid-request` if one of the arguments isn't a signal.
+ */
+export function linkedAbort(...given: readonly (AbortSignal | undefined)[]): LinkedAbort {
+  const sources = given.map(signalOf).filter((source) => source !== undefined);
+  const controller = new AbortController();
+  const forget = forwardAbort(sources, controller);
+  const end = (): void => {
+    forget();
+    controller.abort();
+  };
+  return { signal: controller.signal, end };
+}
 
 /** Waits for a promise, or rejects with the signal's reason if the signal aborts first. */
 export async function unlessAborted<T>(promise: Promise<T>, signal: AbortSignal): Promise<T> {
@@ -11,4 +105,31 @@ export async function unlessAborted<T>(promise: Promise<T>, signal: AbortSignal)
     signal.addEventListener("abort", abort, { once: true });
     promise.then(resolve, reject).finally(() => signal.removeEventListener("abort", abort));
   });
+}
+
+interface TimeLimit {
+  readonly clock: Pick<Clock, "setTimer">;
+  readonly timeoutMs: number;
+  readonly timeoutError: () => Error;
+  readonly signal?: AbortSignal | undefined;
+}
+
+/**
+ * Runs work with a signal that aborts after a time, or when the given signal does. It then rejects
+ * at once, even if the work doesn't.
+ */
+export async function withTimeout<T>(
+  { clock, timeoutMs, timeoutError, signal }: TimeLimit,
+  work: (signal: AbortSignal) => Promise<T>,
+): Promise<T> {
+  signal?.throwIfAborted();
+  const limit = new AbortController();
+  const timer = clock.setTimer(timeoutMs, () => limit.abort(timeoutError()));
+  const forget = forwardAbort(signal ? [signal] : [], limit);
+  try {
+    return await unlessAborted(work(limit.signal), limit.signal);
+  } finally {
+    timer.cancel();
+    forget();
+  }
 }

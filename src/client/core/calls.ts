@@ -7,13 +7,13 @@
  * Invariant: every call ends, at the latest when its deadline passes, its signal aborts, or the
  * client closes.
  */
+import { forwardAbort, signalOf } from "../../common/abort.js";
 import { operations, subjectOf, waitMsOf } from "../../common/api/operations.js";
 import type { In, Name, Out } from "../../common/api/operations.js";
 import type { Clock } from "../../common/clock.js";
 import { ConcurrencyLimit } from "../../common/concurrency-limit.js";
 import type { Random } from "../../common/random.js";
 import { closedError } from "./errors.js";
-import { onAbort, signalOf } from "./on-abort.js";
 import type { Hold } from "./open-calls.js";
 import { refuseUnknownOptions } from "./options/known-options.js";
 import { checkTimeout } from "./options/read-options.js";
@@ -119,14 +119,13 @@ export class Calls {
     const signals = given.map(signalOf).filter((signal) => signal !== undefined);
     for (const signal of signals) signal.throwIfAborted();
     const controller = new AbortController();
-    const abort = (): void => controller.abort(signals.find(({ aborted }) => aborted)?.reason);
-    const forgets = signals.map((signal) => onAbort(signal, abort));
+    const forget = forwardAbort(signals, controller);
     this.#controllers.add(controller);
     this.parts.hold?.take();
     return {
       signal: controller.signal,
       end: () => {
-        for (const forget of forgets) forget();
+        forget();
         if (this.#controllers.delete(controller)) this.parts.hold?.give();
       },
     };

@@ -10,11 +10,10 @@
  * Invariants: only a vote changes the id. A node counts once, however many addresses it has. After
  * a clear vote, nothing is asked until another id shows up. No timer runs between votes.
  */
+import { linkedAbort, unlessAborted } from "../../common/abort.js";
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import { withoutUrlSecrets } from "../../common/text/secret-text.js";
-import { linkedAbort } from "./linked-abort.js";
-import { unlessAborted } from "./open-calls.js";
 import type { Deadline } from "./retries.js";
 
 /** A server's answer. */

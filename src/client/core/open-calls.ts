@@ -1,5 +1,5 @@
 /**
- * Keeps the process alive while a call is under way, and ends waits at a signal.
+ * Keeps the process alive while a call is under way.
  *
  * The clock's timers don't keep the process alive, and while no node can be reached there is no
  * socket either. Without `Hold`, a program that awaits a retry would simply exit.
@@ -32,14 +32,4 @@ export class Hold {
     this.#port?.close();
     this.#port = undefined;
   }
-}
-
-/** Waits for a promise, or rejects with the signal's reason if the signal aborts first. */
-export async function unlessAborted<T>(promise: Promise<T>, signal: AbortSignal): Promise<T> {
-  signal.throwIfAborted();
-  return new Promise<T>((resolve, reject) => {
-    const abort = (): void => reject(signal.reason as Error);
-    signal.addEventListener("abort", abort, { once: true });
-    promise.then(resolve, reject).finally(() => signal.removeEventListener("abort", abort));
-  });
 }

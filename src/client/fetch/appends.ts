@@ -8,6 +8,7 @@
  * Invariants: a request that may have been applied is sent again with the same records, sequence
  * and `since`. A call that ended with `not_applied` is never sent afterwards.
  */
+import { onAbort, signalOf, unlessAborted } from "../../common/abort.js";
 import type { KeyCondition } from "../../common/api/keys.js";
 import type { Clock, Timer } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
@@ -18,8 +19,6 @@ import type { SharedBuffer } from "../core/shared-buffer.js";
 import { closedError, invalid, notApplied } from "../core/errors.js";
 import { mayBeMetAgain, ruleOut } from "../core/keys/late-tries.js";
 import type { LogLookup } from "../core/log-lookup.js";
-import { onAbort, signalOf } from "../core/on-abort.js";
-import { unlessAborted } from "../core/open-calls.js";
 import { checkTerms } from "../core/options/append-options.js";
 import type { AfterStep, AppendTerms } from "../core/options/append-options.js";
 import { conditionsOf } from "../core/options/key-options.js";

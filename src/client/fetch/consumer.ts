@@ -19,6 +19,7 @@
  * Nothing from a new stream is yielded before the reader has checked that the log is still the same
  * (bookmark.ts).
  */
+import { linkedAbort } from "../../common/abort.js";
 import { sleep } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import { backoffMs } from "../../common/random.js";
@@ -27,7 +28,6 @@ import type { ReadMark } from "../core/loops/bookmark.js";
 import type { CursorLoop } from "../core/cursors/cursor-loop.js";
 import { trimmedTo } from "../core/errors.js";
 import { isThereAfter, RecordFinder } from "../core/find-record.js";
-import { linkedAbort } from "../core/linked-abort.js";
 import type { Range } from "../core/log-base.js";
 import type { LogLookup } from "../core/log-lookup.js";
 import { startMaxOf } from "../core/options/read-options.js";

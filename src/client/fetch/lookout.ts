@@ -10,9 +10,9 @@
  * Invariants: requests to the same server share the questions, so a busy server gets few more. The
  * questions end with the last request that waits for them.
  */
+import { linkedAbort } from "../../common/abort.js";
 import { sleep } from "../../common/clock.js";
 import type { Clock } from "../../common/clock.js";
-import { linkedAbort } from "../core/linked-abort.js";
 
 export interface LookoutParts {
   readonly clock: Clock;

@@ -4,12 +4,12 @@
  * All calls of a client use the same current server. A call that fails must report which server it
  * used. So if two calls fail at the same server, the client moves on by one server, not by two.
  */
+import { linkedAbort } from "../../common/abort.js";
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import { parseJson } from "../../common/text/parse-json.js";
 import { traceHeaders } from "../../common/traceparent.js";
 import type { TraceSource } from "../core/active-trace.js";
-import { linkedAbort } from "../core/linked-abort.js";
 import { silent } from "./errors.js";
 import { Lookout } from "./lookout.js";
 import { OneCluster } from "./one-cluster.js";

@@ -8,11 +8,11 @@
  * Invariants: after `cancel()`, the request is aborted and the body released. A body that ends in
  * the middle of a line, or isn't NDJSON, counts as a failure, not as the end of the log.
  */
+import { linkedAbort } from "../../common/abort.js";
+import type { LinkedAbort } from "../../common/abort.js";
 import type { Clock } from "../../common/clock.js";
 import { traceHeaders } from "../../common/traceparent.js";
 import { hasCode } from "../core/errors.js";
-import { linkedAbort } from "../core/linked-abort.js";
-import type { LinkedAbort } from "../core/linked-abort.js";
 import { notOfNode, silent } from "./errors.js";
 import type { HttpServers } from "./servers.js";
 

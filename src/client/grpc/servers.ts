@@ -10,6 +10,7 @@
  * the same cluster. A node that failed is avoided for a limited time, and used anyway if all others
  * failed too.
  */
+import { linkedAbort, unlessAborted } from "../../common/abort.js";
 import type { ClusterStatus } from "../../common/api/cluster-status.js";
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
@@ -21,8 +22,6 @@ import { isRefusal, strangerIn } from "../../wire/call-errors.js";
 import type { ServerInfo } from "../core/cluster-admin.js";
 import { ClusterChoice } from "../core/cluster-choice.js";
 import type { Ballot } from "../core/cluster-choice.js";
-import { linkedAbort } from "../core/linked-abort.js";
-import { unlessAborted } from "../core/open-calls.js";
 import type { Deadline } from "../core/retries.js";
 import type { ClientChannels } from "./node-calls.js";
 

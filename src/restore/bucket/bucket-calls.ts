@@ -8,7 +8,7 @@
  * A refusal, a busy store or a timeout usually says nothing about the object. It's withheld only if
  * the retries are used up, and even one byte of it keeps failing between reads of other objects.
  */
-import { unlessAborted } from "../../common/abort.js";
+import { linkedAbort, withTimeout } from "../../common/abort.js";
 import { sleep } from "../../common/clock.js";
 import type { Clock } from "../../common/clock.js";
 import { backoffMs } from "../../common/random.js";
@@ -79,11 +79,6 @@ export function asDamage(error: unknown): DamageError {
 /** The methods throw a BucketError or the signal's reason, and reads also throw a DamageError. */
 export class BucketCalls {
   readonly #parts: BucketCallsParts;
-  /** The tries under way. They share a listener, because a signal warns of more than ten. */
-  readonly #tries = new Set<AbortController>();
-  readonly #abort = (): void => {
-    for (const one of this.#tries) one.abort(this.#parts.signal?.reason);
-  };
   /** The objects that the store doesn't deliver, by key. */
   readonly #unreadable = new Map<string, DamageError>();
   /** The largest objects that listings have shown. */
@@ -257,8 +252,9 @@ export class BucketCalls {
   }
 
   async #pause(ms: number): Promise<void> {
-    const pause = new AbortController();
-    await this.#watched(pause, sleep(this.#parts.clock, ms, pause.signal));
+    // Many calls may pause at once, and linked signals share one listener.
+    const pause = linkedAbort(this.#parts.signal);
+    await sleep(this.#parts.clock, ms, pause.signal).finally(() => pause.end());
   }
 
   #patienceFor(error: BucketError): number {
@@ -269,29 +265,10 @@ export class BucketCalls {
   }
 
   async #try<T>(bytes: number, run: Try<T>, isStoppable: boolean): Promise<T> {
-    const end = new AbortController();
-    const timer = this.#parts.clock.setTimer(bucketLimits.requestMs + bytes / bytesPerMsMin, () => {
-      end.abort(new BusyStore(`The bucket ${this.address} doesn't answer.`));
-    });
-    try {
-      const running = unlessAborted(run(end.signal), end.signal);
-      return await (isStoppable ? this.#watched(end, running) : running);
-    } finally {
-      timer.cancel();
-    }
-  }
-
-  async #watched<T>(end: AbortController, running: Promise<T>): Promise<T> {
-    const { signal } = this.#parts;
-    signal?.addEventListener("abort", this.#abort);
-    this.#tries.add(end);
-    if (signal?.aborted === true) this.#abort();
-    try {
-      return await running;
-    } finally {
-      this.#tries.delete(end);
-      if (this.#tries.size === 0) signal?.removeEventListener("abort", this.#abort);
-    }
+    const { clock, signal } = this.#parts;
+    const timeoutMs = bucketLimits.requestMs + bytes / bytesPerMsMin;
+    const timeoutError = (): Error => new BusyStore(`The bucket ${this.address} doesn't answer.`);
+    return withTimeout({ clock, timeoutMs, timeoutError, ...(isStoppable && { signal }) }, run);
   }
 }
 

@@ -6,7 +6,7 @@
  * Asserted in `#keyOf`. Tested in `test/unit/service/bucket/bad-days-elsewhere.test.ts`: "a
  * restored cluster, whose terms start again, expires only what is its own".
  */
-import { unlessAborted } from "../../common/abort.js";
+import { withTimeout } from "../../common/abort.js";
 import { assert } from "../../common/assert.js";
 import type { Clock } from "../../common/clock.js";
 import type { Random } from "../../common/random.js";
@@ -218,18 +218,15 @@ export class BucketAccess {
     const { bucket, clock, limits } = this.#parts;
     const { action, purpose, bytes = 0, signal } = request;
     signal.throwIfAborted();
-    const [limit, startMs] = [new AbortController(), clock.now()];
+    const startMs = clock.now();
     const silence = (): BucketError => {
       const seconds = Math.round((clock.now() - startMs) / 1000);
       return new BucketError("unavailable", `The bucket didn't answer in ${seconds} s.`);
     };
-    const timer = clock.setTimer(Math.ceil(limits.requestMs + bytes / bytesPerMsMin), () => {
-      limit.abort(silence());
-    });
-    const abort = (): void => limit.abort(signal.reason);
-    signal.addEventListener("abort", abort, { once: true });
+    const timeoutMs = Math.ceil(limits.requestMs + bytes / bytesPerMsMin);
+    const limit = { clock, timeoutMs, timeoutError: silence, signal };
     try {
-      const result = await unlessAborted(call(bucket, limit.signal), limit.signal);
+      const result = await withTimeout(limit, async (end) => call(bucket, end));
       this.#succeeded(purpose ?? action);
       return result;
     } catch (error) {
@@ -239,9 +236,6 @@ export class BucketAccess {
         this.#failed(request, silence(), startMs);
       }
       throw error;
-    } finally {
-      timer.cancel();
-      signal.removeEventListener("abort", abort);
     }
   }
 

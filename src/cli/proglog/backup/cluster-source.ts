@@ -3,7 +3,7 @@
  *
  * A backup is the state of one node at one moment, so another node can't continue it.
  */
-import { unlessAborted } from "../../../client/core/open-calls.js";
+import { unlessAborted } from "../../../common/abort.js";
 import { ProglogError } from "../../../common/errors.js";
 import { ClusterServiceService } from "../../../gen/cluster/v1/cluster.js";
 import type { BackupResponse } from "../../../gen/cluster/v1/cluster.js";

@@ -5,6 +5,7 @@
  * Invariant: when `update` appends something, `decide` has seen exactly the earlier records of the
  * key. An erasure's tombstone, and the records before it, count as never written.
  */
+import { linkedAbort, unlessAborted } from "../../../common/abort.js";
 import { erasesKey } from "../../../common/api/removal.js";
 import { sleep } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
@@ -12,8 +13,6 @@ import { backoffMs } from "../../../common/random.js";
 import { restoreMsMin } from "../loops/bookmark.js";
 import type { Calls } from "../calls.js";
 import { beforeChange, hasCode, invalid, trimmedTo } from "../errors.js";
-import { linkedAbort } from "../linked-abort.js";
-import { unlessAborted } from "../open-calls.js";
 import type { AfterLoop, AfterStep } from "../options/append-options.js";
 import { checkKey } from "../options/key-options.js";
 import type { IfUnchanged, KeyOptions } from "../options/key-options.js";

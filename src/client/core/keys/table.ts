@@ -9,6 +9,7 @@
  * Invariants: a table never serves old records without a word. Once its loop has failed, reading
  * the table throws the loop's error. It never serves a state that is only partly loaded.
  */
+import { onAbort } from "../../../common/abort.js";
 import { Breaks, callSafely, Listeners, nextTurn, printError } from "../../../common/callbacks.js";
 import { sleep } from "../../../common/clock.js";
 import type { Clock } from "../../../common/clock.js";
@@ -19,7 +20,6 @@ import type { CallOptions } from "../calls.js";
 import { hasCode, invalid, isClosing, trimmedTo } from "../errors.js";
 import type { Removals } from "../log-lookup.js";
 import { refuseUnknownOptions } from "../options/known-options.js";
-import { onAbort } from "../on-abort.js";
 import { checkOffset } from "../options/read-options.js";
 import type { ConsumeOptions } from "../options/read-options.js";
 import type { Deadline } from "../retries.js";

@@ -12,6 +12,7 @@
  * Invariant: no handler starts after its lease's time. A job that can't start soon is forgotten,
  * so the next call gives it back, which costs no attempt.
  */
+import { onAbort, signalOf } from "../../../common/abort.js";
 import type { InQueue, JobRecord } from "../../../common/api/queues.js";
 import { checkHolder, checkRange } from "../../../common/api/queues.js";
 import { callSafely, nextTurn, printError } from "../../../common/callbacks.js";
@@ -20,7 +21,6 @@ import type { Clock, Timer } from "../../../common/clock.js";
 import type { Calls, OpenCall } from "../calls.js";
 import { hasCode, invalid } from "../errors.js";
 import { refuseUnknownOptions } from "../options/known-options.js";
-import { onAbort, signalOf } from "../on-abort.js";
 import { checkTimeout } from "../options/read-options.js";
 import type { Deadline } from "../retries.js";
 import { Attempts } from "./attempts.js";

@@ -14,6 +14,7 @@
  * Invariants: the batches cover the range exactly, without a gap or a repeat. Nothing from a new
  * stream is yielded before the reader has checked that the log is still the same (bookmark.ts).
  */
+import { linkedAbort, unlessAborted } from "../../../common/abort.js";
 import { endOffsetOf } from "../../../common/api/gapped-batch.js";
 import type { GappedBatch } from "../../../common/api/gapped-batch.js";
 import { resumed } from "../../../common/api/keys.js";
@@ -27,9 +28,7 @@ import { Bookmark, isReplaced, unseenError } from "../../core/loops/bookmark.js"
 import type { ReadMark } from "../../core/loops/bookmark.js";
 import { trimmedTo } from "../../core/errors.js";
 import { RecordFinder } from "../../core/find-record.js";
-import { linkedAbort } from "../../core/linked-abort.js";
 import type { Range } from "../../core/log-base.js";
-import { unlessAborted } from "../../core/open-calls.js";
 import { startMaxOf } from "../../core/options/read-options.js";
 import { BatchReader } from "./batch-reader.js";
 import { endOf } from "./log-reads.js";

@@ -11,6 +11,7 @@
  * again, the node still knows whether it was applied, unless it has forgotten the whole producer.
  * A random id starts with `~`, so that it never makes a node forget an id that a program chose.
  */
+import { onAbort, signalOf } from "../../../common/abort.js";
 import { textBytesOf, travelsAlone } from "../../../common/api/append-terms.js";
 import type { Clock } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
@@ -23,7 +24,6 @@ import { CursorRecord } from "../../core/cursors/cursor-record.js";
 import { invalid } from "../../core/errors.js";
 import { passBeforeAppend } from "../keys-check.js";
 import type { KeysCheck } from "../keys-check.js";
-import { onAbort, signalOf } from "../../core/on-abort.js";
 import type { Hold } from "../../core/open-calls.js";
 import { checkInteger, checkTerms, termNames } from "../../core/options/append-options.js";
 import type { AfterStep, AppendTerms } from "../../core/options/append-options.js";

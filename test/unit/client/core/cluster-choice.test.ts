@@ -2,8 +2,8 @@
 import { expect, test } from "vitest";
 
 import { ClusterChoice } from "../../../../src/client/core/cluster-choice.js";
-import { unlessAborted } from "../../../../src/client/core/open-calls.js";
 import { HttpClient } from "../../../../src/client/http.js";
+import { unlessAborted } from "../../../../src/common/abort.js";
 import { HandClock } from "../hand-clock.js";
 
 /** @param answers For each server: its cluster and node, such as `A1`, or how it abstains. */

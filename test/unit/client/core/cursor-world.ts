@@ -9,7 +9,8 @@ import { onTestFinished } from "vitest";
 
 import { PartedClient } from "../../../../src/client/client.js";
 import { HttpClient } from "../../../../src/client/http.js";
-import { Hold, unlessAborted } from "../../../../src/client/core/open-calls.js";
+import { Hold } from "../../../../src/client/core/open-calls.js";
+import { unlessAborted } from "../../../../src/common/abort.js";
 import { sleep } from "../../../../src/common/clock.js";
 import { ProglogError } from "../../../../src/common/errors.js";
 import type {

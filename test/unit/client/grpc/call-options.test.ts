@@ -4,13 +4,12 @@ import { getEventListeners } from "node:events";
 import { expect, test } from "vitest";
 
 import { traceSourceOf, tracesOfCalls } from "../../../../src/client/core/active-trace.js";
-import { linkedAbort } from "../../../../src/client/core/linked-abort.js";
-import { onAbort } from "../../../../src/client/core/on-abort.js";
 import {
   resolveClientOptions,
   resolveProducerLimits,
 } from "../../../../src/client/grpc/options.js";
 import { secretsFrom } from "../../../../src/client/grpc/secrets.js";
+import { linkedAbort, onAbort } from "../../../../src/common/abort.js";
 import { tracesMax } from "../../../../src/common/traceparent.js";
 import { HandClock } from "../hand-clock.js";
 
