@@ -23,8 +23,9 @@ import { linkedAbort } from "../../common/abort.js";
 import { sleep } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import { backoffMs } from "../../common/random.js";
-import { Bookmark, isReplaced, unseenError } from "../core/loops/bookmark.js";
+import { unseenError } from "../core/loops/bookmark.js";
 import type { ReadMark } from "../core/loops/bookmark.js";
+import { Resumption } from "../core/loops/resumption.js";
 import type { CursorLoop } from "../core/cursors/cursor-loop.js";
 import { trimmedTo } from "../core/errors.js";
 import { isThereAfter, RecordFinder } from "../core/find-record.js";
@@ -96,11 +97,7 @@ export class HttpConsumer {
   #start = 0;
   /** Before the first record, the reader may skip deleted records up to this offset. */
   #startMax = 0;
-  readonly #bookmark: Bookmark;
-  /** The offsets that the current stream searches again. Empty unless it follows a key. */
-  #again = { from: 0, to: 0 };
-  /** True after a reconnect, until the bookmark shows that the log hasn't been replaced. */
-  #isInDoubt = false;
+  readonly #resumption: Resumption;
   /** Number of streams that failed since the last record. */
   #failures = 0;
   /** How many of them had a gap. */
@@ -114,7 +111,7 @@ export class HttpConsumer {
   constructor(parts: HttpConsumerParts, range: Range) {
     this.#parts = parts;
     this.#range = range;
-    this.#bookmark = range.bookmark ?? new Bookmark();
+    this.#resumption = new Resumption(range);
     this.#openMs = range.limit.timeoutMs ?? parts.log.calls.parts.readTimeoutMs;
   }
 
@@ -123,7 +120,7 @@ export class HttpConsumer {
     const { from, consistency } = this.#range;
     const { start, end } = await placeOf(this.#parts, from, consistency, this.#range);
     this.#start = this.#next = start;
-    this.#bookmark.begin(start);
+    this.#resumption.bookmark.begin(start);
     this.#startMax = startMaxOf(this.#range, end);
     try {
       yield* this.#fromNext(loop);
@@ -171,7 +168,7 @@ export class HttpConsumer {
       try {
         better = yield* this.#from(stream, loop);
         if (better === undefined && !this.#range.follow) {
-          await this.#tryCheck(stream.server, signal);
+          await this.#resumption.tryCheck(this.#markReader(stream.server, signal));
           signal.throwIfAborted();
           if (consistency === this.#range.consistency) return;
           if (await this.#isAtEnd(stream.server)) return;
@@ -209,21 +206,23 @@ export class HttpConsumer {
       const taken = await this.#take(stream);
       if (taken.kind !== "records") return taken.kind === "behind" ? taken.better : undefined;
       const { records, next, mark, passed, gapEnd } = taken.lines;
-      // The first search found no match there.
-      const unseen = passed.find((offset) => offset >= this.#again.from && offset < this.#again.to);
+      const unseen = passed.find(
+        (from) => this.#resumption.unseenIn({ from, to: from + 1 }) === from,
+      );
       if (unseen !== undefined) throw await unseenError(unseen, this.#markReader(server, signal));
       const isNews = next > this.#next;
-      if (isNews && this.#isInDoubt) await this.#check(server, signal);
+      if (isNews && this.#resumption.isInDoubt)
+        await this.#resumption.check(this.#markReader(server, signal));
       if (isNews || gapEnd === undefined) {
         this.#failures = this.#gaps = this.#left = 0;
         limit.stop();
       }
-      if (mark !== undefined) this.#bookmark.note(mark);
+      if (mark !== undefined) this.#resumption.bookmark.note(mark);
       yield* this.#runs(records, loop);
       if (next > this.#next) yield (this.#next = next);
       if (gapEnd !== undefined) throw this.#gapError(gapEnd);
-      if (follow && isNews && this.#bookmark.isFarFrom(next)) {
-        this.#bookmark.fetch(next, this.#markReader(server, signal));
+      if (follow && isNews && this.#resumption.bookmark.isFarFrom(next)) {
+        this.#resumption.bookmark.fetch(next, this.#markReader(server, signal));
       }
     }
   }
@@ -237,9 +236,7 @@ export class HttpConsumer {
 
   /** Moves the reader's start to the start of the log, if that is later and skips nothing. */
   #startsLater(startOffset: number): boolean {
-    this.#bookmark.noteTrimmed(startOffset);
-    // Only records that the reader has passed are gone.
-    if (startOffset > this.#again.from && startOffset <= this.#next) return true;
+    if (this.#resumption.survivesTrim(startOffset, { next: this.#next })) return true;
     const isAllowed = this.#next === this.#start && startOffset <= this.#startMax;
     if (!isAllowed || startOffset <= this.#next) return false;
     this.#start = startOffset;
@@ -272,12 +269,8 @@ export class HttpConsumer {
 
   #open(server: string, consistency: Consistency): HttpStream {
     const { servers, log, clock } = this.#parts;
-    const { signal, follow, match, purgeCount } = this.#range;
-    const bookmark = this.#bookmark;
-    const from = follow && match !== undefined ? bookmark.resumeAt(this.#next) : this.#next;
-    this.#again = { from, to: this.#next };
-    this.#isInDoubt = bookmark.hasMark;
-    if (follow) bookmark.fetchFirst(this.#again, this.#markReader(server, signal));
+    const { signal, follow, purgeCount } = this.#range;
+    const from = this.#resumption.open(this.#next, this.#markReader(server, signal));
     const terms = `follow=${String(follow)}&consistency=${consistency}`;
     const guard = purgeCount === undefined || this.#isOlder ? "" : `&purgeCount=${purgeCount}`;
     const path = dataPath(log, `from=${from}&${terms}${guard}${this.#keyQuery}`);
@@ -354,7 +347,7 @@ export class HttpConsumer {
         const others = servers.othersThan(server);
         const better = await this.#holders.find(others, this.#next, over.signal, server);
         if (better !== undefined) return better;
-        await this.#tryCheck(stream.server, over.signal);
+        await this.#resumption.tryCheck(this.#markReader(stream.server, over.signal));
       }
     } catch (error) {
       signal.throwIfAborted();
@@ -376,21 +369,6 @@ export class HttpConsumer {
         .ask(server, { path, timeoutMs, signal }, async (answer) => markOf(await answer.text()))
         .catch((thrown: unknown) => Promise.reject(asError(thrown, null)));
     };
-  }
-
-  /** @throws ProglogError if the log was replaced, or if the server can't tell. */
-  async #check(server: string, signal: AbortSignal): Promise<void> {
-    await this.#bookmark.check(this.#markReader(server, signal));
-    this.#isInDoubt = false;
-  }
-
-  /** Checks the log of a stream that has no records. @throws ProglogError if it was replaced. */
-  async #tryCheck(server: string, signal: AbortSignal): Promise<void> {
-    if (!this.#isInDoubt) return;
-    await this.#check(server, signal).catch((error: unknown) => {
-      // After any other error, the reader stays in doubt.
-      if (isReplaced(error)) throw error;
-    });
   }
 
   /** True if the server has a record that should have arrived; undefined if unknown. */

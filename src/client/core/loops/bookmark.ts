@@ -75,14 +75,6 @@ export class Bookmark {
     return next - this.resumeAt(next) > passedMax;
   }
 
-  /**
-   * Takes a first mark for a new stream, because a reader may wait long for its first record. If
-   * the stream searches offsets again, it isn't known yet whether the log is the same.
-   */
-  fetchFirst(again: { readonly from: number; readonly to: number }, read: ReadMark): void {
-    if (!this.hasMark && again.from === again.to) this.fetch(again.to, read);
-  }
-
   /** Takes the record before `next` as the mark, in the background. */
   fetch(next: number, read: ReadMark): void {
     if (next <= this.#startOffset || this.#isFetching) return;

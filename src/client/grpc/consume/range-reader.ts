@@ -24,8 +24,9 @@ import type { ErrorCode } from "../../../common/errors.js";
 import { backoffMs } from "../../../common/random.js";
 import { cutOut, isHole } from "../../../common/record.js";
 import type { RecordBatch } from "../../../common/record.js";
-import { Bookmark, isReplaced, unseenError } from "../../core/loops/bookmark.js";
+import { unseenError } from "../../core/loops/bookmark.js";
 import type { ReadMark } from "../../core/loops/bookmark.js";
+import { Resumption } from "../../core/loops/resumption.js";
 import { trimmedTo } from "../../core/errors.js";
 import { RecordFinder } from "../../core/find-record.js";
 import type { Range } from "../../core/log-base.js";
@@ -70,11 +71,7 @@ export class RangeReader {
   /** Why streams have failed since the last batch, and since when. */
   #trouble: { readonly error: ProglogError; readonly sinceMs: number } | undefined;
   readonly #holders: RecordFinder;
-  readonly #bookmark: Bookmark;
-  /** The offsets that the current stream searches again. Empty unless it follows a key. */
-  #again = { from: 0, to: 0 };
-  /** True after a reconnect, until the bookmark shows that the log hasn't been replaced. */
-  #isInDoubt = false;
+  readonly #resumption: Resumption;
   /** How many times the reader has left a silent stream for another node since the last batch. */
   #left = 0;
   /** A node that has the next record, which the last stream failed to deliver. */
@@ -84,7 +81,7 @@ export class RangeReader {
     this.#reads = reads;
     this.#holders = new RecordFinder(async (...asked) => reads.holds(...asked));
     this.#request = request;
-    this.#bookmark = request.bookmark ?? new Bookmark();
+    this.#resumption = new Resumption(request);
     this.#to = request.to ?? Infinity;
   }
 
@@ -93,7 +90,7 @@ export class RangeReader {
     const { from, follow, consistency, signal } = this.#request;
     const { start, end } = await this.#reads.placeOf(from, consistency, this.#request);
     [this.#next, this.#endAtStart] = [start, end];
-    this.#bookmark.begin(start);
+    this.#resumption.bookmark.begin(start);
     const asking = follow && from === "earliest" ? linkedAbort(signal) : undefined;
     if (asking !== undefined) this.#learnEnd(asking.signal);
     try {
@@ -117,9 +114,9 @@ export class RangeReader {
         for (;;) {
           const batch = await this.#take(reader, address);
           if (batch === undefined) break;
-          if (this.#isInDoubt && endOffsetOf(batch) > this.#next)
-            await this.#check(address, signal);
-          const unseen = this.#unseenIn(batch);
+          if (this.#resumption.isInDoubt && endOffsetOf(batch) > this.#next)
+            await this.#resumption.check(this.#markReader(address, signal));
+          const unseen = this.#resumption.unseenIn({ from: batch.offset, to: endOffsetOf(batch) });
           if (unseen !== undefined)
             throw await unseenError(unseen, this.#markReader(address, signal));
           this.#checkPlace(batch, address);
@@ -132,7 +129,7 @@ export class RangeReader {
           if (this.#next >= this.#to) return;
         }
         if (!follow && this.#to === Infinity) {
-          await this.#tryCheck(address, signal);
+          await this.#resumption.tryCheck(this.#markReader(address, signal));
           signal.throwIfAborted();
           return;
         }
@@ -148,15 +145,10 @@ export class RangeReader {
   #open(address: string): BatchReader {
     const { signal, follow, consistency, purgeCount, traceparent } = this.#request;
     const { channels, gateway } = this.#reads.parts;
-    const bookmark = this.#bookmark;
     const match = this.#isUntouched ? this.#request.match : resumed(this.#request.match);
-    const offset = follow && match !== undefined ? bookmark.resumeAt(this.#next) : this.#next;
-    this.#again = { from: offset, to: this.#next };
-    this.#isInDoubt = bookmark.hasMark;
     // A gateway's callers have marks of their own.
-    if (follow && gateway === undefined) {
-      bookmark.fetchFirst(this.#again, this.#markReader(address, signal));
-    }
+    const readMark = gateway === undefined ? this.#markReader(address, signal) : undefined;
+    const offset = this.#resumption.open(this.#next, readMark);
     const request = { offset, follow, match, consistency, purgeCount, traceparent };
     return new BatchReader(channels.to(address), request);
   }
@@ -165,9 +157,9 @@ export class RangeReader {
   #remember(batch: RecordBatch, address: string): void {
     const { follow, signal } = this.#request;
     if (isHole(batch)) return;
-    if (batch.count > 0) this.#bookmark.note(lastMarkOf(batch));
-    else if (follow && this.#bookmark.isFarFrom(this.#next)) {
-      this.#bookmark.fetch(this.#next, this.#markReader(address, signal));
+    if (batch.count > 0) this.#resumption.bookmark.note(lastMarkOf(batch));
+    else if (follow && this.#resumption.bookmark.isFarFrom(this.#next)) {
+      this.#resumption.bookmark.fetch(this.#next, this.#markReader(address, signal));
     }
   }
 
@@ -250,7 +242,8 @@ export class RangeReader {
     try {
       const missing = await this.#missing(address, search.signal);
       this.#better = await this.#holders.find(others, missing, search.signal);
-      if (this.#better === undefined) await this.#tryCheck(address, search.signal);
+      if (this.#better === undefined)
+        await this.#resumption.tryCheck(this.#markReader(address, search.signal));
     } catch (error) {
       signal.throwIfAborted();
       if (!reader.hasNext) throw error;
@@ -286,21 +279,6 @@ export class RangeReader {
     };
   }
 
-  /** @throws ProglogError if the log was replaced, or if the node can't tell. */
-  async #check(address: string, signal: AbortSignal): Promise<void> {
-    await this.#bookmark.check(this.#markReader(address, signal));
-    this.#isInDoubt = false;
-  }
-
-  /** Checks the log of a stream that has no records. @throws ProglogError if it was replaced. */
-  async #tryCheck(address: string, signal: AbortSignal): Promise<void> {
-    if (!this.#isInDoubt) return;
-    await this.#check(address, signal).catch((error: unknown) => {
-      // After any other error, the reader stays in doubt.
-      if (isReplaced(error)) throw error;
-    });
-  }
-
   /** The offset after the last record that was returned, or where the range starts. */
   get next(): number {
     return this.#next;
@@ -329,12 +307,6 @@ export class RangeReader {
     });
   }
 
-  /** Returns the offset of a match that the first search didn't find. */
-  #unseenIn(batch: GappedBatch): number | undefined {
-    const first = Math.max(batch.offset, this.#again.from);
-    return first < Math.min(this.#again.to, endOffsetOf(batch)) ? first : undefined;
-  }
-
   #checkPlace(batch: GappedBatch, address: string): void {
     if (batch.offsetDeltas !== undefined && batch.offset < this.#next) {
       const detail = `The node at ${address} sent records before ${String(this.#next)} again.`;
@@ -361,9 +333,7 @@ export class RangeReader {
     if (!(failure instanceof ProglogError)) throw failure;
     this.#request.limit.failed(failure);
     const startOffset = trimmedTo(failure);
-    this.#bookmark.noteTrimmed(startOffset);
-    // Only records that the reader has passed are gone.
-    if (startOffset > this.#again.from && startOffset <= this.#next) return;
+    if (this.#resumption.survivesTrim(startOffset, { next: this.#next })) return;
     if (startOffset > 0 && startOffset <= startMaxOf(this.#request, this.#endAtStart)) {
       // As long as no record has been returned, the reader can skip the trimmed records. After
       // that, skipping them would leave a gap.
