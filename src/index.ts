@@ -51,7 +51,13 @@ export type { DamageReport, LostRange } from "./common/api/damage.js";
 export type { CompactOptions } from "./client/core/keys/removal.js";
 export type { Table, TableOptions } from "./client/core/keys/table.js";
 export type { TypedInput, WithData } from "./client/core/typed/typed-log.js";
-export type { JobStateName, JobStatus, QueueSettings, QueueStatus } from "./common/api/queues.js";
+export type {
+  JobOutcome,
+  JobStateName,
+  JobStatus,
+  QueueSettings,
+  QueueStatus,
+} from "./common/api/queues.js";
 export type { Schedule, ScheduleRule } from "./common/api/schedules.js";
 export type { ScheduleOptions, ScheduleValue } from "./client/core/schedules.js";
 export { GiveUp, RetryAfter } from "./client/core/queues/job.js";

@@ -81,7 +81,13 @@ export type { CompactOptions } from "./core/keys/removal.js";
 export type { Table, TableOptions } from "./core/keys/table.js";
 export type { RecordInput } from "./core/options/record-input.js";
 export type { TypedInput, WithData } from "./core/typed/typed-log.js";
-export type { JobStateName, JobStatus, QueueSettings, QueueStatus } from "../common/api/queues.js";
+export type {
+  JobOutcome,
+  JobStateName,
+  JobStatus,
+  QueueSettings,
+  QueueStatus,
+} from "../common/api/queues.js";
 export type { Schedule, ScheduleRule } from "../common/api/schedules.js";
 export type { ScheduleOptions, ScheduleValue } from "./core/schedules.js";
 export { GiveUp, RetryAfter } from "./core/queues/job.js";

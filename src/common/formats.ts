@@ -46,6 +46,11 @@ export const formatFor = {
   // Release 0.5.0
   /** No schedule gets the number of another one. */
   uniqueSchedules: 5,
+  jobOutcomes: 5,
+  /** A queue that was created without options takes the first ones that it gets. */
+  provisionalQueues: 5,
+  /** After a crash, a leader notes jobs before it gives them out. */
+  notedJobs: 5,
   bucketNotes: 5,
   /** A rewrite can give up records that it can't read. */
   losses: 5,

@@ -444,34 +444,34 @@ t:t,purgeCount:n,erasing:o}){return(e??t??n??o)!==void 0}function ss(e){retu\
 rn e.some(Jt)?"at most ":""}async function Ta(e,{start:t,end:n},o){let[r,i,l\
 ]=[e,n,e],a=1/0;for(;r>0&&i>t;){let u=Math.max(t,i-l),f=await o({start:u,end\
 :i},r);f===void 0&&i-u>1?a=u:[r,i]=[r-(f??1),u],l=i>a?Math.ceil((i-a)/2):l*8\
-}return i}var kf="proglog-erased";var Vo={compactAfterMs:0,tombstoneMs:864e5\
-};function yr({isNull:e,producedAtMs:t,headerList:n,headers:o}){return e!==!\
-0||t!==void 0||n!==void 0?!1:o?.[kf]==="true"&&Object.keys(o).length===1}var\
- Sf=/\\\\.[^"\\\\]*"\\s*:/,Ra=/\\s*:/y;function Xe(e){let t=JSON.parse(e);if\
-(!e.includes("\\\\")||!Sf.test(e))return t;let{numbered:n,names:o}=Cf(e);ret\
-urn Pf(JSON.parse(n),o)}function Cf(e){let t=[],[n,o]=["",0];for(let r=e.ind\
-exOf('"');r>=0;){let i=r+1;for(;e[i]!=='"';)i+=e[i]==="\\\\"?2:1;i+=1,Ra.las\
-tIndex=i,Ra.test(e)&&(n+=\`\${e.slice(o,r)}"\${t.length}"\`,t.push(JSON.pars\
-e(e.slice(r,i))),o=i),r=e.indexOf('"',i)}return{numbered:n+e.slice(o),names:\
-t}}function Pf(e,t){let n={root:e},o=[n];for(let r=o.pop();r!==void 0;r=o.po\
-p())for(let[i,l]of Object.entries(r)){if(typeof l!="object"||l===null)contin\
-ue;let a=Array.isArray(l)?l:Mf(l,t);r[i]=a,o.push(a)}return n.root}function \
-Mf(e,t){let n=Object.entries(e);return Object.fromEntries(n.map(([o,r])=>[t[\
-Number(o)]??"",r]))}var vi=/"[^"\\\\]*(?:\\\\.[^"\\\\]*)*"|[{}[\\]:,]|[^\\s{\
-}[\\]:,"]+/g;function La(e){return Oa(Xe(e),Na(e,1)[0])}function Eo(e){let{m\
-essages:t,jobs:n,...o}=Xe(e),r=Na(e,3);return{...o,records:(t??n??[]).map((i\
-,l)=>Oa(i,r[l]))}}function Oa(e,t=""){let{message:n,isNull:o,encoding:r}=e;r\
-eturn o===!0?{...e,message:"",form:"null"}:typeof n!="string"||e.json?{...e,\
-message:t,form:"JSON"}:{...e,message:n,form:r==="base64"?"bytes":"text"}}fun\
-ction Na(e,t){let n=[],[o,r,i]=[0,-1,""];for(let{0:l,index:a}of e.matchAll(v\
-i))o===t&&l===":"&&i==='"message"'&&(r=a+1),o===t&&r>=0&&(l===","||l==="}")&\
-&(n.push(e.slice(r,a)),r=-1),o+=is(l),i=l;return n}function Da(e){let t=[],[\
-n,o]=[0,0];for(let{0:r,index:i}of e.matchAll(vi))n===2&&r==="{"&&(o=i),n+=is\
-(r),n===2&&r==="}"&&t.push(e.slice(o,i+1));return t.map(r=>r.replace(/[\\r\\\
-n]/g," "))}function is(e){return e==="{"||e==="["?1:e==="}"||e==="]"?-1:0}fu\
-nction Aa(e,t=1/0){try{Xe(e)}catch{return}let n=[];for(let{0:r,index:i}of e.\
-matchAll(vi)){if(i>=t)break;n.push(r.slice(0,t-i))}let o=0;return n.map((r,i\
-)=>{let l=is(r);o+=l;let a=is(n[i+l]??"")===-l,u=l!==0&&a?"":\`
+}return i}var kf="proglog-erased",Vo={compactAfterMs:0,tombstoneMs:864e5};fu\
+nction yr({isNull:e,producedAtMs:t,headerList:n,headers:o}){return e!==!0||t\
+!==void 0||n!==void 0?!1:o?.[kf]==="true"&&Object.keys(o).length===1}var Sf=\
+/\\\\.[^"\\\\]*"\\s*:/,Ra=/\\s*:/y;function Xe(e){let t=JSON.parse(e);if(!e.\
+includes("\\\\")||!Sf.test(e))return t;let{numbered:n,names:o}=Cf(e);return \
+Pf(JSON.parse(n),o)}function Cf(e){let t=[],[n,o]=["",0];for(let r=e.indexOf\
+('"');r>=0;){let i=r+1;for(;e[i]!=='"';)i+=e[i]==="\\\\"?2:1;i+=1,Ra.lastInd\
+ex=i,Ra.test(e)&&(n+=\`\${e.slice(o,r)}"\${t.length}"\`,t.push(JSON.parse(e.\
+slice(r,i))),o=i),r=e.indexOf('"',i)}return{numbered:n+e.slice(o),names:t}}f\
+unction Pf(e,t){let n={root:e},o=[n];for(let r=o.pop();r!==void 0;r=o.pop())\
+for(let[i,l]of Object.entries(r)){if(typeof l!="object"||l===null)continue;l\
+et a=Array.isArray(l)?l:Mf(l,t);r[i]=a,o.push(a)}return n.root}function Mf(e\
+,t){let n=Object.entries(e);return Object.fromEntries(n.map(([o,r])=>[t[Numb\
+er(o)]??"",r]))}var vi=/"[^"\\\\]*(?:\\\\.[^"\\\\]*)*"|[{}[\\]:,]|[^\\s{}[\\\
+]:,"]+/g;function La(e){return Oa(Xe(e),Na(e,1)[0])}function Eo(e){let{messa\
+ges:t,jobs:n,...o}=Xe(e),r=Na(e,3);return{...o,records:(t??n??[]).map((i,l)=\
+>Oa(i,r[l]))}}function Oa(e,t=""){let{message:n,isNull:o,encoding:r}=e;retur\
+n o===!0?{...e,message:"",form:"null"}:typeof n!="string"||e.json?{...e,mess\
+age:t,form:"JSON"}:{...e,message:n,form:r==="base64"?"bytes":"text"}}functio\
+n Na(e,t){let n=[],[o,r,i]=[0,-1,""];for(let{0:l,index:a}of e.matchAll(vi))o\
+===t&&l===":"&&i==='"message"'&&(r=a+1),o===t&&r>=0&&(l===","||l==="}")&&(n.\
+push(e.slice(r,a)),r=-1),o+=is(l),i=l;return n}function Da(e){let t=[],[n,o]\
+=[0,0];for(let{0:r,index:i}of e.matchAll(vi))n===2&&r==="{"&&(o=i),n+=is(r),\
+n===2&&r==="}"&&t.push(e.slice(o,i+1));return t.map(r=>r.replace(/[\\r\\n]/g\
+," "))}function is(e){return e==="{"||e==="["?1:e==="}"||e==="]"?-1:0}functi\
+on Aa(e,t=1/0){try{Xe(e)}catch{return}let n=[];for(let{0:r,index:i}of e.matc\
+hAll(vi)){if(i>=t)break;n.push(r.slice(0,t-i))}let o=0;return n.map((r,i)=>{\
+let l=is(r);o+=l;let a=is(n[i+l]??"")===-l,u=l!==0&&a?"":\`
 \${"  ".repeat(Math.min(o,16))}\`;return l<0?{kind:"plain",text:u+r}:l>0||r=\
 ==","?{kind:"plain",text:r+u}:r===":"?{kind:"plain",text:": "}:r.startsWith(\
 '"')?{kind:n[i+1]===":"?"name":"string",text:r}:{kind:"literal",text:r}})}fu\

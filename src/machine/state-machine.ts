@@ -166,8 +166,10 @@ export class StateMachine {
     const boundsOf = (log: number): Omit<LogState, "segments"> | undefined =>
       logs.has(log) ? logs.boundsOf(log) : undefined;
     this.#cursors = new CursorTable(checkpoint, (log) => boundsOf(log)?.endOffset);
-    this.#queues = new QueueTable(checkpoint, (log) =>
-      this.#table.settingsOf(log)?.compact === true ? undefined : boundsOf(log),
+    this.#queues = new QueueTable(
+      checkpoint,
+      (log) => (this.#table.settingsOf(log)?.compact === true ? undefined : boundsOf(log)),
+      () => this.#format >= formatFor.jobOutcomes,
     );
     this.#groups = new GroupTable(checkpoint);
     this.#schedules = new ScheduleTable(checkpoint, (log) => logs.has(log));
@@ -235,6 +237,7 @@ export class StateMachine {
     | "get"
     | "find"
     | "faultOf"
+    | "outcomeOf"
     | "firstKept"
     | "countOf"
     | "size"

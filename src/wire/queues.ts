@@ -4,6 +4,7 @@
  */
 import type { Listing } from "../common/api/operations.js";
 import type * as api from "../common/api/queues.js";
+import { jobOutcomes } from "../common/api/queues.js";
 import { ProglogError } from "../common/errors.js";
 import { logRecordOf } from "../common/record.js";
 import type { LogRecord } from "../common/record.js";
@@ -56,7 +57,8 @@ export const listing = [
 ] as const;
 
 export function putToWire(request: api.PutQueueRequest): gen.PutQueueRequest {
-  const { from: value = "earliest" } = request;
+  // Released clients send the edge "earliest" if they have no option, so the option is offset 0.
+  const value = request.from === "earliest" ? 0 : (request.from ?? "earliest");
   return {
     ...named(request),
     settings: { ...request.settings, deadMs: longToWire(request.settings.deadMs) },
@@ -81,7 +83,9 @@ export function putFromWire(wire: gen.PutQueueRequest): api.PutQueueRequest {
     from:
       typeof from === "bigint"
         ? offsetFrom(from, "offset")
-        : oneOf(from, "edge", "earliest", "latest"),
+        : oneOf(from, "edge", "earliest", "latest") === "latest"
+          ? "latest"
+          : undefined,
   };
 }
 
@@ -98,7 +102,10 @@ export function queueToWire(queue: api.QueueStatus): gen.Queue {
 }
 
 export function queueFromWire(wire: gen.Queue | undefined): api.QueueStatus {
-  const { log, name, id, settings, counting, erased, ...counts } = present(wire, "queue");
+  const { log, name, id, settings, counting, provisional, erased, ...counts } = present(
+    wire,
+    "queue",
+  );
   const all = { ...settings, deadMs: Number(settings?.deadMs) } as api.QueueSettings;
   return {
     log,
@@ -107,6 +114,7 @@ export function queueFromWire(wire: gen.Queue | undefined): api.QueueStatus {
     ...all,
     ...counts,
     ...(counting && { counting }),
+    ...(provisional === true && { provisional }),
     ...(erased > 0 && { erased }),
   };
 }
@@ -157,7 +165,9 @@ export function statusFromWire({
   ...wire
 }: gen.GetJobResponse): api.JobStatus {
   const state = oneOf(wire.state, "state", "waiting", "active", "delayed", "dead", "finished");
+  const outcome = jobOutcomes.find((one) => one === wire.outcome) ?? "unknown";
   const known = {
+    ...(state === "finished" && { outcome }),
     ...(atMs !== undefined && { atMs: Number(atMs) }),
     ...(worker !== undefined && { worker }),
   };

@@ -72,6 +72,7 @@ export function jobStatusLines(job: JobStatus & JobError): string[] {
   return tableLines([
     ["job", String(offset)],
     ["state", state],
+    ...(job.outcome === undefined ? [] : [["outcome", job.outcome]]),
     ...(attempt === 0 ? [] : [["attempt", String(attempt)]]),
     ...(atMs === undefined ? [] : [[state === "dead" ? "died" : "due", timestampText(atMs)]]),
     ...(worker === undefined ? [] : [["worker", worker]]),

@@ -106,7 +106,7 @@ export interface PutQueueRequest extends InQueue {
   readonly settings: { readonly [Name in keyof QueueSettings]?: QueueSettings[Name] | undefined };
   /** The first job of a new queue; default: earliest. */
   readonly from?: "earliest" | "latest" | number | undefined;
-  /** True: leave the settings of an existing queue as they are. */
+  /** True: leave the settings of an existing queue as they are, unless it's provisional. */
   readonly ifNew?: boolean | undefined;
 }
 
@@ -136,6 +136,8 @@ export interface QueueStatus extends QueueSettings, QueueCounts {
   readonly oldestMs: number;
   /** Only while the leader is still counting. Until then, some delayed jobs count as waiting. */
   readonly counting?: true;
+  /** Only while it has had no options and no worker. It takes the first options that it gets. */
+  readonly provisional?: true;
   readonly workers: readonly { readonly name: string; readonly active: number }[];
 }
 
@@ -242,7 +244,19 @@ export interface Settled {
   readonly leaseMs: number;
 }
 
-/** A finished job was done, cancelled, dropped or skipped. The queue doesn't remember which. */
+export const jobOutcomes = [
+  "done",
+  "failed",
+  "cancelled",
+  "replaced",
+  "skipped",
+  "unknown",
+] as const;
+
+/** How a finished job has ended. If the cluster can't know, it says `unknown`, never `done`. */
+export type JobOutcome = (typeof jobOutcomes)[number];
+
+/** A finished job never runs again. Its `outcome` says whether it was done. */
 export type JobStateName = "waiting" | "active" | "delayed" | "dead" | "finished";
 
 /** Asks for the state of a job. */
@@ -256,6 +270,8 @@ export interface FindJobRequest extends InQueue {
 export interface JobStatus {
   readonly offset: number;
   readonly state: JobStateName;
+  /** Only for a finished job. */
+  readonly outcome?: JobOutcome;
   /** The attempts that have failed, and the one that runs. 0 for a finished job. */
   readonly attempt: number;
   /** The last error; null if it hasn't failed, or is finished. */

@@ -4,7 +4,7 @@
  * Limits and lists of codes come from the modules that enforce them.
  */
 import { keyConditionsMax } from "../../common/api/keys.js";
-import { queueRanges } from "../../common/api/queues.js";
+import { jobOutcomes, queueRanges } from "../../common/api/queues.js";
 import { errorTable } from "../../common/errors.js";
 import { membershipEventTable } from "../../service/api.js";
 import { findingTable } from "../../service/explain/types.js";
@@ -353,6 +353,7 @@ export const schemas = {
     {
       erased: { ...integer, description: "How many of the skipped jobs were erased, if any" },
       counting: { const: true, description: "Some delayed jobs still count as waiting" },
+      provisional: { const: true, description: "It takes the first options, even with ifNew" },
     },
   ),
   Job: { allOf: [schema("Record"), objectOf({ attempt: integer, lease: text })] },
@@ -368,6 +369,7 @@ export const schemas = {
     properties: {
       ...{ offset: integer, ...failures },
       state: { enum: ["waiting", "active", "delayed", "dead", "finished"] },
+      outcome: { enum: jobOutcomes, description: "Only for a finished job" },
       atMs: { ...integer, description: "When it died, or when it is or was due" },
       worker: { ...text, description: "Only for an active job" },
     },

@@ -121,6 +121,14 @@ export class JobPages {
     return first;
   }
 
+  /** No job from this offset on is finished. */
+  get finishedTo(): number {
+    let to = this.floor;
+    for (const page of this.#pages.keys()) to = Math.max(to, (page + 1) * pageJobs);
+    while (this.isOpen(to - 1)) to -= 1;
+    return to;
+  }
+
   /** Parks an open or parked job. With undefined, finishes it. */
   set(offset: number, job: ParkedJob | undefined): void {
     const before = this.parked(offset);

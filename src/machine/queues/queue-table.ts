@@ -5,17 +5,20 @@
  * Invariants: a queue's number is never used again. A finished job never changes again. Every job
  * that isn't finished has its record in the log. A change that is repeated changes nothing.
  */
-import type { QueueSettings } from "../../common/api/queues.js";
+import type { JobOutcome, QueueSettings } from "../../common/api/queues.js";
 import type { Checkpoint, Floors } from "../../storage/checkpoint/checkpoint.js";
 import type {
   EarlierStarts,
+  NotedJob,
   ParkedJob,
   QueueRow,
   Rows,
+  StoredOutcome,
   WorkerRow,
 } from "../../storage/checkpoint/rows.js";
 import type { Inherit } from "../heir.js";
 import { JobPages } from "./job-pages.js";
+import { Outcomes } from "./outcomes.js";
 
 /** These limits decide what an entry does, so changing one requires a new disk format. */
 export const queueCountMax = 10_000;
@@ -31,15 +34,32 @@ export type QueueChange =
       readonly type: "create";
       /** The first job. If this is outside of the log, the nearest end of the log counts. */
       readonly from: number;
+      /** True if it was given no options (format 5). */
+      readonly isProvisional?: boolean;
     })
   | ({ readonly queue: number } & (
       | { readonly type: "set"; readonly settings: Partial<QueueSettings> }
+      /** Gives a provisional queue its first options (format 5). */
+      | {
+          readonly type: "adopt";
+          readonly settings: Partial<QueueSettings>;
+          readonly from: number | "latest";
+        }
+      /** Notes that a worker is about to get these jobs (format 5). */
+      | { readonly type: "note"; readonly worker: string; readonly noted: readonly NotedJob[] }
+      /** Takes back the notes with these leases (format 5). */
+      | { readonly type: "unnote"; readonly noted: readonly NotedJob[] }
       | { readonly type: "delete" }
       | { readonly type: "join"; readonly worker: string; readonly name: string }
       | { readonly type: "leave"; readonly worker: string }
       | { readonly type: "done"; readonly offsets: readonly number[] }
       /** Finishes jobs in any state, without counting them as done (format 4). */
-      | { readonly type: "cancel"; readonly offsets: readonly number[] }
+      | {
+          readonly type: "cancel";
+          readonly offsets: readonly number[];
+          /** Default: cancelled. Has no effect before format 5. */
+          readonly outcome?: StoredOutcome | undefined;
+        }
       /** Sets `reserved` and `earlier` (format 4). */
       | {
           readonly type: "reserve";
@@ -83,6 +103,11 @@ export interface Queue extends Pick<QueueRow, "queue" | "log" | "name"> {
   erased?: number | undefined;
   reserved?: number | undefined;
   earlier?: readonly EarlierStarts[] | undefined;
+  first?: number | undefined;
+  knownFrom?: number | undefined;
+  provisionalEnd?: number | undefined;
+  /** By offset. A note ends when its job changes, or its worker leaves. */
+  readonly noted: Map<number, { readonly worker: string; readonly lease: string }>;
   readonly jobs: JobPages;
   readonly workers: Map<string, WorkerRow>;
   /** Called after a job has changed, and without an offset after the queue has. */
@@ -101,6 +126,18 @@ export const inheritQueues: Inherit = (saved, skip) => ({
   floors: { ...saved.floors, queue: skip.number(saved.floors.queue) },
 });
 
+/** The state without what format 5 has added to queues. Their outcomes become unknown. */
+export function withOlderQueues(state: Checkpoint): Checkpoint {
+  return {
+    ...state,
+    queues: state.queues.map(
+      ({ first: _, knownFrom: _known, provisionalEnd: _end, ...row }) => row,
+    ),
+    workers: state.workers.map(({ noted: _, ...row }) => row),
+    outcomes: [],
+  };
+}
+
 export class QueueTable {
   /** Every new queue gets a higher number than this. */
   lastQueue: number;
@@ -111,12 +148,22 @@ export class QueueTable {
   /** By log, then by name. */
   readonly #named = new Map<number, Map<string, Queue>>();
   readonly #boundsOf: BoundsOf;
+  readonly #outcomes: Outcomes;
+  readonly #keepsOutcomes: () => boolean;
 
-  constructor({ queues, workers, jobPages, floors }: Checkpoint, boundsOf: BoundsOf) {
+  /** @param keepsOutcomes Says whether the disk format has them. */
+  constructor(saved: Checkpoint, boundsOf: BoundsOf, keepsOutcomes: () => boolean) {
+    const { queues, workers, jobPages, outcomes, floors } = saved;
+    this.#outcomes = new Outcomes(outcomes);
+    this.#keepsOutcomes = keepsOutcomes;
     this.lastQueue = floors?.queue ?? 0;
     this.#boundsOf = boundsOf;
     for (const row of queues) this.#add(row);
-    for (const row of workers) this.#queues.get(row.queue)?.workers.set(row.worker, row);
+    for (const { noted = [], ...row } of workers) {
+      const queue = this.#queues.get(row.queue);
+      queue?.workers.set(row.worker, row);
+      if (queue !== undefined) note(queue, row.worker, noted);
+    }
     for (const row of jobPages) this.#queues.get(row.queue)?.jobs.load(row);
     for (const queue of this.#queues.values()) this.#count(queue, 1);
   }
@@ -149,23 +196,12 @@ export class QueueTable {
     return [...(this.#named.get(log)?.values() ?? [])];
   }
 
-  capture(): Pick<Rows, "queues" | "workers" | "jobPages"> {
+  capture(): Pick<Rows, "queues" | "workers" | "jobPages" | "outcomes"> {
     const all = this.all();
     return {
-      queues: all.map(
-        ({ queue, log, name, settings, jobs, done, skipped, erased, reserved = 0, earlier }) => {
-          const row = { queue, log, name, settings, floor: jobs.floor, done, skipped };
-          return {
-            ...row,
-            ...(erased !== undefined && { erased }),
-            ...(reserved > 0 && { reserved }),
-            ...(earlier && { earlier }),
-          };
-        },
-      ),
-      workers: all.flatMap(({ workers }) =>
-        [...workers.values()].sort((one, other) => (one.worker < other.worker ? -1 : 1)),
-      ),
+      queues: all.map(rowOf),
+      workers: all.flatMap(workerRowsOf),
+      outcomes: this.#outcomes.capture(),
       jobPages: all.flatMap(({ jobs }) => jobs.capture()),
     };
   }
@@ -175,7 +211,12 @@ export class QueueTable {
   }
 
   #add({ floor, ...row }: QueueRow): void {
-    const queue = { ...row, jobs: new JobPages(row.queue, floor), workers: new Map() };
+    const queue = {
+      ...row,
+      jobs: new JobPages(row.queue, floor),
+      workers: new Map(),
+      noted: new Map(),
+    };
     this.#queues.set(row.queue, queue);
     const ofLog = this.#named.get(row.log) ?? new Map<string, Queue>();
     this.#named.set(row.log, ofLog.set(row.name, queue));
@@ -187,7 +228,8 @@ export class QueueTable {
     return { queue: queue?.queue, count: queue ? this.#change(queue, change, timestampMs) : 0 };
   }
 
-  #create({ log, name, settings, from }: QueueChange & { type: "create" }): QueueAnswer {
+  #create(change: QueueChange & { type: "create" }): QueueAnswer {
+    const { log, name, settings, from, isProvisional = false } = change;
     const known = this.find(log, name);
     const bounds = this.#boundsOf(log);
     if (known !== undefined || bounds === undefined || this.#queues.size >= queueCountMax) {
@@ -195,28 +237,47 @@ export class QueueTable {
     }
     const floor = Math.min(Math.max(from, bounds.startOffset), bounds.endOffset);
     this.lastQueue += 1;
-    this.#add({ queue: this.lastQueue, log, name, settings, floor, done: 0, skipped: 0 });
+    this.#add({
+      queue: this.lastQueue,
+      log,
+      name,
+      settings,
+      floor,
+      done: 0,
+      skipped: 0,
+      ...(this.#keepsOutcomes() && { first: floor, knownFrom: floor }),
+      ...(isProvisional && { provisionalEnd: bounds.endOffset }),
+    });
     return { queue: this.lastQueue, count: 1 };
   }
 
   #change(queue: Queue, change: Exclude<QueueChange, { type: "create" }>, nowMs: number): number {
-    const { jobs, workers } = queue;
+    const { jobs, workers, noted } = queue;
     const each = <Item>(items: readonly Item[], act: (item: Item) => boolean): number =>
       items.filter(act).length;
     switch (change.type) {
       case "set":
-        queue.settings = { ...queue.settings, ...change.settings };
-        for (const { worker, name } of workers.values()) join(queue, worker, name);
-        queue.onChange?.();
-        return 1;
+        return configure(queue, change.settings);
+      case "adopt":
+        return this.#adopt(queue, change);
+      case "note":
+        return note(queue, change.worker, change.noted);
+      case "unnote":
+        return each(
+          change.noted,
+          ([offset, lease]) => noted.get(offset)?.lease === lease && noted.delete(offset),
+        );
       case "delete":
         this.#delete(queue);
         return 1;
       case "join":
         if (workers.size >= workerCountMax && !workers.has(change.worker)) return 0;
+        queue.provisionalEnd = undefined;
         join(queue, change.worker, change.name);
         return 1;
       case "leave":
+        for (const [offset, { worker }] of noted)
+          if (worker === change.worker) noted.delete(offset);
         return Number(workers.delete(change.worker));
       case "done":
         return each(
@@ -226,7 +287,7 @@ export class QueueTable {
       case "cancel":
         return each(change.offsets, (offset) => {
           const isUnfinished = jobs.isOpen(offset) || jobs.parked(offset) !== undefined;
-          return isUnfinished && this.#set(queue, offset, undefined, true);
+          return isUnfinished && this.#end(queue, offset, change.outcome ?? "cancelled", true);
         });
       case "reserve":
         queue.reserved = change.count;
@@ -247,12 +308,40 @@ export class QueueTable {
         return each(change.offsets, (offset) => {
           const job = jobs.parked(offset);
           if (job === undefined || (job.state === "dead") !== change.isDead) return false;
-          return this.#set(queue, offset, change.type === "run" ? dueAt(job, nowMs) : undefined);
+          if (change.type === "drop") return this.#end(queue, offset, "cancelled");
+          return this.#set(queue, offset, dueAt(job, nowMs));
         });
     }
   }
 
+  #adopt(queue: Queue, { settings, from }: QueueChange & { type: "adopt" }): number {
+    if (queue.provisionalEnd === undefined) return 0;
+    queue.first = Math.max(queue.first ?? 0, from === "latest" ? queue.provisionalEnd : from);
+    this.#skipTo(queue, queue.first);
+    return configure(queue, settings);
+  }
+
+  /** How a job has ended. Call this only for a finished job. */
+  outcomeOf({ queue, first = 0, knownFrom = Infinity }: Queue, offset: number): JobOutcome {
+    const unlisted = offset < first ? "skipped" : offset < knownFrom ? "unknown" : "done";
+    return this.#outcomes.get(queue, offset) ?? unlisted;
+  }
+
+  /** Finishes a job that isn't done. A dead job has failed, whatever removes it. */
+  #end(queue: Queue, offset: number, outcome: StoredOutcome, isCancelled = false): true {
+    if (this.#keepsOutcomes()) {
+      const how = queue.jobs.parked(offset)?.state === "dead" ? "failed" : outcome;
+      for (const [number, old] of this.#outcomes.add([queue.queue, offset, how]))
+        forgetBelow(this.#queues.get(number), old + 1);
+    }
+    return this.#set(queue, offset, undefined, isCancelled);
+  }
+
   #set(queue: Queue, offset: number, job: ParkedJob | undefined, isCancelled = false): true {
+    // Nobody knows how the jobs have ended that a queue has finished in an older format.
+    if (queue.knownFrom === undefined && this.#keepsOutcomes())
+      queue.knownFrom = queue.jobs.finishedTo;
+    if (queue.noted.size > 0) queue.noted.delete(offset);
     const error =
       this.parkedCount > longErrorsMax ? job?.error?.slice(0, shortErrorLength) : undefined;
     this.#count(queue, -1);
@@ -316,7 +405,7 @@ export class QueueTable {
         to = from + (runs[at + 1] ?? 0);
         for (let offset = Math.max(from, firstKept); offset < to; offset += 1) {
           if (!jobs.isOpen(offset) && jobs.parked(offset) === undefined) continue;
-          this.#set(queue, offset, undefined, true);
+          this.#end(queue, offset, "skipped", true);
           if (areJobs) queue.skipped += 1;
         }
       }
@@ -334,13 +423,67 @@ export class QueueTable {
   /** Skips the jobs whose records a trim has deleted. */
   trimmed(log: number, startOffset: number): void {
     for (const queue of this.#of(log)) {
-      this.#count(queue, -1);
-      const count = queue.jobs.skipTo(startOffset);
-      this.#count(queue, 1);
+      const count = this.#skipTo(queue, startOffset);
+      if (count === 0) continue;
       queue.skipped += count;
-      if (count > 0) queue.onChange?.();
+      // No new call can ask for these jobs, so they needn't push out the outcomes of others.
+      forgetBelow(queue, startOffset);
+      queue.onChange?.();
     }
   }
+
+  #skipTo(queue: Queue, offset: number): number {
+    this.#count(queue, -1);
+    const count = queue.jobs.skipTo(offset);
+    this.#count(queue, 1);
+    return count;
+  }
+}
+
+function rowOf(state: Queue): QueueRow {
+  const { queue, log, name, settings, jobs, done, skipped, erased, reserved = 0, earlier } = state;
+  const { first, knownFrom, provisionalEnd } = state;
+  const row = { queue, log, name, settings, floor: jobs.floor, done, skipped };
+  return {
+    ...row,
+    ...(erased !== undefined && { erased }),
+    ...(reserved > 0 && { reserved }),
+    ...(earlier && { earlier }),
+    ...(first !== undefined && { first }),
+    ...(knownFrom !== undefined && { knownFrom }),
+    ...(provisionalEnd !== undefined && { provisionalEnd }),
+  };
+}
+
+function workerRowsOf({ workers, noted }: Queue): WorkerRow[] {
+  const lists = new Map<string, NotedJob[]>();
+  for (const [offset, { worker, lease }] of [...noted].sort(([one], [other]) => one - other)) {
+    const list = lists.get(worker) ?? [];
+    list.push([offset, lease]);
+    lists.set(worker, list);
+  }
+  return [...workers.values()]
+    .sort((one, other) => (one.worker < other.worker ? -1 : 1))
+    .map((row) => (lists.has(row.worker) ? { ...row, noted: lists.get(row.worker) } : row));
+}
+
+function configure(queue: Queue, settings: Partial<QueueSettings>): 1 {
+  queue.provisionalEnd = undefined;
+  queue.settings = { ...queue.settings, ...settings };
+  for (const { worker, name } of queue.workers.values()) join(queue, worker, name);
+  queue.onChange?.();
+  return 1;
+}
+
+function note(queue: Queue, worker: string, jobs: readonly NotedJob[]): number {
+  if (!queue.workers.has(worker)) return 0;
+  for (const [offset, lease] of jobs) queue.noted.set(offset, { worker, lease });
+  return jobs.length;
+}
+
+/** Below this offset, a job without a stored outcome no longer counts as done. */
+function forgetBelow(queue: Queue | undefined, offset: number): void {
+  if (queue?.knownFrom !== undefined) queue.knownFrom = Math.max(queue.knownFrom, offset);
 }
 
 /** No worker can finish a dead job, so it counts as finished here. */

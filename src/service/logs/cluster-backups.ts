@@ -11,6 +11,7 @@ import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import { formatFor } from "../../common/formats.js";
 import type { Random } from "../../common/random.js";
+import { withOlderQueues } from "../../machine/queues/queue-table.js";
 import type { Replica } from "../../replica/replica.js";
 import type { SnapshotSending } from "../../replica/snapshot/snapshot-sending.js";
 import { BackupWriter, backupHeaderBytes } from "../../storage/backup-file.js";
@@ -122,9 +123,9 @@ function tooFull(): ProglogError {
  */
 function inFormat(formatMax: number, checkpoint: Checkpoint): Checkpoint {
   if (formatOf(checkpoint) <= formatMax) return checkpoint;
-  // Format 5 has the same rows as format 4.
-  if (formatMax === formatFor.statedFormat) return { ...checkpoint, format: formatMax };
-  return inFormat3(checkpoint);
+  const older = withOlderQueues(checkpoint);
+  if (formatMax === formatFor.statedFormat) return { ...older, format: formatMax };
+  return inFormat3(older);
 }
 
 /**

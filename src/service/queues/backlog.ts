@@ -204,11 +204,12 @@ export class Backlog {
   }
 
   /** Finishes jobs in any state. They don't start meanwhile. @returns How many weren't finished. */
-  async cancel(offsets: readonly number[]): Promise<number> {
+  async cancel(offsets: readonly number[], outcome?: "replaced"): Promise<number> {
     const { queue, change } = this.#parts;
     if (offsets.length === 0) return 0;
     const free = this.keep(offsets);
-    return change({ type: "cancel", queue: queue.queue, offsets }, offsets.length).finally(free);
+    const cancel = { type: "cancel", queue: queue.queue, offsets, outcome } as const;
+    return change(cancel, offsets.length).finally(free);
   }
 
   /** Keeps jobs from starting, until the returned function is called. */

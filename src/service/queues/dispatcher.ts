@@ -29,7 +29,9 @@ import type { WaitLimits } from "../waiting.js";
 import { waitFor, waitForCall } from "../waiting.js";
 import type { BacklogParts } from "./backlog.js";
 import { Backlog } from "./backlog.js";
+import { crashError, Crashes } from "./crashes.js";
 import { Holders, idleMsMax } from "./holders.js";
+import type { Isolation } from "./isolation.js";
 import { noKey } from "./job-keys.js";
 import { answerBytesMax } from "./job-records.js";
 import type { Lease, Worker } from "./leases.js";
@@ -45,6 +47,7 @@ export interface DispatcherParts extends Pick<
   readonly replica: Replica;
   readonly clock: Clock;
   readonly random: Random;
+  readonly isolation: Isolation;
   readonly logger: Pick<Logger, "warn">;
   /** Confirms that this node still leads. @throws ProglogError */
   readonly confirmLead: () => Promise<void>;
@@ -65,6 +68,9 @@ interface Waiting {
 type Failure = Omit<api.Failure, "lease">;
 
 const expiry: Failure = { error: "The worker's lease has expired." };
+const crash: Failure = { error: crashError };
+/** How often a queue asks again while a job must run alone. */
+const isolationMs = 100;
 /** How long a pause waits for workers to start or give back their jobs, and how often it looks. */
 const pausing = { waitMs: 1000, lookMs: 10 };
 /**
@@ -89,6 +95,7 @@ export class Dispatcher {
   readonly #tasks: Tasks;
   readonly #throttle: Throttle;
   readonly #newest: Newest;
+  readonly #crashes: Crashes;
   /** The calls that wait for a change, by the offset of their job. */
   readonly #watchers = new Map<number | undefined, Set<() => void>>();
   /** In the order of their calls. */
@@ -117,6 +124,7 @@ export class Dispatcher {
     this.holders = new Holders({
       ...shared,
       onLease: (lease, change) => this.#leaseChanged(lease, change),
+      onLost: () => this.#crashes.workerLost(),
       onKnown: () => {
         this.backlog.freeAll();
         this.#tell(undefined);
@@ -124,6 +132,7 @@ export class Dispatcher {
       },
     });
     this.#throttle = new Throttle({ ...shared, holders: this.holders });
+    this.#crashes = new Crashes({ ...shared, holders: this.holders });
     this.#newest = new Newest({ ...shared, backlog: this.backlog });
     this.#reorder();
     queue.onChange = (offset, isCancelled = false) =>
@@ -138,6 +147,7 @@ export class Dispatcher {
     this.#ended ??= error;
     this.queue.onChange = undefined;
     this.#tasks.close();
+    this.parts.isolation.queues.delete(this.holders.leases);
     this.backlog.lines.clear();
     for (const offset of this.#watchers.keys()) this.#tell(offset);
     this.#unsubscribe();
@@ -222,10 +232,11 @@ export class Dispatcher {
     this.#seen = { settings, skipped, erased };
     if (skipped > before.skipped && erased === before.erased) {
       this.backlog.trimmed(replica.logs.boundsOf(log).startOffset);
-      for (const offset of this.#watchers.keys()) this.#tell(offset);
       const count = skipped - before.skipped;
       logger.warn({ log: replica.logTable.nameOf(log), queue: name, count }, "jobs-skipped");
     }
+    // A trim finishes jobs, and so may the queue's first options.
+    for (const offset of this.#watchers.keys()) this.#tell(offset);
     if (settings.order !== before.settings.order) this.#reorder();
     if (settings.leaseMs < before.settings.leaseMs) this.#lookAt(this.parts.clock.now());
     this.#pumpSoon();
@@ -256,6 +267,7 @@ export class Dispatcher {
 
   #pump(): void {
     if (this.#waiting.size > 0 && !this.queue.settings.paused) this.#giveOut();
+    this.#crashes.tidy();
     this.#lookAt(this.#throttle.tidy());
     const dueMs = this.backlog.wake();
     if (dueMs < Infinity) this.#lookAt(this.parts.clock.now() + Math.min(dueMs, lookMsMax));
@@ -264,6 +276,8 @@ export class Dispatcher {
   /** Gives the jobs that may start to the waiting calls, one to each in turn. */
   #giveOut(): void {
     const nowMs = this.parts.clock.now();
+    const { isolation } = this.parts;
+    const held = this.holders.leases;
     const wanting = [...this.#waiting].filter(([, { max }]) => max > 0);
     /** The calls that are too old for the job that is next. */
     let old: Waiting[] = [];
@@ -279,6 +293,11 @@ export class Dispatcher {
       if (job === undefined) break;
       const { attempts = 0, error } = this.queue.jobs.parked(job.offset) ?? {};
       const isLast = attempts + 1 >= this.queue.settings.attempts;
+      const isAlone = isLast && this.#crashes.isSuspect(job.offset);
+      if (!(isAlone ? isolation.mayStartAlone(held) : isolation.mayStart(held))) {
+        this.#lookAt(nowMs + isolationMs);
+        break;
+      }
       // Other workers may not expect an early answer without jobs.
       if (isLast && call.isListing && nowMs - call.sinceMs > newCall.ms) {
         old.push(call);
@@ -290,6 +309,7 @@ export class Dispatcher {
       call.grantedMs = call.leases.length === 0 ? nowMs : call.grantedMs;
       const lease = this.holders.grant(worker, job, attempts + 1);
       lease.mayWait = mayWait;
+      if (isAlone) isolation.startedAlone(held, lease);
       call.leases.push(lease);
       if (call.leases.length < call.max) wanting.push([worker, call]);
     }
@@ -317,7 +337,7 @@ export class Dispatcher {
     this.#timer = clock.setTimer(Math.max(1, Math.ceil(atMs - clock.now())), () => {
       this.#lookAtMs = Infinity;
       const { expired, nextMs } = this.holders.expire((worker) => this.#waiting.has(worker));
-      const failures = expired.map((lease) => [lease, expiry] as const);
+      const failures = expired.map((lease) => [lease, lease.isLost ? crash : expiry] as const);
       this.#fail(failures).catch(() => this.#lookAt(clock.now() + retryMs));
       this.#lookAt(nextMs);
       this.#pump();
@@ -349,7 +369,8 @@ export class Dispatcher {
         this.#throttle.unsent(leases.length, grantedMs);
         throw error;
       });
-      const [read] = await Promise.all([reading, leases.length > 0 && this.confirm()]);
+      const noting = this.#crashes.note(worker, leases);
+      const [read] = await Promise.all([reading, noting, leases.length > 0 && this.confirm()]);
       this.#checkOpen();
       if (read.length < leases.length)
         this.#throttle.unsent(leases.length - read.length, grantedMs);
@@ -537,6 +558,9 @@ export class Dispatcher {
       return { ...job, atMs: nowMs + failure.retryMs, attempts: attempt - 1 };
     }
     const isLast = attempt >= attempts && !(failure === expiry && attempt === 1 && mayWait);
+    // The job didn't run alone, so another one may have caused the crash.
+    if (isLast && failure === crash && !this.#crashes.isSuspect(offset))
+      return { ...job, attempts: attempt - 1 };
     if (failure.giveUp === true || isLast) return { ...job, state: "dead" };
     // Jobs that failed together shouldn't all come back together.
     const pauseMs = backoffMs * 2 ** Math.min(attempt - 1, 40) * (1 + random.next() / 5);

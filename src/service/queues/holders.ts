@@ -26,6 +26,8 @@ export interface HoldersParts extends Pick<BacklogParts, "replica" | "clock" | "
   readonly onLease: (lease: Lease, change: 1 | -1) => void;
   /** Called when no worker can hold unknown leases any more. */
   readonly onKnown: () => void;
+  /** Called if a worker of an earlier term hasn't said in time what it holds. */
+  readonly onLost: () => void;
 }
 
 /**
@@ -134,6 +136,20 @@ export class Holders {
     if (!this.#awaited.has(worker.id)) return;
     for (const text of holding) this.held(worker, text);
     this.#stopAwaiting(worker.id);
+  }
+
+  /** Takes over the noted leases of a silent worker, as leases that have expired. */
+  #giveUp(id: string, untilMs: number): void {
+    const { queue, onLost } = this.#parts;
+    const worker = this.#workers.get(id);
+    for (const [offset, note] of queue.noted) {
+      const name = note.worker === id ? parseLease(note.lease) : undefined;
+      if (worker === undefined || name === undefined) continue;
+      if (this.leases.has(offset) || !this.#mayBeUnknown(name)) continue;
+      Object.assign(this.#begin(worker, name), { untilMs, isLost: true });
+    }
+    onLost();
+    this.#stopAwaiting(id);
   }
 
   #stopAwaiting(id: string): void {
@@ -253,7 +269,7 @@ export class Holders {
       if (ms > nowMs) nextMs = Math.min(nextMs, ms);
       return ms <= nowMs;
     };
-    for (const [id, untilMs] of this.#awaited) if (hasPassed(untilMs)) this.#stopAwaiting(id);
+    for (const [id, untilMs] of this.#awaited) if (hasPassed(untilMs)) this.#giveUp(id, untilMs);
     for (const worker of this.#workers.values()) {
       const leaseMs = queue.workers.get(worker.id)?.leaseMs ?? 0;
       const awaitedMs = this.#awaited.get(worker.id) ?? 0;

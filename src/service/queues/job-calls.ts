@@ -31,10 +31,18 @@ export async function findJob(
   const isUnreadDead = (): boolean =>
     untried.state === "dead" && dispatcher.queue.jobs.isOpen(offset);
   const isOver = (): boolean => isUnreadDead() || hasEnded(dispatcher, offset);
-  await dispatcher.until(offset, isOver, { timeoutMs: waitMs, signal });
+  const { queue, parts } = dispatcher;
+  // The table keeps no outcomes of the jobs that a trim skips, but a call that waits sees it happen.
+  const seen = { isOver: isOver(), isSkipped: false };
+  const check = (): boolean => {
+    if (seen.isOver || !isOver()) return seen.isOver;
+    seen.isSkipped = offset < parts.replica.logs.boundsOf(queue.log).startOffset;
+    return (seen.isOver = true);
+  };
+  await dispatcher.until(offset, check, { timeoutMs: waitMs, signal });
   if (!isOver() && waitMs < knownWaitMs) await whenKnown(dispatcher, signal);
   await dispatcher.confirm();
-  return describeJob(dispatcher, untried);
+  return { ...describeJob(dispatcher, untried), ...(seen.isSkipped && { outcome: "skipped" }) };
 }
 
 export async function listJobs(

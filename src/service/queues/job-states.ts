@@ -36,7 +36,10 @@ export function describeJob(dispatcher: Dispatcher, untried: ParkedJob): api.Job
   const { offset } = untried;
   const nowMs = parts.replica.nowMs();
   const known = stateOf(dispatcher, offset, nowMs);
-  if (known === "finished") return { offset, state: known, attempt: 0, error: null };
+  if (known === "finished") {
+    const outcome = parts.replica.queues.outcomeOf(queue, offset);
+    return { offset, state: known, outcome, attempt: 0, error: null };
+  }
   const job = queue.jobs.parked(offset) ?? untried;
   const { attempts, atMs, error = null } = job;
   const lease = known === "active" ? holders.leases.get(offset) : undefined;

@@ -43,6 +43,8 @@ export interface Lease extends LeaseName {
   untilMs: number;
   /** True if other jobs stood before this one in its answer, until the worker lists it. */
   mayWait?: boolean;
+  /** True if only a note tells of it, because its worker was lost together with the leader. */
+  isLost?: boolean;
   /**
    * Set if the job is finished while its handler may still run. The lease then only holds up the
    * key. It's `cancelled` until an answer has told the worker, and `told` after that.

@@ -110,7 +110,7 @@ export class Newest {
     }
     // Jobs may have started, and the setting may have changed, while the index was read.
     const untried = replaced.filter((offset) => this.#isUntried(offset) && !isHeld(offset));
-    if (queue.settings.only === "newest") await backlog.cancel(untried);
+    if (queue.settings.only === "newest") await backlog.cancel(untried, "replaced");
     return replaced;
   }
 }

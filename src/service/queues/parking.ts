@@ -90,7 +90,10 @@ export class Parking {
       .map((job) => (job.state === "dead" ? { ...job, atMs: nowMs } : job));
     const offsets = jobs.filter(isNoJob).map(({ offset }) => offset);
     if (offsets.length > 0)
-      await change({ type: "cancel", queue: queue.queue, offsets }, offsets.length);
+      await change(
+        { type: "cancel", queue: queue.queue, offsets, outcome: "skipped" },
+        offsets.length,
+      );
     const parked = jobs.filter((job) => !isNoJob(job));
     await this.#park(parked.slice(0, countMax));
     return parked.length <= countMax;

@@ -12,7 +12,7 @@ import { checkRange, newerQueueDefaults, queueDefaults } from "../../common/api/
 import { assert } from "../../common/assert.js";
 import { ProglogError } from "../../common/errors.js";
 import { formatFor } from "../../common/formats.js";
-import type { JobStep, Queue } from "../../machine/queues/queue-table.js";
+import type { JobStep, Queue, QueueChange } from "../../machine/queues/queue-table.js";
 import { queueCountMax } from "../../machine/queues/queue-table.js";
 import type { Logger } from "../../observability/logger.js";
 import { jobError, refusalError, stopping, unknownLog } from "../../replica/refusals.js";
@@ -26,6 +26,7 @@ import { checkChange, checkPut, checkSelection, checkSettle, checkTake } from ".
 import type { DispatcherParts } from "./dispatcher.js";
 import { Dispatcher } from "./dispatcher.js";
 import { countJobs } from "./counts.js";
+import { Isolation } from "./isolation.js";
 import { afterChange, changeJobs, findJob, listJobs } from "./job-calls.js";
 import { JobIndex } from "./job-index.js";
 import { JobReader } from "./job-reader.js";
@@ -74,7 +75,8 @@ export class Queues {
       assert(this.#dispatchers.size === 0, "no dispatcher outlasts its term");
       const reader = new JobReader(parts);
       const [index, room] = [new JobIndex(replica, reader), { jobs: limits.aheadMax }];
-      this.#shared = { ...parts, limits, confirmLead, reader, index, room };
+      const isolation = new Isolation(parts.clock);
+      this.#shared = { ...parts, limits, confirmLead, reader, index, room, isolation };
       this.#term = term;
       signal.addEventListener("abort", () => this.#end());
       this.#start(replica.queues.all(), term);
@@ -148,16 +150,19 @@ export class Queues {
     await this.#lead();
     await logs.confirmLead();
     const { id: log, endOffset } = await logs.find(request.log, request.logId).catch(notApplied);
+    const hasOptions = request.from !== undefined || Object.keys(given).length > 0;
     let isNew = false;
     if (request.id === undefined && replica.queues.find(log, name) === undefined) {
-      const first = from === "earliest" ? 0 : from === "latest" ? endOffset : from;
-      if (first > endOffset)
-        throw new ProglogError("invalid-request", "from is beyond the end of the log.");
+      const first = from === "latest" ? endOffset : offsetOf(from, endOffset);
       this.#refuseCompacted(log);
       await replica.formats.raise();
       const settings = { ...queueDefaults, ...(await this.#storable(log, given)) };
       const change = { type: "create", log, name, settings, from: first } as const;
-      const made = await replica.change("queues", change);
+      const isProvisional = !hasOptions && replica.formats.applied >= formatFor.provisionalQueues;
+      const made = await replica.change("queues", {
+        ...change,
+        ...(isProvisional && { isProvisional }),
+      });
       if (made.queue === undefined) this.#refuseCompacted(log);
       if (made.queue === undefined)
         throw replica.logs.has(log) ? tooMany() : unknownLog("The log was deleted.");
@@ -167,15 +172,27 @@ export class Queues {
     const dispatcher = await this.#find({ ...request, logId: log }).catch((cause: unknown) => {
       throw isNew ? afterChange(cause) : cause;
     });
-    if (isChange) {
+    const { queue, provisionalEnd } = dispatcher.queue;
+    const mayAdopt = hasOptions && provisionalEnd !== undefined;
+    if (isChange || mayAdopt) {
       const settings = await this.#storable(log, given);
-      const change = { type: "set", queue: dispatcher.queue.queue, settings } as const;
-      const { queue } = await replica.change("queues", change);
-      if (queue === undefined) throw jobError("unknown-queue");
+      const adopt = async (): Promise<boolean> => {
+        const first = from === "latest" ? from : offsetOf(from, endOffset);
+        return this.#change({ type: "adopt", queue, settings, from: first });
+      };
+      const hasAdopted = mayAdopt && (await adopt());
+      if (isChange && !hasAdopted) await this.#change({ type: "set", queue, settings });
       if (given.paused === true) await dispatcher.whenStarted();
     }
     const counting = await this.#scan([dispatcher]);
     return { queue: await this.#status(dispatcher, request.log, counting), isNew };
+  }
+
+  /** @returns False if the change had no effect. @throws ProglogError */
+  async #change(change: QueueChange): Promise<boolean> {
+    const { queue, count } = await this.#parts.replica.change("queues", change);
+    if (queue === undefined) throw jobError("unknown-queue");
+    return count > 0;
   }
 
   #refuseCompacted(log: number): void {
@@ -304,6 +321,7 @@ export class Queues {
       ...queue.settings,
       ...counts,
       ...(queue.erased !== undefined && { erased: queue.erased }),
+      ...(queue.provisionalEnd !== undefined && { provisional: true }),
       ...(isCounting && { counting: true }),
       workers,
     };
@@ -438,6 +456,13 @@ export class Queues {
       look();
     };
   }
+}
+
+/** @throws ProglogError `invalid-request` */
+function offsetOf(from: number | "earliest", endOffset: number): number {
+  if (from === "earliest") return 0;
+  if (from <= endOffset) return from;
+  throw new ProglogError("invalid-request", "from is beyond the end of the log.");
 }
 
 function tooMany(): ProglogError {

@@ -8,9 +8,18 @@ import type { Clock } from "../../common/clock.js";
 
 const pauseMs = 1000;
 
-/** The reads of backlog.ts, the checks of newest.ts, and the entries of throttle.ts. */
+/** The reads of backlog.ts, the checks of newest.ts, and the entries of throttle.ts and crashes.ts. */
 type Name =
-  "parked" | "open" | "gap" | "due" | "retries" | "stragglers" | "turn" | "newest" | "starts";
+  | "parked"
+  | "open"
+  | "gap"
+  | "due"
+  | "retries"
+  | "stragglers"
+  | "turn"
+  | "newest"
+  | "starts"
+  | "notes";
 
 export class Tasks {
   isClosed = false;

@@ -4,7 +4,7 @@
  *
  * Invariant: a row is never changed in place.
  */
-import type { QueueSettings } from "../../common/api/queues.js";
+import type { JobOutcome, QueueSettings } from "../../common/api/queues.js";
 import type { ScheduleRule } from "../../common/api/schedules.js";
 
 /** A cursor (machine/cursor-table.ts). */
@@ -87,7 +87,26 @@ export interface QueueRow {
    * Format 4, if there are any: the starts under earlier leaders that still count, oldest first.
    */
   readonly earlier?: readonly EarlierStarts[] | undefined;
+  /** The offset of its first job, if it was created in format 5. */
+  readonly first?: number | undefined;
+  /** Format 5: from this offset on, a finished job was done unless an `OutcomeRow` has it. */
+  readonly knownFrom?: number | undefined;
+  /** Format 5, while it would take its first options: where the log ended at its creation. */
+  readonly provisionalEnd?: number | undefined;
 }
+
+/** Up to 250 jobs that have ended without being done (machine/queues/outcomes.ts, format 5). */
+export interface OutcomeRow {
+  /** Rises by one with each row. */
+  readonly page: number;
+  /** In the order in which they have ended. */
+  readonly jobs: readonly (readonly [queue: number, offset: number, outcome: StoredOutcome])[];
+}
+
+export type StoredOutcome = Exclude<JobOutcome, "done" | "unknown">;
+
+/** A job that was noted before a worker got it (service/queues/crashes.ts, format 5). */
+export type NotedJob = readonly [offset: number, lease: string];
 
 /** At most `count` jobs have started, none of them after `atMs`. */
 export interface EarlierStarts {
@@ -102,6 +121,8 @@ export interface WorkerRow {
   readonly name: string;
   /** The longest lease that it may have. */
   readonly leaseMs: number;
+  /** Only if there are any, by rising offset. */
+  readonly noted?: readonly NotedJob[] | undefined;
 }
 
 /** A job that has been set aside, so that the queue's floor can pass it. */
@@ -221,6 +242,8 @@ export interface Rows {
   readonly queues: readonly QueueRow[];
   readonly workers: readonly WorkerRow[];
   readonly jobPages: readonly JobPageRow[];
+  /** Oldest first. */
+  readonly outcomes: readonly OutcomeRow[];
   readonly groups: readonly GroupRow[];
   readonly groupMembers: readonly GroupMemberRow[];
   /** By rising number. */
@@ -239,6 +262,7 @@ export const noRows: Rows = {
   queues: [],
   workers: [],
   jobPages: [],
+  outcomes: [],
   groups: [],
   groupMembers: [],
   schedules: [],
@@ -283,13 +307,17 @@ const codecs: { readonly [Name in keyof Rows]: RowCodec<Rows[Name][number]> } = 
     isRow: (row) =>
       isText(row.name) &&
       [row.reserved ?? 0, row.erased ?? 0].every(isCount) &&
+      [row.first ?? 0, row.knownFrom ?? 0, row.provisionalEnd ?? 0].every(isCount) &&
       Array.isArray(row.earlier ?? []) &&
       [row.queue, row.log, row.floor, row.done, row.skipped, row.settings?.leaseMs].every(isCount),
   },
   workers: {
     prefix: "worker/",
     key: ({ queue, worker }) => `${digits(queue)}/${worker}`,
-    isRow: (row) => [row.worker, row.name].every(isText) && [row.queue, row.leaseMs].every(isCount),
+    isRow: (row) =>
+      [row.worker, row.name].every(isText) &&
+      [row.queue, row.leaseMs].every(isCount) &&
+      (row.noted ?? []).every(([offset, lease]) => isCount(offset) && isText(lease)),
   },
   jobPages: {
     prefix: "jobs/",
@@ -301,6 +329,14 @@ const codecs: { readonly [Name in keyof Rows]: RowCodec<Rows[Name][number]> } = 
       isCount(page) &&
       closed?.length === 8 &&
       parked?.every((job) => isCount(job.offset) && isCount(job.atMs) && isText(job.state)) ===
+        true,
+  },
+  outcomes: {
+    prefix: "outcomes/",
+    key: ({ page }) => digits(page, 20),
+    isRow: ({ page, jobs }) =>
+      isCount(page) &&
+      jobs?.every(([queue, offset, how]) => isCount(queue) && isCount(offset) && isText(how)) ===
         true,
   },
   schedules: {

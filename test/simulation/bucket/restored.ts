@@ -64,13 +64,23 @@ export function heldRecords(log: LogState, bytesOf: Comparison["bytesOf"]): Held
 
 /** The tables that a new cluster keeps. It ends all claims, and has no workers or groups. */
 function tablesOf(state: Checkpoint): Record<string, unknown> {
-  const { named, queues, jobPages, schedules, producers } = state;
+  const { named, queues, jobPages, outcomes, schedules, producers } = state;
   const logs = (named?.logs ?? []).map(({ row }) => row);
   const starts = [...logsOf(state)].map(([log, { startOffset }]) => [log, startOffset]);
   const cursors = state.cursors.map(({ epoch: _epoch, holder: _holder, ...kept }) => kept);
   const defaults = named?.defaultRetention ?? {};
   const sorted = producers.map((row) => JSON.stringify(row)).sort();
-  return { logs, defaults, starts, cursors, queues, jobPages, schedules, producers: sorted };
+  return {
+    logs,
+    defaults,
+    starts,
+    cursors,
+    queues,
+    jobPages,
+    outcomes,
+    schedules,
+    producers: sorted,
+  };
 }
 
 /** Describes the first difference. */

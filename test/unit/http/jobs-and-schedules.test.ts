@@ -119,6 +119,7 @@ describe.each(["leader", "follower", "gateway"])(
       expect((await waiting).body).toEqual({
         offset: 3,
         state: "finished",
+        outcome: "cancelled",
         attempt: 0,
         error: null,
       });
@@ -196,7 +197,13 @@ describe.each([
     expect(await queue.cancel({ offsets: [0, 1], state: "waiting" })).toBe(1);
     const last = queue.job(2, { waitMs: 120_000 });
     expect(await queue.cancel({ key: "a", state: "any" })).toBe(1);
-    expect(await last).toEqual({ offset: 2, state: "finished", attempt: 0, error: null });
+    expect(await last).toEqual({
+      offset: 2,
+      state: "finished",
+      outcome: "done",
+      attempt: 0,
+      error: null,
+    });
     await worker.close();
     expect(seen).toMatchObject(["a", { message: "The job was cancelled." }]);
     const limits = { activeMax: 0, startsMax: 5, startsPerMs: 100 };

@@ -25,6 +25,7 @@ const fates: Record<keyof Rows | "logs", "kept" | "dropped"> = {
   cursors: "kept",
   queues: "kept",
   jobPages: "kept",
+  outcomes: "kept",
   schedules: "kept",
   compactions: "kept",
   erasures: "kept",
@@ -38,6 +39,7 @@ const tables = Object.keys(fates) as (keyof typeof fates)[];
 
 function rowsOf(state: Checkpoint, table: keyof typeof fates): readonly object[] {
   if (table === "logs") return state.named?.logs.map(({ row }) => row) ?? [];
+  if (table === "outcomes") return state.outcomes.flatMap(({ jobs }) => jobs);
   return state[table];
 }
 

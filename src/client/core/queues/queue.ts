@@ -32,7 +32,7 @@ import type { JobRecords, QueueWorker, WorkOptions } from "./worker.js";
 
 type Settings = PutQueueRequest["settings"];
 
-/** The settings of a new queue, and its first job. They don't change a queue that exists. */
+/** The settings and the first job of a queue that is new, or has only been looked at. */
 export interface QueueOptions extends Settings, Pick<PutQueueRequest, "from"> {
   /** False: if the queue doesn't exist, calls throw `unknown-queue`. Default true. */
   readonly create?: boolean | undefined;
@@ -90,8 +90,10 @@ export class Queue<Item> {
   readonly #records: JobRecords;
   readonly #options: QueueOptions;
   #id: number | undefined;
-  /** The settings in the last answer about the queue. */
-  #stored: QueueSettings | undefined;
+  /** True once the queue exists, and has had its chance to take the options. */
+  #isPlaced = false;
+  /** The last answer about the queue. */
+  #stored: QueueStatus | undefined;
 
   /** @throws ProglogError `invalid-request` */
   constructor(name: string, options: QueueOptions, log: LogLookup, records: JobRecords) {
@@ -201,7 +203,9 @@ export class Queue<Item> {
       return waitForJob(calls, { ...(await this.#place(limits)), offset, waitMs }, limits);
     };
     const status = await this.#log.watch(calls.run(options, ["waitMs"], find));
-    return { ...status, ...jobErrorOf(status.error) };
+    // Older servers tell no outcome.
+    const known = status.state === "finished" && { outcome: status.outcome ?? "unknown" };
+    return { ...status, ...known, ...jobErrorOf(status.error) };
   }
 
   /** Lists the jobs that are due and haven't started, by offset. */
@@ -322,16 +326,28 @@ export class Queue<Item> {
   async #place(limits: Deadline): Promise<InQueue> {
     const logId = await this.#log.find(limits, "linearizable", "loop");
     const named = { log: this.#log.name, logId, name: this.name };
-    if (this.#id !== undefined) return { ...named, id: this.#id };
-    // Looking at a queue that exists doesn't need the right to create it.
-    return this.#find(limits).catch(async (error: unknown) => {
-      const { from, create = true, ...settings } = this.#options;
-      if (!create || !hasCode(error, "unknown-queue")) throw error;
-      const put = { ...named, settings, from, ifNew: true };
-      const { queue } = await this.#log.calls.ask("putQueue", put, limits);
+    if (this.#isPlaced) return { ...named, id: this.#id };
+    const { from, create = true, ...settings } = this.#options;
+    const put = async (id?: number): Promise<void> => {
+      const request = { ...named, id, settings, from, ifNew: true };
+      const { queue } = await this.#log.calls.ask("putQueue", request, limits);
       this.#noted(queue);
-      return { ...named, id: (this.#id ??= queue.id) };
+      this.#id ??= queue.id;
+    };
+    const wasFound = this.#id !== undefined;
+    // Looking at a queue that exists doesn't need the right to create it, or to give it options.
+    await this.#find(limits).catch(async (error: unknown) => {
+      if (!create || wasFound || !hasCode(error, "unknown-queue")) throw error;
+      await put();
     });
+    const hasOptions = [from, ...Object.values(settings)].some((value) => value !== undefined);
+    if (hasOptions && this.#stored?.provisional === true) {
+      await put(this.#id).catch((error: unknown) => {
+        if (!hasCode(error, "permission-denied") && !hasCode(error, "unauthenticated")) throw error;
+      });
+    }
+    this.#isPlaced = true;
+    return { ...named, id: this.#id };
   }
 }
 

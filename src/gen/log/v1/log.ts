@@ -870,6 +870,11 @@ export interface Queue {
   counting: boolean;
   /** How many of the skipped jobs were erased. */
   erased: number;
+  /**
+   * True while it has had no options and no worker. It takes the first options that it gets, even
+   * with if_new. The edge "earliest" doesn't count as an option, but the offset 0 does.
+   */
+  provisional?: boolean | undefined;
 }
 
 export interface QueueWorker {
@@ -1104,7 +1109,11 @@ export interface GetJobResponse {
   attempt: number;
   atMs?: bigint | undefined;
   error?: string | undefined;
-  worker?: string | undefined;
+  worker?:
+    | string
+    | undefined;
+  /** Only for a finished job: "done", "failed", "cancelled", "replaced", "skipped" or "unknown". */
+  outcome?: string | undefined;
 }
 
 /** docs/reference/http.md describes the fields. */
@@ -6161,6 +6170,7 @@ function createBaseQueue(): Queue {
     workers: [],
     counting: false,
     erased: 0,
+    provisional: undefined,
   };
 }
 
@@ -6231,6 +6241,9 @@ export const Queue: MessageFns<Queue> = {
         throw new globalThis.Error("value provided for field BigInt(message.erased) of type uint64 too large");
       }
       writer.uint32(112).uint64(BigInt(message.erased));
+    }
+    if (message.provisional !== undefined) {
+      writer.uint32(120).bool(message.provisional);
     }
     return writer;
   },
@@ -6358,6 +6371,14 @@ export const Queue: MessageFns<Queue> = {
             }
 
             message.erased = longToNumber(reader.uint64());
+            continue;
+          }
+          case 15: {
+            if (tag !== 120) {
+              break;
+            }
+
+            message.provisional = reader.bool();
             continue;
           }
         }
@@ -7989,7 +8010,7 @@ export const GetJobRequest: MessageFns<GetJobRequest> = {
 };
 
 function createBaseGetJobResponse(): GetJobResponse {
-  return { offset: 0, state: "", attempt: 0, atMs: undefined, error: undefined, worker: undefined };
+  return { offset: 0, state: "", attempt: 0, atMs: undefined, error: undefined, worker: undefined, outcome: undefined };
 }
 
 export const GetJobResponse: MessageFns<GetJobResponse> = {
@@ -8017,6 +8038,9 @@ export const GetJobResponse: MessageFns<GetJobResponse> = {
     }
     if (message.worker !== undefined) {
       writer.uint32(50).string(message.worker);
+    }
+    if (message.outcome !== undefined) {
+      writer.uint32(58).string(message.outcome);
     }
     return writer;
   },
@@ -8080,6 +8104,14 @@ export const GetJobResponse: MessageFns<GetJobResponse> = {
             }
 
             message.worker = reader.string();
+            continue;
+          }
+          case 7: {
+            if (tag !== 58) {
+              break;
+            }
+
+            message.outcome = reader.string();
             continue;
           }
         }

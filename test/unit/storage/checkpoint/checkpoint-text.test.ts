@@ -18,7 +18,15 @@ const checkpoint: Checkpoint = {
   timestampMs: 99,
   segmentBytes: 4096,
   producers: [{ id: "p/a", appends: [{ sequence: 1, offset: 2, count: 1, timestampMs: 3 }] }],
-  ...{ cursors: [], queues: [], workers: [], jobPages: [], groups: [], groupMembers: [] },
+  ...{
+    cursors: [],
+    queues: [],
+    workers: [],
+    jobPages: [],
+    outcomes: [],
+    groups: [],
+    groupMembers: [],
+  },
   schedules: [],
   compactions: [],
   erasures: [],
@@ -129,7 +137,7 @@ test("older formats are one text, in the form that their releases read", () => {
   const text = encodeCheckpoint({ ...checkpoint, named, cursors: [cursor] }).toString();
   const { cursors: _, queues: _1, workers: _2, jobPages: _3, ...newer } = checkpoint;
   const { groups: _4, groupMembers: _5, schedules: _6, ...older } = newer;
-  const { compactions: _7, erasures: _8, retired: _9, ...rest } = older;
+  const { compactions: _7, erasures: _8, retired: _9, outcomes: _10, ...rest } = older;
   expect(JSON.parse(text)).toEqual({
     ...rest,
     segments: [{ baseOffset: 0, endOffset: 7, bytes: 640, checksum: 5 }],

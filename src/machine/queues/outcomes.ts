@@ -1,0 +1,58 @@
+/**
+ * The newest jobs of a cluster that have ended without being done (ADR-0067). Jobs that are done
+ * aren't stored, so they cost nothing here.
+ *
+ * Invariant: a row is never changed in place, and only the newest row has room.
+ */
+import type { OutcomeRow, StoredOutcome } from "../../storage/checkpoint/rows.js";
+
+/** These numbers decide what an entry does, so changing one requires a new disk format. */
+const rowJobs = 250;
+const fullRowsMax = 100_000 / rowJobs;
+
+type Jobs = OutcomeRow["jobs"];
+
+export class Outcomes {
+  readonly #full: OutcomeRow[] = [];
+  /** The jobs and the number of the row that isn't full. */
+  #newest: Jobs[number][] = [];
+  #page: number;
+  /** By queue, then by offset. */
+  readonly #index = new Map<number, Map<number, StoredOutcome>>();
+
+  constructor(rows: readonly OutcomeRow[]) {
+    this.#page = rows[0]?.page ?? 0;
+    for (const { jobs } of rows) for (const job of jobs) this.add(job);
+  }
+
+  capture(): OutcomeRow[] {
+    const jobs = [...this.#newest];
+    return this.#full.concat(jobs.length === 0 ? [] : { page: this.#page, jobs });
+  }
+
+  get(queue: number, offset: number): StoredOutcome | undefined {
+    return this.#index.get(queue)?.get(offset);
+  }
+
+  /** Remembers a job. @returns The jobs that are forgotten to make room. */
+  add(job: Jobs[number]): Jobs {
+    const [queue, offset, outcome] = job;
+    const ofQueue = this.#index.get(queue) ?? new Map<number, StoredOutcome>();
+    this.#index.set(queue, ofQueue.set(offset, outcome));
+    if (this.#newest.push(job) < rowJobs) return [];
+    this.#full.push({ page: this.#page, jobs: this.#newest });
+    this.#page += 1;
+    this.#newest = [];
+    return this.#forgetOld();
+  }
+
+  #forgetOld(): Jobs {
+    const old = this.#full.splice(0, this.#full.length - fullRowsMax).flatMap(({ jobs }) => jobs);
+    for (const [queue, offset] of old) {
+      const ofQueue = this.#index.get(queue);
+      ofQueue?.delete(offset);
+      if (ofQueue?.size === 0) this.#index.delete(queue);
+    }
+    return old;
+  }
+}

@@ -1,0 +1,101 @@
+/** Jobs that crash a process in which both the node and the workers run. */
+import { expect, test, vi } from "vitest";
+
+import { crashError } from "../../../../src/service/queues/crashes.js";
+import { named, start } from "./world.js";
+
+type World = Awaited<ReturnType<typeof start>>;
+
+const quick = { leaseMs: 1000, backoffMs: 0 };
+
+/** Kills the node and its workers, and waits until the new leader has given up on them. */
+async function crash({ cluster }: World): Promise<void> {
+  cluster.node("n1").crash();
+  await cluster.node("n1").restart();
+  await cluster.until(() => cluster.leader() !== undefined);
+  await cluster.advance(1200);
+}
+
+/** Job 0 is a suspect with one attempt left. */
+async function startWithSuspect(): Promise<World> {
+  const world = await start({ ...quick, attempts: 2 });
+  await world.add(null);
+  for (const worker of ["x", "y"]) {
+    expect(await world.take(worker)).toEqual(["0/1"]);
+    await crash(world);
+  }
+  return world;
+}
+
+test.each([1, 2, 4])("with %i attempts, only the jobs that crash become dead", async (attempts) => {
+  const world = await start({ ...quick, attempts });
+  const places = [named, { ...named, name: "beside" }] as const;
+  await world.run(world.queues().put({ ...places[1], settings: { ...quick, attempts } }));
+  await world.add("a", "b", null, "b", "c", null);
+  for (let round = 0, life = 0; round < 30; round += 1) {
+    const worker = `life ${life}`;
+    const take = async ({ name }: typeof named) =>
+      (await world.takeAll(worker, { name, max: 3 })).jobs;
+    const held = [await take(places[0]), await take(places[1])] as const;
+    if (held[0].some(({ record }) => [1, 5].includes(record.offset))) {
+      life += 1;
+      await crash(world);
+      continue;
+    }
+    for (const at of [0, 1] as const)
+      await world.settle({ ...places[at], done: held[at].map(({ lease }) => lease) }, worker);
+  }
+  expect((await world.list("dead")).jobs).toMatchObject(
+    [1, 5].map((offset) => ({ record: { offset }, attempt: attempts, error: crashError })),
+  );
+  expect(await world.status()).toMatchObject({ done: 4 });
+  expect(await world.run(world.queues().status(places[1]))).toMatchObject({ done: 6 });
+});
+
+test("a healthy queue writes no notes", async () => {
+  const world = await start(quick, 3);
+  await world.add(null, null);
+  await world.take("a", { max: 1 });
+  await world.newLeader();
+  const change = vi.spyOn(world.core().replica, "change");
+  expect(await world.take("a", { holding: [world.lease(0)] })).toEqual(["1/1"]);
+  await world.done(0, 1);
+  expect(change.mock.calls).toMatchObject([["queues", { type: "done" }, 2]]);
+});
+
+test("after one crash, jobs still run together, and new ones need no note", async () => {
+  const world = await start(quick);
+  await world.add(null, null);
+  await world.take("x");
+  await crash(world);
+  await world.add(null);
+  expect(await world.take()).toEqual(["0/1", "1/1", "2/1"]);
+  expect([...(world.core().replica.queues.get(1)?.noted.keys() ?? [])]).toEqual([0, 1]);
+});
+
+test("a crash costs a job nothing once it was given back", async () => {
+  const world = await startWithSuspect();
+  expect(await world.take()).toEqual(["0/2"]);
+  await world.settle({ release: [world.lease(0)] });
+  await world.cluster.advance(100);
+  await crash(world);
+  expect(await world.take("b")).toEqual(["0/2"]);
+});
+
+test("a note outlasts a checkpoint", async () => {
+  const world = await startWithSuspect();
+  await world.take();
+  await world.run(world.core().replica.checkpoint(true));
+  await crash(world);
+  expect(await world.status()).toMatchObject({ dead: 1 });
+});
+
+test("a job that runs alone holds up the others for at most five minutes", async () => {
+  const world = await startWithSuspect();
+  await world.set({ leaseMs: 600_000 });
+  await world.add(null);
+  expect(await world.take()).toEqual(["0/2"]);
+  await world.cluster.advance(290_000);
+  expect(await world.take("b")).toEqual([]);
+  expect(await world.take("b", { waitMs: 20_000 })).toEqual(["1/1"]);
+});
