@@ -571,6 +571,7 @@ export class NodeCore {
     });
     this.#scrub = new Scrub({
       ...common,
+      background: replica.background,
       name: self.name,
       bytesPerSecond: options.scrubBytesPerSecond,
       restMs: options.scrubRestMs,
@@ -589,6 +590,7 @@ export class NodeCore {
     const { replica } = this;
     this.#compression = new Compression({
       ...this.#parts,
+      background: replica.background,
       logs: replica.logs,
       format: () => replica.formats.applied,
       checkpoint: async (isWanted) => replica.checkpoint(isWanted),
@@ -609,7 +611,7 @@ export class NodeCore {
     const retention = new Retention({
       replica,
       trims: this.#trims,
-      clock,
+      background: replica.background,
       logger,
       signal: this.#stopping.signal,
       options: { retentionBytes: options.retentionBytes, retentionMs: options.retentionMs },

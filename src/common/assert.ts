@@ -3,7 +3,8 @@
  * failed disks cause a ProglogError instead.
  *
  * Never catch an InvariantError and continue. A node with an impossible state must stop, because it
- * could lose or invent records.
+ * could lose or invent records. A background task only abandons its step, and reports the bug
+ * (ADR-0065).
  */
 
 /** The program is in a state that should be impossible. The node stops. */

@@ -14,6 +14,7 @@ import type { Logger } from "../observability/logger.js";
 import type { Checkpoint, CheckpointStore } from "../storage/checkpoint/checkpoint.js";
 import type { CommitLogs } from "../storage/commit-log/commit-logs.js";
 import type { RaftLogStore } from "../storage/raft-log/raft-log.js";
+import type { Task } from "./background.js";
 import type { ReplicaObserver } from "./watch/observer.js";
 
 interface CheckpointerParts {
@@ -27,6 +28,7 @@ interface CheckpointerParts {
   readonly clock: Pick<Clock, "now">;
   readonly logger: Pick<Logger, "debug" | "error">;
   readonly observer?: Pick<ReplicaObserver, "checkpointEnded">;
+  readonly task?: Pick<Task, "succeeded" | "failed">;
   capture(): Checkpoint;
   whenDurable(index: number): Promise<void>;
   compact(index: number): void;
@@ -109,6 +111,7 @@ export class Checkpointer {
       () => {
         this.#running = undefined;
         this.#retryAtBytes = 0;
+        this.#parts.task?.succeeded();
         if (this.#isDue && !this.#isPaused) this.#start();
       },
       (error: unknown) => {
@@ -117,6 +120,7 @@ export class Checkpointer {
         this.#running = undefined;
         this.#isDue ||= this.#parts.logs.hasTrimmed;
         this.#retryAtBytes = this.#bytes + this.#parts.options.checkpointBytes * retryShare;
+        this.#parts.task?.failed(error);
         this.#parts.logger.error({ error: (error as Error).message }, "checkpoint-failed");
       },
     );

@@ -8,7 +8,6 @@
  */
 import { crc32 } from "node:zlib";
 
-import { setRoutineTimer } from "../common/clock.js";
 import type { Clock } from "../common/clock.js";
 import { formatFor } from "../common/formats.js";
 import type { Logger } from "../observability/logger.js";
@@ -19,6 +18,7 @@ import { writeCompressed } from "../storage/commit-log/compressed-file.js";
 import type { CompressBlock } from "../storage/commit-log/compressed-file.js";
 import { segmentName } from "../storage/commit-log/segment.js";
 import type { SegmentRef } from "../storage/commit-log/segment.js";
+import type { Background, Task } from "./background.js";
 import { SpareRateLimit } from "./rate-limit.js";
 
 export interface CompressionParts {
@@ -30,13 +30,14 @@ export interface CompressionParts {
   readonly compressBlock: CompressBlock;
   readonly bytesPerSecond: number;
   readonly clock: Clock;
+  readonly background: Background;
   readonly logger: Pick<Logger, "debug" | "warn">;
   readonly signal: AbortSignal;
 }
 
-const lookMs = 1000;
-/** A busy node takes checkpoints by itself. An idle one is asked after this many looks. */
-const looksBeforeCheckpoint = 2;
+const intervalMs = 1000;
+/** A busy node takes checkpoints by itself. An idle one is asked after this many checks. */
+const checksBeforeCheckpoint = 2;
 /** After a failure, such as a full disk or damage, the segment is left alone for this long. */
 const retryMs = 10_000;
 /** However much is appended, compression keeps this share of its rate. */
@@ -44,16 +45,21 @@ const shareMin = 1 / 8;
 
 export class Compression {
   readonly #parts: CompressionParts;
+  readonly #task: Task;
   readonly #rateLimit: SpareRateLimit;
   /** For each log, an offset below which all segments are compressed. */
   readonly #doneBelow = new Map<number, number>();
-  /** Segments that failed, by name, and when to try them again. */
-  readonly #retryAtMs = new Map<string, number>();
   #replacedCount: number;
-  #looksWithoutCheckpoint = 0;
+  #checksWithoutCheckpoint = 0;
 
   constructor(parts: CompressionParts) {
     this.#parts = parts;
+    this.#task = parts.background.task({
+      name: "compressing segments",
+      signal: parts.signal,
+      onFailure: ({ message }, segment) =>
+        parts.logger.warn({ segment, error: message }, "segment-not-compressed"),
+    });
     this.#rateLimit = new SpareRateLimit({ ...parts, creditMsMax: 50, shareMin });
     this.#replacedCount = parts.logs.replacedCount;
   }
@@ -62,7 +68,7 @@ export class Compression {
     this.#parts.logs.onRewritten(({ log, baseOffset }) => {
       this.#doneBelow.set(log, Math.min(baseOffset, this.#doneBelow.get(log) ?? 0));
     });
-    this.#lookLater();
+    void this.#task.periodic({ intervalMs }, async () => this.#check());
   }
 
   /** Plain bytes of the sealed segments that aren't known to be compressed. */
@@ -76,34 +82,21 @@ export class Compression {
     return logs.has(log) ? logs.sealedFrom(log, this.#doneBelow.get(log) ?? 0, countMax) : [];
   }
 
-  #lookLater(): void {
-    const { clock, logger, signal } = this.#parts;
-    if (signal.aborted) return;
-    const stop = (): void => timer.cancel();
-    const timer = setRoutineTimer(clock, lookMs, () => {
-      signal.removeEventListener("abort", stop);
-      this.#look()
-        .catch((error: unknown) => {
-          if (!signal.aborted) logger.warn({ error: String(error) }, "segment-not-compressed");
-        })
-        .finally(() => this.#lookLater());
-    });
-    signal.addEventListener("abort", stop, { once: true });
-  }
-
-  async #look(): Promise<void> {
-    const { logs, format, checkpoint, clock } = this.#parts;
+  async #check(): Promise<void> {
+    const { logs, format, checkpoint } = this.#parts;
     if (format() < formatFor.compression) return;
     // A repair or a snapshot has brought plain files.
     if (this.#replacedCount !== logs.replacedCount) this.#doneBelow.clear();
     this.#replacedCount = logs.replacedCount;
     for (const log of this.#doneBelow.keys()) if (!logs.has(log)) this.#doneBelow.delete(log);
-    for (const [name, atMs] of this.#retryAtMs) {
-      if (atMs <= clock.now()) this.#retryAtMs.delete(name);
-    }
     const waiting = logs.all().filter((log) => this.#pendingIn(log).length > 0);
+    let names: Set<unknown> | undefined;
+    this.#task.forget((segment) => {
+      names ??= new Set(waiting.flatMap((log) => this.#pendingIn(log).map(segmentName)));
+      return !names.has(segment);
+    });
     if (waiting.length === 0) return;
-    const isWanted = this.#looksWithoutCheckpoint >= looksBeforeCheckpoint;
+    const isWanted = this.#checksWithoutCheckpoint >= checksBeforeCheckpoint;
     const sealedBelow = sealedIn(await checkpoint(isWanted));
     let lacksCheckpoint = false;
     for (const log of waiting) {
@@ -112,26 +105,29 @@ export class Compression {
       await this.#compressAll(sealed);
       lacksCheckpoint ||= sealed.length < pending.length;
     }
-    this.#looksWithoutCheckpoint =
-      lacksCheckpoint && !isWanted ? this.#looksWithoutCheckpoint + 1 : 0;
+    this.#checksWithoutCheckpoint =
+      lacksCheckpoint && !isWanted ? this.#checksWithoutCheckpoint + 1 : 0;
   }
 
   /** A segment that fails doesn't hold up the later ones. */
   async #compressAll(refs: readonly SegmentRef[]): Promise<void> {
-    const { logs, clock, logger, signal } = this.#parts;
+    const { logs, signal } = this.#parts;
     let areAllDone = true;
     for (const ref of refs) {
       signal.throwIfAborted();
       const segment = segmentName(ref);
       const isGone = (): boolean =>
         !logs.holdsFile(ref) || logs.boundsOf(ref.log).startOffset >= ref.endOffset;
+      if (this.#task.hasFailedWithin(retryMs, segment)) {
+        areAllDone = false;
+        continue;
+      }
       try {
-        if (this.#retryAtMs.has(segment)) areAllDone = false;
-        else if (!isGone()) await this.#compress(ref);
+        if (!isGone()) await this.#compress(ref);
+        this.#task.succeeded(segment);
       } catch (error) {
         if (signal.aborted || isGone()) continue;
-        logger.warn({ segment, error: (error as Error).message }, "segment-not-compressed");
-        this.#retryAtMs.set(segment, clock.now() + retryMs);
+        this.#task.failed(error, segment);
         return;
       }
       // A rewrite may have put a plain segment before this one, or in its place.

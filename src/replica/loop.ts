@@ -31,6 +31,7 @@ import type { Disk } from "../storage/disk/disk.js";
 import type { RaftLogStore } from "../storage/raft-log/raft-log.js";
 import { AddressBook } from "./address-book.js";
 import { Applier } from "./applier.js";
+import { Background } from "./background.js";
 import { Changes } from "./changes.js";
 import { Checkpointer } from "./checkpointer.js";
 import { CopyWaits, memberDisksOf } from "./copy-waits.js";
@@ -79,6 +80,7 @@ export class ReplicaLoop {
   readonly proposals: Proposals;
   readonly reads: Reads;
   readonly changes: Changes;
+  readonly background: Background;
   readonly checkpointer: Checkpointer;
   readonly journal: JournalHold;
   readonly installing: SnapshotInstalling;
@@ -119,6 +121,7 @@ export class ReplicaLoop {
 
   constructor(parts: ReplicaParts) {
     this.#parts = parts;
+    this.background = new Background(parts);
     this.raft = parts.raft;
     this.applier = this.#makeApplier();
     this.#outbox = new Outbox((message) => {
@@ -157,6 +160,7 @@ export class ReplicaLoop {
     this.journal = new JournalHold(parts, this);
     this.checkpointer = new Checkpointer({
       ...parts,
+      task: this.background.task({ name: "saving a checkpoint" }),
       capture: () => this.applier.machine.capture(),
       whenDurable: async (index) => this.#durable.until(index),
       droppableIndex: () => this.journal.droppableIndex,

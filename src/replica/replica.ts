@@ -23,6 +23,7 @@ import type { CommitLogs } from "../storage/commit-log/commit-logs.js";
 import { frameKinds } from "../storage/frame.js";
 import type { FrameKind } from "../storage/frame.js";
 import type { AddressBook } from "./address-book.js";
+import type { Background } from "./background.js";
 import type { CopyWaits } from "./copy-waits.js";
 import { Formats } from "./formats.js";
 import { KeyIndexes } from "./indexes/key-indexes.js";
@@ -77,6 +78,7 @@ export class Replica {
   readonly times: SegmentTimes;
   /** The time of the event loop, which all long work of the process shares. */
   readonly budget: WorkBudget;
+  readonly background: Background;
   readonly #parts: ReplicaParts;
   readonly #loop: ReplicaLoop;
   readonly #leading: Leading;
@@ -103,6 +105,7 @@ export class Replica {
     this.#parts = parts;
     this.budget = parts.budget;
     this.#loop = new ReplicaLoop(parts);
+    this.background = this.#loop.background;
     this.failed = this.#loop.failed;
     this.copies = this.#loop.copies;
     this.lag = this.#loop.lag;
@@ -113,10 +116,11 @@ export class Replica {
     });
     this.keys = new KeyIndexes({
       ...parts,
+      background: this.background,
       kept: () => this.logTable.withKeys(),
       keeps: (log) => this.logTable.settingsOf(log)?.keys === true,
     });
-    this.times = new SegmentTimes(parts);
+    this.times = new SegmentTimes({ ...parts, background: this.background });
     this.#wiping = new Wiping(parts, this.#loop, this.keys);
     this.#leading = new Leading(() =>
       this.isLeader && this.hasAppliedInTerm && !this.#isOutvoted ? this.term : undefined,

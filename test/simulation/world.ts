@@ -244,6 +244,7 @@ export class World {
             `${name} reports damage that no fault caused: ${text}`,
           );
         }
+        if (event === "task-bug") this.fail("assertion", `${name} reports ${text}`);
         this.checkEvent(name, event, text);
         if (event === "disk-space" && text.includes("true")) this.count("disks that ran low");
         if (event === "damaged-not-wiped") this.unwiped.add(name);

@@ -5,8 +5,7 @@
  * An index is built in the background, and never delays an append. It stays open as long as its log
  * keeps it, so that no record is read twice. All indexes share limits on memory and on open files.
  */
-import { setRoutineTimer } from "../../common/clock.js";
-import type { Clock, Timer } from "../../common/clock.js";
+import type { Clock } from "../../common/clock.js";
 import { ConcurrencyLimit } from "../../common/concurrency-limit.js";
 import { ProglogError } from "../../common/errors.js";
 import type { WorkBudget } from "../../common/work-budget.js";
@@ -16,6 +15,7 @@ import type { CommitLogs } from "../../storage/commit-log/commit-logs.js";
 import type { Disk } from "../../storage/disk/disk.js";
 import { KeyIndex } from "../../storage/keys/key-index.js";
 import { OpenRuns } from "../../storage/keys/key-run.js";
+import type { Background, Task } from "../background.js";
 import { LaterKeys } from "./later-keys.js";
 
 export interface KeyIndexesParts {
@@ -33,6 +33,7 @@ export interface KeyIndexesParts {
     | "replacedCount"
   >;
   readonly clock: Clock;
+  readonly background: Background;
   readonly budget: WorkBudget;
   readonly logger: Pick<Logger, "warn">;
   /** Numbers of the logs that keep an index by key; 0 is the default log. */
@@ -45,7 +46,7 @@ export interface KeyIndexesParts {
 export const keysDirectory = "keys";
 
 /** How often to look for indexes that have to be built, closed or deleted. */
-const lookMs = 1000;
+const intervalMs = 1000;
 /** How long to wait after a fault, such as a full disk. */
 const retryMs = 10_000;
 /** An index closes its files if it hasn't been used for this long. */
@@ -70,6 +71,8 @@ interface Opened {
 export class KeyIndexes {
   readonly later: LaterKeys;
   readonly #parts: KeyIndexesParts;
+  /** Its parts are the numbers of logs whose index is being completed, and names of other work. */
+  readonly #task: Task;
   readonly #opened = new Map<number, Opened>();
   readonly #openRuns = new OpenRuns(openRunsMax);
   /** With two places, a long merge doesn't hold up the short ones of other logs. */
@@ -77,15 +80,11 @@ export class KeyIndexes {
   /** About how many keys all indexes have in memory. */
   #memoryCount = 0;
   #shrinking: Promise<void> | undefined;
-  /** When to try again to free memory, after a fault. */
-  #writesAtMs = 0;
   readonly #opening = new Map<number, Promise<KeyIndex>>();
   /** Logs whose index had all records after their last append. */
   readonly #complete = new Set<number>();
   /** Logs whose index may have files. Undefined until the directory has been read. */
   #stored: Set<number> | undefined;
-  /** When to try again to complete an index, after a fault. */
-  readonly #retryMs = new Map<number, number>();
   /** For each log whose index may have rows of removed records: since when, and when to purge. */
   readonly #stale = new Map<number, { readonly sinceMs: number; readonly dueMs: number }>();
   #replacedCount = 0;
@@ -97,12 +96,16 @@ export class KeyIndexes {
   };
   /** The last call of `#dropUnkept`. */
   #dropping: Promise<unknown> | undefined;
-  #timer: Timer | undefined;
-  #looking: Promise<void> | undefined;
-  #isClosed = false;
+  #running: Promise<void> | undefined;
+  readonly #closing = new AbortController();
 
   constructor(parts: KeyIndexesParts) {
     this.#parts = parts;
+    this.#task = parts.background.task({
+      name: "indexing by key",
+      signal: this.#closing.signal,
+      onFailure: ({ message }) => parts.logger.warn({ error: message }, "key-index-fault"),
+    });
     const { disk, logs } = parts;
     this.later = new LaterKeys({
       disk,
@@ -116,7 +119,7 @@ export class KeyIndexes {
       this.#added(log, batch);
     });
     this.#parts.logs.onRewritten(({ log }) => this.#purgeLater(log));
-    this.#lookLater();
+    this.#running = this.#task.periodic({ intervalMs }, async () => this.#check());
   }
 
   #purgeLater(log: number): void {
@@ -149,8 +152,9 @@ export class KeyIndexes {
     this.#stale.delete(log);
     try {
       if (this.#parts.keeps(log)) await (await this.open(log)).purge();
+      this.#task.succeeded(`purge ${log}`);
     } catch (error) {
-      this.#warn(error);
+      this.#task.failed(error, `purge ${log}`);
       this.#purgeLater(log);
     }
   }
@@ -206,29 +210,17 @@ export class KeyIndexes {
     return dropping;
   }
 
-  #lookLater(): void {
-    if (this.#isClosed) return;
-    this.#timer = setRoutineTimer(this.#parts.clock, lookMs, () => {
-      this.#looking = this.#look()
-        .catch((error: unknown) => {
-          this.#warn(error);
-        })
-        .finally(() => {
-          this.#lookLater();
-        });
-    });
-  }
-
-  #warn(error: unknown): void {
-    if (!this.#isClosed)
-      this.#parts.logger.warn({ error: (error as Error).message }, "key-index-fault");
-  }
-
   /**
    * Completes the indexes that lack records, one after the other, lets unused ones rest, and
    * deletes those whose log no longer keeps an index.
    */
-  async #look(): Promise<void> {
+  async #check(): Promise<void> {
+    // An index doesn't say when its files work again. A fault that isn't repeated has ended.
+    this.#task.forget((part) =>
+      typeof part === "number"
+        ? !this.#parts.keeps(part) || !this.#isLacking(part)
+        : !this.#task.hasFailedWithin(2 * restMs, part),
+    );
     const stored = await this.#dropUnkept();
     await this.later.clearUnless((log) => this.#opened.get(log)?.index.isStuck === true);
     const nowMs = this.#parts.clock.now();
@@ -244,18 +236,16 @@ export class KeyIndexes {
     });
     // After a start, opening an index shows what it really lacks.
     for (const log of stored) {
-      const isDue = !this.#opened.has(log) && nowMs >= (this.#retryMs.get(log) ?? 0);
-      if (isDue) await this.open(log).catch((error: unknown) => this.#retryLater(log, error));
+      const isDue = !this.#opened.has(log) && !this.#task.hasFailedWithin(retryMs, log);
+      if (isDue) await this.open(log).catch((error: unknown) => this.#task.failed(error, log));
     }
     await this.#shrink();
     // The short ones first, so that they don't wait for an index that takes minutes.
-    const lacking = this.#parts
-      .kept()
-      .filter((log) => !this.#complete.has(log) || this.#lagOf(log) > 0);
+    const lacking = this.#parts.kept().filter((log) => this.#isLacking(log));
     const lags = new Map(lacking.map((log) => [log, this.#lagOf(log)]));
     for (const [log, lag] of [...lags].sort(([, one], [, other]) => one - other)) {
-      if (this.#isClosed || this.#memoryCount > 2 * this.#memoryMax) return;
-      if (nowMs < (this.#retryMs.get(log) ?? 0)) continue;
+      if (this.#task.isStopped || this.#memoryCount > 2 * this.#memoryMax) return;
+      if (this.#task.hasFailedWithin(retryMs, log)) continue;
       const complete = async (): Promise<void> => {
         await this.#follow(log);
         this.#memoryCount += Math.min(lag, this.#parts.options.recentKeysMax);
@@ -268,34 +258,36 @@ export class KeyIndexes {
     }
   }
 
+  #isLacking(log: number): boolean {
+    return !this.#complete.has(log) || this.#lagOf(log) > 0;
+  }
+
   get #memoryMax(): number {
     return memoryFactor * this.#parts.options.recentKeysMax;
   }
 
   /** If the indexes have too many keys in memory, the largest ones write theirs. Never rejects. */
   async #shrink(): Promise<void> {
+    if (this.#task.hasFailedWithin(retryMs, "memory")) return;
     this.#shrinking ??= this.#writeLargest()
-      .catch((error: unknown) => this.#pauseWriting(error))
+      .then(
+        () => this.#task.succeeded("memory"),
+        (error: unknown) => this.#task.failed(error, "memory"),
+      )
       .finally(() => {
         this.#shrinking = undefined;
       });
     await this.#shrinking;
   }
 
-  #pauseWriting(error: unknown): void {
-    this.#warn(error);
-    this.#writesAtMs = this.#parts.clock.now() + retryMs;
-  }
-
   async #writeLargest(): Promise<void> {
-    if (this.#parts.clock.now() < this.#writesAtMs) return;
     const indexes = Array.from(this.#opened.values(), ({ index }) => index);
     const count = (): number => indexes.reduce((sum, index) => sum + index.memoryCount, 0);
     this.#memoryCount = count();
     const wanted = this.#memoryMax * 0.75;
     if (this.#memoryCount <= wanted) return;
     for (const index of indexes.sort((one, other) => other.memoryCount - one.memoryCount)) {
-      if (this.#memoryCount <= wanted || this.#isClosed) break;
+      if (this.#memoryCount <= wanted || this.#task.isStopped) break;
       const { memoryCount } = index;
       await index.shrink();
       this.#memoryCount -= memoryCount;
@@ -330,15 +322,10 @@ export class KeyIndexes {
     try {
       await (await this.open(log)).follow();
       this.#complete.add(log);
-      this.#retryMs.delete(log);
+      this.#task.succeeded(log);
     } catch (error) {
-      this.#retryLater(log, error);
+      this.#task.failed(error, log);
     }
-  }
-
-  #retryLater(log: number, error: unknown): void {
-    this.#warn(error);
-    this.#retryMs.set(log, this.#parts.clock.now() + retryMs);
   }
 
   /**
@@ -365,7 +352,7 @@ export class KeyIndexes {
   }
 
   async #open(log: number): Promise<KeyIndex> {
-    if (this.#isClosed) throw new ProglogError("unavailable", "The node is stopping.");
+    if (this.#task.isStopped) throw new ProglogError("unavailable", "The node is stopping.");
     try {
       const index = await this.#openIn(log, directoryOf(log), () => 0);
       this.#opened.set(log, { index, usedMs: this.#parts.clock.now() });
@@ -406,9 +393,7 @@ export class KeyIndexes {
       },
       recentMax: this.#parts.options.recentKeysMax,
       budget: this.#parts.budget,
-      onFault: (error) => {
-        this.#warn(error);
-      },
+      onFault: (error) => this.#task.failed(error, `files ${log}`),
     });
   }
 
@@ -432,11 +417,10 @@ export class KeyIndexes {
   }
 
   async close(): Promise<void> {
-    this.#isClosed = true;
-    this.#timer?.cancel();
+    this.#closing.abort(new Error("the node is stopping"));
     await Promise.allSettled(this.#opening.values());
     await Promise.all(Array.from(this.#opened.values(), async ({ index }) => index.close()));
-    await this.#looking;
+    await this.#running;
     await this.later.close();
     await this.#shrinking;
     await this.#purging;
@@ -444,7 +428,7 @@ export class KeyIndexes {
   }
 }
 
-/** Starts work for a log, unless it runs already or too much does. The next look tries again. */
+/** Starts work for a log, unless it runs already or too much does. The next check tries again. */
 function startAside(running: Map<number, Promise<void>>, log: number, work: () => Promise<void>) {
   if (running.has(log) || running.size >= coldMax) return;
   running.set(

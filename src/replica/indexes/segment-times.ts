@@ -14,8 +14,7 @@
  */
 import { crc32 } from "node:zlib";
 
-import { setRoutineTimer } from "../../common/clock.js";
-import type { Clock, Timer } from "../../common/clock.js";
+import type { Clock } from "../../common/clock.js";
 import { latestTimeOf } from "../../storage/record-time.js";
 import { isHole } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
@@ -26,12 +25,14 @@ import type { SegmentRef } from "../../storage/commit-log/segment.js";
 import { isTrimmedError } from "../../storage/commit-log/trimmed.js";
 import { readWholeFile, removeIfThere, replaceFile } from "../../storage/disk/disk.js";
 import type { Disk } from "../../storage/disk/disk.js";
+import type { Background, Task } from "../background.js";
 import { RateLimit } from "../rate-limit.js";
 
 export interface SegmentTimesParts {
   readonly disk: Disk;
   readonly logs: CommitLogs;
   readonly clock: Clock;
+  readonly background: Background;
   readonly budget: WorkBudget;
   readonly logger: Pick<Logger, "warn">;
 }
@@ -62,28 +63,32 @@ interface LogTimes {
   /** The number of searches that wait for rows. Reading is slow only while there is none. */
   waitingCount: number;
   isUnsaved: boolean;
-  retryAtMs: number;
 }
 
 const directory = "times";
 const rowBytes = 18;
-const lookMs = 1000;
+const intervalMs = 1000;
 const retryMs = 60_000;
 const readBytes = 1024 * 1024;
 const backgroundBytesPerSecond = 64 * 1024 * 1024;
 
 export class SegmentTimes {
   readonly #parts: SegmentTimesParts;
+  readonly #task: Task;
   readonly #logs = new Map<number, LogTimes>();
   readonly #rateLimit: RateLimit;
   readonly #closing = new AbortController();
-  #timer: Timer | undefined;
-  #looking: Promise<void> | undefined;
+  #running: Promise<void> | undefined;
   /** The logs that have a file. Undefined until the directory has been read. */
   #stored: Set<number> | undefined;
 
   constructor(parts: SegmentTimesParts) {
     this.#parts = parts;
+    this.#task = parts.background.task({
+      name: "indexing by time",
+      signal: this.#closing.signal,
+      onFailure: ({ message }) => parts.logger.warn({ error: message }, "time-index-fault"),
+    });
     this.#rateLimit = new RateLimit({ ...parts, bytesPerSecond: backgroundBytesPerSecond });
   }
 
@@ -94,7 +99,7 @@ export class SegmentTimes {
       const times = this.#timesOf(log);
       times.knownBelow = Math.min(times.knownBelow, baseOffset);
     });
-    this.#lookLater();
+    this.#running = this.#task.periodic({ intervalMs }, async () => this.#check());
   }
 
   /** The sealed segments of a log, in order. @throws DamageError, DiskError */
@@ -123,7 +128,7 @@ export class SegmentTimes {
     const known = this.#logs.get(log);
     if (known !== undefined) return known;
     const rows = new Map<number, Row>();
-    const times = { rows, knownBelow: 0, waitingCount: 0, isUnsaved: false, retryAtMs: 0 };
+    const times = { rows, knownBelow: 0, waitingCount: 0, isUnsaved: false };
     this.#logs.set(log, times);
     return times;
   }
@@ -191,43 +196,33 @@ export class SegmentTimes {
     }
   }
 
-  #lookLater(): void {
-    if (this.#closing.signal.aborted) return;
-    this.#timer = setRoutineTimer(this.#parts.clock, lookMs, () => {
-      this.#looking = this.#look()
-        .catch((error: unknown) => this.#warn(error))
-        .finally(() => this.#lookLater());
-    });
-  }
-
-  #warn(error: unknown): void {
-    if (this.#closing.signal.aborted) return;
-    this.#parts.logger.warn({ error: (error as Error).message }, "time-index-fault");
-  }
-
-  async #look(): Promise<void> {
-    const { logs, disk, clock } = this.#parts;
+  async #check(): Promise<void> {
+    const { logs, disk } = this.#parts;
     this.#stored ??= new Set((await disk.list(directory)).map(Number).filter(Number.isInteger));
     for (const log of [...this.#stored, ...this.#logs.keys()]) {
       if (logs.has(log)) continue;
       this.#logs.delete(log);
       if (this.#stored.delete(log)) await removeIfThere(disk, pathOf(log));
     }
+    this.#task.forget((log) => !logs.has(Number(log)));
     for (const log of logs.all()) {
       const known = this.#logs.get(log);
       const sealed = logs.has(log) ? logs.sealedFrom(log, known?.knownBelow ?? 0) : [];
-      if (sealed.length === 0 && known?.isUnsaved !== true) continue;
+      if (sealed.length === 0 && known?.isUnsaved !== true) {
+        this.#task.succeeded(log);
+        continue;
+      }
       const times = this.#timesOf(log);
-      if (clock.now() < times.retryAtMs) continue;
+      if (this.#task.hasFailedWithin(retryMs, log)) continue;
       try {
         for (const ref of sealed) {
           await this.#learn(times, ref);
           times.knownBelow = ref.endOffset;
         }
         await this.#save(log, times);
+        this.#task.succeeded(log);
       } catch (error) {
-        this.#warn(error);
-        times.retryAtMs = clock.now() + retryMs;
+        this.#task.failed(error, log);
       }
     }
   }
@@ -262,8 +257,7 @@ export class SegmentTimes {
   /** Stops reading, and saves what is known. */
   async close(): Promise<void> {
     this.#closing.abort(new Error("the node is stopping"));
-    this.#timer?.cancel();
-    await this.#looking;
+    await this.#running;
     for (const [log, times] of this.#logs) await this.#save(log, times).catch(() => undefined);
   }
 }

@@ -10,7 +10,6 @@
  */
 import { crc32 } from "node:zlib";
 
-import { sleep } from "../../common/clock.js";
 import type { Clock } from "../../common/clock.js";
 import type { Logger } from "../../observability/logger.js";
 import type { Member } from "../../raft/index.js";
@@ -18,6 +17,7 @@ import type { CommitLogs } from "../../storage/commit-log/commit-logs.js";
 import { segmentId, segmentName, segmentPath } from "../../storage/commit-log/segment.js";
 import type { SegmentId, SegmentRef } from "../../storage/commit-log/segment.js";
 import { DamageError } from "../../storage/damage.js";
+import type { Background } from "../background.js";
 import { RateLimit } from "../rate-limit.js";
 import { askMembers, checksumText, isSameSegment, majorityAgainst } from "./segment-exchange.js";
 import type { SegmentSource, SegmentVote } from "./segment-exchange.js";
@@ -30,6 +30,7 @@ export interface ScrubParts {
   /** The other members, at their current addresses. */
   readonly members: () => readonly Member[];
   readonly clock: Clock;
+  readonly background: Background;
   readonly logger: Logger;
   readonly signal: AbortSignal;
   /** 0 turns the scrub off. */
@@ -81,22 +82,15 @@ export class Scrub {
   }
 
   start(): void {
-    if (this.#parts.bytesPerSecond > 0) void this.#run();
-  }
-
-  /** Never rejects. */
-  async #run(): Promise<void> {
-    const { clock, logger, restMs, signal } = this.#parts;
-    while (!signal.aborted) {
-      try {
-        await this.#pass();
-        await sleep(clock, restMs, signal);
-      } catch (error) {
-        if (signal.aborted) return;
-        logger.warn({ error: (error as Error).message }, "scrub-failed");
-        await sleep(clock, restMs, signal).catch(() => undefined);
-      }
-    }
+    const { background, bytesPerSecond, logger, restMs, signal } = this.#parts;
+    if (bytesPerSecond === 0) return;
+    const task = background.task({
+      name: "scrubbing segments",
+      signal,
+      onFailure: ({ message }) => logger.warn({ error: message }, "scrub-failed"),
+    });
+    const pace = { intervalMs: restMs, startsAtOnce: true, isPunctual: () => true };
+    void task.periodic(pace, async () => this.#pass());
   }
 
   async #pass(): Promise<void> {

@@ -3,11 +3,9 @@
  * and proposes entries that trim the logs. So every node deletes the same records at the same
  * entry (ADR-0017).
  */
-import { setRoutineTimer, sleep } from "../../common/clock.js";
-import type { Clock } from "../../common/clock.js";
-import { ProglogError } from "../../common/errors.js";
 import type { LogTrim } from "../../machine/log-table.js";
 import type { Logger } from "../../observability/logger.js";
+import type { Background } from "../background.js";
 import type { Replica } from "../replica.js";
 import type { Kept, LogTrims } from "./log-trims.js";
 
@@ -19,7 +17,7 @@ export interface RetentionParts {
     readonly logTable: Pick<Replica["logTable"], "all" | "settingsOf">;
   };
   readonly trims: Pick<LogTrims, "wanted">;
-  readonly clock: Clock;
+  readonly background: Background;
   readonly logger: Logger;
   readonly signal: AbortSignal;
   /** What a log keeps unless the cluster has set another value. */
@@ -36,25 +34,14 @@ export class Retention {
   }
 
   start(): void {
-    void this.#run();
-  }
-
-  /** Never rejects. */
-  async #run(): Promise<void> {
-    const { clock, intervalMs, logger, signal } = this.#parts;
-    const routine = {
-      setTimer: (ms: number, fire: () => void) => setRoutineTimer(clock, ms, fire),
-    };
-    while (!signal.aborted) {
-      await sleep(this.#mayTrim ? clock : routine, intervalMs, signal).catch(() => undefined);
-      if (signal.aborted) return;
-      try {
-        await this.#look();
-      } catch (thrown) {
-        // There is no leader, or a damaged segment is being repaired. The next check tries again.
-        logger.debug({ error: ProglogError.from(thrown).message }, "retention-postponed");
-      }
-    }
+    const { background, intervalMs, logger, signal } = this.#parts;
+    // Failures are common: the leader has changed, or a damaged segment is being repaired.
+    const task = background.task({
+      name: "deleting old records",
+      signal,
+      onFailure: ({ message }) => logger.debug({ error: message }, "retention-postponed"),
+    });
+    void task.periodic({ intervalMs, isPunctual: () => this.#mayTrim }, async () => this.#check());
   }
 
   /** False if a check can find nothing, so a test's cluster needn't make it on time. */
@@ -75,7 +62,7 @@ export class Retention {
     return { log, retentionBytes, retentionMs };
   }
 
-  async #look(): Promise<void> {
+  async #check(): Promise<void> {
     const { replica, trims } = this.#parts;
     replica.retryRemoval();
     if (!replica.isLeader) return;

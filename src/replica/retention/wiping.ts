@@ -13,6 +13,7 @@ import { sleep } from "../../common/clock.js";
 import type { RaftStatus } from "../../raft/index.js";
 import { DiskError, readWholeFile, replaceFile } from "../../storage/disk/disk.js";
 import { asideDirectory } from "../../storage/damage.js";
+import type { Task } from "../background.js";
 import type { KeyIndexes } from "../indexes/key-indexes.js";
 import type { ReplicaLoop, ReplicaParts } from "../loop.js";
 import { incomingDirectory } from "../snapshot/incoming-segments.js";
@@ -21,14 +22,15 @@ import { incomingDirectory } from "../snapshot/incoming-segments.js";
 export type WipeObstacle = "damaged" | "full" | "backup" | "snapshot" | "bucket" | "fault";
 
 const fileName = "wiped";
-const lookMs = 100;
-/** How often to look while a backup or a snapshot is under way, and after a fault. */
+const intervalMs = 100;
+/** How often to check while a backup or a snapshot is under way, and after a fault. */
 const retryMs = 1000;
 /** How long a leader keeps old entries for followers that would otherwise need a snapshot. */
 const graceMs = 60_000;
 
 export class Wiping {
   readonly #parts: ReplicaParts;
+  readonly #task: Task;
   readonly #loop: ReplicaLoop;
   readonly #keys: KeyIndexes;
   readonly #closing = new AbortController();
@@ -39,6 +41,11 @@ export class Wiping {
 
   constructor(parts: ReplicaParts, loop: ReplicaLoop, keys: KeyIndexes) {
     this.#parts = parts;
+    this.#task = loop.background.task({
+      name: "wiping its disk",
+      signal: this.#closing.signal,
+      onFailure: ({ message }) => parts.logger.warn({ error: message }, "wipe-failed"),
+    });
     this.#loop = loop;
     this.#keys = keys;
   }
@@ -71,19 +78,21 @@ export class Wiping {
     const index = this.#wantedIndex;
     try {
       if (this.#index === 0) this.#index = await this.#readIndex();
-      if (this.#index >= index) return;
+      if (this.#index >= index) return this.#task.succeeded();
       await this.#clearRaftLog(index);
       await this.#clearSegments(index);
       await this.#keys.wipe(this.#loop.applier.machine.cleaning.erasedLogs());
       await this.#clearIncoming();
       await replaceFile(disk, fileName, Buffer.from(`${index}\n`));
-      [this.#index, this.#obstacle] = [index, undefined];
+      this.#index = index;
+      this.#obstacle = undefined;
+      this.#task.succeeded();
       logger.info({ index }, "disk-wiped");
       // While this node was being replaced, it was no member, and no erasure waited for it.
       if ((await this.state()).obstacle === "damaged") logger.warn({ index }, "damaged-not-wiped");
     } catch (error) {
       if (signal.aborted) return;
-      if (this.#obstacle !== "fault") logger.warn({ error: String(error) }, "wipe-failed");
+      this.#task.failed(error);
       this.#obstacle = "fault";
       await sleep(clock, retryMs, signal).catch(() => undefined);
     }
@@ -170,7 +179,7 @@ export class Wiping {
   }
 
   async #until(holds: () => boolean): Promise<void> {
-    while (!holds()) await this.#pause(lookMs);
+    while (!holds()) await this.#pause(intervalMs);
     this.#closing.signal.throwIfAborted();
   }
 

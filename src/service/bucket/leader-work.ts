@@ -10,16 +10,17 @@
  * another says so".
  */
 import type { BucketProgress, BucketReport } from "../../common/api/bucket-calls.js";
-import { setRoutineTimer, sleep } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import { formatFor } from "../../common/formats.js";
 import type { Member } from "../../raft/index.js";
+import type { Step, Task } from "../../replica/background.js";
 import { SpareRateLimit } from "../../replica/rate-limit.js";
 import { BucketError } from "../../storage/bucket/bucket.js";
 import type { CompressBlock } from "../../storage/commit-log/compressed-file.js";
 import type { PeerCalls } from "../peer-calls.js";
 import { basePeriodMs, lacksBase, sealLarge, takeBase } from "./bases.js";
 import type { BasesParts } from "./bases.js";
+import { bucketTask } from "./bucket-task.js";
 import { Deletion } from "./deletion.js";
 import type { CheckFacts, KeepFacts } from "./facts.js";
 import { Healing } from "./healing.js";
@@ -47,8 +48,8 @@ export interface LeaderWorkParts extends Omit<JournalParts, "notes" | "stalls"> 
 const shareMin = 1 / 4;
 const retryMsMin = 100;
 
-/** The leader asks the members for their reports once in this many looks. */
-const looksPerReport = 3;
+/** The leader asks the members for their reports once in this many checks. */
+const checksPerReport = 3;
 
 export class BucketLeaderWork {
   readonly journal: Journal;
@@ -61,8 +62,7 @@ export class BucketLeaderWork {
   readonly #keeping: Keeping;
   readonly #healing: Healing;
   readonly #readBack: ReadBack;
-  /** Why each loop's last step has failed, unless the bucket was at fault. */
-  readonly #errors = new Map<string, string>();
+  readonly #tasks: Task[] = [];
   /** `Journal.bytes` at this term's last base. */
   #basedBytes = 0;
   /** True between the seals before a base and that base, so that a retry seals nothing more. */
@@ -98,8 +98,10 @@ export class BucketLeaderWork {
     this.#hadBaseMs = parts.clock.now();
   }
 
+  /** Why the last step of a task has failed, unless the bucket was at fault. */
   get error(): string | undefined {
-    return [...this.#errors.values()][0];
+    const errors = this.#tasks.flatMap((task) => task.errorOf() ?? []);
+    return errors.find((error) => !(error instanceof BucketError))?.message;
   }
 
   /** Undefined if no backup is kept. */
@@ -132,10 +134,9 @@ export class BucketLeaderWork {
   }
 
   start(): void {
-    void this.#repeat("round", async () => {
+    this.#startTask("uploading and deleting objects", async () => {
       if (!this.isReady) await this.#prepare();
-      const isBusy = this.isReady && (await this.#round());
-      if (!isBusy) await this.#untilNextLook();
+      return this.isReady && (await this.#round());
     });
   }
 
@@ -180,32 +181,12 @@ export class BucketLeaderWork {
     return (await Promise.all([...voters, ...learners].map(ask))).slice(0, voters.length);
   }
 
-  async #untilNextLook(count = 1): Promise<void> {
-    const { clock, limits, signal } = this.#parts;
-    const setTimer = (ms: number, fire: () => void) => setRoutineTimer(clock, ms, fire);
-    await sleep({ setTimer }, count * limits.lookMs, signal);
-  }
-
-  /** Takes a step again and again, and pauses after a failure. Never rejects. */
-  async #repeat(loop: string, step: () => Promise<void>): Promise<void> {
-    const { clock, limits, logger, signal } = this.#parts;
-    for (let failedCount = 0; !signal.aborted;) {
-      try {
-        await step();
-        failedCount = 0;
-        this.#errors.delete(loop);
-      } catch (error) {
-        if (signal.aborted) return;
-        if (!(error instanceof BucketError)) {
-          const { message } = error as Error;
-          if (!this.#errors.has(loop)) logger.warn({ error: message }, "bucket-work-failed");
-          this.#errors.set(loop, message);
-        }
-        const pauseMs = Math.min(limits.retryMsMax, retryMsMin * 2 ** failedCount);
-        failedCount += 1;
-        await sleep(clock, pauseMs, signal).catch(() => undefined);
-      }
-    }
+  #startTask(name: string, step: Step, intervalMs = this.#parts.limits.lookMs): void {
+    const task = bucketTask(this.#parts, name);
+    this.#tasks.push(task);
+    const retry = { firstMs: retryMsMin, maxMs: this.#parts.limits.retryMsMax };
+    const isPunctual = (): boolean => task.errorOf() !== undefined;
+    void task.periodic({ intervalMs, startsAtOnce: true, retry, isPunctual }, step);
   }
 
   async #prepare(): Promise<void> {
@@ -234,24 +215,21 @@ export class BucketLeaderWork {
   }
 
   #startLoops(): void {
-    void this.#repeat("journal", async () => {
-      if (keepMsOf(this.#parts) === 0) return this.#untilNextLook();
+    this.#startTask("uploading the journal", async () => {
+      if (keepMsOf(this.#parts) === 0) return false;
       await this.journal.untilDue();
-      if (!this.journal.isKept) return this.#untilNextLook();
+      if (!this.journal.isKept) return false;
       if (!this.lacksBase) this.#hadBaseMs = this.#parts.clock.now() - this.journal.lagMs;
       await this.journal.step();
+      return true;
     });
-    void this.#repeat("members", async () => {
-      await this.#keeping.hear(await this.#askMembers());
-      await this.#untilNextLook(looksPerReport);
-    });
-    void this.#repeat("suspects", async () => {
-      await this.#healing.round();
-      await this.#untilNextLook();
-    });
-    void this.#repeat("read-back", async () => {
-      if (!(await this.#readBack.step())) await this.#untilNextLook();
-    });
+    this.#startTask(
+      "asking the members about the bucket",
+      async () => this.#keeping.hear(await this.#askMembers()),
+      checksPerReport * this.#parts.limits.lookMs,
+    );
+    this.#startTask("verifying objects", async () => this.#healing.round());
+    this.#startTask("reading the backup back", async () => this.#readBack.step());
   }
 
   /**

@@ -9,11 +9,12 @@
 import { unlessAborted } from "../../common/abort.js";
 import type { BucketProgress, BucketReport, BucketTask } from "../../common/api/bucket-calls.js";
 import { present } from "../../common/assert.js";
-import { setRoutineTimer, sleep } from "../../common/clock.js";
+import { sleep } from "../../common/clock.js";
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import type { Random } from "../../common/random.js";
 import type { Logger } from "../../observability/logger.js";
+import type { Step } from "../../replica/background.js";
 import type { Replica } from "../../replica/replica.js";
 import { BucketError, isNotFound } from "../../storage/bucket/bucket.js";
 import type { Bucket, ByteRange } from "../../storage/bucket/bucket.js";
@@ -25,6 +26,7 @@ import { bytesIn } from "../../storage/commit-log/segment.js";
 import type { Disk } from "../../storage/disk/disk.js";
 import type { PeerCalls } from "../peer-calls.js";
 import { BucketAccess } from "./bucket-access.js";
+import { bucketTask } from "./bucket-task.js";
 import { EvictedFiles } from "./evicted-files.js";
 import type { BucketFacts } from "./facts.js";
 import { FailedReads } from "./failed-reads.js";
@@ -123,15 +125,15 @@ export class NodeBucket {
       else work.start();
     });
     const get = async (name: string, range: ByteRange) => access.get(name, range, stopping);
-    void this.#repeat(async () => {
+    this.#startTask("repeating failed reads of the bucket", async () => {
       if (access.failure === undefined) await this.#failedReads.retry(get);
     });
     const touch = async ({ stored }: { stored: { name: string } }): Promise<Buffer> =>
       this.#get(access, stored.name, { position: 0, bytes: 1 }, stopping);
     const files = new EvictedFiles({ ...this.#parts, replica, touch });
-    void this.#repeat(async () => this.#probe(access));
-    void this.#repeat(async () => files.look());
-    void this.#repeat(() => replica.journal.release());
+    this.#startTask("probing the bucket", async () => this.#probe(access));
+    this.#startTask("deleting offloaded files", async () => files.look());
+    this.#startTask("dropping uploaded entries", async () => replica.journal.release());
   }
 
   #tellProblem(): void {
@@ -146,23 +148,11 @@ export class NodeBucket {
       logger.error({ bucket: address, own: this.#access?.address }, "bucket-differs");
   }
 
-  /** Looks again and again, with longer pauses after failures. Never rejects. */
-  async #repeat(look: () => Promise<void> | void): Promise<void> {
-    const { clock, limits, logger } = this.#parts;
-    const { signal } = this.#stopping;
-    const setTimer = (ms: number, fire: () => void) => setRoutineTimer(clock, ms, fire);
-    for (let failedCount = 0; !signal.aborted;) {
-      try {
-        await look();
-        failedCount = 0;
-      } catch (error) {
-        failedCount += 1;
-        const isNews = failedCount === 2 && !(error instanceof BucketError) && !signal.aborted;
-        if (isNews) logger.warn({ error: (error as Error).message }, "bucket-work-failed");
-      }
-      const pauseMs = Math.min(limits.retryMsMax, limits.lookMs * 2 ** failedCount);
-      await sleep({ setTimer }, pauseMs, signal).catch(() => undefined);
-    }
+  #startTask(name: string, step: Step): void {
+    const { limits, logger } = this.#parts;
+    const task = bucketTask({ replica: this.#opened, logger, signal: this.#stopping.signal }, name);
+    const retry = { firstMs: 2 * limits.lookMs, maxMs: limits.retryMsMax };
+    void task.periodic({ intervalMs: limits.lookMs, startsAtOnce: true, retry }, step);
   }
 
   /** Tries each kind of call: at the start, and after a failure that no other call clears. */

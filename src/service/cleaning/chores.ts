@@ -8,18 +8,19 @@
 import { assert } from "../../common/assert.js";
 import type { Clock, Timer } from "../../common/clock.js";
 import { ConcurrencyLimit } from "../../common/concurrency-limit.js";
+import type { Task } from "../../replica/background.js";
 
 export interface ChoresParts {
   readonly clock: Clock;
   /** Aborts when the term ends. */
   readonly signal: AbortSignal;
-  readonly placesMax: number;
+  readonly concurrency: number;
   /** Logs of the same group share two places, so that a large group leaves room for the others. */
   readonly groupOf?: (log: number) => number;
   /** @returns The time until the chore should run again, or Infinity if nothing is due. */
   readonly run: (log: number) => Promise<number>;
-  /** Called for the first error after a success. The chore is tried again. */
-  readonly onError: (log: number, error: string) => void;
+  /** Gets the result of each run. A chore that has failed is tried again. */
+  readonly task: Task;
 }
 
 interface Chore {
@@ -30,8 +31,8 @@ interface Chore {
   isActive: boolean;
   /** Since when it waits for a place. */
   waitsSinceMs: number | undefined;
-  error: string | undefined;
-  failedCount: number;
+  /** True during the pause after a failure. */
+  isPaused: boolean;
 }
 
 /** The cluster's time may be corrected, so no wait for a date is longer than this. */
@@ -48,7 +49,7 @@ export class Chores {
 
   constructor(parts: ChoresParts) {
     this.#parts = parts;
-    this.#places = new ConcurrencyLimit({ placesMax: parts.placesMax, waitingMax: Infinity });
+    this.#places = new ConcurrencyLimit({ placesMax: parts.concurrency, waitingMax: Infinity });
     parts.signal.addEventListener("abort", () => {
       for (const { timer } of this.#chores.values()) timer?.cancel();
     });
@@ -56,7 +57,7 @@ export class Chores {
 
   /** Why a log's chore has failed, if its last run has. */
   errorOf(log: number): string | undefined {
-    return this.#chores.get(log)?.error;
+    return this.#parts.task.errorOf(log)?.message;
   }
 
   /** How long a log's chore has been waiting for those of other logs. */
@@ -72,12 +73,11 @@ export class Chores {
       timer: undefined,
       isActive: false,
       waitsSinceMs: undefined,
-      error: undefined,
-      failedCount: 0,
+      isPaused: false,
     };
     this.#chores.set(log, chore);
     const dueMs = this.#parts.clock.now() + Math.min(afterMs, waitMsMax);
-    if (dueMs >= chore.dueMs || chore.failedCount > 0) return;
+    if (dueMs >= chore.dueMs || chore.isPaused) return;
     chore.dueMs = dueMs;
     if (!chore.isActive) this.#wait(log, chore);
   }
@@ -107,20 +107,20 @@ export class Chores {
 
   /** Never rejects. */
   async #run(log: number, chore: Chore): Promise<void> {
-    const { clock, signal, run, onError } = this.#parts;
-    const { failedCount } = chore;
-    [chore.dueMs, chore.waitsSinceMs, chore.failedCount] = [Infinity, undefined, 0];
+    const { clock, signal, run, task } = this.#parts;
+    chore.dueMs = Infinity;
+    chore.waitsSinceMs = undefined;
+    chore.isPaused = false;
     try {
       signal.throwIfAborted();
       const afterMs = await run(log);
-      chore.error = undefined;
+      task.succeeded(log);
       if (afterMs < Infinity) this.plan(log, afterMs);
     } catch (error) {
       if (signal.aborted) return;
-      const { message } = error as Error;
-      if (chore.error === undefined) onError(log, message);
-      [chore.error, chore.failedCount] = [message, failedCount + 1];
-      chore.dueMs = clock.now() + Math.min(retry.maxMs, retry.firstMs * 2 ** failedCount);
+      task.failed(error, log);
+      chore.isPaused = true;
+      chore.dueMs = clock.now() + task.pauseMs(retry, log);
     }
     chore.isActive = false;
     if (chore.dueMs < Infinity) this.#wait(log, chore);

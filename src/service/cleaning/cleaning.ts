@@ -86,11 +86,17 @@ export class Cleaning {
     const { cleaning, logTable } = replica;
     const dates = new Dates(() => replica.nowMs());
     const rewriter = new Rewriter({ ...this.#parts, signal });
-    const onError = (log: number | undefined, error: string): void => {
-      logger.warn({ log: logTable.nameOf(log ?? -1), error }, "cleaning-failed");
+    const partsFor = (name: string, { isByLog = true } = {}) => {
+      const onFailure = ({ message: error }: Error, part: unknown): void => {
+        const log = isByLog ? logTable.nameOf(Number(part)) : undefined;
+        logger.warn({ log, error }, "cleaning-failed");
+      };
+      const task = replica.background.task({ name, signal, onFailure });
+      return { ...this.#parts, signal, dates, rewriter, task };
     };
-    const parts = { ...this.#parts, signal, dates, rewriter, onError };
-    const [compactor, eraser, wipes] = [new Compactor(parts), new Eraser(parts), new Wipes(parts)];
+    const compactor = new Compactor(partsFor("compacting logs"));
+    const eraser = new Eraser(partsFor("erasing keys"));
+    const wipes = new Wipes(partsFor("coordinating wipes", { isByLog: false }));
     const follow = (log?: number): void => {
       if (log === undefined) wipes.follow();
       else for (const part of [compactor, eraser]) part.follow(log);

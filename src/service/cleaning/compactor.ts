@@ -7,6 +7,7 @@
 import { present } from "../../common/assert.js";
 import type { Clock } from "../../common/clock.js";
 import type { Logger } from "../../observability/logger.js";
+import type { Task } from "../../replica/background.js";
 import type { Replica } from "../../replica/replica.js";
 import { Chores } from "./chores.js";
 import { CompactionPass, configOf, expiredPasses } from "./compaction-pass.js";
@@ -17,7 +18,7 @@ export interface CompactorParts extends PassParts {
   readonly clock: Clock;
   readonly logger: Pick<Logger, "info">;
   readonly signal: AbortSignal;
-  readonly onError: (log: number, error: string) => void;
+  readonly task: Task;
 }
 
 /** An offset up to which a log is being compacted, perhaps in several passes. */
@@ -39,7 +40,7 @@ interface Age {
 /** With two, the long pass of a large log doesn't hold up all others. They share the memory. */
 const passesMax = 2;
 /** A log is looked at this long after an append, and after a pass. */
-const lookMs = 1000;
+const intervalMs = 1000;
 const dayMs = 24 * 60 * 60 * 1000;
 /** Fewer new bytes aren't worth a rewrite and a checkpoint, unless segments are smaller. */
 const newBytesMin = 1024 * 1024;
@@ -69,8 +70,8 @@ export class Compactor {
     this.#parts = { ...parts, memoryBytes: parts.memoryBytes / passesMax };
     this.#chores = new Chores({
       ...parts,
-      placesMax: passesMax,
-      run: async (log) => this.#look(log),
+      concurrency: passesMax,
+      run: async (log) => this.#check(log),
     });
     parts.signal.addEventListener("abort", () => {
       for (const stop of this.#watched.values()) stop();
@@ -81,7 +82,7 @@ export class Compactor {
   follow(log: number): void {
     const { replica } = this.#parts;
     if (replica.cleaning.settingsOf(log).compact) {
-      const appended = (): void => this.#chores.plan(log, lookMs);
+      const appended = (): void => this.#chores.plan(log, intervalMs);
       if (!this.#watched.has(log)) this.#watched.set(log, replica.onApplied(appended, log));
       this.#chores.plan(log, 0);
       return;
@@ -149,8 +150,8 @@ export class Compactor {
     return Math.max(cleaning.compactionOf(log).offset, logs.boundsOf(log).startOffset);
   }
 
-  /** @returns The time until the next look. */
-  async #look(log: number): Promise<number> {
+  /** @returns The time until the next check. */
+  async #check(log: number): Promise<number> {
     try {
       return this.#watched.has(log) ? await this.#compactIfDue(log) : Infinity;
     } catch (error) {
@@ -173,7 +174,7 @@ export class Compactor {
       await this.#pass(log, to > this.#newFrom(log) ? to : 0);
       if (this.#newFrom(log) < (this.#goals.get(log)?.to ?? 0)) return 0;
       this.#goals.delete(log);
-      return expiredPasses(this.#parts, log).length > 0 ? 0 : lookMs;
+      return expiredPasses(this.#parts, log).length > 0 ? 0 : intervalMs;
     }
     if (
       (this.#goals.get(log)?.to ?? 0) <= this.#newFrom(log) ||
@@ -183,7 +184,7 @@ export class Compactor {
     const [first] = replica.cleaning.compactionOf(log).passes;
     const expiryMs =
       first === undefined ? Infinity : dates.expiryOf(first.atMs, settings.tombstoneMs);
-    return Math.max(lookMs / 10, Math.min(newMs, expiryMs - dates.nowMs()));
+    return Math.max(intervalMs / 10, Math.min(newMs, expiryMs - dates.nowMs()));
   }
 
   /** The time until the new records below `end` start a pass, unless more are appended. */
@@ -192,7 +193,7 @@ export class Compactor {
     const from = this.#newFrom(log);
     const { endOffset } = replica.logs.boundsOf(log);
     const { compactAfterMs } = replica.cleaning.settingsOf(log);
-    const agingMs = end < endOffset ? Math.max(lookMs, compactAfterMs / 16) : Infinity;
+    const agingMs = end < endOffset ? Math.max(intervalMs, compactAfterMs / 16) : Infinity;
     if (from >= end) return agingMs;
     const bytes = bytesBetween(replica, log, from, end);
     const isHalf = bytes >= bytesBetween(replica, log, 0, from);

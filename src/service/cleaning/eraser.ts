@@ -13,6 +13,7 @@ import { ConcurrencyLimit } from "../../common/concurrency-limit.js";
 import { ProglogError } from "../../common/errors.js";
 import { eachKey, isHole, nextRecordPosition } from "../../common/record.js";
 import type { Logger } from "../../observability/logger.js";
+import type { Task } from "../../replica/background.js";
 import type { ErasureRow } from "../../storage/checkpoint/rows.js";
 import { segmentWith } from "../../storage/commit-log/obsolete-files.js";
 import { keepsKeys } from "../records/key-guard.js";
@@ -26,7 +27,7 @@ export interface EraserParts extends Omit<PassParts, "memoryBytes"> {
   readonly clock: Clock;
   readonly logger: Pick<Logger, "info">;
   readonly signal: AbortSignal;
-  readonly onError: (log: number, error: string) => void;
+  readonly task: Task;
 }
 
 /** The limits of one pass. */
@@ -62,9 +63,9 @@ export class Eraser {
     this.#parts = parts;
     this.#chores = new Chores({
       ...parts,
-      placesMax: passesMax,
+      concurrency: passesMax,
       groupOf: (log) => parts.replica.logTable.firstPartitionOf(log),
-      run: async (log) => this.#look(log),
+      run: async (log) => this.#check(log),
     });
   }
 
@@ -86,8 +87,8 @@ export class Eraser {
     return removed === undefined ? Infinity : dates.expiryOf(removed.atMs, tombstoneMs);
   }
 
-  /** @returns The time until the next look. */
-  async #look(log: number): Promise<number> {
+  /** @returns The time until the next check. */
+  async #check(log: number): Promise<number> {
     const { replica, dates } = this.#parts;
     const open = (): ErasureRow[] =>
       [...replica.cleaning.erasuresOf(log).values()].filter(({ purged }) => purged === undefined);

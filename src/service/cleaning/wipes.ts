@@ -8,6 +8,7 @@
 import type { WipeState } from "../../common/api/removal.js";
 import type { Clock } from "../../common/clock.js";
 import type { Member } from "../../raft/index.js";
+import type { Task } from "../../replica/background.js";
 import type { PeerCalls } from "../peer-calls.js";
 import { Chores } from "./chores.js";
 import type { PassParts } from "./compaction-pass.js";
@@ -16,7 +17,7 @@ export interface WipesParts extends Omit<PassParts, "memoryBytes"> {
   readonly peers: Pick<PeerCalls, "call">;
   readonly clock: Clock;
   readonly signal: AbortSignal;
-  readonly onError: (log: undefined, error: string) => void;
+  readonly task: Task;
 }
 
 const delayMs = 50 * 60_000;
@@ -52,8 +53,7 @@ export class Wipes {
   constructor(parts: WipesParts) {
     this.#parts = parts;
     this.#wipedMs = parts.clock.now();
-    const onError = (_: number, error: string): void => parts.onError(undefined, error);
-    this.#chores = new Chores({ ...parts, onError, placesMax: 1, run: async () => this.#look() });
+    this.#chores = new Chores({ ...parts, concurrency: 1, run: async () => this.#check() });
   }
 
   /** Call this at the start, and when something was removed. */
@@ -85,8 +85,8 @@ export class Wipes {
     return index > doneIndex && cleaning.unfinishedCount > 0;
   }
 
-  /** @returns The time until the next look. */
-  async #look(): Promise<number> {
+  /** @returns The time until the next check. */
+  async #check(): Promise<number> {
     const { rewriter, clock } = this.#parts;
     if (this.#isAwaited) await this.#askMembers();
     if (this.#untilWipeMs() <= 0) {

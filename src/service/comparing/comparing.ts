@@ -9,11 +9,12 @@
  * starts again by itself, even if the tables come to agree, because its records may still differ.
  */
 import type { StateAnswer, StateRequest } from "../../common/api/comparison.js";
-import { setRoutineTimer, sleep } from "../../common/clock.js";
+import { sleep } from "../../common/clock.js";
 import type { Clock } from "../../common/clock.js";
 import type { StateDigest } from "../../machine/state-digest.js";
 import type { Logger } from "../../observability/logger.js";
 import type { Member } from "../../raft/index.js";
+import type { Task } from "../../replica/background.js";
 import type { Replica } from "../../replica/replica.js";
 import { formatVersionMax } from "../../storage/checkpoint/checkpoint.js";
 import type { CatchUp } from "../cluster/catch-up.js";
@@ -50,6 +51,7 @@ const plainRequest = { index: 0, wantsTables: false, wantsLogs: false, isAlarm: 
 
 export class Comparing {
   readonly #parts: ComparingParts;
+  readonly #task: Task;
   /** The difference for which this node has stopped serving. */
   #outvoted: Difference | undefined;
   #isSaved: boolean;
@@ -68,13 +70,19 @@ export class Comparing {
 
   constructor(parts: ComparingParts) {
     this.#parts = parts;
+    this.#task = parts.replica.background.task({
+      name: "comparing the members",
+      signal: parts.signal,
+      onFailure: ({ message }) => parts.logger.warn({ error: message }, "comparison-failed"),
+    });
     this.#compared = { index: 0, atMs: parts.clock.now() };
     this.#isSaved = parts.outvoted !== undefined;
     if (parts.outvoted !== undefined) this.#stopServing(parts.outvoted);
   }
 
   start(): void {
-    void this.#run();
+    const intervalMs = Math.min(checkMs, this.#parts.intervalMs);
+    void this.#task.periodic({ intervalMs }, async () => this.#check());
   }
 
   /** How the members differ, as far as this node knows. Removed members don't count. */
@@ -146,21 +154,19 @@ export class Comparing {
     this.#compared = { index, atMs: this.#parts.clock.now() };
   }
 
-  /** Never rejects. */
-  async #run(): Promise<void> {
-    const { replica, clock, logger, signal, intervalMs } = this.#parts;
-    const routine = { setTimer: setRoutineTimer.bind(undefined, clock) };
-    for (;;) {
-      try {
-        await sleep(routine, Math.min(checkMs, intervalMs), signal);
-        if (this.#snapshotCount !== replica.snapshotCount) this.#hurry();
-        this.#snapshotCount = replica.snapshotCount;
-        if (this.#isDue()) await this.#compare();
-      } catch (error) {
-        if (signal.aborted) return;
-        logger.warn({ error: String(error) }, "comparison-failed");
-        this.#retryLater();
-      }
+  async #check(): Promise<void> {
+    const { replica } = this.#parts;
+    if (this.#snapshotCount !== replica.snapshotCount) this.#hurry();
+    this.#snapshotCount = replica.snapshotCount;
+    this.#task.forget(() => this.#members().length < 2);
+    if (!this.#isDue()) return;
+    try {
+      await this.#compare();
+      this.#task.succeeded("comparison");
+    } catch (error) {
+      // The checks go on during this pause, because an alarm ends it.
+      this.#task.failed(error, "comparison");
+      this.#retryLater();
     }
   }
 

@@ -8,6 +8,7 @@
 import { lossAdvice } from "../../common/api/damage.js";
 import { quorumCount } from "../../raft/index.js";
 import type { RaftStatus } from "../../raft/index.js";
+import type { FailingTask } from "../../replica/background.js";
 import type { ClusterStatus, MemberStatus } from "../api.js";
 import type { CleaningFacts } from "../cleaning/cleaning.js";
 import { explainAddresses } from "./addresses.js";
@@ -21,6 +22,7 @@ import { explainLoad } from "./load-findings.js";
 import type { LoadFacts } from "./load-findings.js";
 import type { ReaderFacts } from "./reader-facts.js";
 import { explainReaders } from "./reader-findings.js";
+import { explainTasks } from "./task-findings.js";
 import { bySeverity, counted, countedEntries, joined, timeText } from "./types.js";
 import type { Explanation, Finding, IfStopped, NamedMember, VoteRefusal } from "./types.js";
 
@@ -58,6 +60,7 @@ export interface ExplainFacts {
   readonly addresses: readonly MemberAddress[];
   readonly refusals: readonly VoteRefusal[];
   readonly load: LoadFacts;
+  readonly failingTasks?: readonly FailingTask[];
   /** Only the leader knows them. */
   readonly readers?: ReaderFacts | undefined;
   /** Only given on the leader. */
@@ -103,7 +106,7 @@ export function explainLocally(facts: ExplainFacts): Explanation {
     ...(facts.bucket ? explainBucket(facts.bucket, node, facts.raft.role === "leader") : []),
   ];
   const bucket = facts.bucket && bucketStatusOf(facts.bucket.facts);
-  const findings = bySeverity(found);
+  const findings = bySeverity([...found, ...explainTasks(facts.failingTasks ?? [], node, found)]);
   return {
     clusterId,
     node,

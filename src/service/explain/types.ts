@@ -30,6 +30,7 @@ export const findingTable = {
   "catching-up": "a node has many entries left to apply",
   "member-stuck": "a member can't catch up, because its disk is full or too small for a snapshot",
   "index-building": "a node is still building an index by key, so calls by key are slow",
+  "task-failing": "a background task of a node keeps failing",
   "member-silent": "a member hasn't been heard from recently",
   "member-forgot": "a member lacks entries that it had confirmed: its disk is an old copy",
   "member-lags": "a member is far behind the leader's log",

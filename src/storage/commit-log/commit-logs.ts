@@ -13,7 +13,7 @@
  * Invariants: a log's number is never used again. The files of a deleted log stay until a durable
  * checkpoint no longer names them.
  */
-import { assert, present } from "../../common/assert.js";
+import { assert } from "../../common/assert.js";
 import type { Clock, Timer } from "../../common/clock.js";
 import type { RecordBatch } from "../../common/record.js";
 import type { Checkpoint, LogState } from "../checkpoint/checkpoint.js";
@@ -23,6 +23,7 @@ import type { Disk } from "../disk/disk.js";
 import { CommitLog, emptyCommitLog } from "./commit-log.js";
 import type { CommitLogOptions } from "./commit-log.js";
 import { FileRemoval } from "./file-removal.js";
+import { existing } from "./missing-log.js";
 import type { StoredSegment } from "./segment-ref.js";
 import { checkAtStart, checkFrames } from "./segment-check.js";
 import type { Rewrite } from "./segment-rewrites.js";
@@ -156,13 +157,13 @@ export class CommitLogs {
 
   /** A log's segments, and its start and end offsets. Doesn't wake the log. */
   stateOf(log: number): LogState {
-    return present(this.#ifAwake(log)?.state() ?? this.#resting.get(log), "the log exists");
+    return existing(this.#ifAwake(log)?.state() ?? this.#resting.get(log), log);
   }
 
   /** Like `stateOf`, and as quick for a long log as for a short one. */
   boundsOf(log: number): Omit<LogState, "segments"> {
     const found = this.#ifAwake(log) ?? this.#resting.get(log);
-    const { startOffset, endOffset } = present(found, "the log exists");
+    const { startOffset, endOffset } = existing(found, log);
     return { startOffset, endOffset };
   }
 
@@ -207,7 +208,7 @@ export class CommitLogs {
 
   #resume(log: number): CommitLog {
     const { disk, clock, options: common, onFailed } = this.#ports;
-    const state = present(this.#resting.get(log), "the log exists");
+    const state = existing(this.#resting.get(log), log);
     const directory = logDirectory(log);
     const options = { ...common, log, directory, writeDelayMs: Infinity };
     const parts = { disk, clock, options, shares: this.#shares, onFailed };

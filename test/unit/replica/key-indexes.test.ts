@@ -4,6 +4,8 @@ import { expect, test } from "vitest";
 import { encodeRecords } from "../../../src/common/record.js";
 import type { RecordBatch } from "../../../src/common/record.js";
 import { WorkBudget } from "../../../src/common/work-budget.js";
+import { silentLogger } from "../../../src/observability/logger.js";
+import { Background } from "../../../src/replica/background.js";
 import { KeyIndexes, keysDirectory } from "../../../src/replica/indexes/key-indexes.js";
 import type { KeyIndexesParts } from "../../../src/replica/indexes/key-indexes.js";
 import { countingOpenFiles, manualClock, quickDisk, settled } from "../storage/simulated.js";
@@ -47,6 +49,7 @@ function start(disk = quickDisk(), recentKeysMax = 10) {
   const warn = (fields: object): void => void warnings.push(fields);
   const { disk: counting, openCount } = countingOpenFiles(disk);
   const indexes = new KeyIndexes({
+    background: new Background({ clock, logger: silentLogger }),
     budget: new WorkBudget(clock),
     ...{ disk: counting, clock, logger: { warn }, options: { recentKeysMax } },
     logs: logs as unknown as KeyIndexesParts["logs"],

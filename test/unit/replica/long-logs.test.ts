@@ -258,3 +258,31 @@ test("an index that is being built shows, and calls that wait for it say so", as
   expect((await log.stream("a").last())?.offset).toBe(109_999);
   expect([await described(), (await client.cluster.explain()).findings]).toEqual([undefined, []]);
 });
+
+test("every node explains a follower's failing compression, until it works", async () => {
+  const { cluster, client, node } = await start({ compress: true });
+  const follower = cluster.nodes.find((one) => one !== node) ?? expect.unreachable();
+  const log = client.log("orders", { create: true });
+  diskOf(follower).onCall = ({ operation, path }) =>
+    operation === "write" && path.endsWith(".repair") ? "io" : "ok";
+  // Calls of `createLog` keep the cluster from resting.
+  const pass = async (seconds: number): Promise<void> => {
+    for (let count = 0; count < seconds; count += 1) {
+      await client.createLog("orders");
+      await cluster.advance(1000);
+    }
+  };
+  for (let count = 0; count < 3; count += 1) await log.produce("x".repeat(600_000));
+  const findings = async () =>
+    done(
+      cluster,
+      Promise.all(cluster.nodes.map(async (one) => (await coreOf(one).cluster.explain()).findings)),
+    );
+  await pass(45);
+  const detail = expect.stringMatching(/compressing segments has been failing for/);
+  const found = [{ code: "task-failing", member: { name: follower.name }, detail }];
+  expect(await findings()).toMatchObject([found, found, found]);
+  diskOf(follower).onCall = undefined;
+  await pass(15);
+  expect(await findings()).toEqual([[], [], []]);
+});

@@ -4,6 +4,8 @@
  */
 import { expect, onTestFinished, test } from "vitest";
 
+import { silentLogger } from "../../../../src/observability/logger.js";
+import { Background } from "../../../../src/replica/background.js";
 import { Scrub } from "../../../../src/replica/repair/scrub.js";
 import type { SegmentRequest } from "../../../../src/replica/repair/segment-exchange.js";
 import type { CommitLog } from "../../../../src/storage/commit-log/commit-log.js";
@@ -57,6 +59,7 @@ async function scrubbing(memberCount: number, bytesPerSecond = 1_000_000_000) {
   });
   const refs = new Map<string, SegmentRef | undefined>();
   const scrub = new Scrub({
+    background: new Background({ clock, logger: silentLogger }),
     ...{ logs, clock, bytesPerSecond, restMs: 1_000_000, name: "self", signal: stop.signal },
     members: () => members,
     source: async ({ name }, request) => {

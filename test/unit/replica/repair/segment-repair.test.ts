@@ -5,6 +5,7 @@ import { afterEach, describe, expect, test } from "vitest";
 
 import { ProglogError } from "../../../../src/common/errors.js";
 import type { Member } from "../../../../src/raft/index.js";
+import { Background } from "../../../../src/replica/background.js";
 import { explainDifferences } from "../../../../src/service/explain/difference-findings.js";
 import { Scrub } from "../../../../src/replica/repair/scrub.js";
 import {
@@ -126,6 +127,7 @@ function run(node: Node, scrubBytesPerSecond: number): void {
     repair.request(segment, damage);
   });
   node.scrub = new Scrub({
+    background: new Background(common),
     ...common,
     name: member.name,
     bytesPerSecond: scrubBytesPerSecond,

@@ -2,6 +2,8 @@
 import { expect, test } from "vitest";
 
 import type { LogTrim } from "../../../../src/machine/log-table.js";
+import { silentLogger } from "../../../../src/observability/logger.js";
+import { Background } from "../../../../src/replica/background.js";
 import { LogTrims } from "../../../../src/replica/retention/log-trims.js";
 import { Retention } from "../../../../src/replica/retention/retention.js";
 import type { DefaultRetention } from "../../../../src/storage/checkpoint/checkpoint.js";
@@ -68,8 +70,8 @@ async function bench(
   };
   const ofDefault = new LogTrims(logs as unknown as CommitLogs, clock);
   const retention = new Retention({
+    background: new Background({ clock, logger: silentLogger }),
     trims: { wanted: async (rows) => [...(await ofDefault.wanted(rows)), ...cluster.named] },
-    clock,
     signal: stop.signal,
     options: { retentionBytes: keep.bytes ?? 0, retentionMs: keep.ageMs ?? 0 },
     intervalMs: lookMs,

@@ -1,0 +1,25 @@
+/** The findings about a node's background tasks that keep failing. */
+import type { FailingTask } from "../../replica/background.js";
+import { BucketError } from "../../storage/bucket/bucket.js";
+import { timeText } from "./types.js";
+import type { Finding, NamedMember } from "./types.js";
+
+/** @param found The node's other findings. An outage of the bucket is one, not one for each task. */
+export function explainTasks(
+  tasks: readonly FailingTask[],
+  { id, name }: NamedMember,
+  found: readonly Finding[],
+): Finding[] {
+  const isBucketFailing = found.some(({ code }) => code === "bucket-failing");
+  return tasks
+    .filter(({ error }) => !(isBucketFailing && error instanceof BucketError))
+    .map(({ name: task, error, forMs, isBug }) => ({
+      code: "task-failing",
+      severity: "warning",
+      member: { id, name },
+      detail: `On ${name}, ${task} has been failing for ${timeText(forMs)}: ${error.message}`,
+      action: isBug
+        ? "This is a bug in proglog. Report it with the node's log event task-bug. Restart the node."
+        : "The node keeps trying. Check its disk, and look for the cause in the other findings.",
+    }));
+}
