@@ -697,6 +697,10 @@ async function openNodeReplica(parts: NodeCoreParts, bucket: NodeBucket): Promis
       ...parts.limits?.raft,
       electionTicks,
       heartbeatTicks: ticksPerHeartbeat,
+      slowTimeoutsMax: Math.max(
+        raftDefaults.slowTimeoutsMax,
+        Math.ceil((2 * options.requestTimeoutMs) / options.electionTimeoutMs),
+      ),
     },
     raftLogOptions: {
       ...raftLogDefaults,

@@ -56,6 +56,8 @@ export interface Proposal {
 
 export type Event =
   | { readonly type: "tick" }
+  /** Leader: appends an entry only to see which members store it. */
+  | { readonly type: "appendNoop" }
   | { readonly type: "receive"; readonly message: Message }
   | { readonly type: "propose"; readonly proposals: readonly Proposal[] }
   | {

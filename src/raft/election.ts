@@ -9,25 +9,11 @@
 import { assert } from "../common/assert.js";
 import type { NodeId, VoteRequest, VoteResponse } from "./message.js";
 import { hasQuorum } from "./quorum.js";
-import { broadcastAppend, followConfiguration } from "./replication.js";
+import { appendNoop, followConfiguration } from "./replication.js";
 import { becomeFollower, rejectForwardedReads } from "./roles.js";
+import { checkStalls, isDiskStalled, isYielding } from "./stalls.js";
 import { isIn } from "./state.js";
 import type { RaftState } from "./state.js";
-
-/** Times for a leader whose entries don't arrive, in election timeouts (rule R-E13). */
-const stall = {
-  /** How long a quorum may store nothing. */
-  patience: 5,
-  /**
-   * The patience doubles with each recent stall, at most this often. A link may only be slow, and a
-   * large entry must get through in the end.
-   */
-  doublingsMax: 4,
-  /** A stall is recent for this long. */
-  recent: 600,
-  /** Then the node doesn't campaign for this long. With the longest log, it would win again. */
-  yields: 5,
-} as const;
 
 /**
  * True if this node leads, or has heard from a leader within the minimum election timeout. The node
@@ -62,8 +48,7 @@ export function tickElection(state: RaftState): void {
   const isAlone = state.role === "follower" && state.isVoter && voters.length === 1;
   if (silentTicks < state.electionTimeoutTicks && !isAlone) return;
   if (mayCampaign(state)) {
-    const yields = state.tickCount - state.stalls.tick < stall.yields * state.options.electionTicks;
-    if (!isDiskStalled(state) && !yields) campaign(state, false);
+    if (!isDiskStalled(state) && !isYielding(state)) campaign(state, false);
     else becomeFollower(state, state.term, null);
     return;
   }
@@ -72,58 +57,15 @@ export function tickElection(state: RaftState): void {
   else state.resetElectionTimer();
 }
 
-/**
- * True if writes are waiting and none has become durable for an election timeout (rule R-E9). A
- * disk that is slow but still works isn't stalled: stepping down wouldn't make it faster.
- */
-function isDiskStalled(state: RaftState): boolean {
-  const oldest = state.pendingPersists[0];
-  if (oldest === undefined) return false;
-  const sinceTick = Math.max(oldest.tick, state.persistedTick);
-  return state.tickCount - sinceTick > state.options.electionTicks;
-}
-
-/**
- * Steps down if no quorum stores the entries that it lacks (rule R-E13). Heartbeats travel apart
- * from entries, so they can arrive while nothing commits.
- */
-function checkEntries(state: RaftState): void {
-  const { tickCount, stalls, options } = state;
-  for (const progress of state.progress.values()) {
-    const isExcused = progress.matchIndex >= state.log.lastIndex || progress.state === "snapshot";
-    if (isExcused) progress.advancedTick = tickCount;
-  }
-  const isRecent = tickCount - stalls.tick < stall.recent * options.electionTicks;
-  const count = isRecent ? Math.min(stalls.count, stall.doublingsMax) : 0;
-  const patienceTicks = stall.patience * 2 ** count * options.electionTicks;
-  const isStalled = (id: NodeId): boolean => {
-    const progress = state.progress.get(id);
-    const isHeard =
-      progress !== undefined && tickCount - progress.heardTick <= options.electionTicks;
-    return isHeard && tickCount - progress.advancedTick > patienceTicks;
-  };
-  const advances = (id: NodeId): boolean => {
-    const progress = state.progress.get(id);
-    if (progress === undefined) return id === state.id;
-    return progress.state !== "snapshot" && tickCount - progress.advancedTick <= patienceTicks;
-  };
-  // A snapshot may take long. Waiting for one is no reason to step down, and no reason to stay.
-  const { voters } = state.configuration;
-  if (hasQuorum(voters, advances) || !voters.some(({ id }) => isStalled(id))) return;
-  state.stalls = { tick: tickCount, count: count + 1 };
-  becomeFollower(state, state.term, null, "entries-stalled");
-}
-
-/** A leader steps down if it doesn't hear a quorum, or if its disk stalls (rules R-E8, R-E9). */
+/** A leader steps down if it doesn't hear a quorum (rule R-E8), or if entries stall. */
 export function checkQuorum(state: RaftState): void {
   const { electionTicks } = state.options;
   const isHeard = (id: NodeId): boolean =>
     id === state.id ||
     state.tickCount - (state.progress.get(id)?.heardTick ?? -Infinity) <= electionTicks;
-  if (isDiskStalled(state)) becomeFollower(state, state.term, null, "disk-stalled");
-  else if (!hasQuorum(state.configuration.voters, isHeard))
+  if (!hasQuorum(state.configuration.voters, isHeard))
     becomeFollower(state, state.term, null, "no-quorum");
-  else checkEntries(state);
+  else checkStalls(state);
 }
 
 /** Starts a campaign, with a poll first unless the leader is handing over (thesis §3.10). */
@@ -190,14 +132,12 @@ function becomeLeader(state: RaftState): void {
   state.readRound = 0;
   state.confirmedRound = 0;
   state.uncommittedBytes = 0;
+  state.diskTrial = undefined;
   followConfiguration(state);
   // A new leader doesn't know what is committed. It learns this once an entry of its own term is
   // committed (Raft §5.4.2, §8).
   state.termStartIndex = state.log.lastIndex + 1;
-  state.appendEntries([
-    { index: state.termStartIndex, term: state.term, kind: "noop", data: Buffer.alloc(0) },
-  ]);
-  broadcastAppend(state);
+  appendNoop(state);
 }
 
 /** Counts the candidate's own vote once it is durable. */

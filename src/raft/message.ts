@@ -89,6 +89,10 @@ export interface VoteResponse extends Addressed {
 /** Appends entries (Raft §5.3). Without entries, it is a heartbeat or a probe. */
 export interface AppendEntriesRequest extends Addressed {
   readonly type: "appendRequest";
+  /**
+   * It asks whether earlier entries have arrived, so it must not overtake them. Not on the wire.
+   */
+  readonly followsEntries?: true;
   readonly prevIndex: number;
   readonly prevTerm: number;
   readonly entries: readonly Entry[];

@@ -26,6 +26,8 @@ export class Progress {
   nextIndex: number;
   /** In `probe`: an append was sent. The next one waits for any answer, even one to a heartbeat. */
   probeSent = false;
+  /** In `probe`: the entries at nextIndex were sent once, and may still be on their way. */
+  hasProbed = false;
   /** The host is reading entries for this peer. */
   loading = false;
   /** In `snapshot`: the index that was offered. */
@@ -44,7 +46,9 @@ export class Progress {
   hasAnswered = false;
   /** Latest tick at which the peer acknowledged new entries, or wasn't expected to. */
   advancedTick: number;
-  /** Tick of the last append or heartbeat sent. */
+  /** True if entries have been lost on their way since `advancedTick`. */
+  hasLostEntries = false;
+  /** Tick of the last heartbeat, or of the last append that had no other one before it. */
   sentTick = 0;
   /** Tick at which the wait for the next acknowledgement started. */
   ackTick = 0;
@@ -105,6 +109,11 @@ export class Progress {
     this.hasAnswered = true;
   }
 
+  noteAdvance(tick: number): void {
+    this.advancedTick = tick;
+    this.hasLostEntries = false;
+  }
+
   /** If the peer has finished the current lap, starts a new one at the log's end. */
   noteLap(lastIndex: number, tick: number): void {
     if (this.matchIndex < this.#lap.lastIndex) return;
@@ -131,6 +140,7 @@ export class Progress {
     if (this.#inflight.length === 0) this.ackTick = tick;
     if (this.state === "probe") {
       this.probeSent = true;
+      this.hasProbed = true;
       return;
     }
     this.#inflight.push({ lastIndex, bytes });
@@ -151,13 +161,14 @@ export class Progress {
     this.nextIndex = Math.max(this.nextIndex, index + 1);
     if (index <= this.matchIndex) return false;
     this.matchIndex = index;
-    this.advancedTick = tick;
+    this.noteAdvance(tick);
     return true;
   }
 
   /** Goes back to one append at a time, starting at `nextIndex`. */
   becomeProbe(nextIndex: number): void {
     this.state = "probe";
+    this.hasProbed = false;
     this.probeSent = false;
     this.nextIndex = Math.max(nextIndex, this.matchIndex + 1);
     this.#clearInflight();

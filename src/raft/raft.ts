@@ -33,6 +33,7 @@ import {
 } from "./read-index.js";
 import {
   answerStaleLeader,
+  appendNoop,
   broadcastAppend,
   handleAppendRequest,
   handleAppendResponse,
@@ -62,6 +63,10 @@ export interface FollowerStatus {
   readonly hasForgotten: boolean;
   /** True if a learner in this state can't be promoted yet. */
   readonly isLagging: boolean;
+  /** True if it answers, and its entries don't get lost. */
+  readonly isConnected: boolean;
+  /** True if it stores new entries within an election timeout. */
+  readonly keepsUp: boolean;
 }
 
 /** A summary of the core's state, for people and for the host's decisions. */
@@ -126,6 +131,12 @@ export class Raft {
     return this.#state.durableIndex;
   }
 
+  /** For how long the oldest write has been waiting for this node's disk. */
+  get unsyncedTicks(): number {
+    const { tickCount, pendingPersists } = this.#state;
+    return tickCount - (pendingPersists[0]?.tick ?? tickCount);
+  }
+
   status(): RaftStatus {
     const state = this.#state;
     const { id, role, term, vote, leaderId, commitIndex, appliedIndex, durableIndex } = state;
@@ -152,6 +163,13 @@ export class Raft {
         silentTicks: tickCount - progress.heardTick,
         hasForgotten: progress.hasForgotten(state.options.electionTicks, tickCount),
         isLagging: isLagging(state, follower),
+        isConnected:
+          progress.hasAnswered &&
+          !progress.hasLostEntries &&
+          tickCount - progress.heardTick <= state.options.electionTicks,
+        keepsUp:
+          progress.state === "replicate" &&
+          progress.keepsUp(state.options.electionTicks, tickCount),
       })),
     };
   }
@@ -189,6 +207,9 @@ export class Raft {
         return;
       case "propose":
         this.#propose(event.proposals);
+        return;
+      case "appendNoop":
+        if (state.role === "leader" && state.transfer === null) appendNoop(state);
         return;
       case "changeConfiguration":
         handleChange(state, event.id, event.change);
@@ -242,6 +263,7 @@ export class Raft {
     checkQuorum(state);
     if (state.role !== "leader") return;
     tickTransfer(state);
+    maybeStartRound(state);
     tickHeartbeat(state);
   }
 

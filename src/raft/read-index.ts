@@ -12,6 +12,9 @@ import { quorumValue } from "./quorum.js";
 import { broadcastHeartbeat } from "./replication.js";
 import type { RaftState } from "./state.js";
 
+/** On a long link, a read would otherwise wait for two round trips. */
+const openRoundsMax = 8;
+
 /** Handles a read that this node's own host has requested. */
 export function handleRead(state: RaftState, readId: number): void {
   if (state.role === "leader") {
@@ -61,11 +64,14 @@ function addRead(state: RaftState, readId: number, from: NodeId | null): void {
 }
 
 /**
- * Starts a round for the waiting reads, unless a round is running or this term has no commit yet.
+ * Starts a round for the waiting reads, once this term has a commit. While earlier rounds are
+ * unanswered, at most one starts in each tick.
  */
 export function maybeStartRound(state: RaftState): void {
   if (state.role !== "leader" || state.waitingReads.length === 0) return;
-  if (!hasCommittedInTerm(state) || state.readRound > state.confirmedRound) return;
+  const roundsMax = state.roundTick === state.tickCount ? 1 : openRoundsMax;
+  if (!hasCommittedInTerm(state) || state.readRound - state.confirmedRound >= roundsMax) return;
+  state.roundTick = state.tickCount;
   state.readRound += 1;
   const { commitIndex: index, readRound: round } = state;
   for (const { readId, from } of state.waitingReads) {

@@ -33,9 +33,17 @@ export function broadcastAppend(state: RaftState): void {
   for (const id of state.progress.keys()) maybeAppend(state, id);
 }
 
+/** Leader: appends an entry that changes nothing. @returns Its index. */
+export function appendNoop(state: RaftState): number {
+  const index = state.log.lastIndex + 1;
+  state.appendEntries([{ index, term: state.term, kind: "noop", data: Buffer.alloc(0) }]);
+  broadcastAppend(state);
+  return index;
+}
+
 /**
  * Sends as many appends as the member's limits allow. In the state `probe`, the limit is one
- * append, which is sent even if it has no entries.
+ * append, which is sent even if it has no entries. A repeated probe has none.
  */
 export function maybeAppend(state: RaftState, to: NodeId): void {
   const progress = present(state.progress.get(to), "a member has a progress");
@@ -44,6 +52,11 @@ export function maybeAppend(state: RaftState, to: NodeId): void {
     const prevTerm = state.log.termAt(prevIndex);
     if (prevTerm === undefined) {
       offerSnapshot(state, to, progress);
+      return;
+    }
+    if (progress.state === "probe" && progress.hasProbed) {
+      sendAppend(state, to, progress, { prevIndex, prevTerm, entries: [], followsEntries: true });
+      progress.probeSent = true;
       return;
     }
     const entries = state.log.entriesFrom(progress.nextIndex, state.options.appendBytesMax);
@@ -63,15 +76,17 @@ function sendAppend(
   state: RaftState,
   to: NodeId,
   progress: Progress,
-  part: { readonly prevIndex: number; readonly prevTerm: number; readonly entries: Entry[] },
+  part: Pick<AppendEntriesRequest, "prevIndex" | "prevTerm" | "entries" | "followsEntries">,
 ): void {
   const last = part.entries.at(-1);
+  // What waits behind other entries may arrive too late to replace a heartbeat.
+  const mayWait = part.followsEntries ?? (last !== undefined && progress.inflightCount > 0);
+  if (!mayWait) progress.sentTick = state.tickCount;
   if (last !== undefined) {
     let bytes = 0;
     for (const entry of part.entries) bytes += entry.data.length;
     progress.sent(last.index, bytes, state.tickCount);
   }
-  progress.sentTick = state.tickCount;
   progress.sentCommit = state.commitIndex;
   const { id: from, term, commitIndex, readRound: round } = state;
   state.send({ type: "appendRequest", from, to, term, commitIndex, round, ...part });
@@ -136,17 +151,20 @@ export function tickHeartbeat(state: RaftState): void {
 }
 
 /**
- * Sends appends again if they stay unanswered for an election timeout.
+ * If appends stay unanswered for an election timeout, sends an empty one behind them. The follower
+ * refuses it if any of them was lost. Sending them again would only fill a slow link further.
  *
- * Silence is the only sign that an append or its answer was lost. Heartbeats don't reveal the loss:
- * they are sent at matchIndex, so the follower accepts them even if it lacks the entries after that
- * index.
+ * Heartbeats don't reveal a loss: they are sent at matchIndex, so the follower accepts them even if
+ * it lacks the entries after that index.
  */
 function reviveStream(state: RaftState, id: NodeId, progress: Progress): void {
   const isWaiting = progress.state === "replicate" && progress.inflightCount > 0;
   if (!isWaiting || state.tickCount - progress.ackTick < state.options.electionTicks) return;
-  progress.becomeProbe(progress.matchIndex + 1);
-  maybeAppend(state, id);
+  progress.ackTick = state.tickCount;
+  const prevIndex = progress.nextIndex - 1;
+  const prevTerm = state.log.termAt(prevIndex);
+  if (prevTerm === undefined) offerSnapshot(state, id, progress);
+  else sendAppend(state, id, progress, { prevIndex, prevTerm, entries: [], followsEntries: true });
 }
 
 /** Starts a read round by sending every member a heartbeat at once (thesis §6.4). */
@@ -266,7 +284,7 @@ export function handleAppendResponse(state: RaftState, response: AppendEntriesRe
   const hasGrown = progress.acknowledge(response.index, state.tickCount);
   progress.noteLap(state.log.lastIndex, state.tickCount);
   progress.probeSent = false;
-  const meets = progress.matchIndex >= state.log.snapshotIndex && progress.matchIndex > 0;
+  const meets = progress.matchIndex >= state.log.snapshotIndex;
   const isFound = hasGrown || progress.matchIndex === progress.nextIndex - 1;
   // If this log still has the entries after the acknowledged one, the leader can send them. So the
   // leader stops probing, or stops waiting for the follower to install the offered snapshot. The
@@ -287,6 +305,7 @@ function handleRejection(
     progress.state === "snapshot" ||
     (progress.state === "probe" && refused !== progress.nextIndex - 1);
   if (isStale) return;
+  if (progress.state === "replicate") progress.hasLostEntries = true;
   // If this log has entries of the conflicting term, the logs may match up to the last of them.
   // Otherwise the follower has to drop all its entries of that term.
   const lastOfTerm = state.log.lastIndexUpToTerm(conflictTerm);
@@ -316,5 +335,6 @@ export function notifyCommit(state: RaftState): void {
 export function handleUnreachable(state: RaftState, peer: NodeId): void {
   const progress = state.progress.get(peer);
   if (state.role !== "leader" || progress === undefined) return;
+  progress.hasLostEntries = true;
   if (progress.state === "replicate") progress.becomeProbe(progress.matchIndex + 1);
 }

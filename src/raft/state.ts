@@ -31,6 +31,11 @@ export interface RaftOptions {
   readonly campaignsSoon: boolean;
   /** Ticks between heartbeats; at most a fifth of `electionTicks`. */
   readonly heartbeatTicks: number;
+  /**
+   * How long a leader waits for disks and links that may only be slow, in election timeouts. After
+   * that, it lets another node try.
+   */
+  readonly slowTimeoutsMax: number;
   /** Largest append, in bytes of entries. A single entry may be larger. */
   readonly appendBytesMax: number;
   /** Limits on what is in flight to one follower. */
@@ -56,8 +61,9 @@ export const raftDefaults: RaftOptions = Object.freeze({
   electionTicks: 40,
   campaignsSoon: false,
   heartbeatTicks: 4,
+  slowTimeoutsMax: 60,
   appendBytesMax: 256 * 1024,
-  inflight: Object.freeze({ countMax: 16, bytesMax: 4 * 1024 * 1024 }),
+  inflight: Object.freeze({ countMax: 256, bytesMax: 16 * 1024 * 1024 }),
   uncommittedBytesMax: 64 * 1024 * 1024,
   cacheBytesMax: 8 * 1024 * 1024,
   cacheCountMax: 16_384,
@@ -155,8 +161,15 @@ export class RaftState {
    * so recently.
    */
   stalls = { tick: -Infinity, count: 0 };
+  /**
+   * Leader only, while its disk is stalled: the no-op that tries the other disks, and the last tick
+   * at which it wasn't committed.
+   */
+  diskTrial: { readonly index: number; openTick: number } | undefined;
 
   readRound = 0;
+  /** Tick at which the latest round began. */
+  roundTick = 0;
   confirmedRound = 0;
   /** In order of their rounds. */
   readonly pendingReads: PendingRead[] = [];

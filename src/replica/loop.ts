@@ -47,6 +47,7 @@ import { JournalHold } from "./retention/journal-hold.js";
 import { RewriteRoom } from "./retention/rewrite-room.js";
 import { SnapshotInstalling } from "./snapshot/snapshot-installing.js";
 import type { SnapshotPort } from "./snapshot/snapshot-installing.js";
+import { isBulk } from "./transport.js";
 import type { Transport } from "./transport.js";
 import { ClockWatch } from "./watch/clock-watch.js";
 import { DiskWatch } from "./watch/disk-watch.js";
@@ -382,7 +383,7 @@ export class ReplicaLoop {
   #transmit(message: Message): void {
     if (this.#isStopped || this.#parts.transport.send(this.clockWatch.timed(message))) return;
     // A dropped append leaves a gap: the core must find out again where the logs match.
-    if (message.type !== "appendRequest" || message.entries.length === 0) return;
+    if (message.type !== "appendRequest" || !isBulk(message)) return;
     const peer = message.to;
     this.#parts.clock.defer(() => {
       this.dispatch({ type: "unreachable", peer });

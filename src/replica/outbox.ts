@@ -50,6 +50,10 @@ export class Outbox {
 
   #putAppend(request: AppendEntriesRequest): void {
     const { to, term, round } = request;
+    if (request.followsEntries === true) {
+      this.#send(request);
+      return;
+    }
     const said = this.#said.get(to);
     const isNews = request.entries.length > 0 || said?.term !== term || round > said.round;
     if (!isNews) {

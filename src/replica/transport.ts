@@ -25,6 +25,12 @@ export interface Introduction extends Member {
 /** A message that may tell the sender's time, in milliseconds since 1970 (watch/clock-watch.ts). */
 export type TimedMessage = Message & { readonly wallMs?: number; readonly clusterMs?: number };
 
+/** True for the messages that travel with the entries, apart from the small ones. */
+export function isBulk(message: Message): boolean {
+  if (message.type !== "appendRequest") return message.type === "snapshotOffer";
+  return message.entries.length > 0 || message.followsEntries === true;
+}
+
 export interface Transport {
   /**
    * Sends a message. Drops it if the peer is unknown or not connected, or if its queue is full.

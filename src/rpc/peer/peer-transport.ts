@@ -33,6 +33,7 @@ import type {
   ReadSegmentResponse,
 } from "../../gen/raft/v1/raft.js";
 import type { Member, Message, NodeId } from "../../raft/message.js";
+import { isBulk } from "../../replica/transport.js";
 import type { Introduction, Peer, Transport } from "../../replica/transport.js";
 import type { Address } from "../../wire/addresses.js";
 import { holdChannel } from "../../wire/held-channel.js";
@@ -153,7 +154,7 @@ export class PeerTransport implements Transport {
   }
 
   send(message: Message): boolean {
-    const lane = this.#peers.get(message.to)?.lanes.get(laneOf(message));
+    const lane = this.#peers.get(message.to)?.lanes.get(isBulk(message) ? "bulk" : "control");
     return lane?.send(message) ?? false;
   }
 
@@ -332,14 +333,6 @@ export class PeerTransport implements Transport {
     // cut off.
     return holdChannel(address, credentials, { messageBytesMax, keepAliveMs: 1000 });
   }
-}
-
-/** The stream for a message. */
-function laneOf(message: Message): Lane {
-  const isBulk =
-    message.type === "snapshotOffer" ||
-    (message.type === "appendRequest" && message.entries.length > 0);
-  return isBulk ? "bulk" : "control";
 }
 
 /** Ends a call on the server with a status. grpc-js takes the status from an emitted error. */

@@ -9,6 +9,7 @@
  */
 import { ProglogError } from "../../common/errors.js";
 import type { Member, Message, NodeId } from "../../raft/index.js";
+import { isBulk } from "../../replica/transport.js";
 import type { Introduction, Peer, Transport } from "../../replica/transport.js";
 import { decodeMessage, encodeMessage } from "../../rpc/peer/raft-codec.js";
 import type { SeededRandom } from "../seeded-random.js";
@@ -31,6 +32,8 @@ export interface LinkFaults {
    * instant. 0 turns the rounding off.
    */
   readonly gridMs?: number;
+  /** The rate for entries. Other messages have their own connection, and don't wait for them. */
+  readonly bytesPerSecond?: number;
 }
 
 export const goodLink: LinkFaults = Object.freeze({
@@ -71,6 +74,10 @@ interface Link {
   /** True if the sender has noticed that its stream is broken. */
   isBroken: boolean;
   lastArrivalMs: number;
+  /** When the entries that were sent so far will have left. */
+  freeMs: number;
+  /** True while a ping waits behind entries that were dropped. */
+  isPinging: boolean;
 }
 
 const whole = { isCut: false, dropsEntries: false };
@@ -118,7 +125,7 @@ export class SimulatedNetwork {
     return this.#link(from, to).isCut;
   }
 
-  /** Silently drops the entries from one host to another, while heartbeats and calls still pass. */
+  /** Drops the entries from one host to another, while heartbeats and calls still pass. */
   silenceEntries(from: string, to: string): void {
     this.#link(from, to).dropsEntries = true;
   }
@@ -135,7 +142,10 @@ export class SimulatedNetwork {
 
   /** Opens new streams on all links, so that new messages don't wait behind late ones. */
   renewStreams(): void {
-    for (const link of this.#links.values()) link.lastArrivalMs = 0;
+    for (const link of this.#links.values()) {
+      link.lastArrivalMs = 0;
+      link.freeMs = 0;
+    }
   }
 
   /** Sends a message. @returns False if the sender knows that it has no stream. */
@@ -152,15 +162,39 @@ export class SimulatedNetwork {
     const isCut = link.isCut || (link.dropsEntries && isBulk(message));
     if (isCut || this.random.chance(this.faults.lossRate)) {
       this.observer?.lost(message, isCut ? "cut" : "loss");
+      if (isCut && !link.isCut) this.#pingInVain(link, sender, to);
       return true;
     }
-    const copies = this.random.chance(this.faults.duplicateRate) ? 2 : 1;
-    for (let copy = 0; copy < copies; copy += 1) {
-      this.simulation.schedule(this.#delayMs(link), () => {
-        this.#deliver(sender, to, message, wire);
-      });
-    }
+    const leave = (): void => {
+      const copies = this.random.chance(this.faults.duplicateRate) ? 2 : 1;
+      for (let copy = 0; copy < copies; copy += 1) {
+        this.simulation.schedule(this.#delayMs(link), () => {
+          this.#deliver(sender, to, message, wire);
+        });
+      }
+    };
+    const waitMs = isBulk(message) ? this.#queue(link, wire.length) : 0;
+    if (waitMs > 0) this.simulation.schedule(waitMs, leave);
+    else leave();
     return true;
+  }
+
+  /** @returns How long it takes until these bytes have left. */
+  #queue(link: Link, bytes: number): number {
+    const { nowMs } = this.simulation;
+    const { bytesPerSecond = Infinity } = this.faults;
+    link.freeMs = Math.max(link.freeMs, nowMs) + (1000 * bytes) / bytesPerSecond;
+    return link.freeMs - nowMs;
+  }
+
+  /** As with TCP, a connection that carries nothing any more is given up after its next ping. */
+  #pingInVain(link: Link, sender: Endpoint, to: string): void {
+    if (link.isPinging) return;
+    link.isPinging = true;
+    this.simulation.schedule(keepAliveMs, () => {
+      link.isPinging = false;
+      this.simulation.schedule(0, () => sender.transport.broken(to), sender.process);
+    });
   }
 
   /** Opens a stream without sending a message, so that the other end learns this node's address. */
@@ -265,7 +299,7 @@ export class SimulatedNetwork {
     const key = `${from}>${to}`;
     let link = this.#links.get(key);
     if (link === undefined) {
-      link = { ...whole, isBroken: false, lastArrivalMs: 0 };
+      link = { ...whole, isBroken: false, lastArrivalMs: 0, freeMs: 0, isPinging: false };
       this.#links.set(key, link);
     }
     return link;
@@ -354,12 +388,6 @@ export class SimulatedNetwork {
     if (from !== to && (link.isCut || this.random.chance(this.faults.lossRate))) return;
     this.simulation.schedule(this.#delayMs(link), arrive);
   }
-}
-
-/** Returns true for the messages that real nodes send on their connection for entries. */
-function isBulk(message: Message): boolean {
-  if (message.type === "appendRequest") return message.entries.length > 0;
-  return message.type === "snapshotOffer";
 }
 
 /** The caller of a function at another host. */

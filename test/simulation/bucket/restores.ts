@@ -146,7 +146,9 @@ export class Restores {
     world.count(`restores after ${witness}`);
   }
 
-  /** Runs `bucket check`. It may fail only at damage or a gap. If it passes, a restore must work. */
+  /**
+   * Runs `bucket check`. It may fail only at damage or a gap. If it passes, a restore must work.
+   */
   async checkAndProve(source: StillSource): Promise<void> {
     const world = this.#world;
     const { site, state } = source;

@@ -283,8 +283,8 @@ export const coreMutants: readonly Mutant[] = [
     rule: "R-Q1",
     why: "a new leader answers before it knows how far the log is committed",
     file: "src/raft/read-index.ts",
-    find: "if (!hasCommittedInTerm(state) || state.readRound > state.confirmedRound) return;",
-    replace: "if (state.readRound > state.confirmedRound) return;",
+    find: "if (!hasCommittedInTerm(state) || state.readRound",
+    replace: "if (state.readRound",
   },
   {
     name: "follower-reads-at-its-own-commit-index",

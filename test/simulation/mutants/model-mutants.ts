@@ -82,8 +82,8 @@ export const modelMutants: readonly Mutant[] = [
     name: "heartbeats-keep-the-lead",
     rule: "R-E13",
     why: "a leader whose entries don't arrive stays, and nothing commits",
-    file: "src/raft/election.ts",
-    find: "else checkEntries(state);",
+    file: "src/raft/stalls.ts",
+    find: 'if (state.role === "leader") checkEntries(state);',
     replace: "",
   },
 ];

@@ -37,9 +37,11 @@ describe("the host hears", () => {
       "disk-stalled",
       (core) => {
         core.propose(1);
-        core.tick(10);
-        core.appendAnswer({ index: 2 });
-        return core.tick();
+        return Array.from({ length: 32 }, () => {
+          const { lastIndex: index } = core.raft.status();
+          for (const from of core.others) core.appendAnswer({ from, index });
+          return core.tick();
+        }).flat();
       },
     ],
     [

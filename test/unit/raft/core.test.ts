@@ -213,7 +213,7 @@ describe("the core", () => {
     network.tick("1", 1);
     const { followers, isReady } = network.core("1").status();
     expect(isReady).toBe(true);
-    const isSound = { hasForgotten: false, isLagging: false };
+    const isSound = { hasForgotten: false, isLagging: false, isConnected: true, keepsUp: true };
     const known = { matchIndex: 1, state: "replicate", silentTicks: 1, ...isSound };
     expect(followers).toEqual([
       { id: "2", ...known },

@@ -25,8 +25,17 @@ function withProposals(count: number): LoneCore {
   return core;
 }
 
+function loseEntries(core: LoneCore): LoneCore {
+  for (const peer of core.others) core.step({ type: "unreachable", peer });
+  return core;
+}
+
+test("waits for 60 election timeouts if no entry was lost", () => {
+  expect(ticksAsLeader(withProposals(1), () => 1)).toBe(60 * electionTicks + 1);
+});
+
 test("steps down after five election timeouts, and doesn't campaign for a while", () => {
-  const core = withProposals(1);
+  const core = loseEntries(withProposals(1));
   expect(ticksAsLeader(core, () => 1)).toBe(5 * electionTicks + 1);
   core.tick(5 * electionTicks - 1);
   expect(core.raft.role).toBe("follower");
@@ -53,14 +62,14 @@ test("keeps the lead if the entries reach a quorum", () => {
 });
 
 test("waits twice as long if it leads again soon, because the link may only be slow", () => {
-  const core = withProposals(1);
+  const core = loseEntries(withProposals(1));
   ticksAsLeader(core, () => 1);
   core.tick(5 * electionTicks);
   core.lead();
   core.propose(2);
   core.sync();
   const held = core.raft.status().lastIndex - 1;
-  expect(ticksAsLeader(core, () => held)).toBe(10 * electionTicks + 1);
+  expect(ticksAsLeader(loseEntries(core), () => held)).toBe(10 * electionTicks + 1);
 });
 
 test("steps down even if the other follower waits for a snapshot", () => {
@@ -70,6 +79,7 @@ test("steps down even if the other follower waits for a snapshot", () => {
   core.step({ type: "compact", index: 1 });
   core.propose(1);
   core.sync();
+  loseEntries(core);
   const tick = (): void => {
     core.tick();
     core.appendAnswer({ from: "2", index: 1 });
