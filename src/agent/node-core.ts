@@ -12,6 +12,7 @@ import type { Random } from "../common/random.js";
 import type { WorkBudget } from "../common/work-budget.js";
 import type { ProducerLimits } from "../machine/producers.js";
 import { Autopilot } from "../membership/autopilot.js";
+import { LeaderZone } from "../membership/leader-zone.js";
 import { OwnMembership } from "../membership/own-membership.js";
 import { promotionBlock } from "../membership/voters.js";
 import type { Logger } from "../observability/logger.js";
@@ -228,6 +229,7 @@ export class NodeCore {
   readonly roundTrips: RoundTrips;
   readonly #parts: NodeCoreParts;
   readonly #autopilot: Autopilot;
+  readonly #leaderZone: LeaderZone;
   readonly #watch: MembershipWatch;
   #repair: SegmentRepair | undefined;
   #receiving: SnapshotReceiving | undefined;
@@ -312,6 +314,7 @@ export class NodeCore {
       },
     });
     this.#watch = this.#openWatch();
+    this.#leaderZone = this.#openLeaderZone();
     this.snapshots = this.#snapshotSending();
     const { clock, transport, logger, options } = parts;
     this.#autopilot = new Autopilot({
@@ -356,6 +359,7 @@ export class NodeCore {
     this.#receiving = this.#snapshotReceiving();
     this.replica.start(this.#receiving);
     this.#autopilot.start();
+    this.#leaderZone.start();
     this.#watch.start();
     this.comparing.start();
     this.#startRepair();
@@ -428,6 +432,16 @@ export class NodeCore {
     return this.#membership.others.map((member) => this.replica.addresses.current(member));
   }
 
+  #openLeaderZone(): LeaderZone {
+    return new LeaderZone({
+      ...this.#parts,
+      replica: this.replica,
+      roundTripMs: (id) => this.roundTrips.of(id),
+      signal: this.#stopping.signal,
+      electionTimeoutMs: this.#parts.options.electionTimeoutMs,
+    });
+  }
+
   #openCatchUp(): CatchUp {
     const { options, clock } = this.#parts;
     return new CatchUp({
@@ -476,6 +490,7 @@ export class NodeCore {
             schedules: this.schedules,
             expiredBelow,
           }),
+        outsideZone: () => this.#leaderZone.outside,
         cleaning: () => this.cleaning.facts(),
         bucket: () => this.bucket.facts(),
         differences: () => ({ state: this.comparing.difference, segment: this.#scrub?.mismatch }),
@@ -647,7 +662,7 @@ export class NodeCore {
     const { role, configuration } = this.replica.status();
     if (role !== "leader" || configuration.voters.length < 2) return;
     try {
-      await this.replica.transfer();
+      await this.replica.transfer(this.#leaderZone.successor());
     } catch (error) {
       const fields = { error: ProglogError.from(error).message };
       this.#parts.logger.warn(fields, "leadership-not-handed-over");
@@ -729,6 +744,7 @@ async function openNodeReplica(parts: NodeCoreParts, bucket: NodeBucket): Promis
       electionTicks,
       pendingBytesMax: options.pendingBytesMax,
       checkpointBytes: options.checkpointBytes,
+      closeMsMax: options.shutdownTimeoutMs / 4,
       keepBytes: options.raftLogKeepBytes,
       heldBytesMax: bucket.heldBytesMax,
       diskFreeBytesMin: options.diskFreeBytesMin,

@@ -363,6 +363,7 @@ class Node implements RunningNode {
       format: formatVersionMax,
       name: nodeName,
       tags: tag,
+      leaderZone: this.#options.leaderZone,
       rpcAddr: await advertised(rpc, advertiseRpcAddr),
       httpAddr: await advertised(http, advertiseHttpAddr),
       ...(kafka !== undefined && { kafkaAddr: await advertised(kafka, advertiseKafkaAddr) }),

@@ -57,6 +57,7 @@ export class AddressBook {
     this.#heard.set(member.id, {
       ...member,
       tags: member.tags ?? known?.tags,
+      leaderZone: member.leaderZone ?? known?.leaderZone,
       format: member.format ?? known?.format,
       kafkaAddr: member.kafkaAddr ?? known?.kafkaAddr,
     });

@@ -20,7 +20,7 @@ import type { ReplicaObserver } from "./watch/observer.js";
 interface CheckpointerParts {
   readonly logs: Pick<
     CommitLogs,
-    "sync" | "removeTrimmed" | "hasTrimmed" | "default" | "unsyncedCount"
+    "sync" | "removeTrimmed" | "hasTrimmed" | "default" | "unsyncedCount" | "isHurried"
   >;
   readonly raftLog: RaftLogStore;
   readonly checkpoints: CheckpointStore;
@@ -64,6 +64,7 @@ export class Checkpointer {
   #saved: Checkpoint | undefined;
   /** How far the Raft log was last allowed to drop its entries. */
   #droppedIndex = 0;
+  #isHeld = false;
 
   constructor(parts: CheckpointerParts) {
     this.#parts = parts;
@@ -121,7 +122,7 @@ export class Checkpointer {
         this.#isDue ||= this.#parts.logs.hasTrimmed;
         this.#retryAtBytes = this.#bytes + this.#parts.options.checkpointBytes * retryShare;
         this.#parts.task?.failed(error);
-        this.#parts.logger.error({ error: (error as Error).message }, "checkpoint-failed");
+        this.#report(error);
       },
     );
   }
@@ -147,9 +148,9 @@ export class Checkpointer {
     logger.debug({ appliedIndex, startOffset, endOffset, compactedTo: index }, "checkpoint");
   }
 
-  /** Drops the entries of the Raft log that only the bucket's journal has kept. */
+  /** Drops the entries of the Raft log that were held, and aren't any more. */
   shortenLog(): void {
-    if (!this.#isPaused) this.#shorten(this.#droppedIndex);
+    if (this.#isHeld && !this.#isPaused) this.#shorten(this.#droppedIndex);
   }
 
   /** Drops what the saved checkpoint covers, if that goes beyond an index. @returns How far. */
@@ -158,6 +159,7 @@ export class Checkpointer {
     const { appliedIndex = 0 } = this.#saved ?? {};
     const unkept = raftLog.indexBehind(options.keepBytes);
     const index = Math.min(appliedIndex, unkept, droppableIndex?.() ?? Infinity);
+    this.#isHeld = index < Math.min(appliedIndex, unkept);
     if (index <= beyond) return index;
     this.#droppedIndex = index;
     this.#parts.compact(index);
@@ -230,7 +232,13 @@ export class Checkpointer {
     try {
       await this.#take();
     } catch (error) {
-      this.#parts.logger.error({ error: (error as Error).message }, "checkpoint-failed");
+      this.#report(error);
     }
+  }
+
+  #report(error: unknown): void {
+    // A stop that has run out of time skips the checkpoint on purpose.
+    if (this.#parts.logs.isHurried) return;
+    this.#parts.logger.error({ error: (error as Error).message }, "checkpoint-failed");
   }
 }

@@ -43,6 +43,7 @@ import { Outbox } from "./outbox.js";
 import { Proposals } from "./proposals.js";
 import { Reads } from "./reads.js";
 import { refusalError } from "./refusals.js";
+import { droppableFor } from "./retention/follower-hold.js";
 import { JournalHold } from "./retention/journal-hold.js";
 import { RewriteRoom } from "./retention/rewrite-room.js";
 import { SnapshotInstalling } from "./snapshot/snapshot-installing.js";
@@ -50,6 +51,7 @@ import type { SnapshotPort } from "./snapshot/snapshot-installing.js";
 import { isBulk } from "./transport.js";
 import type { Transport } from "./transport.js";
 import { ClockWatch } from "./watch/clock-watch.js";
+import { DiskPace } from "./watch/disk-pace.js";
 import { DiskWatch } from "./watch/disk-watch.js";
 import { Lag } from "./watch/lag.js";
 import type { ReplicaObserver } from "./watch/observer.js";
@@ -90,6 +92,7 @@ export class ReplicaLoop {
   /** The number of snapshots that this process has installed. */
   snapshotCount = 0;
   readonly diskWatch: DiskWatch;
+  readonly diskPace: DiskPace;
   readonly clockWatch: ClockWatch;
   /** Appends that wait for more durable copies than their commit needed. */
   readonly copies: CopyWaits;
@@ -153,6 +156,7 @@ export class ReplicaLoop {
       pendingBytes: () => this.proposals.pendingBytes,
       onFailed: this.#onFailed,
     });
+    this.diskPace = new DiskPace(parts.clock, parts.options.tickMs);
     this.rewriteRoom = new RewriteRoom({
       logs: parts.logs,
       segmentBytes: () => this.applier.machine.segmentBytes,
@@ -164,7 +168,7 @@ export class ReplicaLoop {
       task: this.background.task({ name: "saving a checkpoint" }),
       capture: () => this.applier.machine.capture(),
       whenDurable: async (index) => this.#durable.until(index),
-      droppableIndex: () => this.journal.droppableIndex,
+      droppableIndex: () => this.#droppableIndex(),
       compact: (index) => {
         this.dispatch({ type: "compact", index });
       },
@@ -178,6 +182,13 @@ export class ReplicaLoop {
     this.failed = new Promise((resolve) => {
       this.#reportFailure = resolve;
     });
+  }
+
+  #droppableIndex(): number {
+    const { raftLog } = this.#parts;
+    const spareBytes = raftLog.isFull ? 0 : this.diskWatch.spareBytes;
+    const unheld = droppableFor(this.raft.status().followers, raftLog, spareBytes);
+    return Math.min(unheld, this.journal.droppableIndex);
   }
 
   #makeApplier(): Applier {
@@ -228,7 +239,7 @@ export class ReplicaLoop {
 
   /** Starts ticking and listening. */
   start(snapshots?: SnapshotPort): void {
-    const { transport, clock, options } = this.#parts;
+    const { transport, clock, options, logs, raftLog } = this.#parts;
     this.installing.start(snapshots);
     transport.onMessage((message) => {
       // A peer may have moved: update its address now, or the answer goes to the old one.
@@ -246,10 +257,13 @@ export class ReplicaLoop {
       this.#timer = setRoutineTimer(clock, options.tickMs, tick);
       this.dispatch({ type: "tick" });
       this.#outbox.tick();
+      const isExcused = raftLog.isFull || this.installing.isBusy;
+      this.diskPace.tick(isExcused ? 0 : this.raft.unsyncedTicks, logs.isDiskBehind);
       this.proposals.expire();
       this.changes.expire();
       this.copies.expire();
       this.keptStates.expire();
+      this.checkpointer.shortenLog();
       if (this.addresses.isOutdated) this.followConfiguration();
     };
     this.#timer = setRoutineTimer(clock, options.tickMs, tick);
@@ -453,6 +467,7 @@ export class ReplicaLoop {
     const { role, term, leaderId } = this.raft;
     this.#parts.logger.info({ role, term, leaderId, cause }, "raft-state");
     if (cause !== undefined) this.#parts.observer?.roleChanged(cause);
+    if (cause === "disk-stalled" && !this.#parts.raftLog.isFull) this.diskPace.noteSlow();
     if (this.#hadLeadership && role !== "leader") {
       const { electionTicks, tickMs } = this.#parts.options;
       this.proposals.leadershipLost(electionTicks * tickMs);

@@ -23,6 +23,8 @@ export interface ReplicaOptions {
   readonly keepBytes: number;
   /** Maximum bytes of the Raft log that are kept for the bucket's journal. By default, none. */
   readonly heldBytesMax?: number | undefined;
+  /** How long a stop may sync logs for its last checkpoint, which only shortens the next start. */
+  readonly closeMsMax: number;
   /** With fewer free bytes than this, writes are refused. */
   readonly diskFreeBytesMin: number;
   /** Time between two checks of the free bytes. */
@@ -39,10 +41,16 @@ export interface ReplicaOptions {
 
 export const replicaDefaults: Pick<
   ReplicaOptions,
-  "entryBytesMax" | "copyWaitsMax" | "diskCheckMs" | "clockPatienceMs" | "recentKeysMax"
+  | "entryBytesMax"
+  | "copyWaitsMax"
+  | "diskCheckMs"
+  | "clockPatienceMs"
+  | "recentKeysMax"
+  | "closeMsMax"
 > = Object.freeze({
   entryBytesMax: 1024 * 1024,
   copyWaitsMax: 1024,
+  closeMsMax: 2500,
   diskCheckMs: 1000,
   clockPatienceMs: 65_000,
   recentKeysMax: 32 * 1024,

@@ -379,6 +379,11 @@ export class Replica {
     return this.#loop.diskWatch.isLow || logs.isFull || raftLog.isFull;
   }
 
+  /** How long ago this node's disk was last too slow; Infinity if it never was. */
+  get diskSlowAgoMs(): number {
+    return this.#loop.diskPace.slowAgoMs;
+  }
+
   /** The cluster's time, for every decision that depends on a date (watch/cluster-time.ts). */
   nowMs(): number {
     return this.#loop.clockWatch.time.nowMs();
@@ -536,6 +541,24 @@ export class Replica {
     }));
   }
 
+  /** Appends an entry that changes nothing, to see who stores it. @returns Its index. */
+  appendNoop(): number {
+    this.#loop.dispatch({ type: "appendNoop" });
+    return this.status().lastIndex;
+  }
+
+  /** The voters that could take over from this leader at once, the furthest first. */
+  successors(): NodeId[] {
+    const { configuration, followers } = this.status();
+    return followers
+      .filter(
+        ({ id, isConnected, keepsUp }) => isConnected && keepsUp && !this.#outvotedIds.has(id),
+      )
+      .filter(({ id }) => configuration.voters.some((voter) => voter.id === id))
+      .sort((one, other) => other.matchIndex - one.matchIndex)
+      .map(({ id }) => id);
+  }
+
   /** The best successor that isn't outvoted; undefined if the core can choose any. */
   #servingVoter(): NodeId | undefined {
     if (this.#outvotedIds.size === 0) return undefined;
@@ -682,12 +705,21 @@ export class Replica {
 
   /** Stops: takes a last checkpoint and closes both logs. The transport belongs to the caller. */
   async close(): Promise<void> {
+    const { clock, logs, logger, options } = this.#parts;
+    const timer = clock.setTimer(options.closeMsMax, () => {
+      logger.info({}, "stop-hurried");
+      logs.hurry();
+    });
     const indexesClosed = Promise.all([
       this.#wiping.close(),
       this.keys.close(),
       this.times.close(),
     ]);
-    await this.#loop.close();
-    await indexesClosed;
+    try {
+      await this.#loop.close();
+      await indexesClosed;
+    } finally {
+      timer.cancel();
+    }
   }
 }

@@ -20,6 +20,8 @@ export interface Introduction extends Member {
   readonly format?: number | undefined;
   /** The address for Kafka's clients: "" for none, undefined if this message doesn't say. */
   readonly kafkaAddr?: string | undefined;
+  /** Its `--leader-zone`: "" for none, undefined if this message doesn't say. */
+  readonly leaderZone?: string | undefined;
 }
 
 /** A message that may tell the sender's time, in milliseconds since 1970 (watch/clock-watch.ts). */

@@ -10,6 +10,7 @@ import { withSchedules } from "./model/schedules/plan.js";
 import { basePlan, departureClasses, spoilingClasses } from "./plan.js";
 import type { FaultClass, Plan } from "./plan.js";
 import { withSmallDisks } from "./room/plan.js";
+import { withSlowness } from "./slowness.js";
 import { withSuccessions } from "./succession/plan.js";
 
 interface Family {
@@ -37,6 +38,7 @@ const families = {
   core: { salt: 0, steps: 14_000, extend: unchanged },
   damage: { salt: 1_000_000, steps: 14_000, extend: damagePlan },
   logs: { salt: 2_000_000, steps: 14_000, extend: logPlan },
+  slow: ofModel(20_000_000, withSlowness, 10_000),
   model: ofModel(3_000_000, seldomDamaged(unchanged)),
   queues: ofModel(4_000_000, seldomDamaged(withQueues)),
   kafka: ofModel(5_000_000, seldomDamaged(withKafka)),

@@ -112,6 +112,7 @@ export interface Plan {
   readonly model?: ModelPlan;
   /** The size of every disk. */
   readonly diskBytes?: number;
+  readonly slowness?: "only" | "with faults";
   readonly badDay?: BadDay;
   readonly bucket?: BucketPlan;
   /** How each cluster after the first one is founded. */

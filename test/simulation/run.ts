@@ -29,6 +29,7 @@ import type { Plan } from "./plan.js";
 import { SimulatedProgram } from "./programs/programs.js";
 import { Recording } from "./recording.js";
 import { ExtraRoom } from "./room/extra-room.js";
+import { Slowness } from "./slowness.js";
 import type { Way } from "./succession/plan.js";
 import { Succession } from "./succession/succession.js";
 import type { TraceEvent } from "./trace.js";
@@ -93,6 +94,7 @@ class Run {
   #faults: Faults;
   #lastFaultyStep: number;
   readonly #damages: Damages;
+  readonly #slowness: Slowness;
   readonly #extraRoom: ExtraRoom;
   readonly #recording: Recording | undefined;
   readonly #writers: SimulatedClient[] = [];
@@ -117,6 +119,7 @@ class Run {
     this.#recording = options.isRecorded === true ? new Recording(this.#world) : undefined;
     const isOver = (): boolean => this.#isFaultyPhaseOver;
     this.#faults = new Faults(this.#world, isOver);
+    this.#slowness = new Slowness(this.#world, isOver);
     this.#damages = new Damages(this.#world, this.#faults, isOver);
     this.#model = plan.model === undefined ? undefined : new Model(this.#world, plan.model);
     if (plan.bucket !== undefined && this.#model !== undefined) {
@@ -146,6 +149,7 @@ class Run {
   #checkSent(message: Message): void {
     try {
       this.#invariants.sent(message);
+      this.#slowness.sent(message);
     } catch (error) {
       if (!(error instanceof Violation)) throw error;
     }
@@ -226,6 +230,7 @@ class Run {
   #startFaults(): void {
     this.#faults.start();
     this.#damages.start();
+    this.#slowness.start();
     this.#world.wallClocks.start(() => this.#isFaultyPhaseOver);
     this.#world.lateRequests.start(() => this.#isFaultyPhaseOver);
     const { bucket, plan } = this.#world;

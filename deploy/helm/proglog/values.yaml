@@ -115,6 +115,9 @@ antiAffinity:
 # are more nodes than voters (docs/operate/kubernetes.md).
 zones: []
 
+# A healthy voter in this zone leads, if there is one.
+leaderZone: ""
+
 # Seconds between the removal of a pod from its Services and the signal to stop.
 preStopSeconds: 5
 # Seconds that a pod must be ready before the next one is updated, so that DNS can catch up.

@@ -50,6 +50,7 @@ interface KindValues {
   /** Origins of web pages as browsers send them, or `*`. */
   readonly origins: readonly string[];
   readonly tags: Tags;
+  readonly tagValue: string;
 }
 
 /** The values that some defaults depend on. */
@@ -101,7 +102,7 @@ export type OptionRow =
   | (Row<"word"> & { readonly words: readonly string[] })
   | Row<"boolean">
   | Row<"name" | "path" | "pem" | "url" | "bucket" | "address" | "listenAddress">
-  | Row<"addresses" | "origins" | "tags">;
+  | Row<"addresses" | "origins" | "tags" | "tagValue">;
 
 /** Options by their keys. */
 export type OptionRows = Readonly<Record<string, OptionRow>>;
@@ -192,6 +193,8 @@ function parse(row: OptionRow, given: unknown): unknown {
       return parseList(given, parseOrigin);
     case "tags":
       return parseTags(given);
+    case "tagValue":
+      return parseTags({ given })?.["given"];
   }
 }
 
@@ -294,6 +297,8 @@ export function allowedText(row: OptionRow): string {
       return `host:port, or up to ${String(listMax)} of them with commas in between`;
     case "origins":
       return "origins such as https://app.example.com (no path), with commas in between, or *";
+    case "tagValue":
+      return "1 to 63 letters, digits and ._:/-";
     case "tags":
       return (
         `name=value, or up to ${String(tagCountMax)} of them with commas in between; ` +

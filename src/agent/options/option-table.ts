@@ -98,6 +98,11 @@ const cluster = {
     range: [1, 9],
     isOdd: true,
   },
+  leaderZone: {
+    kind: "tagValue",
+    help: "A healthy voter whose tag `zone` has this value leads, if there is one.",
+    default: undefined,
+  },
   leaveOnTerminate: {
     kind: "boolean",
     help: "Leave the cluster when the node stops, unless all members are stopping.",

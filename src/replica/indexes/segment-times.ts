@@ -258,7 +258,9 @@ export class SegmentTimes {
   async close(): Promise<void> {
     this.#closing.abort(new Error("the node is stopping"));
     await this.#running;
-    for (const [log, times] of this.#logs) await this.#save(log, times).catch(() => undefined);
+    for (const [log, times] of this.#logs) {
+      if (!this.#parts.logs.isHurried) await this.#save(log, times).catch(() => undefined);
+    }
   }
 }
 

@@ -9,7 +9,6 @@ import { gathered } from "../../storage/disk/disk.js";
 import { readHeader } from "../../storage/frame.js";
 import type { RaftLogStore } from "../../storage/raft-log/raft-log.js";
 import type { Applier } from "../applier.js";
-import type { Checkpointer } from "../checkpointer.js";
 import type { ReplicaOptions } from "../options.js";
 
 interface JournalHoldParts {
@@ -21,9 +20,7 @@ interface JournalHoldParts {
 interface Loop {
   readonly raft: Pick<Raft, "role" | "durableIndex">;
   readonly applier: Pick<Applier, "machine">;
-  readonly checkpointer: Pick<Checkpointer, "shortenLog">;
   readonly diskWatch: { readonly isLow: boolean };
-  readonly isStopped: boolean;
 }
 
 /** The frames of consecutive entries. */
@@ -62,11 +59,6 @@ export class JournalHold {
     const { droppableIndex } = this;
     const isUploaded = this.#loop.raft.role !== "leader" || this.uploadedIndex >= staleIndex;
     return droppableIndex >= staleIndex || (droppableIndex >= wipeIndex && isUploaded);
-  }
-
-  /** Drops what was held and isn't any more, without waiting for the next checkpoint. */
-  release(): void {
-    if (!this.#loop.isStopped) this.#loop.checkpointer.shortenLog();
   }
 
   /**

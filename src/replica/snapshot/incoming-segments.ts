@@ -5,12 +5,17 @@
  * segment is checked against the checkpoint and synced as soon as it's complete. If a segment
  * doesn't match, only that segment is emptied. One file is open at a time, however many segments
  * there are.
+ *
+ * Of a segment that is active on this node, only the missing end arrives: its tail. The install
+ * adds the tail to the node's own file, and syncs that. So a log that hasn't changed costs no
+ * write.
  */
 import { crc32 } from "node:zlib";
 
 import { allSegments, isLocal } from "../../storage/checkpoint/checkpoint.js";
 import type { Checkpoint } from "../../storage/checkpoint/checkpoint.js";
-import { incomingName, incomingSegment } from "../../storage/commit-log/segment.js";
+import type { SegmentTail } from "../../storage/commit-log/segment-tail.js";
+import { incomingName, incomingSegment, segmentId } from "../../storage/commit-log/segment.js";
 import type { SegmentId, SegmentRef } from "../../storage/commit-log/segment.js";
 import { DiskError, syncFile, writeAll } from "../../storage/disk/disk.js";
 import type { Disk, DiskFile } from "../../storage/disk/disk.js";
@@ -22,17 +27,21 @@ const readBytes = 1024 * 1024;
 
 interface Incoming {
   readonly id: SegmentId;
+  /** The start of the segment, if that is in this node's log. The file then has only the tail. */
+  readonly own?: SegmentRef;
+  /** These two include `own`. */
   bytes: number;
   checksum: number;
-  /** True if the segment is complete, matches the checkpoint, and is synced. */
+  hasFile: boolean;
+  /** True if the segment is complete, matches the checkpoint, and needs no sync here. */
   isDurable: boolean;
 }
 
 export class IncomingSegments {
   readonly #disk: Disk;
-  /** By the names of their files. */
+  /** By `incomingName`. */
   readonly #segments = new Map<string, Incoming>();
-  #open: { readonly name: string; readonly file: DiskFile } | undefined;
+  #open: { readonly segment: Incoming; readonly file: DiskFile } | undefined;
   #refs = new Map<string, SegmentRef>();
 
   /**
@@ -41,15 +50,28 @@ export class IncomingSegments {
    *
    * @param signal Aborts when the node stops. Otherwise the stop would wait until everything is
    *   read.
+   * @param active The active segments of this node that are intact.
    */
-  static async open(disk: Disk, signal: AbortSignal): Promise<IncomingSegments> {
+  static async open(
+    disk: Disk,
+    signal: AbortSignal,
+    active: readonly SegmentRef[] = [],
+  ): Promise<IncomingSegments> {
     const incoming = new IncomingSegments(disk);
     await disk.makeDirectory(incomingDirectory);
-    for (const name of await disk.list(incomingDirectory)) {
+    const names = await disk.list(incomingDirectory);
+    // If a whole segment has a file, this node's own start has proved to be wrong.
+    const listed = new Set(names);
+    const started = active.filter((ref) => !listed.has(incomingName(ref))).map(startedSegment);
+    for (const segment of started) incoming.#segments.set(incomingName(segment.id), segment);
+    const byPath = new Map(started.map((segment) => [pathOf(segment), segment]));
+    for (const name of names) {
       signal.throwIfAborted();
+      const path = `${incomingDirectory}/${name}`;
       const id = incomingSegment(name);
-      if (id === undefined) await disk.remove(`${incomingDirectory}/${name}`);
-      else await incoming.#takeUp(name, id);
+      const segment = id === undefined ? byPath.get(path) : emptySegment(id);
+      if (segment === undefined) await disk.remove(path);
+      else await incoming.#takeUp({ ...segment, hasFile: true });
     }
     return incoming;
   }
@@ -70,38 +92,18 @@ export class IncomingSegments {
     return this.#segments.has(incomingName(id));
   }
 
-  /** Names of the files. */
+  /** Names of the files with whole segments. */
   names(): ReadonlySet<string> {
-    return new Set(this.#segments.keys());
+    return new Set([...this.#segments].flatMap(([name, { own }]) => (own ? [] : name)));
   }
 
-  /**
-   * Starts a segment with the bytes that `read` returns, unless part of the segment is already
-   * here. These bytes are checked like all others: together with the whole segment, when it's
-   * complete.
-   *
-   * @param read Returns undefined if there is no more.
-   */
-  async begin(
-    id: SegmentId,
-    read: (position: number, bytesMax: number) => Promise<Buffer | undefined>,
-  ): Promise<void> {
-    if (this.has(id)) return;
-    const name = incomingName(id);
-    const file = await this.#fileOf(name);
-    const segment = emptySegment(id);
-    this.#segments.set(name, segment);
-    try {
-      for (;;) {
-        const data = await read(segment.bytes, readBytes);
-        if (data === undefined) return;
-        await writeAll(file, segment.bytes, data);
-        segment.bytes += data.length;
-        segment.checksum = crc32(data, segment.checksum);
-      }
-    } finally {
-      await this.close();
-    }
+  /** What the checkpoint adds to this node's active segments. */
+  tails(): SegmentTail[] {
+    return [...this.#segments].flatMap(([name, segment]) => {
+      const { own } = segment;
+      const ref = this.#refs.get(name);
+      return own && ref && ref.bytes > own.bytes ? { ref, own, path: pathOf(segment) } : [];
+    });
   }
 
   /** The checkpoint has arrived: deletes the segments that it doesn't name. */
@@ -110,30 +112,37 @@ export class IncomingSegments {
     this.#refs = new Map(local.map((ref) => [incomingName(ref), ref]));
     // Another member's checkpoint may name more, or fewer, bytes of the last segment.
     for (const segment of this.#segments.values()) segment.isDurable = false;
-    for (const name of this.names()) if (!this.#refs.has(name)) await this.#drop(name);
+    for (const [name, segment] of this.#segments) {
+      if (!this.#refs.has(name)) await this.#drop(segment);
+    }
   }
 
-  async #drop(name: string): Promise<void> {
+  async #drop(segment: Incoming): Promise<void> {
     await this.close();
-    await this.#disk.remove(`${incomingDirectory}/${name}`);
-    this.#segments.delete(name);
+    if (segment.hasFile) await this.#disk.remove(pathOf(segment));
+    this.#segments.delete(incomingName(segment.id));
+  }
+
+  /** Starts a segment from its first byte, instead of what is here. */
+  async #restart(id: SegmentId): Promise<Incoming> {
+    const old = this.#segments.get(incomingName(id));
+    if (old !== undefined) await this.#drop(old);
+    const segment = emptySegment(id);
+    await this.#fileOf(segment);
+    this.#segments.set(incomingName(id), segment);
+    return segment;
   }
 
   /** @throws Error if the chunk doesn't follow the last one, or completes a damaged segment. */
   async take({ position, data, ...id }: SegmentChunk): Promise<void> {
     const name = incomingName(id);
-    const file = await this.#fileOf(name);
-    const segment = this.#segments.get(name) ?? emptySegment(id);
-    this.#segments.set(name, segment);
-    if (position === 0 && segment.bytes > 0) {
-      await file.truncate(0);
-      Object.assign(segment, emptySegment(id));
-    }
+    const begun = position === 0 ? undefined : this.#segments.get(name);
+    const segment = begun ?? (await this.#restart(id));
     const ref = this.#refs.get(name);
     if (position !== segment.bytes || position + data.length > (ref?.bytes ?? 0)) {
       throw new Error("a chunk of a snapshot does not follow the last");
     }
-    await writeAll(file, position, data);
+    await writeAll(await this.#fileOf(segment), position - (segment.own?.bytes ?? 0), data);
     segment.bytes += data.length;
     segment.checksum = crc32(data, segment.checksum);
     if (segment.bytes === ref?.bytes) await this.#settle(ref, segment);
@@ -146,7 +155,7 @@ export class IncomingSegments {
   async finish(isHeld: (ref: SegmentRef) => boolean): Promise<void> {
     for (const [name, ref] of this.#refs) {
       // A restored log without records has an empty segment, of which no chunk arrives.
-      if (ref.bytes === 0 && !this.has(ref)) await this.begin(ref, async () => undefined);
+      if (ref.bytes === 0 && !this.has(ref)) await this.#restart(ref);
       const segment = this.#segments.get(name);
       if (segment?.isDurable === true) continue;
       if (segment !== undefined) await this.#settle(ref, segment);
@@ -163,20 +172,21 @@ export class IncomingSegments {
   }
 
   async #settle(ref: SegmentRef, segment: Incoming): Promise<void> {
-    const file = await this.#fileOf(incomingName(ref));
-    if (segment.bytes > ref.bytes) {
-      await file.truncate(ref.bytes);
-      Object.assign(segment, await contentOf(file));
+    const file = segment.hasFile ? await this.#fileOf(segment) : undefined;
+    const fileBytes = ref.bytes - (segment.own?.bytes ?? 0);
+    if (file !== undefined && segment.bytes > ref.bytes) {
+      await file.truncate(Math.max(0, fileBytes));
+      Object.assign(segment, await contentOf(file, segment));
     }
-    const isWhole = (await file.size()) === ref.bytes;
+    const isWhole = ((await file?.size()) ?? 0) === fileBytes;
     if (isWhole && isSame(ref, segment)) {
-      await this.#sync(ref, file);
+      if (file !== undefined && segment.own === undefined) await this.#sync(segment, file);
       segment.isDurable = true;
       return;
     }
     // If only the segment's end is missing, the next transfer continues the segment. Otherwise the
     // segment is fetched again from its start.
-    if (segment.bytes >= ref.bytes) await this.#empty(segment, file);
+    if (segment.bytes >= ref.bytes) await this.#restart(segment.id);
     throw damaged(ref);
   }
 
@@ -184,48 +194,46 @@ export class IncomingSegments {
    * After a failed sync, the data may still be readable, and the next sync may succeed although the
    * data isn't on the disk (ADR-0004). So the segment must not be continued.
    */
-  async #sync(ref: SegmentRef, file: DiskFile): Promise<void> {
+  async #sync(segment: Incoming, file: DiskFile): Promise<void> {
     try {
       await syncFile(file);
     } catch (error) {
-      await this.#drop(incomingName(ref));
+      await this.#drop(segment);
       throw error;
     }
   }
 
   /** Empties the segment in progress, which is known to be wrong. */
   async emptyLast(): Promise<void> {
-    const { name = "", file } = this.#open ?? {};
-    const segment = this.#segments.get(name);
-    if (segment !== undefined && file !== undefined) await this.#empty(segment, file);
+    if (this.#open !== undefined) await this.#restart(this.#open.segment.id);
   }
 
-  async #empty({ id }: Incoming, file: DiskFile): Promise<void> {
-    await file.truncate(0);
-    this.#segments.set(incomingName(id), emptySegment(id));
-  }
-
-  async #takeUp(name: string, id: SegmentId): Promise<void> {
+  async #takeUp(segment: Incoming): Promise<void> {
     try {
-      const file = await this.#fileOf(name, true);
-      this.#segments.set(name, { id, ...(await contentOf(file)), isDurable: false });
+      Object.assign(segment, await contentOf(await this.#fileOf(segment), segment));
+      this.#segments.set(incomingName(segment.id), segment);
     } catch (error) {
       if (!(error instanceof DiskError) || error.fault !== "io") throw error;
       // Nothing depends on this segment yet. If it can't be read, it's fetched again.
-      await this.#drop(name);
+      await this.#drop(segment);
     } finally {
       await this.close();
     }
   }
 
-  async #fileOf(name: string, exists = this.#segments.has(name)): Promise<DiskFile> {
-    if (this.#open?.name === name) return this.#open.file;
+  async #fileOf(segment: Incoming): Promise<DiskFile> {
+    if (this.#open?.segment === segment) return this.#open.file;
     await this.close();
-    const path = `${incomingDirectory}/${name}`;
-    const file = await (exists ? this.#disk.open(path) : this.#disk.create(path));
-    this.#open = { name, file };
+    const path = pathOf(segment);
+    const file = await (segment.hasFile ? this.#disk.open(path) : this.#disk.create(path));
+    segment.hasFile = true;
+    this.#open = { segment, file };
     return file;
   }
+}
+
+function pathOf({ id, own }: Incoming): string {
+  return `${incomingDirectory}/${incomingName(id)}${own ? `.from${own.bytes}` : ""}`;
 }
 
 /** True if both have the same bytes. */
@@ -236,8 +244,13 @@ export function isSame(
   return other?.bytes === ref.bytes && other.checksum === ref.checksum;
 }
 
-function emptySegment(id: SegmentId): Incoming {
-  return { id, bytes: 0, checksum: 0, isDurable: false };
+function emptySegment({ log, baseOffset, generation }: SegmentId): Incoming {
+  const id = segmentId(log, baseOffset, generation);
+  return { id, bytes: 0, checksum: 0, hasFile: false, isDurable: false };
+}
+
+function startedSegment(own: SegmentRef): Incoming {
+  return { ...emptySegment(own), own, bytes: own.bytes, checksum: own.checksum };
 }
 
 function damaged(ref: SegmentRef): Error {
@@ -246,11 +259,14 @@ function damaged(ref: SegmentRef): Error {
   );
 }
 
-async function contentOf(file: DiskFile): Promise<{ bytes: number; checksum: number }> {
+async function contentOf(
+  file: DiskFile,
+  { own }: Incoming,
+): Promise<{ bytes: number; checksum: number }> {
   const bytes = await file.size();
-  let checksum = 0;
+  let checksum = own?.checksum ?? 0;
   for (let position = 0; position < bytes; position += readBytes) {
     checksum = crc32(await file.read(position, Math.min(readBytes, bytes - position)), checksum);
   }
-  return { bytes, checksum };
+  return { bytes: (own?.bytes ?? 0) + bytes, checksum };
 }

@@ -2,7 +2,7 @@
  * Fetches a snapshot into its own directory, and puts it in force.
  *
  * None of the node's own data is touched until the snapshot is put in force. Every segment is
- * checked against the checkpoint's checksum and synced before the core hears of the snapshot. If a
+ * checked against the checkpoint's checksum before the core hears of the snapshot. If a
  * transfer breaks, the next one continues with what has arrived, from any member. The leader offers
  * the snapshot, but it's the busiest member. So it's asked only if no other member could provide
  * the snapshot (ADR-0018).
@@ -10,6 +10,7 @@
  * Putting a snapshot in force can safely be interrupted at any point. The bytes that the older
  * checkpoint names are still there, because segments are the same on every node (rule R-S3).
  */
+import { unlessAborted } from "../../common/abort.js";
 import { sleep } from "../../common/clock.js";
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
@@ -94,10 +95,8 @@ export class SnapshotReceiving implements SnapshotPort {
     if (isShort && clock.now() < this.#askAgainMs) return undefined;
     const isLast = ({ id }: Member): number => Number(id === from);
     const peers = [...sources(from)].sort((one, other) => isLast(one) - isLast(other));
-    const incoming = await IncomingSegments.open(disk, signal);
-    const activeBytes = bytesIn(logs.all().flatMap((log) => logs.stateOf(log).segments.slice(-1)));
-    for (const log of isShort || activeBytes > freeBytes / 2 ? [] : logs.all())
-      await this.#beginActive(incoming, log);
+    const active = await unlessAborted(logs.intactActive(), signal);
+    const incoming = await IncomingSegments.open(disk, signal, active);
     for (const peer of peers) {
       signal.throwIfAborted();
       try {
@@ -112,27 +111,6 @@ export class SnapshotReceiving implements SnapshotPort {
     return undefined;
   }
 
-  /**
-   * Copies what this node already has of a log's newest segment, instead of fetching it. Otherwise,
-   * a busy log could grow by a whole segment while the node fetches the newest one, and the node
-   * would never catch up.
-   */
-  async #beginActive(incoming: IncomingSegments, log: number): Promise<void> {
-    const { logs, signal } = this.#parts;
-    if (!logs.has(log)) return;
-    const active = logs.at(log).activeSegment();
-    if (active === undefined || active.writtenBytes === 0) return;
-    const { baseOffset, writtenBytes } = active;
-    const id = { log, baseOffset };
-    await incoming.begin(id, async (position, bytesMax) => {
-      signal.throwIfAborted();
-      const bytes = Math.min(bytesMax, writtenBytes - position);
-      if (bytes === 0) return undefined;
-      // Bytes that can't be read here are fetched.
-      return logs.readRaw(id, position, bytes).catch(() => undefined);
-    });
-  }
-
   async #fetchFrom(
     peer: Member,
     indexMin: number,
@@ -141,7 +119,7 @@ export class SnapshotReceiving implements SnapshotPort {
     try {
       const checkpoint = await this.#transfer(incoming, peer, indexMin);
       await incoming.finish((ref) => isSame(ref, this.#ownOf(ref)));
-      return this.#fetched(checkpoint, incoming.names());
+      return this.#fetched(checkpoint, incoming);
     } catch (error) {
       // The sender has found its segment to be damaged, so the part that has arrived may be wrong.
       // The next member has to send the segment from the beginning.
@@ -199,7 +177,12 @@ export class SnapshotReceiving implements SnapshotPort {
       (ref) => isLocal(ref) && (incoming.has(ref) || !isSame(ref, this.#ownOf(ref))),
     );
     this.#checkpointBytes = await this.#roomFor(checkpoint);
-    const neededBytes = bytesIn(lacking) - bytesIn(incoming.held()) + this.#checkpointBytes;
+    // During the install, one tail at a time is on the disk twice.
+    const tailBytes = incoming
+      .tails()
+      .reduce((most, { ref, own }) => Math.max(most, ref.bytes - own.bytes), 0);
+    const neededBytes =
+      bytesIn(lacking) - bytesIn(incoming.held()) + tailBytes + this.#checkpointBytes;
     const freeBytes = await disk.freeBytes();
     this.shortage = neededBytes > freeBytes ? new Shortage({ neededBytes, freeBytes }) : undefined;
     this.#askAgainMs = clock.now() + shortageMs;
@@ -247,7 +230,7 @@ export class SnapshotReceiving implements SnapshotPort {
     return ref?.baseOffset === baseOffset && !this.#doubted.has(segmentPath(ref)) ? ref : undefined;
   }
 
-  #fetched(checkpoint: Checkpoint, fetched: ReadonlySet<string>): FetchedSnapshot {
+  #fetched(checkpoint: Checkpoint, incoming: IncomingSegments): FetchedSnapshot {
     const { disk, logs, checkpoints, clock } = this.#parts;
     return {
       index: checkpoint.appliedIndex,
@@ -255,7 +238,11 @@ export class SnapshotReceiving implements SnapshotPort {
       configuration: checkpoint.configuration,
       install: async () => {
         await this.#retryWhileFull(async () => logs.sync());
-        await logs.install(checkpoint, incomingDirectory, fetched);
+        for (const tail of incoming.tails()) {
+          await this.#retryWhileFull(async () => logs.addTail(tail));
+          await disk.remove(tail.path);
+        }
+        await logs.install(checkpoint, incomingDirectory, incoming.names());
         await this.#retryWhileFull(async () => checkpoints.save(checkpoint));
         await logs.removeTrimmed(checkpoint);
         await disk.removeTree(incomingDirectory);

@@ -52,6 +52,11 @@ export class DiskWatch {
     return Number.isFinite(this.#freeBytes) ? this.#freeBytes : undefined;
   }
 
+  /** What the disk can take before it is low. */
+  get spareBytes(): number {
+    return this.isLow ? 0 : this.#freeBytes - this.#parts.freeBytesMin;
+  }
+
   /** Counts accepted records, which both logs will store. */
   take(bytes: number): void {
     this.#takenBytes += bytes;

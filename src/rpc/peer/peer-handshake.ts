@@ -60,6 +60,7 @@ const keys = {
   fromHttpAddr: "proglog-from-http-addr",
   fromKafkaAddr: "proglog-from-kafka-addr",
   fromTags: "proglog-from-tags",
+  fromLeaderZone: "proglog-from-leader-zone",
   fromFormat: "proglog-from-format",
   to: "proglog-to",
   lane: "proglog-lane",
@@ -78,6 +79,7 @@ export function handshakeMetadata(handshake: Handshake): Metadata {
   metadata.set(keys.fromHttpAddr, from.httpAddr);
   if (from.kafkaAddr !== undefined) metadata.set(keys.fromKafkaAddr, from.kafkaAddr);
   metadata.set(keys.fromTags, tagsText(from.tags ?? {}));
+  if (from.leaderZone !== undefined) metadata.set(keys.fromLeaderZone, from.leaderZone);
   if (from.format !== undefined) metadata.set(keys.fromFormat, String(from.format));
   metadata.set(keys.to, to);
   if (lane !== undefined) metadata.set(keys.lane, lane);
@@ -105,6 +107,7 @@ export function readHandshake(metadata: Metadata, local: Local): Handshake | Ref
     rpcAddr: textOf(metadata, keys.fromRpcAddr),
     httpAddr: textOf(metadata, keys.fromHttpAddr),
     kafkaAddr: textOf(metadata, keys.fromKafkaAddr),
+    leaderZone: textOf(metadata, keys.fromLeaderZone),
     // Release 0.1.0 sends no tags, and a later release may send some that this release doesn't
     // allow. In both cases, the caller counts as having no tags.
     tags: parseTags(textOf(metadata, keys.fromTags)) ?? {},

@@ -133,7 +133,6 @@ export class NodeBucket {
     const files = new EvictedFiles({ ...this.#parts, replica, touch });
     this.#startTask("probing the bucket", async () => this.#probe(access));
     this.#startTask("deleting offloaded files", async () => files.look());
-    this.#startTask("dropping uploaded entries", async () => replica.journal.release());
   }
 
   #tellProblem(): void {

@@ -18,6 +18,8 @@ import type { BucketView } from "./bucket-findings.js";
 import { explainCleaning } from "./cleaning-findings.js";
 import { explainDifferences } from "./difference-findings.js";
 import type { DifferenceFacts } from "./difference-findings.js";
+import { explainPlacement } from "./placement-findings.js";
+import type { PlacementFacts } from "./placement-findings.js";
 import { explainLoad } from "./load-findings.js";
 import type { LoadFacts } from "./load-findings.js";
 import type { ReaderFacts } from "./reader-facts.js";
@@ -61,6 +63,7 @@ export interface ExplainFacts {
   readonly refusals: readonly VoteRefusal[];
   readonly load: LoadFacts;
   readonly failingTasks?: readonly FailingTask[];
+  readonly placement?: PlacementFacts;
   /** Only the leader knows them. */
   readonly readers?: ReaderFacts | undefined;
   /** Only given on the leader. */
@@ -100,6 +103,9 @@ export function explainLocally(facts: ExplainFacts): Explanation {
     ...explainAddresses(facts.addresses, node.id),
     ...explainVoters(facts),
     ...explainIndexes(facts),
+    ...(facts.placement
+      ? explainPlacement(facts.placement, node, facts.raft.role === "leader")
+      : []),
     ...(facts.raft.role === "leader" ? explainLoad(facts.load, node) : []),
     ...(facts.readers === undefined ? [] : explainReaders(facts.readers)),
     ...(facts.cleaning === undefined ? [] : explainCleaning(facts.cleaning)),

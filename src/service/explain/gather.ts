@@ -24,6 +24,7 @@ import type { BucketView } from "./bucket-findings.js";
 import type { DifferenceFacts } from "./difference-findings.js";
 import { explainLocally, summaryOf } from "./findings.js";
 import type { ExpiringCertificate, PromotionBlock } from "./findings.js";
+import type { PlacementFacts } from "./placement-findings.js";
 import type { ReaderFacts } from "./reader-facts.js";
 import { bySeverity } from "./types.js";
 import type { Asked, Explanation, Finding, NamedMember, VoteRefusal } from "./types.js";
@@ -43,6 +44,7 @@ export interface ExplainingParts {
   /** The share of the recent time in which the event loop was busy. */
   readonly busyShare: () => number;
   readonly readers?: () => Promise<ReaderFacts | undefined>;
+  readonly outsideZone?: () => PlacementFacts["outside"];
   readonly cleaning?: () => CleaningFacts;
   readonly differences?: () => DifferenceFacts;
   readonly bucket?: () => BucketFacts;
@@ -115,6 +117,7 @@ export class Explaining {
       damagedCount: damagedCount(),
       certificate: this.#parts.certificate?.(),
       load: { busyShare: this.#parts.busyShare(), keys: replica.keyMemory },
+      placement: { diskSlowAgoMs: replica.diskSlowAgoMs, outside: this.#parts.outsideZone?.() },
       readers,
       failingTasks: replica.background.failing,
       cleaning: replica.isLeader ? this.#parts.cleaning?.() : undefined,
@@ -211,6 +214,7 @@ const ownCodes: ReadonlySet<string> = new Set([
   "not-joined",
   "not-a-member",
   "disk-low",
+  "disk-slow",
   "data-damaged",
   "scrub-mismatch",
   "clock-behind",

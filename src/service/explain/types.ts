@@ -19,6 +19,8 @@ export const findingTable = {
   "leader-not-ready": "the leader hasn't committed an entry of its term yet",
   "commit-stalled": "entries are waiting for voters that don't have them",
   "leader-saturated": "the leader's event loop has been busy almost all the time",
+  "leader-outside-zone": "the leader isn't in its --leader-zone, and the finding says why",
+  "disk-slow": "a node's disk hangs or can't keep up, or did so in the last two minutes",
   "keys-forgotten": "idempotency keys are forgotten after less than two minutes",
   "disk-low": "a node's disk is nearly full; if it is the leader, writes are refused",
   "data-damaged": "a node has damaged segments and is repairing them from other members",

@@ -539,7 +539,7 @@ export class CommitLog {
       const what = "the file is shorter than its checkpoint says";
       this.#report(segment, new DamageError(segment.path, bytes, what));
     }
-    await segment.cutBack();
+    if (!this.#shares.hasTails) await segment.cutBack();
   }
 
   /** A named log may have lost its whole directory. Makes it again, durably. */
@@ -972,14 +972,18 @@ export class CommitLog {
   /**
    * Writes the remaining appends if the disk allows it, and closes. Appends that can't be written
    * are still in the Raft log.
+   *
+   * @param isHurried True to start no write, and only wait if one is under way.
    */
-  async close(): Promise<void> {
-    this.#closed ??= this.#close();
+  async close(isHurried = false): Promise<void> {
+    this.#closed ??= this.#close(isHurried);
     return this.#closed;
   }
 
-  async #close(): Promise<void> {
-    if (!this.#writes.hasFailed && !this.isFull) await this.sync().catch(() => undefined);
+  async #close(isHurried: boolean): Promise<void> {
+    const isWanted = !isHurried || this.#writes.isBusy || this.#rewrites.isBusy;
+    if (isWanted && !this.#writes.hasFailed && !this.isFull)
+      await this.sync().catch(() => undefined);
     this.#isClosed = true;
     this.#writes.close();
     await this.#stopReplacing();

@@ -26,6 +26,8 @@ import { FileRemoval } from "./file-removal.js";
 import { existing } from "./missing-log.js";
 import type { StoredSegment } from "./segment-ref.js";
 import { checkAtStart, checkFrames } from "./segment-check.js";
+import { addTail } from "./segment-tail.js";
+import type { SegmentTail } from "./segment-tail.js";
 import type { Rewrite } from "./segment-rewrites.js";
 import {
   bytesIn,
@@ -93,6 +95,7 @@ export class CommitLogs {
   #hasMore = false;
   #retryTimer: Timer | undefined;
   #isClosed = false;
+  #isHurried = false;
 
   /**
    * Opens the logs as they were at a checkpoint.
@@ -307,7 +310,8 @@ export class CommitLogs {
   #writeLoad(): void {
     const isLow = this.#shares.load.unwrittenBytes < this.#ports.options.unwrittenBytesMax / 2;
     this.#hasMore = true;
-    if (isLow || this.#isWriting || this.#isClosed || this.#unsynced.size === 0) return;
+    const isEnding = this.#isClosed || this.#isHurried;
+    if (isLow || this.#isWriting || isEnding || this.#unsynced.size === 0) return;
     this.#isWriting = true;
     this.#hasMore = false;
     this.#writeNamed().then(
@@ -448,6 +452,12 @@ export class CommitLogs {
     return this.default.isBehind;
   }
 
+  /** Like `isBehind`, but only if the disk is too slow for the records. */
+  get isDiskBehind(): boolean {
+    const { unwrittenBytes } = this.#shares.load;
+    return unwrittenBytes > this.#ports.options.unwrittenBytesMax && !this.isFull;
+  }
+
   /** True while the disk is full. */
   get isFull(): boolean {
     return this.#shares.load.fullCount > 0;
@@ -512,6 +522,7 @@ export class CommitLogs {
     for (const log of waiting) {
       waiting.delete(log);
       try {
+        if (this.#isHurried) throw new Error("the node is stopping");
         await this.#writable(log)?.sync();
         if (!isCrowded && !this.#isCrowded) continue;
         this.#writable(log)?.closeNewest();
@@ -568,6 +579,30 @@ export class CommitLogs {
     }
   }
 
+  /** The active segments that have records, and pass the checks of a start. */
+  async intactActive(): Promise<SegmentRef[]> {
+    const active = this.all()
+      .flatMap((log) => this.stateOf(log).segments.slice(-1))
+      .filter(({ bytes }) => bytes > 0);
+    // A segment that can't be written fails the check.
+    for (const { log } of active) {
+      if (this.#ifAwake(log) && !this.isFull) await this.write(log).catch(() => undefined);
+    }
+    const intact = new Set(active);
+    const refs = active.map((ref) => [ref]);
+    await checkAtStart(this.#ports.disk, refs, (ref) => intact.delete(ref));
+    return [...intact];
+  }
+
+  /** Prepares an `install`, which must follow. Nothing may be applied in between. */
+  async addTail(tail: SegmentTail): Promise<void> {
+    if (this.#isHurried) throw new Error("the node is stopping");
+    const { log, baseOffset } = tail.ref;
+    const held = this.stateOf(log).segments.findLast((ref) => ref.baseOffset === baseOffset);
+    this.#shares.hasTails = true;
+    await addTail(this.#ports.disk, tail, present(held, "a segment of a newer snapshot is kept"));
+  }
+
   /**
    * Replaces all logs with those of a snapshot, whose new segments are durable in another
    * directory. If this is interrupted, everything that the older checkpoint names is still there.
@@ -585,6 +620,7 @@ export class CommitLogs {
     this.#awake.clear();
     this.#inUse.clear();
     this.#resting.clear();
+    this.#shares.hasTails = false;
     for (const { row, state } of named?.logs ?? []) {
       const directory = logDirectory(row.log);
       const arrived = state.segments.filter((ref) => fetched.has(incomingName(ref)));
@@ -606,6 +642,15 @@ export class CommitLogs {
     this.#shares.replacedCount += 1;
   }
 
+  get isHurried(): boolean {
+    return this.#isHurried;
+  }
+
+  /** From now on, named logs aren't synced. The Raft log has the records that they lack. */
+  hurry(): void {
+    this.#isHurried = true;
+  }
+
   /** Writes the remaining appends if the disk allows it, and closes all logs. */
   async close(): Promise<void> {
     this.#isClosed = true;
@@ -613,6 +658,6 @@ export class CommitLogs {
     this.#retryTimer?.cancel();
     await this.default.close();
     for (const log of [...this.#awake.values(), ...this.removal.deleted.values()])
-      await log.close();
+      await log.close(this.#isHurried);
   }
 }

@@ -18,6 +18,8 @@ export class CommitLogShares {
   readonly indexes = new WeakMap<SegmentRef, SparseIndex>();
   /** True if directories of named logs were created since `namedDirectory` was synced. */
   hasNewDirectories = false;
+  /** True while active segments have bytes of a snapshot that isn't in force yet. */
+  hasTails = false;
   /** Rises when a repair or a snapshot has replaced files of segments. */
   replacedCount = 0;
   /** The names of the objects whose segments have just left their logs (`takeRetired`). */

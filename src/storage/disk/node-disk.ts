@@ -190,6 +190,10 @@ class ReadTurns {
 
 /** Largest write that doesn't go through the thread pool. */
 const inlineBytesMax = 256 * 1024;
+/** Only a local disk syncs this quickly. With any other, the thread pool adds little to a sync. */
+const quickSyncMs = 0.5;
+/** A busy event loop sees many quick syncs late. So one of this many is enough. */
+const recentSyncs = 32;
 
 function bytesOf(buffers: readonly Buffer[]): number {
   return buffers.reduce((bytes, buffer) => bytes + buffer.length, 0);
@@ -202,6 +206,8 @@ class NodeDiskFile implements DiskFile {
   readonly #lane: ReadTurns;
   /** The file is at least this large. */
   #bytesKnown = 0;
+  /** The number of syncs since the last quick one. */
+  #slowSyncs = recentSyncs;
   #inFlightCount = 0;
   #closing: Promise<void> | undefined;
   #whenIdle: (() => void) | undefined;
@@ -240,14 +246,15 @@ class NodeDiskFile implements DiskFile {
    * the thread pool takes many times as long. Durability depends on `sync`, which never blocks.
    *
    * A write is synchronous only if it doesn't make the file grow. Growing may wait for the file
-   * system's journal, and the whole node would wait too.
+   * system's journal, and the whole node would wait too. Any write may block if a disk is throttled
+   * or frozen, so the file's syncs must also show that the disk is a quick one.
    *
    * @returns The buffers that still have to be written.
    */
   #writeInline(position: number, queue: readonly Buffer[]): readonly Buffer[] | Error {
     const bytes = bytesOf(queue);
     if (bytes === 0 || bytes > inlineBytesMax || queue.length > writevBuffersMax) return queue;
-    if (position + bytes > this.#bytesKnown) return queue;
+    if (position + bytes > this.#bytesKnown || this.#slowSyncs >= recentSyncs) return queue;
     try {
       return unwritten(queue, fs.writevSync(this.#descriptor, queue, position));
     } catch (error) {
@@ -262,7 +269,9 @@ class NodeDiskFile implements DiskFile {
       return;
     }
     this.#inFlightCount += 1;
+    const startMs = performance.now();
     fs.fdatasync(this.#descriptor, (error) => {
+      this.#slowSyncs = performance.now() - startMs < quickSyncMs ? 0 : this.#slowSyncs + 1;
       // Even ENOSPC becomes `io`, because `full` would make the caller try again.
       if (error !== null) this.#syncError = new DiskError("io", "sync", this.path, error);
       this.#leave();

@@ -297,6 +297,8 @@ export class SimulatedDisk implements Disk, CallHost {
   capacityBytes: number;
   /** Called before each disk call, to decide whether and how that call goes wrong. */
   onCall: ((call: DiskCall) => DiskVerdict) | undefined;
+  /** Returns how much longer the whole disk stands still. */
+  pausedMs: (() => number) | undefined;
 
   readonly #options: SimulatedDiskOptions;
   readonly #fileSystem: SimulatedFileSystem;
@@ -526,7 +528,7 @@ export class SimulatedDisk implements Disk, CallHost {
     this.#inFlight.add(effect);
     if (trouble.hangs === true) return;
     const latencyMs = this.random.next() * (this.#options.latencyMsMax ?? 0);
-    this.#schedule(trouble.delayMs ?? latencyMs, () => {
+    this.#schedule((trouble.delayMs ?? latencyMs) + (this.pausedMs?.() ?? 0), () => {
       if (this.#isDead) return;
       this.#inFlight.delete(effect);
       finish(effect());

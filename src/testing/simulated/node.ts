@@ -179,9 +179,17 @@ export class SimulatedNode {
     const { network, random, logger = silentLogger } = this.#parts;
     const { host } = this;
     const options = this.#options;
-    const { nodeName: name, rpcAddr, httpAddr, tag: tags } = options;
+    const { nodeName: name, rpcAddr, httpAddr, tag: tags, leaderZone = "" } = options;
     this.id = directory.identity.nodeId;
-    const self = { id: this.id, name, rpcAddr, httpAddr, tags, format: formatVersionMax };
+    const self = {
+      id: this.id,
+      name,
+      rpcAddr,
+      httpAddr,
+      tags,
+      leaderZone,
+      format: formatVersionMax,
+    };
     const transport = new SimulatedTransport(network, () => endpoint);
     const parts: NodeCoreParts = {
       directory,

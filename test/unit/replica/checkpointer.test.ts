@@ -45,6 +45,7 @@ beforeEach(() => {
   reported = [];
   checkpointer = new Checkpointer({
     logs: {
+      isHurried: false,
       sync: () => step("sync", "sync"),
       removeTrimmed: async ({ startOffset: start }: Checkpoint) => {
         if (start > 0) await step(`remove ${String(start)}`, "remove");

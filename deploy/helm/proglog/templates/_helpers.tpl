@@ -82,7 +82,9 @@ An option as an environment variable. Large numbers are written out: 10000000, n
 zone to them.
 */}}
 {{- define "proglog.optionsEnv" -}}
-{{- range $key, $value := omit (default dict .Values.options) "tag" }}
+{{- $options := omit (default dict .Values.options) "tag" }}
+{{- with .Values.leaderZone }}{{ $_ := set $options "leaderZone" . }}{{ end }}
+{{- range $key, $value := $options }}
 {{ include "proglog.optionEnv" (list $key $value) }}
 {{- end }}
 {{- end -}}

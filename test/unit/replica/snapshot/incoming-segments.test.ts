@@ -24,6 +24,10 @@ function checkpointWith(bytes: number): Checkpoint {
   };
 }
 
+function refOf(segment: typeof id, data: Buffer) {
+  return { ...segment, endOffset: 99, bytes: data.length, checksum: crc32(data) };
+}
+
 async function open() {
   const disk = quickDisk();
   const incoming = await IncomingSegments.open(disk, new AbortController().signal);
@@ -89,9 +93,8 @@ test("a finished transfer survives a power cut, and has only the segments of its
   const { disk, incoming, finish } = await open();
   await disk.syncDirectory("");
   const other = { log: 3, baseOffset: 0 };
-  for (const segment of [other, id]) {
-    await incoming.begin(segment, async (position) => (position === 0 ? whole : undefined));
-  }
+  await incoming.follow({ ...emptyCheckpoint, segments: [refOf(other, whole), refOf(id, whole)] });
+  for (const segment of [other, id]) await incoming.take({ ...segment, position: 0, data: whole });
   await incoming.follow(checkpointWith(300));
   await finish();
   expect([...incoming.names()]).toEqual([incomingName(id)]);
@@ -100,20 +103,49 @@ test("a finished transfer survives a power cut, and has only the segments of its
   expect(after.snapshotBytes(`${incomingDirectory}/${incomingName(id)}`)).toEqual(whole);
 });
 
-test("a segment that is copied and read in several parts keeps its length and checksum", async () => {
+test("a segment that is read in several parts keeps its length and checksum", async () => {
   const { disk, incoming } = await open();
   const large = Buffer.alloc(2 * 1024 * 1024 + 1, whole);
   const named = { log: 3, baseOffset: 9 };
-  const read = async (position: number, bytesMax: number): Promise<Buffer | undefined> =>
-    position < large.length ? large.subarray(position, position + bytesMax) : undefined;
-  await incoming.begin(named, read);
+  await incoming.follow({ ...emptyCheckpoint, segments: [refOf(named, large)] });
+  await incoming.take({ ...named, position: 0, data: large });
+  await incoming.close();
   const held = [{ ...named, bytes: large.length, checksum: crc32(large) }];
   expect(incoming.held()).toEqual(held);
   await (await disk.create(`${incomingDirectory}/stray`)).close();
-  const next = await IncomingSegments.open(disk, new AbortController().signal);
   // What has arrived isn't replaced with the node's own, shorter part.
-  await next.begin(named, async () => undefined);
+  const next = await IncomingSegments.open(disk, new AbortController().signal, [
+    refOf(named, whole),
+  ]);
   expect(next.held()).toEqual(held);
   expect(await disk.list(incomingDirectory)).toEqual([incomingName(named)]);
   await expect(IncomingSegments.open(disk, AbortSignal.abort())).rejects.toThrow("aborted");
+});
+
+test("only the tail of an active segment is stored, and a later transfer continues it", async () => {
+  const disk = quickDisk();
+  const active = [refOf(id, whole.subarray(0, 100))];
+  for (const end of [200, 300]) {
+    const incoming = await IncomingSegments.open(disk, new AbortController().signal, active);
+    const position = end - 100;
+    expect(incoming.held()).toMatchObject([{ bytes: position }]);
+    await incoming.follow(checkpointWith(end));
+    await incoming.take({ ...id, position, data: whole.subarray(position, end) });
+    await incoming.finish(() => false);
+    expect(incoming.names().size).toBe(0);
+    const tails = incoming.tails().map(({ path }) => disk.snapshotBytes(path));
+    expect(tails).toEqual([whole.subarray(100, end)]);
+  }
+});
+
+test("an active segment that differs from the snapshot's is fetched from its start", async () => {
+  const disk = quickDisk();
+  const active = [refOf(id, Buffer.alloc(100))];
+  const reopen = async () => IncomingSegments.open(disk, new AbortController().signal, active);
+  const incoming = await reopen();
+  await incoming.follow(checkpointWith(300));
+  const tail = { ...id, position: 100, data: whole.subarray(100) };
+  await expect(incoming.take(tail)).rejects.toThrow("damaged");
+  await incoming.close();
+  expect((await reopen()).held()).toMatchObject([{ bytes: 0 }]);
 });

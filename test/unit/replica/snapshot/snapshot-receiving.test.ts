@@ -50,6 +50,7 @@ function receiver(...transfers: (readonly (SnapshotPart | Error)[])[]) {
     logs: {
       default: { startOffset: 0, endOffset: 0 },
       all: () => [],
+      intactActive: async () => [],
       has: () => false,
       stateOf: () => emptyCheckpoint,
       sealedFrom: () => [],

@@ -214,11 +214,12 @@ describe("a snapshot", () => {
     await behind.log.close();
     const node = await receiver([sender], { disk: behind.disk, state: behind.checkpoint });
     behind.disk.corrupt(`log/${storeName(ref.baseOffset)}`, 40, 2);
-    expect(await node.fetch("n1")).toBeUndefined();
     expect(await endAfter(node, await node.fetch("n1"))).toBe(sender.log.endOffset);
+    const whole = sender.checkpoint.segments.find((other) => other.baseOffset === ref.baseOffset);
+    expect(sent[0]?.get(ref.baseOffset)).toBe(whole?.bytes);
   });
 
-  test("leaves no file open if a full disk has no room for the node's own part of a segment", async () => {
+  test("leaves no file open if a full disk has no room for the tail of a segment", async () => {
     const [sender, behind] = [await member("n1", 100), await member("n2", 97)];
     await behind.log.close();
     const { disk, openCount } = countingOpenFiles(behind.disk);

@@ -19,7 +19,7 @@ import { faultOf } from "./disk-contract.js";
 type Done = (error: Error | null, bytes?: number) => void;
 
 let directory: string;
-/** Has ten bytes, and knows its size. */
+/** Has ten bytes, knows its size, and has had a quick sync. */
 let file: DiskFile;
 
 beforeEach(async () => {
@@ -27,7 +27,16 @@ beforeEach(async () => {
   file = await new NodeDisk(directory).create("a");
   await writeAll(file, 0, Buffer.from("0123456789"));
   await file.size();
+  await syncTaking(0.1);
 });
+
+async function syncTaking(ms: number): Promise<void> {
+  const now = vi.spyOn(performance, "now").mockReturnValue(0);
+  const synced = syncFile(file);
+  now.mockReturnValue(ms);
+  await synced;
+  now.mockRestore();
+}
 
 afterEach(async () => {
   vi.restoreAllMocks();
@@ -95,6 +104,13 @@ test("only a small write that doesn't grow the file blocks the event loop", asyn
   expect(await blocks(0, 300_000)).toBe(false);
   await file.truncate(4);
   expect([await blocks(2, 2), await blocks(4, 2)]).toEqual([true, false]);
+});
+
+test("no write blocks the event loop on a disk whose syncs aren't quick", async () => {
+  for (let count = 0; count < 32; count += 1) await syncTaking(1);
+  const blocking = vi.spyOn(fs, "writevSync");
+  await writeAll(file, 0, Buffer.from("x"));
+  expect(blocking).not.toHaveBeenCalled();
 });
 
 test("a short read continues until it has all bytes or the file ends", async () => {

@@ -1,0 +1,149 @@
+/**
+ * Chooses who leads next, and moves leadership into the zone of `--leader-zone`.
+ *
+ * Elections ignore zones. A leader outside the zone hands over once the voters have been steady,
+ * and the target has stored a new entry and reports no trouble of its own.
+ *
+ * Invariant: the target would stay the leader, because its own option names its zone or is unset.
+ * So leadership can't bounce between nodes whose options differ.
+ */
+import { sleep } from "../common/clock.js";
+import type { Clock } from "../common/clock.js";
+import { ProglogError } from "../common/errors.js";
+import type { Logger } from "../observability/logger.js";
+import type { NodeId } from "../raft/index.js";
+import type { Replica } from "../replica/replica.js";
+import type { Introduction } from "../replica/transport.js";
+import type { PlacementFacts } from "../service/explain/placement-findings.js";
+import type { FindingCode } from "../service/explain/types.js";
+import type { PeerCalls } from "../service/peer-calls.js";
+
+export interface LeaderZoneParts {
+  readonly replica: Replica;
+  readonly self: Introduction;
+  readonly peers: Pick<PeerCalls, "call">;
+  readonly roundTripMs: (id: NodeId) => number | undefined;
+  readonly clock: Clock;
+  readonly logger: Pick<Logger, "info">;
+  readonly signal: AbortSignal;
+  readonly electionTimeoutMs: number;
+}
+
+const intervalMs = 250;
+/** No voter may have come or gone for this long, so that a rolling restart isn't disturbed. */
+const steadyMs = 15_000;
+/** A target that has been steady for this long doesn't wait for the others any more. */
+const steadyAloneMs = 120_000;
+/** Round trips that differ by less than this count as equal. */
+const nearMs = 10;
+/** A member with one of these findings doesn't get the leadership. */
+const troubles: ReadonlySet<string> = new Set<FindingCode>([
+  "disk-slow",
+  "disk-low",
+  "data-damaged",
+  "members-differ",
+  "member-stuck",
+  "catching-up",
+]);
+
+export class LeaderZone {
+  readonly #parts: LeaderZoneParts;
+  #term = 0;
+  /** Since when each voter could have taken over. */
+  #fitSince = new Map<NodeId, number>();
+  #changedMs = 0;
+  #triedMs = -Infinity;
+  /** Why the last attempt failed. */
+  #obstacle: string | undefined;
+
+  constructor(parts: LeaderZoneParts) {
+    this.#parts = parts;
+  }
+
+  /** Set while this node leads outside its zone. */
+  get outside(): PlacementFacts["outside"] {
+    const { replica, self } = this.#parts;
+    const zone = self.leaderZone;
+    if (!replica.isLeader || zone === undefined || zone === "") return undefined;
+    if (self.tags?.["zone"] === zone) return undefined;
+    const hasTarget = replica.successors().some((id) => this.#isWanted(id));
+    const none = "no voter there keeps up and agrees on --leader-zone";
+    return { zone, obstacle: hasTarget ? this.#obstacle : none };
+  }
+
+  /** Who should take over if this leader stops: a voter in the zone, or else a near one. */
+  successor(): NodeId | undefined {
+    const { replica, roundTripMs } = this.#parts;
+    const all = replica.successors();
+    const wanted = all.filter((id) => this.#isWanted(id));
+    const choice = wanted.length > 0 && this.outside?.obstacle === undefined ? wanted : all;
+    const msOf = (id: NodeId): number => roundTripMs(id) ?? Infinity;
+    const nearestMs = Math.min(...choice.map(msOf));
+    return choice.find((id) => msOf(id) <= nearestMs + nearMs);
+  }
+
+  #isWanted(id: NodeId): boolean {
+    const { leaderZone: zone = "" } = this.#parts.self;
+    const { tags, leaderZone = "" } = this.#parts.replica.addresses.heard(id) ?? {};
+    return tags?.["zone"] === zone && (leaderZone === zone || leaderZone === "");
+  }
+
+  start(): void {
+    const { self, replica, signal } = this.#parts;
+    if ((self.leaderZone ?? "") === "") return;
+    const task = replica.background.task({ name: "moving the leader to its zone", signal });
+    const isPunctual = (): boolean => this.outside !== undefined;
+    void task.periodic({ intervalMs, isPunctual }, async () => this.#check());
+  }
+
+  /** Hands over if the time has come. */
+  async #check(): Promise<void> {
+    if (this.outside === undefined) return;
+    const nowMs = this.#parts.clock.now();
+    this.#follow(nowMs);
+    if (nowMs - this.#triedMs < steadyMs) return;
+    for (const [id, sinceMs] of this.#fitSince) {
+      const isSteady = nowMs - this.#changedMs >= steadyMs || nowMs - sinceMs >= steadyAloneMs;
+      const member = this.#parts.replica.addresses.heard(id);
+      if (!isSteady || !this.#isWanted(id) || member === undefined) continue;
+      this.#triedMs = nowMs;
+      this.#obstacle = await this.#handOver(member).catch((error: unknown) => {
+        if (!(error instanceof ProglogError)) throw error;
+        return `the handover to ${member.name} failed with ${error.code}`;
+      });
+      if (this.#obstacle === undefined) return;
+    }
+  }
+
+  #follow(nowMs: number): void {
+    const { replica } = this.#parts;
+    if (replica.term !== this.#term) {
+      this.#term = replica.term;
+      this.#fitSince.clear();
+      this.#obstacle = undefined;
+    }
+    const known = this.#fitSince;
+    const fit = replica.successors();
+    if (fit.length !== known.size || fit.some((id) => !known.has(id))) this.#changedMs = nowMs;
+    this.#fitSince = new Map(fit.map((id) => [id, known.get(id) ?? nowMs]));
+  }
+
+  /** @returns Why the member doesn't take over. @throws ProglogError */
+  async #handOver({ id, name, rpcAddr }: Introduction): Promise<string | undefined> {
+    const { replica, peers, clock, logger, signal, electionTimeoutMs } = this.#parts;
+    const options = { isForAnybody: true };
+    const { findings } = await peers.call(rpcAddr, "explain", { isLocal: true }, options);
+    const trouble = findings.find(({ code, member }) => member?.id === id && troubles.has(code));
+    if (trouble !== undefined) return `${name} has the finding ${trouble.code}`;
+    // In an idle cluster, nothing else would show that its disk hangs.
+    const index = replica.appendNoop();
+    await sleep(clock, electionTimeoutMs, signal);
+    const { term, followers } = replica.status();
+    if (term !== this.#term) return undefined;
+    const hasStored = followers.some((one) => one.id === id && one.matchIndex >= index);
+    if (!hasStored) return `${name} didn't store an entry in time`;
+    await replica.transfer(id);
+    logger.info({ memberId: id }, "leader-moved-to-zone");
+    return undefined;
+  }
+}

@@ -1,0 +1,62 @@
+/** The findings about a slow disk, and about a leader that isn't where it should be. */
+import { timeText } from "./types.js";
+import type { Finding, NamedMember } from "./types.js";
+
+export interface PlacementFacts {
+  /** How long ago this node's disk was last too slow. */
+  readonly diskSlowAgoMs: number;
+  /** Only on a leader outside its `--leader-zone`. `obstacle` is missing if it only waits. */
+  readonly outside?: { readonly zone: string; readonly obstacle: string | undefined } | undefined;
+}
+
+/** A disk that was slow this recently counts as still slow. */
+const stillMs = 5000;
+/** The finding stays for this long, and so keeps leadership away (membership/leader-zone.ts). */
+const rememberedMs = 120_000;
+
+export function explainPlacement(
+  facts: PlacementFacts,
+  member: NamedMember,
+  isLeader: boolean,
+): Finding[] {
+  return [...explainDisk(facts, member, isLeader), ...explainZone(facts, member)];
+}
+
+function explainDisk(facts: PlacementFacts, member: NamedMember, isLeader: boolean): Finding[] {
+  const { diskSlowAgoMs: agoMs } = facts;
+  if (agoMs > rememberedMs) return [];
+  const isStill = agoMs < stillMs;
+  const what = isStill
+    ? "hangs, or is too slow for what the cluster appends"
+    : `hung or was too slow until ${timeText(agoMs)} ago`;
+  const transfer =
+    "If another voter doesn't have this finding, let it lead: proglog transfer-leader NAME. ";
+  return [
+    {
+      code: "disk-slow",
+      severity: isStill ? "warning" : "info",
+      member,
+      detail: `The disk of ${member.name} ${what}.`,
+      action:
+        (isLeader ? transfer : "") +
+        "Check the volume's limits and burst credits, and what else uses it.",
+    },
+  ];
+}
+
+function explainZone({ outside }: PlacementFacts, member: NamedMember): Finding[] {
+  if (outside === undefined) return [];
+  const { zone, obstacle } = outside;
+  const why = obstacle ?? "it hands over once the voters have been steady for a while";
+  return [
+    {
+      code: "leader-outside-zone",
+      severity: obstacle === undefined ? "info" : "warning",
+      member,
+      detail: `The leader ${member.name} isn't in the zone ${zone}: ${why}.`,
+      action:
+        `If it lasts, check that a healthy voter has --tag zone=${zone}, and that all nodes ` +
+        "have the same --leader-zone.",
+    },
+  ];
+}

@@ -1,0 +1,32 @@
+/** A simulated cluster whose nodes have any options, also different ones. */
+import { onTestFinished } from "vitest";
+
+import type { NodeOptions } from "../../src/agent/options/options.js";
+import { present } from "../../src/common/assert.js";
+import { TestCluster } from "../../src/testing/index.js";
+import { insidesOf } from "../../src/testing/insides.js";
+import type { SimulatedDisk } from "../../src/testing/simulated/disk.js";
+
+const disks = new Map<string, SimulatedDisk>();
+
+/** The disk of a node of the newest cluster. */
+export function diskOf({ name }: { readonly name: string }): SimulatedDisk {
+  return present(disks.get(name), "the node has started");
+}
+
+export async function tunedCluster(
+  nodes: number,
+  optionsOf: (name: string) => Partial<NodeOptions> = () => ({}),
+): Promise<TestCluster> {
+  const given = { nodes };
+  insidesOf.set(given, () => (parts, node) => {
+    disks.set(node.name, node.disk);
+    const options = { ...parts.options, ...optionsOf(parts.self.name) };
+    // The network has the same object.
+    Object.assign(parts.self, { tags: options.tag, leaderZone: options.leaderZone ?? "" });
+    return { ...parts, options };
+  });
+  const cluster = await TestCluster.start(given);
+  onTestFinished(async () => cluster.close());
+  return cluster;
+}

@@ -1,0 +1,74 @@
+/** Where leadership goes with `--leader-zone`. Node n1 founds the cluster, and leads in term 2. */
+import { expect, test } from "vitest";
+
+import { tunedCluster } from "../../support/tuned-cluster.js";
+
+/** Each text has one letter for each node. */
+async function zoned(zones: string, wishes: string) {
+  const cluster = await tunedCluster(3, (name) => {
+    const at = Number(name.slice(1)) - 1;
+    return { tag: { zone: zones[at] ?? "" }, leaderZone: wishes[at] };
+  });
+  const client = cluster.client();
+  const findings = async () =>
+    (await client.cluster.explain()).findings.map(({ code, detail }) => `${code}: ${detail}`);
+  const leader = () => `${cluster.leader()?.name} in term ${cluster.leader()?.status().term}`;
+  return { cluster, client, findings, leader };
+}
+
+test.each(["ccc", "c"])("moves into the zone once, with the options %s", async (wishes) => {
+  const { cluster, findings, leader } = await zoned("abc", wishes);
+  await cluster.advance(40_000);
+  expect([leader(), await findings()]).toEqual(["n3 in term 3", []]);
+});
+
+test("stays, and says why, if the options differ", async () => {
+  const { cluster, findings, leader } = await zoned("abc", "bca");
+  await cluster.advance(40_000);
+  expect(leader()).toBe("n1 in term 2");
+  expect(await findings()).toEqual([expect.stringMatching(/^leader-outside-zone: .* agrees/)]);
+});
+
+test("doesn't move to a disk that hangs, even in an idle cluster", async () => {
+  const { cluster, leader } = await zoned("abc", "ccc");
+  await cluster.advance(5000);
+  cluster.node("n3").slowDisk({ ms: 25_000 });
+  await cluster.advance(20_000);
+  cluster.node("n3").healDisk();
+  await cluster.advance(40_000);
+  expect(leader()).toBe("n1 in term 2");
+});
+
+test("returns to a node whose disk hung only after two calm minutes", async () => {
+  const { cluster, client, findings, leader } = await zoned("abc", "aaa");
+  cluster.node("n1").slowDisk({ ms: 3000 });
+  await client.produce("a");
+  cluster.node("n1").healDisk();
+  await cluster.advance(40_000);
+  expect(leader()).toMatch(/n[23] in term 3/);
+  expect((await findings())[0]).toMatch(/n1 has the finding disk-slow/);
+  await cluster.advance(90_000);
+  await cluster.until(() => cluster.leader()?.name === "n1");
+  expect(leader()).toBe("n1 in term 4");
+});
+
+test("a leader that stops hands over within the zone", async () => {
+  const { cluster, leader } = await zoned("aba", "aaa");
+  await cluster.advance(1000);
+  await cluster.node("n1").stop();
+  await cluster.advance(200);
+  expect(leader()).toBe("n3 in term 3");
+});
+
+test("waits while other voters restart", async () => {
+  const { cluster, leader } = await zoned("abc", "ccc");
+  for (let count = 0; count < 3; count += 1) {
+    await cluster.node("n2").stop();
+    await cluster.advance(3000);
+    await cluster.node("n2").restart();
+    await cluster.advance(7000);
+  }
+  expect(leader()).toBe("n1 in term 2");
+  await cluster.advance(12_000);
+  expect(leader()).toBe("n3 in term 3");
+});
