@@ -31,7 +31,11 @@ const root = resolve(import.meta.dirname, "..");
 /** What `exports` in package.json names. tsconfig.build.json lists them too. */
 const entryPoints = ["index", "client/http", "testing/index"];
 /** The only modules of the library that import development dependencies. */
-const bundledModules = ["src/observability/otlp-tracer.ts", "src/agent/bucket/s3-bucket.ts"];
+const bundledModules = [
+  "src/observability/otlp-tracer.ts",
+  "src/agent/bucket/s3-bucket.ts",
+  "src/security/jwt.ts",
+];
 /** Their bundles import this module. With a copy, `instanceof BucketError` would be false. */
 const bucketPort = /\/storage\/bucket\/bucket\.js$/;
 

@@ -21,7 +21,6 @@ import { MembershipHistory } from "../service/cluster/membership-history.js";
 import type { MembershipView } from "../service/cluster/membership-history.js";
 import { MembershipWatch, remoteView } from "../service/cluster/membership-watch.js";
 import { formatAddress } from "../wire/addresses.js";
-import type { ConnectionParts } from "../wire/node-connection.js";
 import { logEvents } from "./membership-log.js";
 import { appendBytesMax, membershipLookMs } from "./node-core.js";
 import { shareOpenFiles } from "./open-files.js";
@@ -31,6 +30,7 @@ import type { GatewayOptions } from "./options/gateway-options.js";
 import { mebibyte } from "./options/option-kinds.js";
 import type { RunningGateway } from "./running-gateway.js";
 import { openSecurity, watchCertificate } from "./security.js";
+import type { Security } from "./security.js";
 import { lastSpansMs, openTracer } from "./tracer.js";
 
 /**
@@ -59,9 +59,9 @@ export async function startGateway(
 ): Promise<RunningGateway> {
   const [clock, budget] = [systemClock, systemBudget];
   const files = shareOpenFiles({ ...noFiles, http: options.httpConnectionsMax }, logger);
-  const security = openSecurity(options, clock);
+  const security = openSecurity(options, clock, logger);
   await security.verify();
-  const { access, tls, credentials } = security;
+  const { guard, tls, credentials, accessFacts } = security;
   const tracer = await openTracer(options, clock, logger);
   const { nodeName, join } = options;
   const history = new MembershipHistory(clock.wallNow());
@@ -75,14 +75,8 @@ export async function startGateway(
     http.switchTo(served.services);
     served.start();
   };
-  const parts = {
-    options,
-    logger,
-    credentials,
-    history,
-    onReplaced,
-    isTraced: tracer !== undefined,
-  };
+  const isTraced = tracer !== undefined;
+  const parts = { options, logger, credentials, accessFacts, history, onReplaced, isTraced };
   let served = serveCluster(parts, join);
   const metrics = new GatewayMetrics(() => {
     const { count, answeringCount, hasQuorum, endOffset, leader } = served.members;
@@ -96,17 +90,19 @@ export async function startGateway(
     clock,
     budget,
     logger,
-    access,
+    ...guard,
     tls,
     tracer,
     options: { ...httpOptions(options), connectionsMax: files.http },
   });
   const stopWatching = watchCertificate(security, clock, logger);
+  const stopAccess = await security.watchAccess();
   let closed: Promise<void> | undefined;
   const close = async (): Promise<void> => {
     stopWatching();
     // Requests under way still need the connections to the members, so close HTTP first.
     await http.close();
+    stopAccess();
     await Promise.all([served.close(), formerClosed, tracer?.close(lastSpansMs)]);
   };
   try {
@@ -124,7 +120,7 @@ export async function startGateway(
   }
 }
 
-interface ServingParts extends Pick<ConnectionParts, "credentials"> {
+interface ServingParts extends Pick<Security, "credentials" | "accessFacts"> {
   readonly options: GatewayOptions;
   readonly logger: Logger;
   readonly history: MembershipHistory;
@@ -134,7 +130,7 @@ interface ServingParts extends Pick<ConnectionParts, "credentials"> {
 
 /** Makes the parts of a gateway that belong to one cluster. */
 function serveCluster(parts: ServingParts, join: readonly string[]) {
-  const { options, logger, credentials, history, isTraced, onReplaced } = parts;
+  const { options, logger, credentials, accessFacts, history, isTraced, onReplaced } = parts;
   const { nodeName, requestTimeoutMs } = options;
   const clock = systemClock;
   const messageBytesMax = Math.max(8 * mebibyte, appendBytesMax(options) + mebibyte);
@@ -152,7 +148,7 @@ function serveCluster(parts: ServingParts, join: readonly string[]) {
     onLeaderLost,
     onReplaced,
   });
-  const cluster = new GatewayCluster({ members, peers, name: nodeName, history });
+  const cluster = new GatewayCluster({ members, peers, name: nodeName, history, accessFacts });
   const look = async (): Promise<MembershipView | undefined> => remoteView(cluster);
   const watch = new MembershipWatch({ look, history, clock, lookMs: membershipLookMs });
   const logs = new GatewayLogs({ ...ports, members, peers, nodeName, requestTimeoutMs });

@@ -50,6 +50,7 @@ import { loadOutvoted } from "../service/comparing/outvoted-file.js";
 import { Cursors } from "../service/cursors/cursors.js";
 import { GroupResets } from "../service/cursors/group-resets.js";
 import { Groups } from "../service/cursors/groups.js";
+import type { AccessFacts } from "../service/explain/access-findings.js";
 import type { ExpiringCertificate } from "../service/explain/findings.js";
 import { nodeCall } from "../service/handlers.js";
 import type { Context } from "../service/handlers.js";
@@ -142,6 +143,7 @@ export interface NodeCoreParts {
   readonly options: NodeOptions;
   /** How often to check the members for the membership history. 0 keeps no history. */
   readonly membershipLookMs: number;
+  readonly access?: () => AccessFacts | undefined;
   /** This node's certificate, if it expires soon or has expired. */
   readonly certificate?: () => ExpiringCertificate | undefined;
   /** The share of the recent time in which the event loop was busy. A simulation has none. */
@@ -480,6 +482,7 @@ export class NodeCore {
         resolve,
         votersMax: options.voters,
         certificate: this.#parts.certificate,
+        access: this.#parts.access,
         damagedCount: () => this.damagedCount,
         busyShare: () => this.busyShare,
         readers: async () =>

@@ -189,7 +189,7 @@ class Node implements RunningNode {
     const kafka = options.kafkaAddr === undefined ? 0 : options.kafkaConnectionsMax;
     const connections = { http: options.httpConnectionsMax, rpc: rpcConnectionsMax, kafka };
     this.#files = shareOpenFiles({ ...connections, logs: openLogsMax }, logger);
-    this.#security = openSecurity(options, ports.clock);
+    this.#security = openSecurity(options, ports.clock, logger);
     this.failed = new Promise((resolve) => {
       this.#reportFailure = (error) => {
         this.#hasFailed = true;
@@ -420,6 +420,7 @@ class Node implements RunningNode {
       options: this.#options,
       membershipLookMs,
       certificate: this.#security.expiring,
+      access: this.#security.accessFacts,
       busyShare: () => load.busyShare,
     });
     this.#undo.push(async () => core.replica.close());
@@ -451,10 +452,11 @@ class Node implements RunningNode {
       call: core.call,
       cluster: core.cluster,
       metrics: async () => metrics.text(),
-      access: this.#security.access,
+      ...this.#security.guard,
       tls: this.#security.tls,
       tracer: this.#tracer,
     };
+    this.#undo.push(await this.#security.watchAccess());
     const rpcServer = new RpcServer({
       ...services,
       backups: new ClusterBackups({
@@ -517,7 +519,7 @@ class Node implements RunningNode {
         kafkaAddrOf: (id) => (id === this.id ? this : replica.addresses.heard(id))?.kafkaAddr,
         hasFailed: (id) => history.since(id)?.alive === false,
       },
-      access: this.#security.access,
+      ...this.#security.guard,
       tls: this.#security.tls,
       limits: { recordBytesMax: options.maxRecordBytes, appendBytesMax: appendBytesMax(options) },
       connectionsMax: this.#files.kafka,

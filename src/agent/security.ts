@@ -4,19 +4,25 @@
  */
 import type { Clock } from "../common/clock.js";
 import { ProglogError } from "../common/errors.js";
+import { silentLogger } from "../observability/logger.js";
 import type { Logger } from "../observability/logger.js";
-import type { Access } from "../security/access.js";
+import { Audit } from "../security/audit.js";
+import type { Guard } from "../security/visit.js";
+import type { AccessFacts } from "../service/explain/access-findings.js";
 import type { ExpiringCertificate } from "../service/explain/findings.js";
 import { credentialsWith } from "../wire/credentials.js";
 import { TlsFiles } from "../wire/tls/tls-files.js";
+import type { AccessWatch } from "./access-watch.js";
 import { accessOf } from "./options/access-file.js";
 import type { SecurityOptions } from "./options/access-file.js";
 import { UsageError } from "../common/usage-error.js";
 import { StartError } from "./start-error.js";
 
 export interface Security {
-  /** Undefined if anyone may do anything. */
-  readonly access: Access | undefined;
+  readonly guard: Guard;
+  /** Keeps the rights up to date. Call it before a port opens. @returns A function that stops. */
+  readonly watchAccess: () => Promise<() => void>;
+  readonly accessFacts: () => AccessFacts | undefined;
   /** Undefined if the ports only speak plain text. */
   readonly tls: TlsFiles | undefined;
   /** Makes the credentials for a new connection to another node. */
@@ -28,13 +34,32 @@ export interface Security {
 }
 
 /** @throws UsageError that says what is wrong with a file. It never contains a secret. */
-export function openSecurity(options: SecurityOptions, clock: Clock): Security {
+export function openSecurity(
+  options: SecurityOptions,
+  clock: Clock,
+  logger = silentLogger,
+): Security {
   const tls = openTls(options, clock);
   const requiresTls = options.tls === "require";
   const access = accessOf(options);
   const token = access?.nodeToken;
+  const audit = new Audit(logger, clock);
+  let watch: AccessWatch | undefined;
   return {
-    access,
+    guard: { access, audit },
+    async watchAccess() {
+      const path = options.accessFile;
+      if (access !== undefined && path !== undefined) {
+        const { AccessWatch } = await import("./access-watch.js");
+        watch ??= new AccessWatch({ access, path, clock, logger });
+      }
+      const stop = await watch?.start();
+      return () => {
+        stop?.();
+        audit.flush();
+      };
+    },
+    accessFacts: () => watch?.facts,
     tls,
     credentials: () => credentialsWith({ token, tls, mayBePlain: !requiresTls }),
     verify: async () =>

@@ -18,6 +18,8 @@ import type {
   Readiness,
 } from "../service/api.js";
 import type { MembershipHistory } from "../service/cluster/membership-history.js";
+import { explainAccess } from "../service/explain/access-findings.js";
+import type { AccessFacts } from "../service/explain/access-findings.js";
 import { askAll, combineExplanations } from "../service/explain/gather.js";
 import { counted } from "../service/explain/types.js";
 import type { Explanation } from "../service/explain/types.js";
@@ -28,6 +30,7 @@ export interface GatewayClusterParts {
   readonly members: GatewayMembers;
   readonly peers: PeerCalls;
   readonly name: string;
+  readonly accessFacts?: () => AccessFacts | undefined;
   /** The events that the gateway itself has seen. */
   readonly history: MembershipHistory;
 }
@@ -115,7 +118,11 @@ export class GatewayCluster implements ClusterService {
       return { ...nothing, asked: combineExplanations(nothing, answers).asked };
     const others = answers.filter(({ explanation }) => explanation !== first);
     const { node } = nothing;
-    const combined = combineExplanations(first, others);
+    const combined = combineExplanations(
+      first,
+      others,
+      explainAccess(node, this.#parts.accessFacts?.()),
+    );
     const { id, name } = first.node;
     const asked = [{ member: { id, name }, answered: true }, ...combined.asked];
     return { ...combined, node, asked };

@@ -8,7 +8,7 @@ import { ConcurrencyLimit } from "../common/concurrency-limit.js";
 import type { WorkBudget } from "../common/work-budget.js";
 import type { Logger } from "../observability/logger.js";
 import type { Tracer } from "../observability/tracing.js";
-import type { Access } from "../security/access.js";
+import type { Guard } from "../security/visit.js";
 import type { ClusterService, LogsService } from "../service/api.js";
 import type { Context } from "../service/handlers.js";
 import { ColdPlaces } from "../service/records/read-places.js";
@@ -27,7 +27,7 @@ export type MetricsSource = () => Promise<{
  * The services that the HTTP server gets from the process that it's part of: a node, or a gateway
  * without data.
  */
-export interface HttpServices {
+export interface HttpServices extends Guard {
   readonly logs: LogsService;
   /** Runs the operations. */
   readonly call: Call<Context>;
@@ -40,8 +40,6 @@ export interface HttpServices {
   readonly tracer?: Tracer | undefined;
   /** Without it, /metrics answers with `not-found`. */
   readonly metrics?: MetricsSource;
-  /** Decides what each caller may do. Without it, anyone may do anything. */
-  readonly access?: Access | undefined;
 }
 
 /** Maximum number of appends from dashboards at once. People type them, so there are few. */

@@ -18,11 +18,12 @@ import { defaultLogName } from "../machine/log-table.js";
 import type { Span } from "../observability/tracing.js";
 import { unknownLog } from "../replica/refusals.js";
 import type { Right } from "../security/access.js";
-import { everyLog } from "../security/log-scope.js";
 import type { LogScope } from "../security/log-scope.js";
+import { Visit } from "../security/visit.js";
 import type { LogService } from "../service/api.js";
 import type { ExchangeHost } from "./exchange-host.js";
 import { allowReading } from "./request/cors.js";
+import { splitTokens } from "./request/query-token.js";
 import { compressed, gzipBytesMin, paysForCaller } from "./response/gzip.js";
 
 /** The client has closed its connection, so an answer would reach nobody. */
@@ -60,6 +61,9 @@ export class Exchange {
   readonly response: ServerResponse;
   readonly host: ExchangeHost;
   readonly path: string;
+  readonly visit: Visit;
+  /** The values of `access_token`. Neither `target` nor `query` has them. */
+  readonly queryTokens: readonly string[];
   /** The path and query as they came. */
   readonly target: string;
   /** The query as it came, but without the question mark and without the log's `id` parameter. */
@@ -96,7 +100,8 @@ export class Exchange {
     this.request = request;
     this.response = response;
     this.#expectsContinue = expectsContinue;
-    this.target = originForm(request.url ?? "/");
+    this.visit = new Visit(host, "http", () => request.socket.remoteAddress ?? "");
+    [this.target, this.queryTokens] = splitTokens(originForm(request.url ?? "/"));
     const mark = this.target.indexOf("?");
     this.path = mark < 0 ? this.target : this.target.slice(0, mark);
     this.query = mark < 0 ? "" : this.target.slice(mark + 1);
@@ -159,6 +164,8 @@ export class Exchange {
    * @throws ProglogError `unknown-log`, `permission-denied`, and those of `putLog`.
    */
   async requireLog(mayCreate: boolean): Promise<void> {
+    // The body may have taken long to arrive.
+    if (this.visit.revoked !== undefined) throw this.visit.revoked;
     if (this.#missing === undefined) return;
     const { name, error } = this.#missing;
     if (!mayCreate) throw error;
@@ -179,9 +186,11 @@ export class Exchange {
    */
   async call<N extends Name>(name: N, request: In<N>): Promise<Out<N>> {
     const { call, waitingCalls } = this.host;
+    const { visit } = this;
+    if (operations[name].kind === "write" && visit.revoked !== undefined) throw visit.revoked;
     const scope = this.scopeOf(operations[name].right);
     const run = async (signal: AbortSignal): Promise<Out<N>> =>
-      call(name, request, { scope, signal });
+      visit.run(name, request, async () => call(name, request, { scope, signal }));
     if (waitMsOf(name, request) === 0) return run(this.signal);
     if (!waitingCalls.take(1)) throw new ProglogError("overloaded", "Too many requests wait.");
     return this.patiently(run).finally(() => waitingCalls.giveBack(1));
@@ -204,9 +213,7 @@ export class Exchange {
    * @throws ProglogError `unauthenticated`, `permission-denied`.
    */
   scopeOf(needed: Right): LogScope {
-    const { access } = this.host;
-    const { authorization } = this.request.headers;
-    return access?.check(authorization, needed, this.caller) ?? everyLog;
+    return this.visit.pass.scopeOf(needed);
   }
 
   get isHead(): boolean {
@@ -233,10 +240,14 @@ export class Exchange {
    * Waits for a result that may take a long time.
    *
    * @param wait Must end soon after its signal aborts, with any result. The signal aborts when the
-   *   client goes away or the node stops.
+   *   client goes away or loses its right, or the node stops.
    */
   async patiently<T>(wait: (signal: AbortSignal) => Promise<T>): Promise<T> {
-    const { signal } = this;
+    const { signal, visit, host } = this;
+    const refusal =
+      visit.revoked ?? visit.takeShare("waiting calls", host.options.connectionsMax / 2);
+    if (refusal !== undefined) throw refusal;
+    visit.onRevoked = (reason) => this.stopWaiting(reason);
     this.#isWaiting = true;
     if (this.host.isClosing()) this.stopWaiting();
     try {
@@ -247,8 +258,8 @@ export class Exchange {
   }
 
   /** If the exchange is waiting in `patiently`, ends the wait. */
-  stopWaiting(): void {
-    if (this.#isWaiting) this.#gone?.abort(stopping());
+  stopWaiting(reason?: ProglogError): void {
+    if (this.#isWaiting) this.#gone?.abort(reason ?? stopping());
   }
 
   /** True once the answer is complete or its connection has closed. */
@@ -271,6 +282,7 @@ export class Exchange {
   markClosed(turn?: Promise<void>): void {
     if (this.#isClosed) return;
     this.#isClosed = true;
+    this.visit.end();
     const tell = (): void => {
       for (const listener of this.#whenClosed.splice(0)) listener();
     };

@@ -14,6 +14,7 @@ import { ProglogError } from "../common/errors.js";
 import { callWork } from "../common/work-budget.js";
 import type { Lane } from "../common/work-budget.js";
 import type { Api, KafkaCall } from "./api.js";
+import { CallAudit } from "./call-audit.js";
 import { Input } from "./input.js";
 import type { SharedMemory } from "./memory.js";
 import type { Session, SessionApi } from "./session.js";
@@ -23,7 +24,7 @@ import { MalformedError } from "./wire/reader.js";
 
 /** Why the node has closed a connection. */
 export type CloseCause =
-  "malformed" | "unauthenticated" | "slow" | "overloaded" | "unready" | "failed";
+  "malformed" | "unauthenticated" | "revoked" | "slow" | "overloaded" | "unready" | "failed";
 
 /** What all connections of a listener share. */
 export interface ConnectionParts {
@@ -43,8 +44,8 @@ export interface ConnectionParts {
 
 /** The largest request other than Produce. Such a request may wait for a long time. */
 const requestBytesMax = 2 * 1024 * 1024;
-/** The largest request of a caller that isn't known yet. */
-const greetingBytesMax = 4096;
+/** The largest request of a caller that isn't known yet. A JWT has up to 8 KiB. */
+const greetingBytesMax = 12 * 1024;
 const ownBytesMax = 32 * 1024;
 /** The memory for an item of a request's lists, with what its handler keeps about it. */
 const itemBytes = 200;
@@ -131,12 +132,17 @@ export class Connection {
     });
     this.closed = new Promise((resolve) => {
       socket.once("close", () => {
+        session.visit.end();
         this.stop();
         while (this.#sending.length > 0) this.#sent();
         this.#flush();
         resolve();
       });
     });
+    session.visit.onRevoked = ({ message }) => {
+      parts.onClose("revoked", message, host);
+      this.stop();
+    };
     void this.#serve();
   }
 
@@ -201,6 +207,7 @@ export class Connection {
         } else if (!(await this.#next())) break;
       }
       if (this.#session.expects === "end") {
+        this.#session.visit.note({ operation: "SaslAuthenticate" }, "unauthenticated");
         this.#parts.onClose("unauthenticated", this.#session.refusal, this.#host);
       }
     } catch (error) {
@@ -284,18 +291,23 @@ export class Connection {
   ): Promise<readonly Buffer[] | "close"> {
     const session = this.#session;
     if (session.expects === "bare-token") {
-      return session.authenticate(bytes) ? [Buffer.alloc(4)] : "close";
+      return (await session.authenticate(bytes)) === "known" ? [Buffer.alloc(4)] : "close";
     }
     const decoded = decodeRequest(bytes, this.#parts.apis);
     const { api, request, version } = decoded;
     this.#parts.onRequest(api.name);
-    if ("greet" in api) return encodeResponse(decoded, api.greet(request, session, version));
+    if ("greet" in api) {
+      const greeting = await api.greet(request, session, version, this.#parts.clock.wallNow());
+      return greeting === "close" ? greeting : encodeResponse(decoded, greeting);
+    }
     if (!session.isKnown) {
       session.expects = "end";
       return "close";
     }
     if (!this.#holdItems(holding, decoded.itemCount)) return "close";
-    const answer = await api.handle(request, this.#callOf(decoded, exchange, proceed));
+    const audit = new CallAudit(session, api.name);
+    const answer = await api.handle(request, this.#callOf(decoded, exchange, proceed, audit));
+    audit.noteAnswer(answer);
     if (answer === "close") return answer;
     return answer === "silence" ? [] : encodeResponse(decoded, answer);
   }
@@ -310,7 +322,12 @@ export class Connection {
     return fits;
   }
 
-  #callOf(decoded: Decoded<Api | SessionApi>, exchange: Exchange, proceed: () => void): KafkaCall {
+  #callOf(
+    decoded: Decoded<Api | SessionApi>,
+    exchange: Exchange,
+    proceed: () => void,
+    audit: CallAudit,
+  ): KafkaCall {
     const { answerMemory, handlerLane } = this.#parts;
     const { signal } = this.#ending;
     return {
@@ -318,7 +335,8 @@ export class Connection {
       clientId: decoded.clientId,
       clientHost: this.#host,
       signal,
-      may: (right, topic) => this.#session.may(right, topic),
+      may: (right, topic) => audit.may(right, topic),
+      noteChange: (what, errorCode) => audit.noteChange(what, errorCode),
       proceed,
       shareBytes: () => answerMemory.shareBytes,
       turn: (work) => handlerLane.take(work),

@@ -13,7 +13,7 @@ import type { Random } from "../common/random.js";
 import type { WorkBudget } from "../common/work-budget.js";
 import type { Logger } from "../observability/logger.js";
 import type { Tracer } from "../observability/tracing.js";
-import type { Access } from "../security/access.js";
+import type { Guard } from "../security/visit.js";
 import { waitFor } from "../service/waiting.js";
 import type { TlsFiles } from "../wire/tls/tls-files.js";
 import { TlsListener } from "../wire/tls/tls-listener.js";
@@ -29,10 +29,9 @@ import { offeredApis } from "./offer.js";
 import type { KafkaServices } from "./offer.js";
 import { Session } from "./session.js";
 
-export interface KafkaListenerParts extends AbsenceSources {
+export interface KafkaListenerParts extends AbsenceSources, Guard {
   readonly services: KafkaServices;
   readonly members: BrokerSources;
-  readonly access: Access | undefined;
   readonly tls: TlsFiles | undefined;
   readonly limits: KafkaLimits;
   readonly connectionsMax: number;
@@ -146,8 +145,9 @@ export class KafkaListener {
   }
 
   #accept(socket: Socket): void {
-    const session = new Session(this.#parts.access, this.#tls.callerOf(socket));
-    const connection = new Connection(socket, socket.remoteAddress ?? "", session, this.#shared);
+    const host = socket.remoteAddress ?? "";
+    const session = new Session(this.#parts, this.#tls.callerOf(socket), host);
+    const connection = new Connection(socket, host, session, this.#shared);
     this.#connections.add(connection);
     void connection.closed.then(() => this.#connections.delete(connection));
   }

@@ -1,6 +1,6 @@
 /**
  * Who is at the other end of a connection, and the three APIs that work before that is known. A
- * caller is known by its certificate, or by a token that it sends as the password of SASL PLAIN.
+ * caller is known by its certificate, or by a token that it sends with SASL PLAIN or OAUTHBEARER.
  *
  * | API              | what its versions add                                          |
  * | ---------------- | -------------------------------------------------------------- |
@@ -11,10 +11,11 @@
  * Invariant: a failed SASL exchange is final, so each guess of a token costs a new connection.
  */
 import type { Caller } from "../common/caller.js";
-import { ProglogError } from "../common/errors.js";
-import type { Access, Right } from "../security/access.js";
-import { everyLog } from "../security/log-scope.js";
+import { bearerOf } from "../security/access.js";
+import type { Right } from "../security/access.js";
 import type { LogScope } from "../security/log-scope.js";
+import { Visit } from "../security/visit.js";
+import type { Guard } from "../security/visit.js";
 import { codes, noFailure } from "./wire/codes.js";
 import type { Failure } from "./wire/codes.js";
 import { apiVersionsKey } from "./wire/messages.js";
@@ -32,7 +33,12 @@ import {
   struct,
 } from "./wire/types.js";
 
-const mechanism = "PLAIN";
+const mechanisms = ["PLAIN", "OAUTHBEARER"];
+const usedRights = ["read", "write", "admin"] as const;
+/** A lifetime of 0 would mean that the session never ends. */
+const lifetimeMsMin = 1000;
+/** Some clients count in nanoseconds or set a timer, and would overflow. */
+const lifetimeMsMax = 2 ** 31 - 1;
 
 export class Session {
   /**
@@ -40,25 +46,26 @@ export class Session {
    * version 0 of the handshake), or the end of the connection.
    */
   expects: "request" | "authenticate" | "bare-token" | "end" = "request";
+  mechanism = "PLAIN";
   /** Why the caller was refused last. */
-  refusal = "";
-  readonly #access: Access | undefined;
+  refusal = "The caller needs a known certificate, or a token with SASL PLAIN or OAUTHBEARER.";
+  readonly visit: Visit;
   readonly #caller: Caller;
-  #scopes: Partial<Record<Right, LogScope>> = {};
+  #scopes: Partial<Record<Right, LogScope | undefined>> = {};
+  /** Who has signed in with a token. */
+  #signedIn: string | undefined;
 
-  constructor(access: Access | undefined, caller: Caller) {
-    this.#access = access;
+  constructor(guard: Guard, caller: Caller, host = "") {
+    this.visit = new Visit(guard, "kafka", () => host);
     this.#caller = caller;
-    try {
-      access?.admit(caller);
-    } catch (error) {
-      this.expects = "end";
-      this.refusal = caller.isSecure ? ProglogError.from(error).message : "This port requires TLS.";
+    const refusal = guard.access?.rules.refusalOf(caller);
+    if (refusal !== undefined) {
+      this.#refuse(caller.isSecure ? refusal.message : "This port requires TLS.");
       return;
     }
-    if (this.#identify(undefined)) return;
-    this.refusal =
-      "The caller needs a known certificate, or a token as the password of SASL PLAIN.";
+    // Without a token, this takes no time.
+    void this.visit.identify({ token: undefined, caller });
+    if (this.visit.pass.refusal === undefined) this.#admit();
   }
 
   get isKnown(): boolean {
@@ -70,33 +77,59 @@ export class Session {
     return scope !== undefined && (topic === undefined ? scope.isWhole : scope.has(topic));
   }
 
-  /** Takes the message of SASL PLAIN: a role, a user and a password, with a 0 between them. */
-  authenticate(message: Buffer): boolean {
-    const [, , token = ""] = message.toString().split("\0");
-    const isKnown = this.#identify(`Bearer ${token}`);
-    if (!isKnown) this.refusal = "The password isn't a token of this node's access file.";
-    this.expects = isKnown ? "request" : "end";
-    return isKnown;
+  /** After this time, the caller must have signed in again. 0 stands for never. */
+  lifetimeMs(nowMs: number): number {
+    const { signed } = this.visit.pass;
+    if (signed === undefined) return 0;
+    return Math.min(Math.max(Math.floor(signed.expiresMs - nowMs), lifetimeMsMin), lifetimeMsMax);
+  }
+
+  /** Takes the client's SASL message. @returns `later` if its token can't be checked now. */
+  async authenticate(message: Buffer): Promise<"known" | "refused" | "later"> {
+    await this.visit.identify({ token: this.#tokenIn(message.toString()), caller: this.#caller });
+    const { refusal, signed, name } = this.visit.pass;
+    if (refusal !== undefined) {
+      this.#refuse(refusal.message);
+      return refusal.retryable ? "later" : "refused";
+    }
+    // Even the right `read` can join a group and commit its offsets.
+    if (signed?.narrowing !== undefined) {
+      return this.#refuse("Kafka's port doesn't take a token with the claim proglog.");
+    }
+    const who = JSON.stringify(signed ? [signed.claims["iss"], signed.subject] : name);
+    if (who !== (this.#signedIn ??= who))
+      return this.#refuse("Another caller has signed in on this connection.");
+    this.#admit();
+    return "known";
   }
 
   /** Ends the connection after the current answer. */
   fail(code: number, detail: string): Failure {
-    this.expects = "end";
-    this.refusal = detail;
+    this.#refuse(detail);
     return { errorCode: code, errorMessage: detail };
   }
 
-  #identify(authorization: string | undefined): boolean {
-    this.#scopes = {};
-    try {
-      for (const right of ["read", "write", "admin"] as const) {
-        this.#scopes[right] = this.#access?.check(authorization, right, this.#caller) ?? everyLog;
-      }
-    } catch (error) {
-      // The caller has the rights that were found so far.
-      if (!(error instanceof ProglogError)) throw error;
-    }
-    return this.#scopes.read !== undefined;
+  /** PLAIN has a role, a user and a password (RFC 4616). OAUTHBEARER has fields (RFC 7628). */
+  #tokenIn(message: string): string | undefined {
+    if (this.mechanism === "PLAIN") return message.split("\0")[2]?.trim();
+    return bearerOf(
+      message
+        .split("\x01")
+        .find((field) => field.startsWith("auth="))
+        ?.slice(5),
+    );
+  }
+
+  #refuse(detail: string): "refused" {
+    this.expects = "end";
+    this.refusal = detail;
+    return "refused";
+  }
+
+  #admit(): void {
+    for (const right of usedRights) this.#scopes[right] = this.visit.pass.find(right);
+    this.visit.watch({ rights: usedRights, takesRequests: true });
+    this.expects = "request";
   }
 }
 
@@ -105,7 +138,12 @@ export interface SessionApi<Request = unknown, Response = unknown> extends Table
   Request,
   Response
 > {
-  greet(request: NoInfer<Request>, session: Session, version: number): NoInfer<Response>;
+  greet(
+    request: NoInfer<Request>,
+    session: Session,
+    version: number,
+    nowMs: number,
+  ): NoInfer<Response> | Promise<NoInfer<Response> | "close">;
 }
 
 function sessionApi<Request, Response>(declared: SessionApi<Request, Response>): SessionApi {
@@ -118,11 +156,15 @@ const saslHandshake = sessionApi({
   versions: [0, 1],
   request: struct({ mechanism: string }),
   // kafkajs wants the list even if there is no error.
-  response: struct({ errorCode: int16, mechanisms: fixed(list(string), [mechanism]) }),
+  response: struct({ errorCode: int16, mechanisms: fixed(list(string), mechanisms) }),
   greet(request, session, version) {
-    if (request.mechanism !== mechanism) {
-      return session.fail(codes.unsupportedSaslMechanism, "The only SASL mechanism is PLAIN.");
+    if (!mechanisms.includes(request.mechanism)) {
+      return session.fail(
+        codes.unsupportedSaslMechanism,
+        "Use the SASL mechanism PLAIN or OAUTHBEARER.",
+      );
     }
+    session.mechanism = request.mechanism;
     session.expects = version === 0 ? "bare-token" : "authenticate";
     return noFailure;
   },
@@ -138,14 +180,21 @@ const saslAuthenticate = sessionApi({
     errorCode: int16,
     errorMessage: nullableString,
     authBytes: fixed(bytes),
-    sessionLifetimeMs: fixed(since(1, int64)),
+    sessionLifetimeMs: since(1, int64),
   }),
-  greet({ authBytes }, session) {
-    if (session.expects !== "authenticate") {
-      return session.fail(codes.illegalSaslState, "SaslHandshake must come first.");
-    }
-    if (session.authenticate(authBytes)) return noFailure;
-    return session.fail(codes.saslAuthenticationFailed, session.refusal);
+  async greet({ authBytes }, session, _version, nowMs) {
+    const failed = (code: number, detail: string) => ({
+      ...session.fail(code, detail),
+      sessionLifetimeMs: 0,
+    });
+    if (session.expects !== "authenticate")
+      return failed(codes.illegalSaslState, "SaslHandshake must come first.");
+    const result = await session.authenticate(authBytes);
+    if (result === "known") return { ...noFailure, sessionLifetimeMs: session.lifetimeMs(nowMs) };
+    // Clients give up after an error here, but connect again after a close.
+    return result === "later"
+      ? ("close" as const)
+      : failed(codes.saslAuthenticationFailed, session.refusal);
   },
 });
 

@@ -49,12 +49,14 @@ export function createLogger(options: LoggerOptions): ProcessLogger {
 }
 
 function processLogger(logger: PinoLogger): ProcessLogger {
+  // No level hides the audit trail.
+  const trail = logger.child({}, { level: "info" });
   return {
     debug: (fields, event) => {
       logger.debug(fields, event);
     },
     info: (fields, event) => {
-      logger.info(fields, event);
+      (event.startsWith("audit") ? trail : logger).info(fields, event);
     },
     warn: (fields, event) => {
       logger.warn(fields, event);

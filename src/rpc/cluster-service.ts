@@ -139,11 +139,14 @@ export function addClusterService(
 
 function backupHandler(backups: ClusterBackups, gate: CallGate): UntypedServiceImplementation {
   type Call = ServerWritableStream<BackupRequest, BackupResponse>;
-  const backup = gate.stream("Backup", async (call: Call, { signal }) =>
-    backups.send(async (data) => {
-      const written = new Promise<unknown>((resolve) => call.write({ data }, resolve));
-      await unlessAborted(written, signal);
-    }, call.request.format ?? formatFor.describedBackups),
-  );
+  const backup = gate.stream("Backup", async (call: Call, { signal, visit }) => {
+    visit.deed = { operation: "backup" };
+    await visit.audited(async () =>
+      backups.send(async (data) => {
+        const written = new Promise<unknown>((resolve) => call.write({ data }, resolve));
+        await unlessAborted(written, signal);
+      }, call.request.format ?? formatFor.describedBackups),
+    );
+  });
   return { backup };
 }

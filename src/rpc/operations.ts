@@ -5,7 +5,7 @@
 import type { Server, ServiceDefinition, UntypedServiceImplementation } from "@grpc/grpc-js";
 
 import { operationNames, waitMsOf } from "../common/api/operations.js";
-import type { Call, In, Name } from "../common/api/operations.js";
+import type { Call, In, Name, Out } from "../common/api/operations.js";
 import type { Context } from "../service/handlers.js";
 import { bindings } from "../wire/bindings.js";
 import { tolerant } from "./server/call-gate.js";
@@ -24,11 +24,14 @@ export function addOperations(server: Server, gate: CallGate, call: Call<Context
       context: CallContext,
     ): Promise<Buffer> => {
       const request = read(context.isLocal);
-      const run = async (signal: AbortSignal): Promise<Buffer> =>
-        encodeAnswer(await call(name, request, { ...context, signal }));
-      return waitMsOf(name, request) > 0
-        ? gate.patiently(context.signal, run)
-        : run(context.signal);
+      const { visit, isForwarded } = context;
+      // The first server has the call in its audit trail. Anybody can set the header alone.
+      const isRelayed = isForwarded && visit.pass.find("node") !== undefined;
+      const run = async (signal: AbortSignal): Promise<Buffer> => {
+        const work = async (): Promise<Out<N>> => call(name, request, { ...context, signal });
+        return encodeAnswer(await (isRelayed ? work() : visit.run(name, request, work)));
+      };
+      return waitMsOf(name, request) > 0 ? gate.patiently(context, run) : run(context.signal);
     };
     const unary = { path, requestStream: false, responseStream: false };
     const bytes = { requestSerialize: same, responseSerialize: same, responseDeserialize: same };

@@ -15,6 +15,10 @@ export interface LogUser {
   readonly logs?: readonly string[] | undefined;
 }
 
+/** The name of a log, or a prefix followed by `*`. */
+const logPattern = /^(?:[A-Za-z0-9._-]{1,249}|[A-Za-z0-9._-]{0,249}\*)$/;
+const logCountMax = 1024;
+
 export class LogScope {
   readonly #users: readonly LogUser[];
   /** True if the caller may use all logs, even those that will be created later. */
@@ -36,6 +40,12 @@ export class LogScope {
 
   has(log: string): boolean {
     return this.isWhole || this.#users.some(({ logs = [] }) => logs.some((one) => fits(log, one)));
+  }
+
+  /** True if this scope has every log of the other one. */
+  covers({ patterns: others }: LogScope): boolean {
+    const { patterns } = this;
+    return patterns === undefined || others?.every((one) => isWithin(one, patterns)) === true;
   }
 
   /** @throws ProglogError `permission-denied` if the caller may not use the log. */
@@ -65,4 +75,25 @@ export const everyLog = new LogScope([{ shown: "The caller" }]);
 /** True if the log or its topic has this name, or starts with this prefix followed by `*`. */
 export function fits(log: string, pattern: string): boolean {
   return pattern.endsWith("*") ? log.startsWith(pattern.slice(0, -1)) : topicOf(log) === pattern;
+}
+
+/** True for a list of names of logs, or of prefixes followed by `*`. */
+export function isLogList(logs: unknown): logs is readonly string[] {
+  const isList = Array.isArray(logs) && logs.length <= logCountMax;
+  return isList && logs.every((log) => typeof log === "string" && logPattern.test(log));
+}
+
+/** The logs that are in both lists. Undefined stands for all logs. */
+export function commonLogs(some: LogUser["logs"], others: LogUser["logs"]): LogUser["logs"] {
+  if (some === undefined || others === undefined) return some ?? others;
+  return [
+    ...new Set([
+      ...some.filter((one) => isWithin(one, others)),
+      ...others.filter((one) => isWithin(one, some)),
+    ]),
+  ];
+}
+
+function isWithin(pattern: string, patterns: readonly string[]): boolean {
+  return patterns.some((wider) => fits(pattern, wider));
 }

@@ -1,13 +1,12 @@
 /**
- * Reads the access file of a node or a gateway. It's read once, at the start, so later changes need
- * a restart.
+ * Reads the access file of a node or a gateway at its start. access-watch.ts finds later changes.
  */
 import { readFileSync } from "node:fs";
 
 import { ProglogError } from "../../common/errors.js";
 import { mayHoldSecret } from "../../common/text/secret-text.js";
 import { Access } from "../../security/access.js";
-import type { AccessTerms } from "../../security/access.js";
+import type { AccessTerms } from "../../security/rules.js";
 import type { NodeOptions } from "./options.js";
 import { readSettings } from "./settings-file.js";
 import { UsageError } from "../../common/usage-error.js";

@@ -69,6 +69,7 @@ export async function serveStream(exchange: Exchange, type: StreamType): Promise
   }
   const stop = new AbortController();
   streams.add(stop);
+  exchange.visit.onRevoked = (reason) => stop.abort(reason);
   const gone = (): void => {
     stop.abort(exchange.signal.reason);
   };
@@ -98,10 +99,12 @@ export async function serveStream(exchange: Exchange, type: StreamType): Promise
   }
 }
 
-function refusalOf({ host }: Exchange): ProglogError | undefined {
+function refusalOf({ host, visit }: Exchange): ProglogError | undefined {
   const { options, streams, isClosing } = host;
   if (isClosing()) return stopping();
-  if (streams.size < options.streamsMax) return undefined;
+  if (streams.size < options.streamsMax) {
+    return visit.revoked ?? visit.takeShare("streams", options.streamsMax);
+  }
   return new ProglogError("overloaded", "Too many streams are open on this node.");
 }
 

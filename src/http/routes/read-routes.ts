@@ -19,6 +19,7 @@ import type { Exchange } from "../exchange.js";
 import { integer, json, query, schema, text, timestamp } from "../openapi/description.js";
 import { preferredType } from "../request/accept.js";
 import { invalid } from "../request/json-body.js";
+import { checkOwnQuery, checkOwnRecord, ownPage } from "../request/own-keys.js";
 import { Query } from "../request/query.js";
 import {
   isLarge,
@@ -47,6 +48,7 @@ const read: Route = {
   path: "/Data",
   needs: "read",
   log: "default",
+  readsRecords: true,
   startsTraces: true,
   operationId: "read",
   summary: "Read one record, a page, or a stream",
@@ -75,6 +77,7 @@ const read: Route = {
       type: "integer",
       minimum: 1,
     }),
+    query("access_token", "A JWT that expires within an hour, instead of Authorization", text),
     query("purgeCount", "The log's purgeCount at first; fails if a deletion was missed", integer),
     query("follow", "In a stream: keep sending new records (default for text/event-stream)", {
       type: "boolean",
@@ -164,6 +167,7 @@ async function serveRead(exchange: Exchange): Promise<void> {
         "application/x-ndjson",
         "text/event-stream",
       ]);
+  checkOwnQuery(exchange, type !== "application/json");
   if (type !== "application/json") return serveStream(exchange, type);
   await exchange.findLog();
   return isSingle ? serveRecord(exchange) : servePage(exchange);
@@ -186,6 +190,7 @@ async function serveRecord(exchange: Exchange): Promise<void> {
           throw error;
         }),
       ));
+  checkOwnRecord(exchange, record);
   if (record.value.length <= largeAnswerBytes && !isLarge(record)) {
     finish(answerRecord(exchange, record));
     return;
@@ -236,7 +241,9 @@ async function servePage(exchange: Exchange): Promise<void> {
     const page = isSearch
       ? await searchPage(log, { ...request, to, beforeCold }, { clock, lane })
       : await log.list({ ...request, beforeCold });
-    exchange.sendJson(200, await lane.run(pageJson(page), signal), { Vary: "Accept" });
+    exchange.sendJson(200, await lane.run(pageJson(ownPage(exchange, page)), signal), {
+      Vary: "Accept",
+    });
   });
 }
 

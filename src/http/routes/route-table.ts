@@ -7,11 +7,12 @@
  */
 import { ProglogError } from "../../common/errors.js";
 import type { ErrorCode } from "../../common/errors.js";
-import { defaultLogName } from "../../machine/log-table.js";
-import type { Right } from "../../security/access.js";
 import { checkMeantCluster } from "../../service/cluster/meant-cluster.js";
 import type { Exchange } from "../exchange.js";
+import { OtherKeyError } from "../request/own-keys.js";
 import { traceRequest } from "../request/request-span.js";
+import { checkAccess } from "../request/route-access.js";
+import type { GuardedRoute } from "../request/route-access.js";
 
 export type Method = "GET" | "POST" | "PUT" | "PATCH" | "DELETE";
 
@@ -19,23 +20,13 @@ export type Method = "GET" | "POST" | "PUT" | "PATCH" | "DELETE";
 export type Handler = (exchange: Exchange, ...parameters: string[]) => Promise<void> | void;
 
 /** One method of one path: who may use it, what serves it, and its description for OpenAPI. */
-export interface Route {
+export interface Route extends GuardedRoute {
   readonly method: Method;
   /** As OpenAPI writes it. Segments may be parameters: `/logs/{name}/data`. */
   readonly path: string;
-  /** The right that a caller needs if the nodes have an access file or require TLS. */
-  readonly needs: Right | "nothing";
-  /**
-   * The log that the caller must be allowed to use: the default one, the one in the path, or one
-   * that is given in the body. The operation checks the last kind.
-   */
-  readonly log?: "default" | "named" | "given";
-  /** True if the route is for probes. It then answers without TLS, even if TLS is required. */
-  readonly isProbe?: true;
   /** True if a request may start a trace. Otherwise, it only continues the caller's trace. */
   readonly startsTraces?: true;
   readonly serve: Handler;
-  readonly operationId: string;
   /** The operation id of HEAD. The default is `operationId` followed by `Head`. */
   readonly headOperationId?: string;
   readonly summary: string;
@@ -110,24 +101,21 @@ export class RouteTable {
   }
 }
 
-function serve(route: Route, exchange: Exchange, parameters: string[]): ReturnType<Handler> {
+async function serve(route: Route, exchange: Exchange, parameters: string[]): Promise<void> {
   traceRequest(exchange, route);
-  checkAccess(route, exchange, parameters[0] ?? "");
-  const named = exchange.request.headers["x-proglog-cluster-id"];
-  if (typeof named === "string") checkMeantCluster(named, exchange.host.cluster.identify());
-  return route.serve(exchange, ...parameters);
-}
-
-/** @throws ProglogError `unauthenticated`, `permission-denied`. */
-function checkAccess({ needs, isProbe, log }: Route, exchange: Exchange, parameter: string): void {
-  if (needs === "nothing") {
-    if (isProbe !== true) exchange.host.access?.admit(exchange.caller);
-    return;
+  try {
+    const checking = checkAccess(route, exchange, parameters[0] ?? "");
+    if (checking !== undefined) {
+      await checking;
+      if (exchange.isClosed || exchange.request.destroyed) return;
+    }
+    const named = exchange.request.headers["x-proglog-cluster-id"];
+    if (typeof named === "string") checkMeantCluster(named, exchange.host.cluster.identify());
+    await route.serve(exchange, ...parameters);
+  } catch (error) {
+    if (!(error instanceof OtherKeyError)) exchange.visit.noteFailure(error);
+    throw error;
   }
-  const scope = exchange.scopeOf(needs);
-  if (log === "given") return;
-  if (log !== undefined) scope.check(log === "named" ? parameter : defaultLogName);
-  else if (needs !== "read") scope.checkWhole();
 }
 
 function routeOf(methods: RoutesByMethod, exchange: Exchange): Route {

@@ -28,7 +28,7 @@ import {
   until,
 } from "../wire/types.js";
 import type { ValueOf } from "../wire/types.js";
-import { catchUp, checkTopic, mapChanges, mapEach, unknownTopic } from "./parts.js";
+import { catchUp, checkTopic, mapChanges, mapEach, noted, unknownTopic } from "./parts.js";
 import { localNames } from "./local-limits.js";
 import type { AdminParts } from "./parts.js";
 import { itemsOf, typeOf, types } from "./setting-rules.js";
@@ -224,9 +224,9 @@ async function alter(
   try {
     checkTopic(call, "admin", name);
     await change(parts, name, isTrial, replace);
-    return { type, name, ...noFailure };
+    return { type, name, ...noted(call, { name, isTrial }, noFailure) };
   } catch (error) {
-    return { type, name, ...failureOf(error, "controller") };
+    return { type, name, ...noted(call, { name, isTrial }, failureOf(error, "controller")) };
   }
 }
 

@@ -38,7 +38,7 @@ import {
   struct,
 } from "../wire/types.js";
 import type { ValueOf } from "../wire/types.js";
-import { catchUp, checkTopic, isTopicId, mapEach } from "./parts.js";
+import { catchUp, checkTopic, isTopicId, mapEach, noted } from "./parts.js";
 import type { AdminParts } from "./parts.js";
 
 const wanted = struct({ id: since(10, uuid), name: string });
@@ -238,7 +238,13 @@ async function findTopics(
     if (topic !== undefined || !isCurrent) return topic ?? codes.leaderNotAvailable;
     if (!mayCreate || !call.may("admin", name)) return codes.unknownTopicOrPartition;
     if (++createdCount > createdMax) return codes.leaderNotAvailable;
-    await services.call("putLog", { log: name, settings: {} }, { scope: everyLog });
+    try {
+      await services.call("putLog", { log: name, settings: {} }, { scope: everyLog });
+      noted(call, { name }, noFailure);
+    } catch (error) {
+      noted(call, { name }, failureOf(error, "controller"));
+      throw error;
+    }
     await catchUp(parts);
     return services.topics.get(name) ?? codes.leaderNotAvailable;
   };

@@ -100,21 +100,32 @@ export function takesChanges({ brokers }: AdminParts): boolean {
   return brokers.isLeader() || brokers.isUpgraded;
 }
 
+interface ChangedTopic {
+  readonly name: string;
+  readonly isTrial?: boolean;
+}
+
+/** Puts the result of a change into the audit trail, and returns it. */
+export function noted(call: KafkaCall, { name, isTrial }: ChangedTopic, result: Failure): Failure {
+  if (isTrial !== true) call.noteChange?.({ log: name }, result.errorCode);
+  return result;
+}
+
 /** Runs a change of a topic, which needs the right `admin`. */
 export async function changeTopic(
   parts: AdminParts,
   call: KafkaCall,
-  name: string,
+  topic: ChangedTopic,
   change: () => Promise<void>,
 ): Promise<Failure> {
   try {
-    checkTopic(call, "admin", name);
+    checkTopic(call, "admin", topic.name);
     if (!takesChanges(parts)) {
       throw new KafkaError("notController", "Only the controller changes topics. Ask that broker.");
     }
     await change();
-    return noFailure;
+    return noted(call, topic, noFailure);
   } catch (error) {
-    return failureOf(error, "controller");
+    return noted(call, topic, failureOf(error, "controller"));
   }
 }

@@ -15,7 +15,7 @@
 import { everyLog } from "../../security/log-scope.js";
 import { api } from "../api.js";
 import type { Api, KafkaCall } from "../api.js";
-import { codes, failureOf, KafkaError } from "../wire/codes.js";
+import { codes, failureOf, KafkaError, noFailure } from "../wire/codes.js";
 import {
   boolean,
   fixed,
@@ -40,6 +40,7 @@ import {
   isTopicId,
   mapChanges,
   mapEach,
+  noted,
   takesChanges,
   unknownTopic,
 } from "./parts.js";
@@ -107,7 +108,7 @@ async function create(
     replicationFactor: -1,
     configs: [],
   };
-  const failure = await changeTopic(parts, call, name, async () => {
+  const failure = await changeTopic(parts, call, { name, isTrial }, async () => {
     if (partitions < 1) throw new KafkaError("invalidPartitions", "A topic needs a partition.");
     if (asked.replicationFactor < 1 && asked.replicationFactor !== -1) {
       throw new KafkaError("invalidReplicationFactor", "The factor must be positive, or -1.");
@@ -161,7 +162,9 @@ export function createPartitionsApi(parts: AdminParts): Api {
     handle: async ({ topics, isTrial }, call) => ({
       results: await mapChanges(parts, topics, call, async (asked) => ({
         name: asked.name,
-        ...(await changeTopic(parts, call, asked.name, async () => grow(asked, isTrial))),
+        ...(await changeTopic(parts, call, { ...asked, isTrial }, async () =>
+          grow(asked, isTrial),
+        )),
       })),
     }),
   });
@@ -209,7 +212,7 @@ async function remove(
   meant?: number,
 ): Promise<Failure> {
   const { services } = parts;
-  return changeTopic(parts, call, name, async () => {
+  return changeTopic(parts, call, { name }, async () => {
     await services.logs.confirm();
     const logId = meant ?? services.topics.logOf(name, 0);
     if (logId === undefined) throw unknownTopic();
@@ -279,8 +282,12 @@ export function deleteRecordsApi(parts: AdminParts): Api {
         name,
         partitions: await mapEach(partitions, call, async ({ index, offset }) =>
           trim(call, name, index, offset).then(
-            (startOffset) => ({ index, startOffset, errorCode: codes.none }),
-            (error: unknown) => ({ index, startOffset: -1, ...failureOf(error, "partition") }),
+            (startOffset) => ({ index, startOffset, ...noted(call, { name }, noFailure) }),
+            (error: unknown) => ({
+              index,
+              startOffset: -1,
+              ...noted(call, { name }, failureOf(error, "partition")),
+            }),
           ),
         ),
       })),

@@ -206,7 +206,9 @@ export function deleteGroups(parts: GroupsParts): Api {
       const answers = Array.from(new Set(groupIds), async (groupId) => {
         await call.turn(2);
         if (all.errorCode !== codes.none) return { groupId, errorCode: all.errorCode };
-        return { groupId, errorCode: await codeAfter(async () => remove(call, groupId, all)) };
+        const errorCode = await codeAfter(async () => remove(call, groupId, all));
+        call.noteChange?.({ name: groupId }, errorCode);
+        return { groupId, errorCode };
       });
       return { groups: await Promise.all(answers) };
     },

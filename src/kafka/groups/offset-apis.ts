@@ -259,8 +259,11 @@ export function offsetDelete(parts: GroupsParts, topics: Pick<Topics, "logOf">):
           partitions: partitions.map((index) => ({ index, errorCode: judge(name, index) })),
         }));
         await offsets.delete([...doomed.values()]);
+        for (const { log } of doomed.values())
+          call.noteChange?.({ log, name: groupId }, codes.none);
         return { errorCode: codes.none, topics: answers };
       } catch (error) {
+        call.noteChange?.({ name: groupId }, codeOf(error));
         return { errorCode: codeOf(error), topics: [] };
       }
     },

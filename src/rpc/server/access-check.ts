@@ -11,8 +11,11 @@ import type { Metadata, ServerInterceptor } from "@grpc/grpc-js";
 
 import { operationNames, operations } from "../../common/api/operations.js";
 import { ProglogError } from "../../common/errors.js";
-import type { Access, Right } from "../../security/access.js";
+import { bearerOf } from "../../security/access.js";
+import type { Right } from "../../security/access.js";
 import { everyLog, LogScope } from "../../security/log-scope.js";
+import { Visit } from "../../security/visit.js";
+import type { Guard } from "../../security/visit.js";
 import { bindings } from "../../wire/bindings.js";
 import type { TlsListener } from "../../wire/tls/tls-listener.js";
 import { statusFrom } from "./grpc-errors.js";
@@ -50,53 +53,104 @@ export function rightOf(path: string): Right | undefined {
   return methodRights[path] ?? "node";
 }
 
-/** The logs that each caller may use, keyed by the metadata of its call. */
-export class CallScopes {
-  readonly #scopes = new WeakMap<Metadata, LogScope>();
+/** A call's visit, and the logs that its caller may use. */
+export interface Admission {
+  readonly visit: Visit;
+  readonly scope: LogScope;
+}
+
+interface Call {
+  getPeer(): string;
+}
+
+/** Hands what the interceptor has found on to the gate, by the metadata of each call. */
+export class Admissions {
+  readonly #checked = new WeakMap<Metadata, Admission>();
+  readonly #guard: Guard;
   readonly #unchecked: LogScope;
 
-  /** @param access Without it, anyone may do anything. */
-  constructor(access: Access | undefined) {
-    this.#unchecked = access === undefined ? everyLog : new LogScope([]);
+  constructor(guard: Guard) {
+    this.#guard = guard;
+    this.#unchecked = guard.access === undefined ? everyLog : new LogScope([]);
   }
 
-  set(metadata: Metadata, scope: LogScope): void {
-    this.#scopes.set(metadata, scope);
+  newVisit(call: Call): Visit {
+    return new Visit(this.#guard, "grpc", () => call.getPeer().replace(/:\d+$/, ""));
   }
 
-  of(metadata: Metadata): LogScope {
-    return this.#scopes.get(metadata) ?? this.#unchecked;
+  set(metadata: Metadata, admission: Admission): void {
+    this.#checked.set(metadata, admission);
   }
+
+  of(call: Call & { readonly metadata: Metadata }): Admission {
+    return (
+      this.#checked.get(call.metadata) ?? { visit: this.newVisit(call), scope: this.#unchecked }
+    );
+  }
+}
+
+/** @throws ProglogError `unauthenticated`, `permission-denied`. */
+function scopeFor({ pass }: Visit, path: string, right: Right): LogScope {
+  const scope = pass.scopeOf(right);
+  pass.refuseKeyed();
+  if (path === bindings.explain.path) pass.refuseNarrowed();
+  if (!path.startsWith("/log.v1.Log/") && right !== "read") scope.checkWhole();
+  return scope;
 }
 
 /** Ends a call with `UNAUTHENTICATED` or `PERMISSION_DENIED` if it lacks the necessary right. */
 export function accessInterceptor(
-  access: Access,
   port: Pick<TlsListener, "callerOf">,
-  scopes: CallScopes,
+  admissions: Admissions,
 ): ServerInterceptor {
-  return (method, call) => {
-    const right = rightOf(method.path);
+  return ({ path, requestStream }, call) => {
+    const right = rightOf(path);
     if (right === undefined) {
       boundMessages(call, openRequestBytesMax);
       return new ServerInterceptingCall(call);
     }
     if (right === "read") boundMessages(call, readRequestBytesMax);
+    const visit = admissions.newVisit(call);
+    visit.deed = {
+      operation: path
+        .slice(path.lastIndexOf("/") + 1)
+        .replace(/^./, (first) => first.toLowerCase()),
+    };
+    let isRefused = false;
+    const refuse = (error: unknown): void => {
+      isRefused = true;
+      visit.noteFailure(error);
+      call.sendStatus(statusFrom(ProglogError.from(error)));
+    };
+    // The gate replaces this, to answer the appends under way first. Raft's calls have no gate.
+    visit.onRevoked = refuse;
     const listener = new ServerListenerBuilder()
       .withOnReceiveMetadata((metadata, next) => {
-        try {
-          const [authorization] = metadata.get("authorization");
-          const caller = port.callerOf(call.getConnectionInfo());
-          const scope = access.check(authorization?.toString(), right, caller);
-          const isAboutLogs = method.path.startsWith("/log.v1.Log/");
-          if (!isAboutLogs && right !== "read") scope.checkWhole();
-          scopes.set(metadata, scope);
-        } catch (error) {
-          call.sendStatus(statusFrom(ProglogError.from(error)));
-          return;
-        }
-        next(metadata);
+        const check = (): void => {
+          try {
+            admissions.set(metadata, { visit, scope: scopeFor(visit, path, right) });
+          } catch (error) {
+            refuse(error);
+            return;
+          }
+          visit.watch({ rights: [right], takesRequests: requestStream });
+          next(metadata);
+        };
+        const token = bearerOf(metadata.get("authorization")[0]?.toString());
+        const identifying = visit.identify({
+          token,
+          caller: port.callerOf(call.getConnectionInfo()),
+        });
+        if (identifying === undefined) check();
+        else void identifying.then(check);
       })
+      .withOnReceiveMessage((message, next) => {
+        if (!isRefused) next(message);
+      })
+      .withOnReceiveHalfClose((next) => {
+        if (!isRefused) next();
+      })
+      .withOnCancel(() => visit.end())
       .build();
     const responder = new ResponderBuilder().withStart((next) => next(listener)).build();
     return new ServerInterceptingCall(call, responder);

@@ -27,11 +27,11 @@ import { callWork } from "../../common/work-budget.js";
 import type { Lane } from "../../common/work-budget.js";
 import type { Logger } from "../../observability/logger.js";
 import type { Span, Tracer } from "../../observability/tracing.js";
-import type { LogScope } from "../../security/log-scope.js";
 import type { NodeIdentity } from "../../service/api.js";
 import { forwardedKey, localKey } from "../../wire/node-connection.js";
 import type { RpcOptions } from "../options.js";
-import { CallScopes } from "./access-check.js";
+import { Admissions } from "./access-check.js";
+import type { Admission } from "./access-check.js";
 import { endCall, traceCall, traceIdOf } from "./call-span.js";
 import { checkCluster } from "./cluster-check.js";
 import { isUnexpected, statusFrom } from "./grpc-errors.js";
@@ -66,18 +66,16 @@ export function tolerant(definition: ServiceDefinition): ServiceDefinition {
 }
 
 /** The facts about a call that its handler gets besides the request. */
-export interface CallContext {
+export interface CallContext extends Admission {
   /**
-   * Aborts when the client disconnects, and on a stream also when the node stops. The reason is a
-   * ProglogError.
+   * Aborts when the client disconnects, and on a stream also when the node stops or the caller
+   * loses its right. The reason is a ProglogError.
    */
   readonly signal: AbortSignal;
   /** True if another node relayed the call. */
   readonly isForwarded: boolean;
   /** True if the node must answer from its own state, without asking the leader. */
   readonly isLocal: boolean;
-  /** The logs that the caller may use. */
-  readonly scope: LogScope;
   /**
    * The call's span. Undefined if the call isn't traced. Also undefined for streams that append,
    * because each of their appends has a span of its own.
@@ -90,6 +88,7 @@ interface AnyCall {
   readonly cancelled: boolean;
   readonly metadata: Metadata;
   getPath(): string;
+  getPeer(): string;
   once(event: "cancelled", listener: () => void): unknown;
 }
 
@@ -101,7 +100,7 @@ interface StreamCall extends AnyCall {
 }
 
 interface GateExtras {
-  readonly scopes?: CallScopes;
+  readonly admissions?: Admissions;
   readonly tracer?: Tracer | undefined;
   /** If thousands of calls come at once, only some start or end in each turn of the event loop. */
   readonly lane?: Lane;
@@ -114,7 +113,7 @@ export class CallGate {
   readonly #options: RpcOptions;
   readonly #logger: Pick<Logger, "error">;
   readonly #identify: () => NodeIdentity;
-  readonly #scopes: CallScopes;
+  readonly #admissions: Admissions;
   readonly #tracer: Tracer | undefined;
   readonly #lane: Lane | undefined;
   readonly #streams = new Set<AbortController>();
@@ -136,12 +135,12 @@ export class CallGate {
     options: RpcOptions,
     logger: Pick<Logger, "error">,
     identify: () => NodeIdentity,
-    { scopes = new CallScopes(undefined), tracer, lane }: GateExtras = {},
+    { admissions = new Admissions({}), tracer, lane }: GateExtras = {},
   ) {
     this.#options = options;
     this.#logger = logger;
     this.#identify = identify;
-    this.#scopes = scopes;
+    this.#admissions = admissions;
     this.#tracer = tracer;
     this.#lane = lane;
   }
@@ -195,12 +194,14 @@ export class CallGate {
     return (call, answer) => {
       const controller = this.#controller(call);
       const span = traceCall(this.#tracer, call);
+      const context = this.#contextOf(call, controller.signal, span);
+      // A call that has started gets its true answer, unless it waits.
+      context.visit.onRevoked = undefined;
       const run = async (): Promise<Response> => {
         checkCluster(call.metadata, this.#identify);
         if (this.#callsInFlight - this.#waiting.size > this.#options.callsInFlightMax) {
           throw new ProglogError("overloaded", "The node has too many calls under way.");
         }
-        const context = this.#contextOf(call, controller.signal, span);
         const request = requireDecoded(call.request);
         const response = await this.#inTurn(() => handle(request, context), context.signal);
         await this.#lane?.take(callWork);
@@ -215,7 +216,7 @@ export class CallGate {
           },
           (thrown: unknown) => {
             const traceId = traceIdOf(call, span);
-            const failure = this.#statusOf(method, thrown, controller.signal, traceId);
+            const failure = this.#statusOf(method, thrown, context, traceId);
             answer(failure);
             if (span !== undefined) endCall(span, failure);
           },
@@ -233,12 +234,19 @@ export class CallGate {
    * @param wait Its signal also aborts when the node stops.
    * @throws ProglogError `overloaded` if the limit is reached.
    */
-  async patiently<T>(gone: AbortSignal, wait: (signal: AbortSignal) => Promise<T>): Promise<T> {
+  async patiently<T>(
+    { signal: gone, visit }: CallContext,
+    wait: (signal: AbortSignal) => Promise<T>,
+  ): Promise<T> {
     this.#closing.signal.throwIfAborted();
     if (this.#waiting.size >= this.#options.waitingCallsMax) {
       throw new ProglogError("overloaded", "The node has too many calls that wait.");
     }
+    const refusal =
+      visit.revoked ?? visit.takeShare("waiting calls", this.#options.waitingCallsMax);
+    if (refusal !== undefined) throw refusal;
     const stop = new AbortController();
+    visit.onRevoked = (reason) => stop.abort(reason);
     this.#waiting.add(stop);
     try {
       return await wait(AbortSignal.any([gone, stop.signal]));
@@ -259,6 +267,8 @@ export class CallGate {
       const isRelay = appends && call.metadata.get(forwardedKey).length > 0;
       const clientKind = appends ? "appends" : "reads";
       const kind = isRelay ? "relays" : clientKind;
+      const context = this.#contextOf(call, controller.signal, span);
+      context.visit.onRevoked = (reason) => controller.abort(reason);
       const run = async (): Promise<void> => {
         this.#closing.signal.throwIfAborted();
         checkCluster(call.metadata, this.#identify);
@@ -266,9 +276,10 @@ export class CallGate {
         if (this.#streamCounts[kind] >= (isRelay ? relayStreamsMax : streamsMax)) {
           throw new ProglogError("overloaded", "The node has too many open streams.");
         }
+        const refusal = context.visit.takeShare("streams", streamsMax);
+        if (refusal !== undefined) throw refusal;
         this.#streams.add(controller);
         this.#streamCounts[kind] += 1;
-        const context = this.#contextOf(call, controller.signal, span);
         await this.#inTurn(() => handle(call, context), context.signal);
       };
       void run()
@@ -283,7 +294,7 @@ export class CallGate {
               return;
             }
             const traceId = traceIdOf(call, span);
-            const failure = this.#statusOf(method, thrown, controller.signal, traceId);
+            const failure = this.#statusOf(method, thrown, context, traceId);
             call.emit("error", failure);
             if (span !== undefined) endCall(span, failure);
           },
@@ -344,12 +355,15 @@ export class CallGate {
     return this.#lane?.take(callWork)?.then(later) ?? start();
   }
 
-  #contextOf({ metadata }: AnyCall, signal: AbortSignal, span?: Span): CallContext {
+  #contextOf(call: AnyCall, signal: AbortSignal, span?: Span): CallContext {
+    const { metadata } = call;
+    const { scope, visit } = this.#admissions.of(call);
     return {
       signal,
       isForwarded: metadata.get(forwardedKey).length > 0,
       isLocal: metadata.get(localKey).length > 0,
-      scope: this.#scopes.of(metadata),
+      scope,
+      visit,
       span,
     };
   }
@@ -365,9 +379,15 @@ export class CallGate {
    * Returns the status with which a call ends. If the signal has aborted, its reason decides the
    * status, unless the handler threw a ProglogError.
    */
-  #statusOf(method: string, thrown: unknown, signal: AbortSignal, traceId?: string): StatusObject {
+  #statusOf(
+    method: string,
+    thrown: unknown,
+    { signal, visit }: CallContext,
+    traceId?: string,
+  ): StatusObject {
     const isOurs = thrown instanceof ProglogError;
     const cause: unknown = signal.aborted && !isOurs ? signal.reason : thrown;
+    if (cause !== visit.revoked) visit.noteFailure(cause);
     return statusFrom(this.describe(method, cause, traceId));
   }
 

@@ -15,7 +15,7 @@ import { ProglogError } from "../../common/errors.js";
 import type { WorkBudget } from "../../common/work-budget.js";
 import type { Logger } from "../../observability/logger.js";
 import type { Tracer } from "../../observability/tracing.js";
-import type { Access } from "../../security/access.js";
+import type { Guard } from "../../security/visit.js";
 import type { ClusterService } from "../../service/api.js";
 import type { Context } from "../../service/handlers.js";
 import type { LogSources } from "../../service/log-sources.js";
@@ -29,7 +29,7 @@ import { addLogService } from "../log/log-service.js";
 import { addOperations } from "../operations.js";
 import { resolveRpcOptions } from "../options.js";
 import type { GivenRpcOptions, RpcOptions } from "../options.js";
-import { accessInterceptor, CallScopes } from "./access-check.js";
+import { accessInterceptor, Admissions } from "./access-check.js";
 import { CallGate } from "./call-gate.js";
 import { ConnectionLimit } from "./connection-limit.js";
 import { listenersOf } from "./grpc-internals.js";
@@ -38,7 +38,7 @@ import { allowResets, enlargeServerWindow, serverChannelOptions } from "./http2-
 import { partialMessageInterceptor } from "./partial-messages.js";
 import { addReflection } from "./reflection.js";
 
-export interface RpcServerSettings extends LogSources {
+export interface RpcServerSettings extends LogSources, Guard {
   readonly cluster: ClusterService;
   /** Runs the operations. */
   readonly call: Call<Context>;
@@ -48,8 +48,6 @@ export interface RpcServerSettings extends LogSources {
   readonly budget: WorkBudget;
   readonly logger: Pick<Logger, "info" | "warn" | "error">;
   readonly options: GivenRpcOptions;
-  /** Decides what each caller may do. Without it, anyone may do anything. */
-  readonly access?: Access | undefined;
   /** Without it, calls aren't traced. */
   readonly tracer?: Tracer | undefined;
   /** Without it, the server only speaks plain text. */
@@ -81,8 +79,12 @@ export class RpcServer {
       clock,
       onRefused: (address, reason) => logger.warn({ address, reason }, "rpc-connection-refused"),
     });
-    const scopes = new CallScopes(access);
-    const extras = { scopes, tracer: settings.tracer, lane: settings.budget.lane("grpc-calls") };
+    const admissions = new Admissions(settings);
+    const extras = {
+      admissions,
+      tracer: settings.tracer,
+      lane: settings.budget.lane("grpc-calls"),
+    };
     this.#gate = new CallGate(options, logger, () => cluster.identify(), extras);
     this.#server = new Server({
       ...serverChannelOptions(options),
@@ -91,7 +93,7 @@ export class RpcServer {
       "grpc.max_concurrent_streams": options.streamsMax + options.callsPerConnectionMax,
       interceptors: [
         partialMessageInterceptor(options.partialBytesMax),
-        ...(access === undefined ? [] : [accessInterceptor(access, this.#port, scopes)]),
+        ...(access === undefined ? [] : [accessInterceptor(this.#port, admissions)]),
       ],
     });
     allowResets(this.#server);

@@ -11,6 +11,8 @@ import type { RaftStatus } from "../../raft/index.js";
 import type { FailingTask } from "../../replica/background.js";
 import type { ClusterStatus, MemberStatus } from "../api.js";
 import type { CleaningFacts } from "../cleaning/cleaning.js";
+import { explainAccess } from "./access-findings.js";
+import type { AccessFacts } from "./access-findings.js";
 import { explainAddresses } from "./addresses.js";
 import type { MemberAddress } from "./addresses.js";
 import { bucketStatusOf, explainBucket } from "./bucket-findings.js";
@@ -53,6 +55,7 @@ export interface ExplainFacts {
   readonly timestampsAheadMs: number;
   /** How far this node's clock is ahead of the cluster's time. */
   readonly clockOffMs?: number;
+  readonly access?: AccessFacts | undefined;
   readonly certificate?: ExpiringCertificate | undefined;
   /**
    * The last index of the log a moment ago. If entries up to this index still aren't committed,
@@ -97,6 +100,7 @@ export function explainLocally(facts: ExplainFacts): Explanation {
     ...explainClock(facts),
     ...explainOwnClock(facts),
     ...explainCertificate(facts),
+    ...explainAccess(status.node, facts.access),
     ...explainLeadership(facts),
     ...explainCommit(facts),
     ...status.members.flatMap((member) => explainMember(facts, member)),

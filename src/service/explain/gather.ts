@@ -22,6 +22,7 @@ import type { PeerCalls } from "../peer-calls.js";
 import type { MemberAddress } from "./addresses.js";
 import type { BucketView } from "./bucket-findings.js";
 import type { DifferenceFacts } from "./difference-findings.js";
+import type { AccessFacts } from "./access-findings.js";
 import { explainLocally, summaryOf } from "./findings.js";
 import type { ExpiringCertificate, PromotionBlock } from "./findings.js";
 import type { PlacementFacts } from "./placement-findings.js";
@@ -51,6 +52,7 @@ export interface ExplainingParts {
   readonly promotionBlock: (learnerId: string) => PromotionBlock;
   /** This node's certificate, if it expires soon or has expired. */
   readonly certificate?: (() => ExpiringCertificate | undefined) | undefined;
+  readonly access?: (() => AccessFacts | undefined) | undefined;
   /** All addresses that a host name resolves to; empty if the name is unknown. */
   readonly resolve: (address: string) => Promise<readonly string[]>;
 }
@@ -116,6 +118,7 @@ export class Explaining {
       isDiskLow: replica.isDiskLow,
       damagedCount: damagedCount(),
       certificate: this.#parts.certificate?.(),
+      access: this.#parts.access?.(),
       load: { busyShare: this.#parts.busyShare(), keys: replica.keyMemory },
       placement: { diskSlowAgoMs: replica.diskSlowAgoMs, outside: this.#parts.outsideZone?.() },
       readers,
@@ -220,6 +223,8 @@ const ownCodes: ReadonlySet<string> = new Set([
   "clock-behind",
   "clock-ignored",
   "certificate-expires",
+  "access-not-replaced",
+  "issuer-failing",
   "catching-up",
   "member-stuck",
   "index-building",
@@ -234,7 +239,11 @@ const ownCodes: ReadonlySet<string> = new Set([
  *
  * @param own The explanation of the node that received the request.
  */
-export function combineExplanations(own: Explanation, answers: readonly Answer[]): Explanation {
+export function combineExplanations(
+  own: Explanation,
+  answers: readonly Answer[],
+  ofGateway: readonly Finding[] = [],
+): Explanation {
   const strangers = answers.filter((answer) => isStranger(answer, own.clusterId));
   const heard = answers.filter((answer) => !strangers.includes(answer));
   const said = heard.flatMap(({ explanation }) => explanation ?? []);
@@ -246,6 +255,7 @@ export function combineExplanations(own: Explanation, answers: readonly Answer[]
   const answered = new Set(said.map(({ node }) => node.id));
   const stuck = all.flatMap((one) => one.findings).filter(({ code }) => code === "member-stuck");
   const findings = [
+    ...ofGateway,
     ...base.findings.filter(({ code, member }) => {
       // The leader would advise to wait.
       if (code === "member-lags") return !stuck.some((one) => one.member?.id === member?.id);

@@ -29,6 +29,9 @@ export const findingTable = {
   "clock-behind": "the leader's clock is behind the newest record, so timestamps stand still",
   "clock-ignored": "a node's clock is far from the cluster's time, so it isn't used",
   "certificate-expires": "a node's certificate expires soon, or has expired",
+  "access-not-replaced":
+    "a server can't use its changed access file, so the old rights still apply",
+  "issuer-failing": "a server can't read the keys of an issuer of tokens",
   "catching-up": "a node has many entries left to apply",
   "member-stuck": "a member can't catch up, because its disk is full or too small for a snapshot",
   "index-building": "a node is still building an index by key, so calls by key are slow",

@@ -86,7 +86,7 @@ afterAll(async () => {
 
 test("a wrong token and another mechanism are refused with the reason", async () => {
   await expect(adminWith(withToken("not-a-token-of-the-file"))).rejects.toThrow(
-    "The password isn't a token of this node's access file.",
+    "The token isn't in this node's access file.",
   );
   const sasl = { mechanism: "scram-sha-256", username: "any", password: tokenOf("admin") } as const;
   await expect(adminWith({ ssl: { ca: authority.ca }, sasl, ...noRetry })).rejects.toThrow(
@@ -171,13 +171,12 @@ test("a new certificate is used without a restart", async () => {
   });
 });
 
-test("a token that was taken out of the file stops working with the restart", async () => {
+test("a token that was taken out of the file stops working without a restart", async () => {
   const admin = await adminWith(withToken(shopToken));
   await admin.listTopics();
   const kept = tokens.filter(({ name }) => name !== "shop");
   writeFileSync(accessFile, JSON.stringify({ tokens: kept }));
-  await cluster.node(0).terminate();
-  cluster.node(0).restart();
-  await untilServing();
-  await expect(admin.listTopics()).rejects.toThrow("isn't a token of this node's access file");
+  await expect
+    .poll(async () => admin.listTopics().then(String, String), { timeout: 20_000 })
+    .toContain("isn't in this node's access file");
 });

@@ -107,6 +107,11 @@ const restrictions: readonly Restriction[] = [
     allowedIn: within("src/rpc/", "src/client/"),
     reason: "protobuf is used only where messages enter and leave",
   },
+  {
+    imports: /^jose(\/|$)/,
+    allowedIn: within("src/security/jwt.ts"),
+    reason: "the build bundles it into that file",
+  },
   { imports: /^level$/, allowedIn: within("src/storage/"), reason: "only storage uses level" },
   {
     imports: /^pino(-pretty)?$/,

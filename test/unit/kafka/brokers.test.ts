@@ -78,7 +78,7 @@ test("a node without a leader lists all members, and is the controller itself", 
 test("a node promises only the versions of release 0.3.0 until format 4", () => {
   const offerAt = (format: number): Record<string, number> => {
     const apiVersions = tablesWith(brokersOf(["a"], { format })).get(18) as SessionApi;
-    const answer = apiVersions.greet({}, new Session(undefined, plainCaller), 3);
+    const answer = apiVersions.greet({}, new Session({}, plainCaller), 3, 0);
     return Object.fromEntries((answer as { apis: Offer }).apis.map((row) => [row.name, row.last]));
   };
   expect(Object.keys(offerAt(3))).toHaveLength(27);

@@ -5,7 +5,7 @@ import { beforeAll, describe, expect, test } from "vitest";
 
 import type { Caller } from "../../../src/common/caller.js";
 import { ProglogError } from "../../../src/common/errors.js";
-import { Access, rights } from "../../../src/security/access.js";
+import { Access, bearerOf, rights } from "../../../src/security/access.js";
 import type { Right } from "../../../src/security/access.js";
 import { LogScope } from "../../../src/security/log-scope.js";
 import { refusedWith } from "../../support/refused.js";
@@ -23,6 +23,15 @@ function refusal(run: () => unknown): ProglogError {
   throw new Error("nothing was refused");
 }
 
+function scopeIn(
+  access: Access,
+  header: string | undefined,
+  needed: Right,
+  caller: Caller = { isSecure: false },
+) {
+  return access.rules.passOf({ token: bearerOf(header), caller }).scopeOf(needed);
+}
+
 describe("a token", () => {
   const access = new Access(accessContent);
 
@@ -31,7 +40,7 @@ describe("a token", () => {
     (right) => {
       const may = rights.filter((needed) => {
         try {
-          access.check(`Bearer ${tokenOf(right)}`, needed);
+          scopeIn(access, `Bearer ${tokenOf(right)}`, needed);
           return true;
         } catch (error) {
           expect(error).toMatchObject({ code: "permission-denied", outcome: "not_applied" });
@@ -52,7 +61,7 @@ describe("a token", () => {
     `Bearer ${tokenOf("node").toUpperCase()}`,
     `Bearer ${tokenOf("node")} ${tokenOf("node")}`,
   ])("that isn't in the file is refused: %s", (authorization) => {
-    const error = refusal(() => access.check(authorization, "read"));
+    const error = refusal(() => scopeIn(access, authorization, "read"));
     expect(error).toMatchObject({ code: "unauthenticated", outcome: "not_applied" });
     expect(error.retryable).toBe(false);
   });
@@ -63,7 +72,7 @@ describe("a token", () => {
     expect(new Access({ tokens: [...tokens, second] }).nodeToken).toBe(tokenOf("node"));
     const turned = new Access({ tokens: [second, ...tokens] });
     expect(turned.nodeToken).toBe(second.token);
-    turned.check(`Bearer ${tokenOf("node")}`, "node");
+    scopeIn(turned, `Bearer ${tokenOf("node")}`, "node");
   });
 });
 
@@ -71,7 +80,7 @@ describe("a token that lists logs", () => {
   const orders = { name: "orders", right: "write", token: "o".repeat(16) };
   const scopeOf = (logs: unknown, needed: Right = "write"): LogScope => {
     const access = new Access({ tokens: [...accessContent.tokens, { ...orders, logs }] });
-    return access.check(`Bearer ${orders.token}`, needed);
+    return scopeIn(access, `Bearer ${orders.token}`, needed);
   };
 
   test("may only use these logs, and not change the cluster", () => {
@@ -104,13 +113,13 @@ test("a caller without a token or certificate may use no log", () => {
 function rightOf(access: Access, caller: Caller, authorization?: string): string {
   const allowed = rights.filter((needed) => {
     try {
-      access.check(authorization, needed, caller);
+      scopeIn(access, authorization, needed, caller);
       return true;
     } catch {
       return false;
     }
   });
-  return allowed.at(-1) ?? refusal(() => access.check(authorization, "read", caller)).message;
+  return allowed.at(-1) ?? refusal(() => scopeIn(access, authorization, "read", caller)).message;
 }
 
 describe("a certificate", () => {
@@ -178,7 +187,7 @@ describe("a certificate", () => {
           ({ right }) => rights.indexOf(right) >= rights.indexOf(needed),
         );
         const check = (): LogScope =>
-          access.check(`Bearer ${token}`, needed, caller("strange.example"));
+          scopeIn(access, `Bearer ${token}`, needed, caller("strange.example"));
         const what = JSON.stringify({ tokened, needed });
         if (fit.length === 0) {
           expect(refusal(check).code, what).toBe("permission-denied");
@@ -274,7 +283,7 @@ describe("an access file", () => {
     [other({ name: "" }), "needs a name in entry 2"],
     [
       other({ until: "tomorrow" }),
-      "has a field other than name, right, token, certificate and logs in entry 2",
+      "has a field other than name, right, token, certificate, issuer, claims and logs in entry 2",
     ],
     [{ tokens: [{ ...node, logs: ["a"] }] }, "can't limit the right node to some logs in entry 1"],
     [{ tokens: [node, "token"] }, "needs a name in entry 2"],

@@ -17,6 +17,7 @@ import { resolveRpcOptions } from "../../../../src/rpc/options.js";
 import { CallGate } from "../../../../src/rpc/server/call-gate.js";
 import type { CallContext } from "../../../../src/rpc/server/call-gate.js";
 import { everyLog } from "../../../../src/security/log-scope.js";
+import { Visit } from "../../../../src/security/visit.js";
 import { encodeBatchRequest } from "../../../../src/wire/log-codec.js";
 import type { BatchRequest, BatchResponse } from "../../../../src/wire/log-codec.js";
 import { forwardedKey } from "../../../../src/wire/node-connection.js";
@@ -92,7 +93,12 @@ function serve(kind: "stream" | "batch", limits = options) {
   const parts = { logs, logNameOf: () => undefined, clock: systemClock, gate, options: limits };
   const stop = new AbortController();
   const marks = { isForwarded: false, isLocal: false };
-  const context: CallContext = { signal: stop.signal, ...marks, scope: everyLog };
+  const context: CallContext = {
+    signal: stop.signal,
+    ...marks,
+    scope: everyLog,
+    visit: new Visit({}, "grpc", () => ""),
+  };
   const call = new Call<ProduceResponse | BatchResponse>();
   const served =
     kind === "stream"

@@ -10,6 +10,7 @@ import { Consistency } from "../../../../src/gen/log/v1/log.js";
 import type { ConsumeBatchesResponse } from "../../../../src/gen/log/v1/log.js";
 import { consumeBatches, consumeStream } from "../../../../src/rpc/log/consume-streams.js";
 import { everyLog } from "../../../../src/security/log-scope.js";
+import { Visit } from "../../../../src/security/visit.js";
 import { Tails } from "../../../../src/service/records/tails.js";
 import { MemoryLog } from "../../../support/memory-log.js";
 import { HandClock, turns } from "../../client/hand-clock.js";
@@ -44,7 +45,13 @@ describe.each([
     const parts = { recordsIn: () => log, clock, ...shared, readerBytesMax };
     const gone = new AbortController();
     onTestFinished(() => gone.abort());
-    const context = { signal: gone.signal, isForwarded: false, isLocal: false, scope: everyLog };
+    const context = {
+      signal: gone.signal,
+      isForwarded: false,
+      isLocal: false,
+      scope: everyLog,
+      visit: new Visit({}, "grpc", () => ""),
+    };
     const call = new Call();
     const failures: unknown[] = [];
     const start = async (

@@ -22,6 +22,7 @@ import type {
 } from "../../../../src/gen/log/v1/log.js";
 import { consumeBatches, consumeStream } from "../../../../src/rpc/log/consume-streams.js";
 import { everyLog } from "../../../../src/security/log-scope.js";
+import { Visit } from "../../../../src/security/visit.js";
 import { decodeBatchResponse, encodeBatchRequest } from "../../../../src/wire/log-codec.js";
 import { Tails } from "../../../../src/service/records/tails.js";
 import { MemoryLog } from "../../../support/memory-log.js";
@@ -41,7 +42,12 @@ import type { Loopback } from "../loopback.js";
 const outOfRange = 11;
 const invalidArgument = 3;
 /** What a handler gets with a client's call. */
-const marks = { isForwarded: false, isLocal: false, scope: everyLog };
+const marks = {
+  isForwarded: false,
+  isLocal: false,
+  scope: everyLog,
+  visit: new Visit({}, "grpc", () => ""),
+};
 
 async function produce(
   node: Loopback,

@@ -19,7 +19,13 @@ function newGate(): CallGate {
 }
 
 function callOf(request: number) {
-  const fields = { request, cancelled: false, metadata: new Metadata(), getPath: () => "" };
+  const fields = {
+    request,
+    cancelled: false,
+    metadata: new Metadata(),
+    getPeer: () => "",
+    getPath: () => "",
+  };
   return Object.assign(new EventEmitter(), fields, { end: vi.fn() });
 }
 

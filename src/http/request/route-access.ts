@@ -1,0 +1,85 @@
+/**
+ * Checks that the caller of a request may use its route.
+ *
+ * Invariant: a token with `keys` is refused by every route that isn't named here or reads records.
+ */
+import { ProglogError } from "../../common/errors.js";
+import { defaultLogName } from "../../machine/log-table.js";
+import { bearerOf } from "../../security/access.js";
+import type { Right } from "../../security/access.js";
+import type { Exchange } from "../exchange.js";
+import { invalid } from "./json-body.js";
+
+/** The fields of a route that say who may use it. */
+export interface GuardedRoute {
+  readonly operationId: string;
+  /** The right that a caller needs if the nodes have an access file or require TLS. */
+  readonly needs: Right | "nothing";
+  /**
+   * The log that the caller must be allowed to use: the default one, the one in the path, or one
+   * that is given in the body. The operation checks the last kind.
+   */
+  readonly log?: "default" | "named" | "given";
+  /** True if the route is for probes. It then answers without TLS, even if TLS is required. */
+  readonly isProbe?: true;
+  /** True if it takes `access_token`, and checks a token's keys itself (own-keys.ts). */
+  readonly readsRecords?: true;
+}
+
+/** Their answers may name any log, or tell the cluster's history. */
+const aboutAllLogs: readonly string[] = ["metrics", "explainCluster", "membershipEvents"];
+/** A client needs a log's id before it reads. */
+const openToKeys: readonly string[] = ["showLog"];
+/** Addresses end up in the logs of proxies. An hour, and the tolerance for clocks. */
+const queryTokenMsMax = 3_630_000;
+
+/**
+ * @param parameter The first parameter of the path.
+ * @returns A promise, if the check takes time.
+ * @throws ProglogError `unauthenticated`, `permission-denied`.
+ */
+export function checkAccess(
+  route: GuardedRoute,
+  exchange: Exchange,
+  parameter: string,
+): Promise<void> | undefined {
+  const { visit, caller, host } = exchange;
+  const { needs, operationId: operation } = route;
+  const log =
+    route.log === "named" ? parameter : route.log === "default" ? defaultLogName : undefined;
+  visit.deed = { operation, log };
+  if (host.access === undefined) return undefined;
+  if (needs === "nothing") {
+    if (route.isProbe !== true) host.access.admit(caller);
+    return undefined;
+  }
+  const check = (): void => {
+    const { pass } = visit;
+    checkQueryToken(route, exchange);
+    const scope = pass.scopeOf(needs);
+    if (route.readsRecords !== true && !openToKeys.includes(operation)) pass.refuseKeyed();
+    if (aboutAllLogs.includes(operation)) pass.refuseNarrowed();
+    if (log !== undefined) scope.check(log);
+    else if (route.log !== "given" && needs !== "read") scope.checkWhole();
+    visit.watch({ rights: [needs] });
+  };
+  const identifying = visit.identify({ token: tokenOf(exchange), caller });
+  if (identifying === undefined) check();
+  return identifying?.then(check);
+}
+
+function tokenOf({ request, queryTokens }: Exchange): string | undefined {
+  const inHeader = bearerOf(request.headers.authorization);
+  if (queryTokens.length <= (inHeader === undefined ? 1 : 0)) return inHeader ?? queryTokens[0];
+  throw invalid("Give one token, in Authorization or as access_token.", "access_token");
+}
+
+function checkQueryToken(route: GuardedRoute, { queryTokens, visit, host }: Exchange): void {
+  const { signed, refusal } = visit.pass;
+  if (queryTokens.length === 0 || refusal !== undefined || host.access?.rules.isEnforced !== true)
+    return;
+  const leftMs = (signed?.expiresMs ?? Infinity) - host.clock.wallNow();
+  if (route.readsRecords === true && leftMs <= queryTokenMsMax) return;
+  const detail = "access_token only takes a JWT that expires within an hour, to read records.";
+  throw new ProglogError("unauthenticated", detail);
+}

@@ -1,0 +1,190 @@
+/**
+ * Checks the parsed content of an access file.
+ *
+ * Invariant: errors never quote the file, because a mistyped file may have a token where a name
+ * belongs.
+ */
+import { ProglogError } from "../common/errors.js";
+import { isLogList } from "./log-scope.js";
+import { rights } from "./rights.js";
+import type { Right } from "./rights.js";
+
+/** An entry has exactly one of `token`, `certificate` and `issuer`. */
+export interface Entry {
+  readonly name: string;
+  readonly right: Right;
+  readonly logs: readonly string[] | undefined;
+  readonly token?: string;
+  /** A DNS name of a certificate, or its common name if it has no DNS names. */
+  readonly certificate?: string;
+  /** The name of an issuer. The entry is for those of its tokens that have all `claims`. */
+  readonly issuer?: string;
+  readonly claims?: Fields;
+}
+
+/** Somebody who signs tokens: with a shared secret, or with the keys at an address or in a file. */
+export type IssuerEntry = {
+  readonly name: string;
+  readonly issuer: string;
+  readonly audience: string;
+} & ({ readonly secret: string } | { readonly jwks: string });
+
+export interface Content {
+  readonly enforce: boolean;
+  readonly entries: readonly Entry[];
+  readonly issuers: readonly IssuerEntry[];
+}
+
+export type Fields = Readonly<Record<string, unknown>>;
+
+/**
+ * The characters of a token are those of RFC 6750 §2.1. Tokens under 16 characters could be
+ * guessed.
+ */
+const tokenPattern = /^[A-Za-z0-9._~+/-]{16,512}=*$/;
+const namePattern = /^[A-Za-z0-9][A-Za-z0-9._-]{0,62}$/;
+const certificatePattern = /^[^\0-\x1f\x7f]{1,253}$/;
+const entryCountMax = 1024;
+const issuerCountMax = 32;
+/** RFC 7518 §3.2. */
+const secretBytesMin = 32;
+
+/** @throws ProglogError `invalid-request` */
+export function readContent(content: unknown): Content {
+  if (content === undefined) return { enforce: false, entries: [], issuers: [] };
+  const { tokens, issuers: listed = [], enforce = true, ...others } = fieldsOf(content);
+  if (Object.keys(others).length > 0) {
+    throw invalid("has a key other than tokens, issuers and enforce");
+  }
+  if (!Array.isArray(tokens)) throw invalid("needs tokens, a list");
+  if (typeof enforce !== "boolean") throw invalid("needs true or false for enforce");
+  if (tokens.length > entryCountMax) throw invalid(`has more than ${entryCountMax} tokens`);
+  if (!Array.isArray(listed) || listed.length > issuerCountMax) {
+    throw invalid(`needs a list of at most ${issuerCountMax} items for issuers`);
+  }
+  const issuers = listed.map((issuer, at) => issuerOf(issuer, `issuer ${at + 1}`));
+  const entries = tokens.map((entry, at) => entryOf(entry, `entry ${at + 1}`, issuers));
+  refuseRepeats(issuers, "name", "issuer");
+  for (const field of ["name", "token", "certificate"] as const)
+    refuseRepeats(entries, field, "entry");
+  return { enforce, entries, issuers };
+}
+
+function refuseRepeats<Item>(
+  items: readonly Item[],
+  field: keyof Item & string,
+  kind: string,
+): void {
+  const seen = new Set<unknown>();
+  for (const [at, { [field]: value }] of items.entries()) {
+    if (seen.has(value)) throw invalid(`has the ${field} of ${kind} ${at + 1} twice`);
+    if (value !== undefined) seen.add(value);
+  }
+}
+
+function entryOf(entry: unknown, where: string, issuers: readonly IssuerEntry[]): Entry {
+  const { name, right, token, certificate, issuer, claims, logs, ...others } = fieldsOf(entry);
+  if (Object.keys(others).length > 0) {
+    const known = "name, right, token, certificate, issuer, claims and logs";
+    throw invalid(`has a field other than ${known} in ${where}`);
+  }
+  checkName(name, where);
+  const known = rights.find((one) => one === right);
+  if (known === undefined) throw invalid(`needs a right in ${where}, one of ${rights.join(", ")}`);
+  if (logs !== undefined && !isLogList(logs)) {
+    throw invalid(`needs a list of names for logs in ${where}. A name may end with a star`);
+  }
+  if (logs !== undefined && known === "node") {
+    throw invalid(`can't limit the right node to some logs in ${where}. Nodes need all of them`);
+  }
+  const granted = { name, right: known, logs };
+  if (issuer !== undefined || claims !== undefined) {
+    if (token !== undefined || certificate !== undefined) {
+      throw invalid(`has an issuer or claims beside a token or a certificate in ${where}`);
+    }
+    const signer = issuers.find((one) => one.name === issuer);
+    if (signer === undefined) throw invalid(`needs the name of one of its issuers in ${where}`);
+    if (known === "node") throw invalid(`can't give the right node to an issuer in ${where}`);
+    return { ...granted, issuer: signer.name, claims: claimsOf(claims, where) };
+  }
+  if (certificate !== undefined) {
+    if (token !== undefined) throw invalid(`has both a token and a certificate in ${where}`);
+    if (typeof certificate !== "string" || !certificatePattern.test(certificate)) {
+      throw invalid(`needs the DNS name or common name of a certificate in ${where}`);
+    }
+    if (known !== "node") return { ...granted, certificate };
+    throw invalid(`can't give the right node to the certificate in ${where}. Nodes have their own`);
+  }
+  if (typeof token !== "string" || !tokenPattern.test(token)) {
+    throw invalid(`needs a token in ${where}, of 16 to 512 letters, digits and . _ ~ + / -`);
+  }
+  return { ...granted, token };
+}
+
+function claimsOf(claims: unknown, where: string): Fields {
+  const isPlain = (value: unknown): boolean =>
+    ["string", "number", "boolean"].includes(typeof value);
+  if (isFields(claims) && Object.values(claims).every(isPlain)) return claims;
+  throw invalid(
+    `needs claims in ${where}, each with one text, number or boolean. ` +
+      "With {}, the entry is for all tokens of the issuer",
+  );
+}
+
+function issuerOf(entry: unknown, where: string): IssuerEntry {
+  const { name, issuer, audience, jwks, secret, ...others } = fieldsOf(entry);
+  if (Object.keys(others).length > 0) {
+    throw invalid(`has a field other than name, issuer, audience, jwks and secret in ${where}`);
+  }
+  checkName(name, where);
+  if (!isText(issuer) || !isText(audience)) {
+    throw invalid(`needs issuer and audience in ${where}, which its tokens have as iss and aud`);
+  }
+  if ((jwks === undefined) === (secret === undefined)) {
+    throw invalid(`needs either jwks or secret in ${where}`);
+  }
+  if (jwks === undefined) {
+    const isLong = isText(secret) && Buffer.byteLength(secret) >= secretBytesMin;
+    if (isLong) return { name, issuer, audience, secret };
+    throw invalid(`needs a text of at least ${secretBytesMin} bytes for secret in ${where}`);
+  }
+  if (isText(jwks) && (!isAddress(jwks) || isSafe(jwks))) return { name, issuer, audience, jwks };
+  throw invalid(`needs a path, or an https:// address without a password, for jwks in ${where}`);
+}
+
+/** True if `jwks` is an address, and not a file's path. */
+export function isAddress(jwks: string): boolean {
+  return jwks.includes("://");
+}
+
+/** Whoever can change keys on their way can sign tokens. So only loopback may do without TLS. */
+function isSafe(address: string): boolean {
+  if (!URL.canParse(address)) return false;
+  const { protocol, hostname, username, password } = new URL(address);
+  const isLoopback = /^(?:localhost|127(?:\.\d+){3}|\[::1\])$/.test(hostname);
+  return (
+    username + password === "" && (protocol === "https:" || (protocol === "http:" && isLoopback))
+  );
+}
+
+function checkName(name: unknown, where: string): asserts name is string {
+  if (typeof name === "string" && namePattern.test(name)) return;
+  throw invalid(`needs a name in ${where}, of letters, digits and . _ -`);
+}
+
+export function isText(value: unknown): value is string {
+  return typeof value === "string" && value !== "";
+}
+
+/** True for a plain object. YAML also has sets and dates, which would seem to have no fields. */
+export function isFields(value: unknown): value is Fields {
+  return Object.prototype.toString.call(value) === "[object Object]";
+}
+
+function fieldsOf(value: unknown): Fields {
+  return isFields(value) ? value : {};
+}
+
+export function invalid(what: string): ProglogError {
+  return new ProglogError("invalid-request", `The access file ${what}.`);
+}

@@ -1,0 +1,87 @@
+/**
+ * The audit trail: which calls are in it, and how many refusals.
+ *
+ * It must never contain a token, a value or a key. The subject of an operation may have a key.
+ */
+import { operations, subjectOf } from "../common/api/operations.js";
+import type { In, Name } from "../common/api/operations.js";
+import type { Clock, Timer } from "../common/clock.js";
+
+/** What a call does, and to what. */
+export interface Deed {
+  readonly operation: string;
+  readonly log?: string | undefined;
+  /** The name of a cursor, queue, schedule or group, or the id or address of a member. */
+  readonly name?: string | undefined;
+}
+
+export interface Doer {
+  readonly caller: string | null;
+  readonly address: string;
+  readonly protocol: "http" | "grpc" | "kafka";
+}
+
+interface AuditLogger {
+  info(fields: object, event: string): void;
+}
+
+const refusalsPerSecondMax = 10;
+/** Strangers choose names too. No valid name is longer. */
+const nameLengthMax = 256;
+
+export class Audit {
+  readonly #logger: AuditLogger;
+  readonly #clock: Clock;
+  /** The refusals since `#second` was set. */
+  #refusalCount = 0;
+  #second: Timer | undefined;
+
+  constructor(logger: AuditLogger, clock: Clock) {
+    this.#logger = logger;
+    this.#clock = clock;
+  }
+
+  /** @param result `ok`, `unknown` or an error's code. */
+  note(doer: Doer, deed: Deed, result: string): void {
+    if (isRefusal(result)) {
+      this.#second ??= this.#clock.setTimer(1000, () => this.flush());
+      if (++this.#refusalCount > refusalsPerSecondMax) return;
+    }
+    const [log, name] = [deed.log, deed.name].map((text) => text?.slice(0, nameLengthMax) ?? null);
+    this.#logger.info({ ...doer, operation: deed.operation, log, name, result }, "audit");
+  }
+
+  /** Reports how many refusals were left out. */
+  flush(): void {
+    const count = this.#refusalCount - refusalsPerSecondMax;
+    this.#second?.cancel();
+    [this.#second, this.#refusalCount] = [undefined, 0];
+    if (count > 0) this.#logger.info({ count }, "audit-skipped");
+  }
+}
+
+export function isRefusal(code: string): boolean {
+  return code === "unauthenticated" || code === "permission-denied";
+}
+
+/** True if the call belongs in the trail even if it's allowed. */
+export function isAudited<N extends Name>(name: N, request: In<N>): boolean {
+  const { kind, right } = operations[name];
+  if (kind !== "write" || Reflect.get(request, "dryRun") === true) return false;
+  return right === "admin" || subjectOf(name, request) !== undefined;
+}
+
+export function deedOf(operation: Name, request: object): Deed {
+  const text = (field: string): string | undefined => {
+    const value: unknown = Reflect.get(request, field);
+    return typeof value === "string" ? value : undefined;
+  };
+  // Some operations both change and delete.
+  const action = text("action") ?? text("type");
+  return {
+    operation:
+      action !== undefined && /^[a-z]{1,16}$/.test(action) ? `${operation}.${action}` : operation,
+    log: text("log"),
+    name: text("name") ?? text("id") ?? text("rpcAddr"),
+  };
+}

@@ -1,0 +1,119 @@
+/**
+ * What one caller may do, under the rules of one moment. A pass never changes.
+ */
+import type { Caller } from "../common/caller.js";
+import { ProglogError } from "../common/errors.js";
+import type { Fields } from "./access-content.js";
+import { everyLog, LogScope } from "./log-scope.js";
+import type { LogUser } from "./log-scope.js";
+import { includes, rights } from "./rights.js";
+import type { Right } from "./rights.js";
+
+/** The owner of a token or a certificate, and the owner's right. */
+export interface Holder extends LogUser {
+  /** For the audit trail. */
+  readonly name: string | null;
+  readonly right: Right;
+}
+
+/** The claim `proglog`, with which a token gives up rights. */
+export interface Narrowing {
+  readonly right: Right;
+  readonly logs: readonly string[] | undefined;
+  /** Keys, or prefixes followed by `*`. */
+  readonly keys: readonly string[] | undefined;
+}
+
+/** A JWT whose signature, issuer and audience are right. Its time may be over. */
+export interface SignedToken {
+  /** The issuer's name in the access file. */
+  readonly issuer: string;
+  readonly claims: Fields;
+  readonly subject: string | undefined;
+  /** The same for all tokens of one subject. Without a subject, each token has its own. */
+  readonly owner: string;
+  readonly expiresMs: number;
+  readonly narrowing: Narrowing | undefined;
+  /** False once its issuer is gone or has other keys. */
+  isCurrent(): boolean;
+  /** Why the token isn't valid at this time, if it isn't. */
+  untimely(): ProglogError | undefined;
+}
+
+/** What a caller has shown. */
+export interface Proof {
+  readonly caller: Caller;
+  readonly token: string | undefined;
+  readonly signed?: SignedToken | undefined;
+}
+
+const may: Readonly<Record<Right, string>> = {
+  read: "read",
+  write: "append",
+  admin: "change the cluster",
+  node: "act as a node",
+};
+
+export class Pass {
+  readonly signed: SignedToken | undefined;
+  /** Why the caller has no right at all, if that is so. */
+  readonly refusal: ProglogError | undefined;
+  /** The highest right comes first. */
+  readonly #holders: readonly Holder[];
+
+  constructor(found: readonly Holder[] | ProglogError, signed?: SignedToken) {
+    this.signed = signed;
+    this.refusal = found instanceof ProglogError ? found : undefined;
+    this.#holders =
+      found instanceof ProglogError
+        ? []
+        : [...found].sort((one, other) => rights.indexOf(other.right) - rights.indexOf(one.right));
+  }
+
+  /** The names of the caller's entries, and a JWT's subject. Null if the caller is unknown. */
+  get name(): string | null {
+    const names = new Set(this.#holders.flatMap(({ name }) => name ?? []));
+    const entries = names.size > 0 ? [...names].join(",") : (this.signed?.issuer ?? null);
+    const subject = this.signed?.subject;
+    return entries === null || subject === undefined ? entries : `${entries}:${subject}`;
+  }
+
+  /** The logs for which the caller has this right; undefined if it lacks the right. */
+  find(needed: Right): LogScope | undefined {
+    const fit = this.#holders.filter(({ right }) => includes(right, needed));
+    if (fit.some(({ logs }) => logs === undefined)) return everyLog;
+    return fit.length > 0 ? new LogScope(fit) : undefined;
+  }
+
+  /** The same as `find`. @throws ProglogError if the caller lacks the right. */
+  scopeOf(needed: Right): LogScope {
+    const scope = this.find(needed);
+    if (scope === undefined) throw this.lack(needed);
+    return scope;
+  }
+
+  /** The error for a right that the caller lacks. */
+  lack(needed: Right): ProglogError {
+    const { right = "read" } = this.#holders[0] ?? {};
+    return this.refusal ?? this.#denied(`may ${may[right]}, but not ${may[needed]}`);
+  }
+
+  /** For what shows or touches all logs. @throws ProglogError `permission-denied` */
+  refuseNarrowed(): void {
+    if (this.signed?.narrowing === undefined) return;
+    throw this.#denied("is narrowed by its claim proglog, so it can't be used here");
+  }
+
+  /** For everything but reads by key. @throws ProglogError `permission-denied` */
+  refuseKeyed(): void {
+    if (this.signed?.narrowing?.keys === undefined) return;
+    throw this.#denied("may only read and follow the records of its keys, over HTTP");
+  }
+
+  #denied(what: string): ProglogError {
+    return new LogScope(this.#holders).denied(what);
+  }
+}
+
+/** Every caller, if neither a token nor a certificate is required. */
+export const anyone: Holder = { name: null, shown: "The caller", right: "node" };

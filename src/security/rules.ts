@@ -1,0 +1,171 @@
+/**
+ * The rules of one version of the access file: what each token and certificate may do.
+ *
+ * Invariants: tokens are only kept as hashes, except for the one that nodes send to each other. If
+ * TLS is required, only a caller with a node's certificate can act as a node. A token's own claim
+ * never widens a right.
+ */
+import { hash } from "node:crypto";
+import type { X509Certificate } from "node:crypto";
+
+import { isNodeCertificate } from "../common/caller.js";
+import type { Caller } from "../common/caller.js";
+import { ProglogError } from "../common/errors.js";
+import { invalid, readContent } from "./access-content.js";
+import type { Entry, IssuerEntry } from "./access-content.js";
+import { commonLogs } from "./log-scope.js";
+import { anyone, Pass } from "./pass.js";
+import type { Holder, Proof, SignedToken } from "./pass.js";
+import { includes } from "./rights.js";
+import type { Right } from "./rights.js";
+
+/** What callers must prove. */
+export interface AccessTerms {
+  /**
+   * True: callers must use TLS, and without an access file they need a certificate that the
+   * cluster's authority signed.
+   */
+  readonly requiresTls: boolean;
+}
+
+export class Rules {
+  /** The first token with the right `node`. */
+  readonly nodeToken: string | undefined;
+  readonly issuers: readonly IssuerEntry[];
+  readonly requiresTls: boolean;
+  /** If false, callers have at least the rights that they would have without an access file. */
+  readonly isEnforced: boolean;
+  /** The same for files with the same content, whatever their layout. */
+  readonly digest: string;
+  /**
+   * The owner of each token, by the token's hash. With hashes, the time that a look-up takes
+   * doesn't reveal anything about existing tokens.
+   */
+  readonly #byToken = new Map<string, Holder>();
+  readonly #byCertificate: readonly Entry[];
+  /**
+   * Caches the owner of each certificate that callers have presented, because the search is slow.
+   */
+  readonly #certified = new WeakMap<X509Certificate, Holder | undefined>();
+  readonly #byIssuer: readonly Entry[];
+  /** The same for JWTs. */
+  readonly #claimed = new WeakMap<SignedToken, readonly Holder[]>();
+
+  /**
+   * @param content The parsed access file: `{tokens: [{name, right, token}, …]}`. `undefined`
+   *   without a file.
+   * @throws ProglogError `invalid-request` that says what is wrong, but never quotes a token.
+   */
+  constructor(content: unknown, { requiresTls }: AccessTerms) {
+    const { enforce, entries, issuers } = readContent(content);
+    this.requiresTls = requiresTls;
+    this.isEnforced = enforce;
+    this.issuers = issuers;
+    this.digest = hashOf(JSON.stringify([enforce, entries, issuers]));
+    this.#byIssuer = entries.filter((entry) => entry.issuer !== undefined);
+    this.#byCertificate = entries.filter((entry) => entry.certificate !== undefined);
+    for (const { name, right, token, logs } of entries) {
+      if (token === undefined) continue;
+      this.#byToken.set(hashOf(token), { name, shown: `The token of ${name}`, right, logs });
+      if (right === "node") this.nodeToken ??= token;
+    }
+    if (this.nodeToken === undefined && content !== undefined && !requiresTls) {
+      throw invalid("needs a token with the right node, which the nodes show each other");
+    }
+  }
+
+  passOf({ token, caller, signed }: Proof): Pass {
+    const refusal = this.refusalOf(caller) ?? signed?.untimely();
+    if (refusal !== undefined) return new Pass(refusal, signed);
+    const holders = [
+      ...(signed === undefined ? [this.holderOf(token)] : this.#holdersFor(signed)),
+      // The certificate may be that of a proxy, and must not undo the narrowing.
+      signed?.narrowing === undefined ? this.#certifiedHolder(caller) : undefined,
+      this.isEnforced || this.requiresTls ? undefined : anyone,
+    ].filter((holder) => holder !== undefined);
+    if (holders.length > 0) return new Pass(holders, signed);
+    const detail =
+      signed === undefined
+        ? this.#missing(token, caller)
+        : "No entry of this node's access file matches the token's claims.";
+    return new Pass(new ProglogError("unauthenticated", detail), signed);
+  }
+
+  /** What is wrong with the connection of a caller, whatever it asks for. */
+  refusalOf({ isSecure, fault }: Caller): ProglogError | undefined {
+    if (this.requiresTls && !isSecure) {
+      const how = "Use https://, or give the client the authority of the cluster (tlsCa)";
+      return new ProglogError("unauthenticated", `This port requires TLS. ${how}.`);
+    }
+    if (fault === undefined) return undefined;
+    return new ProglogError("unauthenticated", `The caller's certificate ${fault}.`);
+  }
+
+  /** The owner of a token that stands in the file. */
+  holderOf(token: string | undefined): Holder | undefined {
+    const holder = token === undefined ? undefined : this.#byToken.get(hashOf(token));
+    // With TLS, only a certificate proves that the caller is a node. A stolen token isn't enough.
+    return holder?.right === "node" && this.requiresTls ? { ...holder, right: "admin" } : holder;
+  }
+
+  #holdersFor(signed: SignedToken): readonly Holder[] {
+    const { right: rightMax = "admin", logs: wanted } = signed.narrowing ?? {};
+    const narrowed = ({ name, right, logs }: Entry): Holder => ({
+      name,
+      shown: `The token of ${name}`,
+      right: includes(right, rightMax) ? rightMax : right,
+      logs: commonLogs(logs, wanted),
+    });
+    const holders =
+      this.#claimed.get(signed) ??
+      this.#byIssuer.filter((entry) => matches(entry, signed)).map(narrowed);
+    this.#claimed.set(signed, holders);
+    return holders;
+  }
+
+  #certifiedHolder({ certificate }: Caller): Holder | undefined {
+    if (certificate === undefined) return undefined;
+    if (!this.#certified.has(certificate)) {
+      this.#certified.set(certificate, this.#holderNamedIn(certificate));
+    }
+    return this.#certified.get(certificate);
+  }
+
+  #holderNamedIn(certificate: X509Certificate): Holder | undefined {
+    const certified = (whose: string, right: Right): Holder => {
+      return { name: nameIn(certificate), shown: `The certificate of ${whose}`, right };
+    };
+    if (isNodeCertificate(certificate)) return certified("a node", "node");
+    if (!this.isEnforced) return certified("a client", "admin");
+    const found = this.#byCertificate.find(
+      ({ certificate: name = "" }) =>
+        certificate.checkHost(name, { wildcards: false }) !== undefined,
+    );
+    return found && { ...certified(found.name, found.right), name: found.name, logs: found.logs };
+  }
+
+  #missing(token: string | undefined, { certificate }: Caller): string {
+    if (!this.isEnforced) {
+      const what = "a certificate that the cluster's authority signed";
+      return `This cluster requires ${what} (the options tlsCert and tlsKey).`;
+    }
+    if (token !== undefined) return "The token isn't in this node's access file.";
+    if (certificate !== undefined) return "The certificate isn't in this node's access file.";
+    const how = "Authorization: Bearer <token>, or the option token";
+    return `This cluster requires a token from its access file (${how}).`;
+  }
+}
+
+function matches({ issuer, claims = {} }: Entry, signed: SignedToken): boolean {
+  const has = ([name, wanted]: [string, unknown]): boolean =>
+    [signed.claims[name]].flat().includes(wanted);
+  return issuer === signed.issuer && Object.entries(claims).every(has);
+}
+
+function nameIn({ subject, subjectAltName = "" }: X509Certificate): string | null {
+  return (/(?:^|, )DNS:([^,]+)/.exec(subjectAltName) ?? /^CN=(.+)$/m.exec(subject))?.[1] ?? null;
+}
+
+export function hashOf(token: string): string {
+  return hash("sha256", token, "base64");
+}

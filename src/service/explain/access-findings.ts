@@ -1,0 +1,32 @@
+/** Findings about the access file of a node or a gateway, and about the issuers in it. */
+import type { Finding, NamedMember } from "./types.js";
+
+export interface AccessFacts {
+  /** Why the file that is on the disk now isn't used. */
+  readonly problem: string | undefined;
+  /** The issuers whose keys couldn't be read at the last try. */
+  readonly issuers: readonly {
+    readonly name: string;
+    readonly failure: string;
+    readonly hasKeys: boolean;
+  }[];
+}
+
+export function explainAccess(member: NamedMember, facts: AccessFacts | undefined): Finding[] {
+  const findings = (facts?.issuers ?? []).map(({ name, failure, hasKeys }): Finding => ({
+    code: "issuer-failing",
+    severity: hasKeys ? "warning" : "error",
+    member,
+    detail:
+      `${member.name} can't read the keys of the issuer ${name}: ${failure}. ` +
+      (hasKeys ? "It goes on with the keys that it has." : "It accepts none of its tokens."),
+    action: "Check the provider, and jwks in the access file. The server keeps trying.",
+  }));
+  if (facts?.problem === undefined) return findings;
+  const detail = `${member.name} keeps its former rights for callers. ${facts.problem}`;
+  const action = "Correct the file that --access-file names, before the server's next start.";
+  return [
+    { code: "access-not-replaced", severity: "warning", member, detail, action },
+    ...findings,
+  ];
+}
