@@ -15,6 +15,7 @@ import { nodeOptions } from "./agent/options/options.js";
 import type { RunningNode } from "./agent/running-node.js";
 import { UsageError } from "./common/usage-error.js";
 import { Client } from "./client/client.js";
+import { partsOf } from "./client/core/log-base.js";
 import type { ClusterStatus } from "./client/grpc/cluster-admin.js";
 import type { SecretOptions } from "./client/grpc/secrets.js";
 import { ProglogError, errorTable } from "./common/errors.js";
@@ -181,6 +182,8 @@ class NodeWithClient implements EmbeddedNode {
   get client(): Client {
     if (this.#isClosed) throw new ProglogError("unavailable", "The node is closed.");
     this.#client ??= new Client({ servers: [this.rpcAddr], ...this.#secrets });
+    // Otherwise, the restarted program would wait for its own claims to expire.
+    partsOf(this.#client).calls.releases ??= new Set();
     return this.#client;
   }
 

@@ -243,7 +243,7 @@ async function run(plan: Plan, session: Session, print: Print): Promise<void> {
   if (actions[action].length > 0 && action !== "set") return runOnJobs(plan, queue, session, print);
   const wanted = action === "set" ? settings : { paused: action === "pause" };
   const after = await queue.set(wanted, limits);
-  if (before === undefined) {
+  if (before === undefined || (before.provisional === true && from !== undefined)) {
     const json = JSON.stringify({ ...after, created: true });
     return print(json, [`created ${name}`, ...statusLines(after)]);
   }

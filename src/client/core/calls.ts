@@ -88,8 +88,10 @@ export interface OpenCall {
 export class Calls {
   readonly parts: CallsParts;
   readonly attend: Attend;
-  /** After `close()`: the workers that still give back their jobs. */
+  /** After `close()`: the workers that still give back their jobs, and the releases of claims. */
   readonly leaving: Promise<void>[] = [];
+  /** Only if `close()` should free the claims of loops: their releases, which never reject. */
+  releases: Set<() => Promise<void>> | undefined;
   /**
    * For producers that look up their logs; each waits here at most once. If thousands asked at the
    * same time, all their tries could run out of time, again and again.
@@ -204,5 +206,6 @@ export class Calls {
   close(): void {
     this.#isClosed = true;
     for (const controller of this.#controllers) controller.abort(closedError(null));
+    for (const release of this.releases ?? []) this.leaving.push(release());
   }
 }

@@ -42,7 +42,10 @@ import { RangeEnd } from "./loops/range-end.js";
 import type { Deadline } from "./retries.js";
 import { deleteSchedule, listSchedules, putSchedule, untypedValueOf } from "./schedules.js";
 import type { ScheduleOptions, ScheduleValue } from "./schedules.js";
+import { siftingOf } from "./typed/invalid-values.js";
+import type { InvalidOptions } from "./typed/invalid-values.js";
 import { WaitLimit } from "./wait-limit.js";
+import { warnOfUndefined } from "./options/undefined-options.js";
 
 /** Options of `setCursor`. */
 export interface SetCursorOptions extends CallOptions {
@@ -203,8 +206,16 @@ export class LogBase<
   consume(
     options: ConsumeOptions & { readonly cursor: string },
   ): AsyncGenerator<CursorItem, void, undefined>;
+  // If these were merged with the other two, a union of both clients' logs couldn't be called.
+  /* eslint-disable @typescript-eslint/unified-signatures */
+  consume(
+    options: ConsumeOptions & InvalidOptions<CursorItem> & { readonly cursor: string },
+  ): Loop<CursorItem>;
+  consume(options: ConsumeOptions & InvalidOptions<Item>): Loop<Item>;
   consume(options?: ConsumeOptions): AsyncGenerator<Item, void, undefined>;
+  /* eslint-enable @typescript-eslint/unified-signatures */
   consume(options: ConsumeOptions = {}): Loop<Item> {
+    warnOfUndefined(this.#calls, "loop", options);
     return this.#loop(options);
   }
 
@@ -257,6 +268,11 @@ export class LogBase<
   ): Loop<Item> {
     checkConsume(options);
     const { follow = false, consistency = "linearizable" } = options;
+    const pass = (offset: number): void => {
+      loop?.leaveOut(offset);
+      (onProgress ?? options.onProgress)?.(offset);
+    };
+    const { source, sift } = siftingOf(this.#transport, options, pass);
     const [from, match] = [startOf(options), matchOf(options, last)];
     const { clock, readTimeoutMs } = this.#calls.parts;
     const timeoutMs = follow ? undefined : (options.timeoutMs ?? readTimeoutMs);
@@ -272,14 +288,10 @@ export class LogBase<
         const isKnown = typeof from === "number" && from >= 0;
         end?.pass(isKnown ? from : await this.#transport.offsetOf(from, consistency, range));
       }
-      for await (const items of end?.isReached === true
-        ? []
-        : this.#transport.records(range, loop)) {
-        if (typeof items === "number") {
-          const offset = end?.pass(items) ?? items;
-          loop?.leaveOut(offset);
-          (onProgress ?? options.onProgress)?.(offset);
-        } else yield* (ready.items = end?.cut(items) ?? items);
+      for await (const items of end?.isReached === true ? [] : source.records(range, loop)) {
+        if (typeof items === "number") pass(end?.pass(items) ?? items);
+        else if (sift !== undefined) yield* sift(end?.cut(items) ?? items);
+        else yield* (ready.items = end?.cut(items) ?? items);
         if (end?.isReached === true) return;
         signal.throwIfAborted();
       }
@@ -320,6 +332,7 @@ export class LogBase<
    * @throws the errors of `consume`.
    */
   async table(options: TableOptions = {}): Promise<Table<Item>> {
+    warnOfUndefined(this.#calls, "table", options);
     const transport = this.#transport;
     const untyped = this.#untyped();
     const end = async (...terms: [Consistency, Deadline]): Promise<number> =>

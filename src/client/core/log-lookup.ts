@@ -24,7 +24,7 @@ export type Removals = Pick<LogDescription, "compact" | "purgeCount" | "tombston
 export class LogLookup {
   readonly name: string;
   readonly calls: Calls;
-  /** If defined, the first append or loop creates a missing log with these settings. */
+  /** If defined, the first call creates a missing log with these settings. */
   newSettings: LogSettings | undefined;
   /** True if the program shouldn't be told that the log is only the first partition of a topic. */
   knowsOfPartitions = false;
@@ -101,10 +101,10 @@ export class LogLookup {
   }
 
   /**
-   * Finds the id, unless it is known.
+   * Finds the id, unless it is known. Creates the log if that is allowed.
    *
    * @param consistency With `local`, a node may answer without the leader.
-   * @param use An `append` or a `loop` creates the log if that is allowed.
+   * @param use A `loop` warns if the log is only a part of a topic.
    * @throws ProglogError `unknown-log` if the log doesn't exist; the signal's reason.
    */
   async find(
@@ -124,7 +124,7 @@ export class LogLookup {
           // Another call may have created the log since this one asked.
           if (this.#id !== undefined) return this.#id;
           const { newSettings: settings } = this;
-          if (settings === undefined || use === undefined) throw error;
+          if (settings === undefined) throw error;
           // Somebody else may create the log meanwhile, with other settings.
           const ifNew = Object.keys(settings).length > 0 ? { ifNew: true } : {};
           return (await calls.ask("putLog", { log: name, settings, ...ifNew }, limits)).log.id;

@@ -19,11 +19,12 @@ import { TypedView } from "./typed/typed-log.js";
 import type { Kinds, PlainLog } from "./typed/typed-log.js";
 import { Values } from "./typed/values.js";
 import type { StandardSchema } from "./typed/values.js";
+import { warnOfUndefined } from "./options/undefined-options.js";
 
 /** Options of `client.log()`. */
 export interface LogOptions {
   /**
-   * True, or the settings of a new log: the first append or loop creates the log if it doesn't
+   * True, or the settings of a new log: the first call creates the log if it doesn't
    * exist. The caller then needs the right `admin`. A log that exists keeps its settings.
    */
   readonly create?: boolean | LogSettings | undefined;
@@ -86,6 +87,7 @@ export class Logs<K extends Kinds, Log extends PlainLog<K>> {
     checkName(name);
     const { schema, json = false } = options as OpenOptions & { readonly json?: unknown };
     if (typeof json !== "boolean") throw invalid("Option json must be true or false.");
+    warnOfUndefined(this.#calls, "log", options);
     const settings = newSettingsOf(options.create);
     const values = schema !== undefined || json ? new Values(schema) : undefined;
     let known = this.#open.get(name);
@@ -113,6 +115,7 @@ export class Logs<K extends Kinds, Log extends PlainLog<K>> {
 
   async list(options: ListLogsOptions): Promise<LogDescription[]> {
     return this.#calls.run(options, ["prefix"], async (limits) => {
+      warnOfUndefined(this.#calls, "logs", options);
       const { prefix = "" } = options;
       checkName(prefix);
       const logs: LogDescription[] = [];

@@ -32,6 +32,7 @@ import { HttpCursorRecord, recordOf } from "./record.js";
 import type { HttpConsumedRecord } from "./record.js";
 import { toJson } from "./servers.js";
 import type { FetchTransport } from "./transport.js";
+import { warnOfUndefined } from "../core/options/undefined-options.js";
 
 type StreamTerms = Omit<HttpProduceOptions, "key" | "expectedOffset">;
 type StreamValue = HttpValue | RecordInput;
@@ -168,6 +169,7 @@ export class HttpLog extends LogBase<
     options: HttpBatchOptions,
     taken?: Promise<AfterStep>,
   ): Promise<HttpReceipt> {
+    warnOfUndefined(this.#log.calls, "append", options);
     const { after, ifUnchanged } = Object(options) as HttpBatchOptions;
     const isApart = waitsForCopies(options) || (ifUnchanged ?? heldOf(after)) !== undefined;
     const pool = taken !== undefined ? this.#updates : isApart ? this.#apart : undefined;

@@ -50,7 +50,7 @@ export type StreamValue = RecordValue | RecordInput;
 /** Reads and appends the records of one key. `log.stream(key)` returns one. */
 export type RecordStream = KeyStream<ConsumedRecord, StreamValue, StreamTerms>;
 
-type StreamTerms = Omit<AppendOptions, "expectedOffset" | "sequence">;
+type StreamTerms = Omit<ProduceOptions, "key" | "expectedOffset" | "sequence">;
 
 /** The types of this client's records, options and receipts. */
 export interface ClientKinds {
@@ -281,10 +281,11 @@ export class ClientLog extends LogBase<ConsumedRecord, CursorRecord, StreamValue
   }
 
   async #appendToStream(
-    records: readonly RecordInput[],
-    options: Omit<AppendOptions, "sequence">,
+    given: readonly RecordInput[],
+    { headers, ...options }: StreamTerms,
     move?: Promise<AfterStep>,
   ): Promise<BatchReceipt> {
+    const records = given.map((record) => ({ headers, ...record }));
     if (move === undefined || options.after === undefined) {
       return this.produceBatch(records, options);
     }

@@ -181,6 +181,8 @@ export class Queues {
         return this.#change({ type: "adopt", queue, settings, from: first });
       };
       const hasAdopted = mayAdopt && (await adopt());
+      // A caller with `ifNew` learns from this whether its options count.
+      isNew ||= hasAdopted && !isChange;
       if (isChange && !hasAdopted) await this.#change({ type: "set", queue, settings });
       if (given.paused === true) await dispatcher.whenStarted();
     }

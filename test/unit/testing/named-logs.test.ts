@@ -67,8 +67,8 @@ describe("a log that doesn't exist", () => {
 
   test("is created by the first append if the program says so", async () => {
     const { client } = await start();
+    await expect(client.log("orders").read(0)).rejects.toMatchObject({ code: "unknown-log" });
     const orders = client.log("orders", { create: true });
-    await expect(orders.read(0)).rejects.toMatchObject({ code: "unknown-log" });
     const receipts = await Promise.all(["a", "b"].map(async (text) => orders.produce(text)));
     expect(receipts.map(({ offset }) => offset)).toEqual([0, 1]);
   });

@@ -51,6 +51,8 @@ const renewMsMax = 5000;
 const [lineMs, answerMs] = [30_000, 5000];
 /** How long a change may take that the program hasn't asked for: a release, or a skip. */
 const ownChangeMs = 2000;
+/** How long a closing client waits for a release. */
+const closingMs = 1000;
 /** How often the cursor is moved past records that the filter has left out. */
 const skipMs = 1000;
 
@@ -228,6 +230,7 @@ export class CursorLoop {
     this.#heldUntilMs = clock.now() + this.#leaseMs;
     const claimed = await this.#claim(this.#holder, signal, patienceMs);
     this.#epoch = claimed.epoch;
+    this.#calls.releases?.add(this.#releaseNow);
     this.#renewLater();
     return this.#begin(claimed);
   }
@@ -466,7 +469,18 @@ export class CursorLoop {
         .catch(() => undefined);
     };
     await this.#calls.attend(this.#moves.inTurn(end));
+    this.#calls.releases?.delete(this.#releaseNow);
   }
+
+  /** For a client that closes, and so starts no more calls. If this fails, the claim expires. */
+  readonly #releaseNow = async (): Promise<void> => {
+    const { clock } = this.#calls.parts;
+    const late = new AbortController();
+    const timer = clock.setTimer(closingMs, () => late.abort());
+    const limits = { signal: late.signal, deadlineMs: clock.now() + closingMs };
+    await this.#sendRelease(limits).catch(() => undefined);
+    timer.cancel();
+  };
 
   async #sendRelease(limits: Deadline): Promise<void> {
     const claim = { id: this.#id, epoch: this.#epoch };

@@ -23,6 +23,7 @@ import type { JobRecords } from "../queues/worker.js";
 import type { KeyLock } from "./key-lock.js";
 import { tellsOfErasure } from "./markers.js";
 import type { Markable } from "./markers.js";
+import { warnOfUndefined } from "../options/undefined-options.js";
 
 /** The records of a key, and the offset of the newest one. */
 export interface KeyState<Item> {
@@ -206,6 +207,7 @@ export class KeyStream<Item extends Placed, Value, Terms extends KeyTerms> {
     values: Value | readonly Value[],
     options?: LastOffset & Terms,
   ): Promise<KeyReceipt> {
+    warnOfUndefined(this.#parts.calls, "stream", options);
     return this.#append(values, options);
   }
 
@@ -216,10 +218,9 @@ export class KeyStream<Item extends Placed, Value, Terms extends KeyTerms> {
   ): Promise<KeyReceipt> {
     const { lastOffset, ...rest } = { ...options } as LastOffset & Terms;
     const terms = rest as LastOffset & Terms;
-    const ifUnchanged =
-      lastOffset === undefined
-        ? terms.ifUnchanged
-        : { ...terms.ifUnchanged, [this.key]: lastOffset };
+    const check = lastOffset !== undefined && {
+      ifUnchanged: { ...terms.ifUnchanged, [this.key]: lastOffset },
+    };
     const { transport } = this.#parts;
     let records: RecordInput[];
     try {
@@ -228,11 +229,7 @@ export class KeyStream<Item extends Placed, Value, Terms extends KeyTerms> {
       // An update has already taken its turn in the loop.
       return failAppend(this.#parts, move === undefined ? terms.after : undefined, error);
     }
-    const { offset, timestampMs } = await transport.append(
-      records,
-      { ...terms, ifUnchanged },
-      move,
-    );
+    const { offset, timestampMs } = await transport.append(records, { ...terms, ...check }, move);
     return { offset, lastOffset: offset + records.length - 1, timestampMs };
   }
 

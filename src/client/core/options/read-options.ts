@@ -91,6 +91,7 @@ const consumeNames = [
   "follow",
   "limit",
   "cursor",
+  "onInvalid",
   ...Object.keys(needs),
   ...matchNames,
   ...readNames,
@@ -136,6 +137,8 @@ export function checkConsume(options: object): void {
     throw invalid("Option leaseMs must be an integer from 1000 to 30 000.");
   }
   if (typeof (given["holder"] ?? "") !== "string") throw invalid("Option holder must be a string.");
+  if (!["undefined", "function"].includes(typeof given["onInvalid"]))
+    throw invalid("Option onInvalid must be a function.");
   checkFrom("from", from);
   checkFrom("start", start);
   const { to = 0 } = given;

@@ -4,6 +4,7 @@
  * Callers may have no types, so each record is checked before anything is sent.
  */
 import { shareClass } from "../../../common/shared-class.js";
+import { parseJson } from "../../../common/text/parse-json.js";
 import { invalid } from "../errors.js";
 import { dropReadDelay } from "../queues/delay.js";
 
@@ -18,6 +19,11 @@ export class JsonValue {
 
   constructor(text: string) {
     this.text = text;
+  }
+
+  /** Inside other JSON, such as the value of a typed log, this stands for the value itself. */
+  toJSON?(): unknown {
+    return parseJson(this.text);
   }
 }
 

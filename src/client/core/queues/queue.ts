@@ -29,6 +29,7 @@ import type { Job } from "./job.js";
 import { waitForJob } from "./job-wait.js";
 import { Worker } from "./worker.js";
 import type { JobRecords, QueueWorker, WorkOptions } from "./worker.js";
+import { warnOfUndefined } from "../options/undefined-options.js";
 
 type Settings = PutQueueRequest["settings"];
 
@@ -261,6 +262,7 @@ export class Queue<Item> {
   async *#list(state: State, filter: JobFilter): AsyncGenerator<ParkedJob<Item>, void, undefined> {
     const { calls } = this.#log;
     const selection = { state, ...selectionOf(filter) };
+    warnOfUndefined(calls, "jobs", filter);
     let next = selection.offsets?.length === 0 ? null : 0;
     while (next !== null) {
       const from: number = next;

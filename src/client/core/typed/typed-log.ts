@@ -2,7 +2,7 @@
  * A view of a log whose values have a type. Appends take values and store JSON, and records have
  * `data`. Everything else is the log's own: its producers, its order of appends, and its cursors.
  *
- * Invariant: a loop never passes a record whose value is invalid. It ends there with an error. The
+ * Invariant: without `onInvalid`, a loop ends with an error at a record whose value is invalid. The
  * tombstone of an erasure has no value, so a loop passes over it.
  */
 import { ProglogError } from "../../../common/errors.js";
@@ -16,13 +16,10 @@ import { LogBase, partsOf } from "../log-base.js";
 import type { RecordTransport } from "../log-base.js";
 import { refuseUnknownOptions } from "../options/known-options.js";
 import type { JsonValue, RecordInput } from "../options/record-input.js";
+import type { WithData } from "./invalid-values.js";
 import type { Values } from "./values.js";
 
-/** A record of a typed log. */
-export type WithData<Item, Data> = Item & {
-  /** Its value, parsed and checked. */
-  readonly data: Data;
-};
+export type { WithData };
 
 /** A record to append to a typed log. */
 export interface TypedInput<Data> extends Omit<RecordInput, "value"> {

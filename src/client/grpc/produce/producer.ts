@@ -39,6 +39,7 @@ import { ProduceCall, givenUp } from "./produce-call.js";
 import type { BatchReceipt, EntryTerms } from "./produce-call.js";
 import { ProducerLink } from "./producer-link.js";
 import type { LinkParts } from "./producer-link.js";
+import { warnOfUndefined } from "../../core/options/undefined-options.js";
 
 /** Where a record was appended: its `offset` and `timestampMs`, and whether it is a `duplicate`. */
 export type Receipt = Omit<BatchReceipt, "count">;
@@ -143,6 +144,7 @@ export class Producer implements AsyncDisposable {
   /** @throws ProglogError `invalid-request`. */
   constructor(options: ProducerOptions, limits: ResolvedOptions, parts: ProducerParts) {
     checkProducer(options);
+    warnOfUndefined(parts.log.calls, "producer", options);
     this.id = options.id ?? `~${parts.random.uuid()}`;
     this.#isNamed = options.id !== undefined;
     this.#nextSequence = options.sequence;
@@ -271,6 +273,7 @@ export class Producer implements AsyncDisposable {
     options: AppendOptions,
     toResult: (receipt: BatchReceipt) => Result,
   ): Promise<Result> {
+    warnOfUndefined(this.#calls, "append", options);
     const { after } = Object(options) as AppendOptions;
     if (after === undefined) return this.#send(contents(), options, toResult);
     const send = async (move: Promise<AfterStep>): Promise<BatchReceipt> =>

@@ -1,0 +1,56 @@
+/**
+ * Warns of an option that is given as `undefined`, if that turns off a check or a filter. It's
+ * usually a slip, as in `{ key: user.id }` without an id. But programs may mean it, so the call goes
+ * on, and a client warns only once of each option.
+ */
+import { callSafely, printError, printWarning } from "../../../common/callbacks.js";
+import type { Calls } from "../calls.js";
+import { noOptions } from "./known-options.js";
+
+const allKeys = "the records of all keys are read";
+
+/** For each kind of call: its options, and what happens without them. */
+const effects = {
+  append: {
+    expectedOffset: "the append doesn't check the end of the log",
+    ifUnchanged: "the append doesn't check any key",
+    idempotencyKey: "a repeated call appends again",
+    after: "the append doesn't move a cursor or finish a job",
+  },
+  stream: { lastOffset: "the append doesn't check its key (for a key without records, pass null)" },
+  producer: { id: "the appends of a restarted program aren't recognized as repeats" },
+  loop: {
+    key: allKeys,
+    keyPrefix: allKeys,
+    contains: "records with any value are read",
+    to: "the loop doesn't end at an offset or a time",
+    limit: "the loop reads any number of records",
+    cursor: "the loop doesn't continue where it has stopped",
+    exclusive: "other readers can use the cursor at the same time",
+  },
+  table: { keyPrefix: allKeys },
+  jobs: { key: "the jobs of all keys are listed", offsets: "the jobs at all offsets are listed" },
+  log: { schema: "values aren't checked" },
+  logs: { prefix: "all logs are listed" },
+  damage: { dryRun: "the records are really given up" },
+};
+
+/** The warnings that each client has given. */
+const warned = new WeakMap<Calls, Set<string>>();
+
+export function warnOfUndefined(calls: Calls, kind: keyof typeof effects, options: unknown): void {
+  if (options === noOptions || typeof options !== "object" || options === null) return;
+  const ofKind: Readonly<Record<string, string>> = effects[kind];
+  for (const name in options) {
+    if (Reflect.get(options, name) !== undefined || !Object.hasOwn(ofKind, name)) continue;
+    const message = `Option ${name} is undefined, so ${ofKind[name]}. If you mean that, leave it out.`;
+    const known = warned.get(calls) ?? new Set();
+    if (known.has(message)) continue;
+    warned.set(calls, known.add(message));
+    const { onWarning = printWarning } = calls.parts;
+    callSafely(
+      () => onWarning(message),
+      (error) => printError("onWarning", error),
+    );
+  }
+}

@@ -1,0 +1,144 @@
+/** What ordinary programs get wrong or expect, for both clients, on a real node. */
+import { mkdtemp, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
+import { z } from "zod";
+
+import { HttpClient } from "../../../../src/client/http.js";
+import { Client, json, startNode } from "../../../../src/index.js";
+import type { EmbeddedNode } from "../../../../src/index.js";
+import { all, fail } from "../queues/cluster.js";
+import { clientKinds } from "./cursor-world.js";
+
+let dataDir: string;
+let node: EmbeddedNode;
+
+beforeAll(async () => {
+  dataDir = await mkdtemp(join(tmpdir(), "proglog-slips-"));
+  node = await startNode({ dataDir, httpAddr: "127.0.0.1:0", rpcAddr: "127.0.0.1:0" });
+});
+
+afterAll(async () => {
+  await node.close();
+  await rm(dataDir, { recursive: true, force: true });
+});
+
+describe.each(clientKinds)("a client (%s)", (kind) => {
+  function open(topic: string) {
+    /** The options that warnings have named. */
+    const warned: unknown[] = [];
+    const onWarning = (message: string): void => void warned.push(message.split(" ")[1]);
+    const client =
+      kind === "gRPC"
+        ? new Client({ servers: [node.rpcAddr], onWarning })
+        : (new HttpClient({ servers: [`http://${node.httpAddr}`], onWarning }) as never as Client);
+    onTestFinished(async () => client.close());
+    const name = `${topic}-${kind}`;
+    const log = client.log(name, { create: { keys: true } });
+    return { client, name, log, warned, numbers: client.log(name, { schema: z.number() }) };
+  }
+
+  test("stores the value of json() in a typed log, and inside other JSON", async () => {
+    const { log, numbers } = open("twice");
+    await numbers.produce(json(7) as never);
+    await log.produce(json({ inner: json([8]) }));
+    await expect(numbers.produce(json("x") as never)).rejects.toThrow("doesn't fit");
+    expect((await all(log.consume())).map((one) => one.text())).toEqual(["7", '{"inner":[8]}']);
+  });
+
+  test("warns once of each undefined that turns off a check or a filter", async () => {
+    const { client, name, log, warned } = open("undefined");
+    const stream = log.stream("k");
+    await stream.append("a");
+    await stream.update(() => "b");
+    await log.produce("c", { key: undefined, timeoutMs: undefined });
+    await all(log.consume({ cursor: "c" }));
+    await (await log.table()).close();
+    expect(warned).toEqual([]);
+    const terms = ["expectedOffset", "ifUnchanged", "idempotencyKey", "after"];
+    const filters = ["key", "contains", "to", "limit", "cursor", "exclusive"];
+    for (const value of ["first", "again"]) {
+      await stream.append(value, { lastOffset: undefined });
+      for (const option of terms) await log.produce(value, { [option]: undefined });
+      for (const option of filters) await all(log.consume({ [option]: undefined }));
+      await (await log.table({ keyPrefix: undefined })).close();
+      await all(log.queue("q").dead({ offsets: undefined }));
+      await client.logs({ prefix: undefined });
+      client.log(name, { schema: undefined as never });
+    }
+    const others = ["keyPrefix", "offsets", "prefix", "schema"];
+    expect(warned).toEqual(["lastOffset", ...terms, ...filters, ...others]);
+    expect(await log.endOffset()).toBe(13);
+  });
+
+  test("goes on after an invalid value with onInvalid, within the loop's range", async () => {
+    const { log, numbers } = open("invalid");
+    await log.produceBatch(["no JSON", json(1), json("text"), json(2), json(null)]);
+    const trace = async (range: object): Promise<string> => {
+      const seen: unknown[] = [];
+      const loop = numbers.consume({
+        ...range,
+        onInvalid: (_, { offset }) => seen.push(`@${offset}`),
+      });
+      for await (const { data } of loop) seen.push(data);
+      return seen.join();
+    };
+    expect(await trace({})).toBe("@0,1,@2,2,@4");
+    expect(await trace({ to: 2 })).toBe("@0,1");
+    expect(await trace({ limit: 2 })).toBe("@0,1,@2,2");
+    await expect(all(log.consume({ onInvalid: () => 0 }))).rejects.toThrow("schema or json");
+    await expect(all(numbers.consume({ onInvalid: 1 as never }))).rejects.toThrow("a function");
+  });
+
+  test("moves a cursor past an invalid value only if onInvalid has succeeded", async () => {
+    const { client, name, log, numbers } = open("rejects");
+    await log.produceBatch(["a", json(1), "b", "c"]);
+    const failing = numbers.consume({
+      cursor: "c",
+      onInvalid: async () => Promise.resolve("no").then(fail),
+    });
+    await expect(all(failing)).rejects.toThrow("no");
+    expect(await log.cursor("c")).toMatchObject({ offset: 0 });
+    const out = client.log(`${name}-out`, { create: true });
+    const loop = numbers.consume({
+      cursor: "c",
+      onInvalid: async ({ code }, after) => after.text() !== "c" && out.produce(code, { after }),
+    });
+    for await (const after of loop) await out.produce("fits", { after });
+    const texts = (await all(out.consume())).map((one) => one.text());
+    expect(texts).toEqual(["invalid-value", "fits", "invalid-value"]);
+    expect(await log.cursor("c")).toMatchObject({ offset: 4 });
+  });
+
+  test("creates a log with any first call", async () => {
+    expect(await open("end").log.endOffset()).toBe(0);
+    for (const list of ["cursors", "queues", "schedules", "erasures"] as const)
+      expect(await open(list).log[list]()).toEqual([]);
+    expect(await open("set").log.setCursor("c", 0)).toMatchObject({ offset: 0 });
+    expect(await open("unschedule").log.unschedule("s")).toBe(false);
+    await expect(open("read").log.read(0)).rejects.toMatchObject({ code: "offset-out-of-range" });
+  });
+
+  test("takes headers in a typed stream", async () => {
+    const stream = open("headers").numbers.stream("k");
+    await stream.append([1, 2], { headers: { by: "ann" } });
+    await stream.update(() => 3, { headers: { by: "bob" } });
+    const { records } = await stream.read();
+    expect(records.map(({ headers }) => headers["by"])).toEqual(["ann", "ann", "bob"]);
+  });
+});
+
+test("a node that closes frees the claims of its client", async () => {
+  await node.client.produce("a");
+  const claim = { exclusive: true, follow: true };
+  await node.client.consume({ ...claim, cursor: "busy" }).next();
+  const idle = node.client.consume({ ...claim, cursor: "idle" });
+  await idle.next();
+  const ending = expect(idle.next()).rejects.toThrow("closed");
+  await node.close();
+  await ending;
+  node = await startNode({ dataDir, httpAddr: node.httpAddr, rpcAddr: node.rpcAddr });
+  expect(await node.client.cursors()).toMatchObject([{ holder: null }, { holder: null }]);
+});
