@@ -295,7 +295,9 @@ export class GatewayMembers {
 
   async #question(address: string): Promise<ClusterStatus> {
     try {
-      const limits = { timeoutMs: statusMsMax };
+      // On a thin link, the answer may wait behind records.
+      const deadlineMs = this.#parts.clock.now() + 10 * statusMsMax;
+      const limits = { timeoutMs: statusMsMax, deadlineMs };
       const status = await this.#parts.channels
         .to(address)
         .call("status", { isLocal: true }, limits);

@@ -32,6 +32,8 @@ const resetting: ReadonlySet<number> = new Set([
 const refusedCode: number = status.UNAUTHENTICATED;
 
 export interface Connection {
+  /** A limit of its own for the calls under way. */
+  readonly capacity?: () => number;
   /** Ends all calls and destroys the connection. Resolves when its sockets are closed. */
   drop(): Promise<void>;
 }
@@ -91,7 +93,8 @@ export class ConnectionPool<Held extends Connection> {
     return [...this.#uses].some((other) => other !== use && this.#hasRoom(other));
   }
 
-  #hasRoom({ callsInFlight, resets, isRefused, sinceMs }: Use<Held>): boolean {
+  #hasRoom({ connection, callsInFlight, resets, isRefused, sinceMs }: Use<Held>): boolean {
+    if (callsInFlight >= (connection.capacity?.() ?? Infinity)) return false;
     if (isRefused && this.#clock.now() - sinceMs >= refusedMsMax) return false;
     return callsInFlight + resets < resetsMax;
   }

@@ -155,6 +155,8 @@ export class HeldCredentials extends WrappedCredentials {
   readonly #sockets = new Set<Socket>();
   readonly #beforeDial: ((held: HeldCredentials) => Promise<void>) | undefined;
   #isReleased = false;
+  /** Called for each socket that grpc-js has connected. */
+  onConnect: (() => void) | undefined;
 
   /** @param beforeDial Awaited before each connection. If it rejects, no connection is made. */
   constructor(inner: ChannelCredentials, beforeDial?: (held: HeldCredentials) => Promise<void>) {
@@ -171,6 +173,7 @@ export class HeldCredentials extends WrappedCredentials {
     return {
       connect: async (socket) => {
         this.hold(socket);
+        this.onConnect?.();
         const connection = await inner.connect(socket);
         this.hold(connection.socket);
         return connection;

@@ -19,9 +19,18 @@ import type { Clock } from "../common/clock.js";
 import { dialTarget } from "./addresses.js";
 import type { Address } from "./addresses.js";
 import { HeldCredentials } from "./credentials.js";
+import { onTransport } from "./link/client-internals.js";
+import type { Transport } from "./link/client-internals.js";
+import type { LinkWatch } from "./link/link-watch.js";
+import { watchSession } from "./link/session-link.js";
 
-/** The flow-control window of a session and of each stream in it, in both directions. */
+/** The first flow-control window of a session and of each stream in it, in both directions. */
 export const windowBytes = 1024 * 1024;
+/** What the window for records, snapshots and backups grows to on a long, fast link. */
+export const wideWindowBytes = 8 * windowBytes;
+/** Each stream may buffer a whole window, so only this many share a connection with a wide one. */
+const wideCallsMax = 8;
+const checkMsMax = 250;
 /** The default for the largest message. */
 export const messageBytesMaxDefault = 8 * 1024 * 1024;
 /** How long an address may take to accept a connection. */
@@ -32,15 +41,23 @@ export interface ChannelLimits {
   readonly messageBytesMax?: number | undefined;
   /**
    * Interval of keepalive pings on a connection with calls under way. The default is 5 s. The node
-   * must answer a ping within this interval or within 2 s, whichever is longer.
+   * must then show life within this interval or within 2 s, whichever is longer.
    */
   readonly keepAliveMs?: number | undefined;
   /** The flow-control window: how many unread bytes a node may send. The default is 1 MiB. */
   readonly windowBytes?: number | undefined;
+  /** What the window may grow to. By default, it doesn't grow. */
+  readonly windowBytesMax?: number | undefined;
 }
 
 export interface HeldChannel {
   readonly client: Client;
+  /** How many calls the connection should have at most. */
+  readonly capacity: () => number;
+  /** True if the node has shown life within the last second. */
+  readonly isMoving: () => boolean;
+  /** Counts the bytes that the current connection has received. */
+  readonly receivedBytes: () => number;
   /** Ends all calls and destroys the connection. Resolves when the sockets are closed. */
   drop(): Promise<void>;
 }
@@ -63,7 +80,6 @@ export function messageLimits({ messageBytesMax }: ChannelLimits): ChannelOption
  * small messages.
  */
 export function channelOptions(limits: ChannelLimits = {}): ChannelOptions {
-  const { keepAliveMs = 5000 } = limits;
   return {
     ...messageLimits(limits),
     "grpc.initial_reconnect_backoff_ms": 50,
@@ -78,9 +94,6 @@ export function channelOptions(limits: ChannelLimits = {}): ChannelOptions {
     // The callers do their own retries, and repeat only calls that are safe to send again. Also,
     // grpc-js buffers every request if its own retries are enabled.
     "grpc.enable_retries": 0,
-    "grpc.keepalive_time_ms": keepAliveMs,
-    "grpc.keepalive_timeout_ms": Math.max(2000, keepAliveMs),
-    "grpc.keepalive_permit_without_calls": 0,
   };
 }
 
@@ -89,26 +102,49 @@ export function holdChannel(
   address: Address,
   credentials: ChannelCredentials,
   limits: ChannelLimits & {
+    readonly clock: Clock;
     /**
      * The clock that times a trial connection to the address. Without this clock, grpc-js connects
      * at once.
      */
     readonly dialClock?: Clock | undefined;
-  } = {},
+  },
 ): HeldChannel {
-  const { dialClock } = limits;
+  const { clock, dialClock } = limits;
   const held = new HeldCredentials(
     credentials,
     dialClock === undefined ? undefined : async (opening) => tryDial(address, dialClock, opening),
   );
   const client = new Client(dialTarget(address), held, channelOptions(limits));
+  let watch: LinkWatch | undefined;
+  const findTransport = onTransport(
+    (transport) => (watch = watchTransport(transport, clock, limits)),
+  );
+  held.onConnect = () => findTransport(client);
   return {
     client,
+    capacity: () => (watch?.hasGrown === true ? wideCallsMax : Infinity),
+    isMoving: () => watch?.isMoving ?? false,
+    receivedBytes: () => watch?.receivedBytes ?? 0,
     drop: async () => {
       client.close();
       await held.release();
     },
   };
+}
+
+function watchTransport(transport: Transport, clock: Clock, limits: ChannelLimits): LinkWatch {
+  const { keepAliveMs = 5000, windowBytesMax = 0 } = limits;
+  const { session, activeCalls } = transport;
+  return watchSession(session, clock, {
+    checkMs: Math.min(keepAliveMs, checkMsMax),
+    pingMs: keepAliveMs,
+    timeoutMs: Math.max(2000, keepAliveMs),
+    windowBytes: limits.windowBytes ?? windowBytes,
+    windowBytesMax: () => (activeCalls.size <= wideCallsMax ? windowBytesMax : 0),
+    isInUse: () => activeCalls.size > 0,
+    onDead: () => transport.handleDisconnect(),
+  });
 }
 
 /** Connects to the address and disconnects again. Rejects if that fails or takes too long. */

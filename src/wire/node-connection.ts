@@ -11,7 +11,7 @@ import type { ChannelCredentials, Client, ServiceError } from "@grpc/grpc-js";
 
 import { isLocal, operations } from "../common/api/operations.js";
 import type { In, Limits, Name, Out } from "../common/api/operations.js";
-import type { Clock } from "../common/clock.js";
+import type { Clock, Timer } from "../common/clock.js";
 import { ProglogError } from "../common/errors.js";
 import { traceHeaders } from "../common/traceparent.js";
 import { requireAddress } from "./addresses.js";
@@ -21,6 +21,10 @@ import { ConnectionPool } from "./connection-pool.js";
 import type { PooledCall } from "./connection-pool.js";
 import { holdChannel } from "./held-channel.js";
 import type { ChannelLimits, HeldChannel } from "./held-channel.js";
+import { onDeadline } from "./link/client-internals.js";
+
+/** How often a call that is past its `timeoutMs` checks that its connection still moves. */
+const overtimeCheckMs = 100;
 
 /** Metadata that names the caller's cluster. A node of another cluster refuses the call. */
 export const clusterIdKey = "proglog-cluster-id";
@@ -66,6 +70,11 @@ export interface CallMarks {
 export interface CallTerms extends CallMarks, Limits {
   /** A write may have been applied even if there is no answer. */
   readonly kind: "read" | "write";
+  /**
+   * Until this time of the monotonic clock, the call outlasts `timeoutMs` while its connection
+   * moves. The node keeps to `timeoutMs` itself, so its answer is then on the way.
+   */
+  readonly deadlineMs?: number | undefined;
 }
 
 export interface UnaryMethod<Request, Response> {
@@ -84,7 +93,8 @@ export class NodeConnection {
     this.address = address;
     this.#parts = parts;
     const target = requireAddress(address, "rpcAddr");
-    const connect = (): HeldChannel => holdChannel(target, parts.credentials(), parts.limits);
+    const limits = { ...parts.limits, clock: parts.clock };
+    const connect = (): HeldChannel => holdChannel(target, parts.credentials(), limits);
     this.#calls = new ConnectionPool(connect, parts.clock);
   }
 
@@ -121,30 +131,42 @@ export class NodeConnection {
     request: Request,
     terms: CallTerms,
   ): Promise<Response> {
-    const { timeoutMs, signal } = terms;
+    const { timeoutMs, signal, deadlineMs = -Infinity } = terms;
+    const { clock } = this.#parts;
     signal?.throwIfAborted();
     const metadata = this.#metadata(terms);
     setTrace(metadata, terms.traceparent ?? this.#parts.traceparent?.());
     let abort = (): void => undefined;
+    let overtime: Timer | undefined;
     const answer = new Promise<Response>((resolve, reject) => {
-      const deadline = this.#parts.clock.wallNow() + timeoutMs;
-      const call = this.#calls.start(({ client }) =>
-        client.makeUnaryRequest(
+      const deadline = clock.wallNow() + timeoutMs;
+      const call = this.#calls.start(({ client, isMoving }) => {
+        const started = client.makeUnaryRequest(
           ...([path, requestSerialize, responseDeserialize, request] as const),
           ...([metadata, { deadline }] as const),
           (error: ServiceError | null, response?: Response) => {
             if (error === null && response !== undefined) resolve(response);
             else reject(this.#failure(error, terms));
           },
-        ),
-      );
+        );
+        const decide = (expire: () => void): void => {
+          const waitMs = Math.min(overtimeCheckMs, deadlineMs - clock.now());
+          if (waitMs > 0 && isMoving()) overtime = clock.setTimer(waitMs, () => decide(expire));
+          else expire();
+        };
+        onDeadline(started, decide);
+        return started;
+      });
       abort = () => {
         reject(signal?.reason as Error);
         call.cancel();
       };
       signal?.addEventListener("abort", abort, { once: true });
     });
-    return answer.finally(() => signal?.removeEventListener("abort", abort));
+    return answer.finally(() => {
+      overtime?.cancel();
+      signal?.removeEventListener("abort", abort);
+    });
   }
 
   #failure(thrown: ServiceError | null, { kind, timeoutMs, isForwarded }: CallTerms): ProglogError {

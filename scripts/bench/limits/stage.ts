@@ -200,7 +200,7 @@ export class Stage {
 
   /** A new gRPC connection to the leader. It's closed at the end of the step. */
   connect(): LogClient {
-    const options = channelOptions({ messageBytesMax: 32 * mebibyte, keepAliveMs: patienceMs });
+    const options = channelOptions({ messageBytesMax: 32 * mebibyte });
     const client = new LogClient(this.leader.rpcAddr, credentials.createInsecure(), options);
     this.#clients.push(client);
     return client;

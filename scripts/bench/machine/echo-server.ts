@@ -6,6 +6,7 @@
 import { Server, ServerCredentials } from "@grpc/grpc-js";
 import type { ServerDuplexStream } from "@grpc/grpc-js";
 
+import { systemClock } from "../../../src/common/system.js";
 import { enlargeServerWindow, serverChannelOptions } from "../../../src/rpc/server/http2-window.js";
 
 export const echoPath = "/bench.Echo/Echo";
@@ -37,7 +38,7 @@ function serve(): void {
   );
   server.bindAsync("127.0.0.1:0", ServerCredentials.createInsecure(), (error, port) => {
     if (error !== null) throw error;
-    enlargeServerWindow(server, (reason) => {
+    enlargeServerWindow(server, systemClock, (reason) => {
       process.stderr.write(`${reason}\n`);
     });
     process.send?.(port);

@@ -32,7 +32,11 @@ export function gatewayOptions({ values }: ResolvedOptions): GatewayOptions {
 
 /** The options of the HTTP server, which a node has too. */
 export function httpOptions(options: GatewayOptions): GivenHttpOptions {
+  // A larger record gets more time, so that it needs no faster link.
+  const transferMs = 30_000 * Math.ceil(options.maxRecordBytes / (4 * mebibyte));
   return {
+    requestTimeoutMs: transferMs,
+    stallTimeoutMs: 2 * transferMs,
     recordBytesMax: options.maxRecordBytes,
     bodyBytesMax: Math.max(4 * mebibyte, options.maxRecordBytes) + 64 * kibibyte,
     connectionsMax: options.httpConnectionsMax,

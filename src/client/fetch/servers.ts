@@ -7,9 +7,11 @@
 import { linkedAbort } from "../../common/abort.js";
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
+import { setSilenceTimer } from "../../common/silence.js";
 import { parseJson } from "../../common/text/parse-json.js";
 import { traceHeaders } from "../../common/traceparent.js";
 import type { TraceSource } from "../core/active-trace.js";
+import { withCountedBody } from "./counted-body.js";
 import { silent } from "./errors.js";
 import { Lookout } from "./lookout.js";
 import { OneCluster } from "./one-cluster.js";
@@ -149,7 +151,7 @@ export class HttpServers {
   /**
    * Sends a request to one server, once.
    *
-   * @param take Reads the answer, within the same timeout.
+   * @param take Reads the answer. While its bytes arrive, only the deadline ends the request.
    * @throws ProglogError that the node returned, or `unavailable` if there is no answer in time;
    *   what `fetch` throws.
    */
@@ -158,12 +160,12 @@ export class HttpServers {
     const { deadlineMs = Infinity } = asked;
     if (!this.cluster.maySend(server))
       await this.cluster.choice.confirm({ signal, deadlineMs }, server);
-    const leftMs = deadlineMs - this.#clock.now();
-    const timeoutMs = Math.max(1, Math.min(asked.timeoutMs, leftMs));
+    let bytes = 0;
+    const limit = { timeoutMs: asked.timeoutMs, deadlineMs, receivedBytes: () => bytes };
     const late = new AbortController();
     const call = linkedAbort(signal, late.signal);
     const giveUp = (): void => late.abort(silent(server));
-    const timer = this.#clock.setTimer(timeoutMs, giveUp);
+    const timer = setSilenceTimer(this.#clock, limit, giveUp);
     const { patienceMs } = asked;
     const unwatch =
       patienceMs === undefined ? undefined : this.#lookout.watch(server, patienceMs, giveUp);
@@ -174,7 +176,7 @@ export class HttpServers {
         unwatch?.();
         this.#lookout.hear(answer);
       });
-      return await take(response);
+      return await take(withCountedBody(response, (more) => (bytes += more)));
     } finally {
       unwatch?.();
       timer.cancel();

@@ -11,6 +11,8 @@ import { formatFor } from "../../common/formats.js";
 import type { LogRecord } from "../../common/record.js";
 import { LogService as logMethods } from "../../gen/log/v1/log.js";
 import { formatAddress, requireAddress } from "../../wire/addresses.js";
+import { wideWindowBytes } from "../../wire/held-channel.js";
+import { missingBytesOf } from "../../wire/link/client-internals.js";
 import { decodeConsumedBatch, produceBatchMethod } from "../../wire/log-codec.js";
 import { NodeConnection, setTrace } from "../../wire/node-connection.js";
 import type { CallMarks, ConnectionParts } from "../../wire/node-connection.js";
@@ -59,7 +61,12 @@ class NodeChannel implements NodeCalls {
   constructor(address: string, parts: ConnectionParts) {
     this.address = address;
     this.#connection = new NodeConnection(address, parts);
-    this.#readers = new NodeConnection(address, parts);
+    // A window that the caller has chosen doesn't grow.
+    const limits = {
+      ...parts.limits,
+      windowBytesMax: parts.limits?.windowBytes ?? wideWindowBytes,
+    };
+    this.#readers = new NodeConnection(address, { ...parts, limits });
     this.#traceparent = parts.traceparent;
   }
 
@@ -87,7 +94,7 @@ class NodeChannel implements NodeCalls {
         ...([path, requestSerialize, decodeConsumedBatch, request, metadata] as const),
       );
     });
-    return holdOneMessage(call);
+    return Object.assign(holdOneMessage(call), { missingBytes: () => missingBytesOf(call) });
   }
 
   async read(asked: ReadRequest, limits: CallLimits): Promise<LogRecord> {

@@ -14,6 +14,8 @@ import type { Consistency } from "../core/options/read-options.js";
 /** How long a call may take, and a signal that ends it earlier. */
 export interface CallLimits {
   readonly timeoutMs: number;
+  /** Until this time, the call outlasts `timeoutMs` if its answer is on the way. */
+  readonly deadlineMs?: number | undefined;
   readonly signal?: AbortSignal | undefined;
   /** The trace that the call belongs to, if it isn't that of the calling code. */
   readonly traceparent?: string | undefined;
@@ -45,6 +47,8 @@ export interface ProduceBatchCall extends StreamCall<BatchResponse | Together<Ba
 
 /** A stream of batches from the log. The node sends them only as fast as they are read. */
 export interface ConsumeBatchesCall extends StreamCall<RecordBatch> {
+  /** How many bytes are missing of the batch that is arriving; 0 between two batches. */
+  missingBytes?(): number;
   pause(): unknown;
   resume(): unknown;
   removeAllListeners(event: "data"): unknown;

@@ -68,6 +68,8 @@ export interface PeerCallOptions extends RelayLimits {
 
 /** How long a former leader may take to show that it is alive. */
 const silenceMs = 1000;
+/** How long an answer may be on its way over a thin link. */
+const answerMsMax = 30_000;
 
 const peerCallDefaults: PeerCallOptions = Object.freeze({
   callMsMax: 2000,
@@ -185,10 +187,9 @@ export class GrpcPeerCalls implements PeerCalls {
     const timeoutMs = (mayCommit ? entriesMs : callMsMax) + waitMsOf(name, request);
     if (ticketOf(request) !== undefined) await this.#requireTickets(rpcAddr, terms);
     else if (subjectOf(name, request) !== undefined) await this.#requireCaller(rpcAddr, terms);
+    const limits = { ...terms, timeoutMs, deadlineMs: this.#clock.now() + timeoutMs + answerMsMax };
     try {
-      return await this.#use(rpcAddr, async (node) =>
-        node.call(name, request, { ...terms, timeoutMs }),
-      );
+      return await this.#use(rpcAddr, async (node) => node.call(name, request, limits));
     } catch (cause) {
       if (at !== "leader" || ProglogError.from(cause).code !== "not-found") throw cause;
       const detail =

@@ -36,7 +36,7 @@ import type { Member, Message, NodeId } from "../../raft/message.js";
 import { isBulk } from "../../replica/transport.js";
 import type { Introduction, Peer, Transport } from "../../replica/transport.js";
 import type { Address } from "../../wire/addresses.js";
-import { holdChannel } from "../../wire/held-channel.js";
+import { holdChannel, wideWindowBytes } from "../../wire/held-channel.js";
 import { NameLookups } from "./name-lookups.js";
 import { handshakeMetadata, isRefusal, lanes, readHandshake } from "./peer-handshake.js";
 import type { Handshake, Lane, Refusal } from "./peer-handshake.js";
@@ -56,14 +56,14 @@ export type GreetedCall = InboundStream | ServerUnaryCall<ReadSegmentRequest, Re
 export interface PeerTransportOptions extends LaneLimits {
   /** Maximum number of open streams from peers. Further ones are refused. */
   readonly inboundCountMax: number;
-  /** The longest wait for the next part of a snapshot. */
+  /** The longest wait for the next bytes of a snapshot. */
   readonly snapshotIdleMsMax: number;
-  /** The longest wait for a piece of a segment. */
+  /** The longest wait for the next bytes of a segment. */
   readonly segmentMsMax: number;
 }
 
 const peerTransportDefaults: PeerTransportOptions = Object.freeze({
-  queueBytesMax: 16 * 1024 * 1024,
+  queueBytesMax: 32 * 1024 * 1024,
   messageBytesMax: 8 * 1024 * 1024,
   backoffMsMin: 50,
   backoffMsMax: 500,
@@ -247,11 +247,7 @@ export class PeerTransport implements Transport {
     request: FetchSnapshotRequest,
     signal: AbortSignal,
   ): AsyncGenerator<FetchSnapshotResponse, void, undefined> {
-    yield* readSnapshot(request, {
-      ...this.#asking(peer, signal),
-      clock: this.#parts.clock,
-      idleMsMax: this.#options.snapshotIdleMsMax,
-    });
+    yield* readSnapshot(request, this.#asking(peer, signal, this.#options.snapshotIdleMsMax));
   }
 
   /**
@@ -265,12 +261,13 @@ export class PeerTransport implements Transport {
     request: ReadSegmentRequest,
     signal: AbortSignal,
   ): Promise<ReadSegmentResponse> {
-    const deadlineMs = this.#parts.clock.wallNow() + this.#options.segmentMsMax;
-    return readSegment(request, { ...this.#asking(peer, signal), deadlineMs });
+    return readSegment(request, this.#asking(peer, signal, this.#options.segmentMsMax));
   }
 
-  #asking(peer: Peer, signal: AbortSignal): PeerAsking {
+  #asking(peer: Peer, signal: AbortSignal, idleMsMax: number): PeerAsking {
     return {
+      clock: this.#parts.clock,
+      idleMsMax,
       peer,
       metadata: this.#greeting(peer, undefined),
       openChannel: (address) => this.#openChannel(address),
@@ -331,7 +328,8 @@ export class PeerTransport implements Transport {
     const { messageBytesMax } = this.#options;
     // Raft messages go over these streams, so this node must notice within seconds that a peer is
     // cut off.
-    return holdChannel(address, credentials, { messageBytesMax, keepAliveMs: 1000 });
+    const limits = { messageBytesMax, keepAliveMs: 1000, windowBytesMax: wideWindowBytes };
+    return holdChannel(address, credentials, { ...limits, clock: this.#parts.clock });
   }
 }
 

@@ -6,7 +6,9 @@
 import { status } from "@grpc/grpc-js";
 import type { Metadata, ServiceError } from "@grpc/grpc-js";
 
+import type { Clock, Timer } from "../../common/clock.js";
 import { isErrorCode, ProglogError } from "../../common/errors.js";
+import { setSilenceTimer } from "../../common/silence.js";
 import { RaftService } from "../../gen/raft/v1/raft.js";
 import type { ReadSegmentRequest, ReadSegmentResponse } from "../../gen/raft/v1/raft.js";
 import type { Peer } from "../../replica/transport.js";
@@ -24,6 +26,9 @@ export interface PeerAsking {
   readonly metadata: Metadata | undefined;
   readonly openChannel: (address: Address) => HeldChannel;
   readonly signal: AbortSignal;
+  readonly clock: Clock;
+  /** How long the peer may send no data. */
+  readonly idleMsMax: number;
 }
 
 /** Opens a connection to a peer. The caller must close it. @throws ProglogError */
@@ -57,22 +62,27 @@ function cameToNothing(): ProglogError {
 /** Reads a piece of a segment from a peer. See PeerTransport.readSegment. */
 export async function readSegment(
   request: ReadSegmentRequest,
-  asking: PeerAsking & { readonly deadlineMs: number },
+  asking: PeerAsking,
 ): Promise<ReadSegmentResponse> {
-  const { signal, deadlineMs } = asking;
+  const { signal, clock, idleMsMax } = asking;
   const { channel, metadata } = dial(asking);
   const { path, requestSerialize, responseDeserialize } = RaftService.readSegment;
   let cancel = (): void => undefined;
+  let timer: Timer | undefined;
   try {
     return await new Promise<ReadSegmentResponse>((resolve, reject) => {
       const call = channel.client.makeUnaryRequest(
         ...([path, requestSerialize, responseDeserialize, request, metadata] as const),
-        { deadline: deadlineMs },
         (error: ServiceError | null, response?: ReadSegmentResponse) => {
           if (error === null && response !== undefined) resolve(response);
           else reject(error === null ? cameToNothing() : peerError(error));
         },
       );
+      const limit = { timeoutMs: idleMsMax, receivedBytes: channel.receivedBytes };
+      timer = setSilenceTimer(clock, limit, () => {
+        reject(cameToNothing());
+        call.cancel();
+      });
       cancel = () => {
         call.cancel();
       };
@@ -82,6 +92,7 @@ export async function readSegment(
     signal.throwIfAborted();
     throw error;
   } finally {
+    timer?.cancel();
     signal.removeEventListener("abort", cancel);
     await channel.drop();
   }

@@ -7,8 +7,8 @@
  */
 import type { ClientReadableStream, ServerWritableStream, ServiceError } from "@grpc/grpc-js";
 
-import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
+import { setSilenceTimer } from "../../common/silence.js";
 import { RaftService } from "../../gen/raft/v1/raft.js";
 import type { FetchSnapshotRequest, FetchSnapshotResponse } from "../../gen/raft/v1/raft.js";
 import { dial, peerError } from "./segment-call.js";
@@ -24,15 +24,10 @@ export type SnapshotHandler = (
   signal: AbortSignal,
 ) => Promise<void>;
 
-export interface SnapshotReading extends PeerAsking {
-  readonly clock: Clock;
-  readonly idleMsMax: number;
-}
-
 /** Reads the parts of a snapshot from a peer. See PeerTransport.fetchSnapshot. */
 export async function* readSnapshot(
   request: FetchSnapshotRequest,
-  reading: SnapshotReading,
+  reading: PeerAsking,
 ): AsyncGenerator<FetchSnapshotResponse, void, undefined> {
   const { peer, clock, idleMsMax, signal } = reading;
   const { channel, metadata } = dial(reading);
@@ -47,6 +42,7 @@ export async function* readSnapshot(
   // If the loop ends early, the call is cancelled, and grpc-js emits an error. Without a listener,
   // that error would be thrown.
   call.on("error", () => undefined);
+  const limit = { timeoutMs: idleMsMax, receivedBytes: channel.receivedBytes };
   let isIdle = false;
   const cancel = (): void => {
     call.cancel();
@@ -55,7 +51,7 @@ export async function* readSnapshot(
   try {
     const parts = call[Symbol.asyncIterator]() as AsyncIterator<FetchSnapshotResponse>;
     for (;;) {
-      const timer = clock.setTimer(idleMsMax, () => {
+      const timer = setSilenceTimer(clock, limit, () => {
         isIdle = true;
         cancel();
       });

@@ -29,6 +29,20 @@ export function boundMessages(call: Call, bytesMax: number): void {
   Reflect.set(call, "maxReceiveMessageSize", bytesMax);
 }
 
+/**
+ * Lifts the deadline of a unary call when its answer is ready. A large answer on a thin link would
+ * otherwise arrive whole, followed by an error. A caller that has lost interest cancels the call.
+ */
+export function liftDeadlineAtAnswer(call: Call): void {
+  const timer = Reflect.get(call, "deadlineTimer") as NodeJS.Timeout | null | undefined;
+  if (timer == null) return;
+  const send = call.sendMessage.bind(call);
+  call.sendMessage = (message, callback) => {
+    clearTimeout(timer);
+    send(message, callback);
+  };
+}
+
 /** Several messages, each with gRPC's 5-byte prefix. */
 export class Framed {
   readonly bytes: Buffer;

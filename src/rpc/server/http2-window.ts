@@ -5,22 +5,24 @@
  * stream. There is no option to change this. With a round trip of 1 ms, such a window limits a
  * peer's stream to 65 MB/s. On loopback, a window of 1 MiB gave 3.8 times the throughput with a
  * third of the CPU. So `enlargeServerWindow` uses a private field of grpc-js. If a later version
- * doesn't have this field, the windows stay small, and the reason is reported once.
+ * doesn't have this field, the windows stay small, clients get no pings, and the reason is reported
+ * once.
  */
-import type { ServerHttp2Session } from "node:http2";
+import type { ServerHttp2Session, ServerHttp2Stream } from "node:http2";
 
 import type { ChannelOptions, Server } from "@grpc/grpc-js";
 
+import type { Clock } from "../../common/clock.js";
+import { RaftService } from "../../gen/raft/v1/raft.js";
 import { messageLimits, windowBytes } from "../../wire/held-channel.js";
 import type { ChannelLimits } from "../../wire/held-channel.js";
+import { watchSession } from "../../wire/link/session-link.js";
 import { addHttp2Options, listenersOf } from "./grpc-internals.js";
 
 /** Options for a node's gRPC server. */
 export function serverChannelOptions(limits: ChannelLimits = {}): ChannelOptions {
   return {
     ...messageLimits(limits),
-    "grpc.keepalive_time_ms": 10_000,
-    "grpc.keepalive_timeout_ms": 5000,
     // Nothing reads these statistics, and they cost time for each call and message.
     "grpc.enable_channelz": 0,
   };
@@ -45,28 +47,49 @@ export function allowResets(server: Server): void {
   addHttp2Options(server, resetsMax);
 }
 
-function enlargeSession(session: ServerHttp2Session): void {
+/** What the window for a leader's entries grows to: twice what Raft keeps in flight. */
+const entriesWindowBytes = 32 * windowBytes;
+
+function enlargeSession(session: ServerHttp2Session, clock: Clock): void {
   if (session.destroyed || session.closed) return;
   session.setLocalWindowSize(windowBytes);
   session.settings({ initialWindowSize: windowBytes });
+  // A lane of Raft has its connection to itself. A stranger's stream is closed at once.
+  let lane: ServerHttp2Stream | undefined;
+  session.once("stream", (stream, headers) => {
+    if (headers[":path"] === RaftService.exchange.path) lane = stream;
+  });
+  watchSession(session, clock, {
+    checkMs: 500,
+    pingMs: 10_000,
+    timeoutMs: 5000,
+    windowBytes,
+    windowBytesMax: () => (lane?.writable === true ? entriesWindowBytes : 0),
+    isInUse: () => true,
+    onDead: () => session.destroy(),
+  });
 }
 
 /**
- * Gives each new session of the server, and its streams, a window of 1 MiB. Call it after
- * `bindAsync` has called back, because the server has no listeners until then.
+ * Gives each new session of the server, and its streams, a window of 1 MiB, and watches it. Call
+ * this after `bindAsync` has called back, because the server has no listeners until then.
  *
  * @param report Called once with a reason if this version of grpc-js lacks the private field. The
  *   server then works with small windows.
  * @returns True if the windows will be large.
  */
-export function enlargeServerWindow(server: Server, report: (reason: string) => void): boolean {
+export function enlargeServerWindow(
+  server: Server,
+  clock: Clock,
+  report: (reason: string) => void,
+): boolean {
   const listeners = listenersOf(server);
   if (listeners.length === 0) {
     report("this grpc-js doesn't expose its HTTP/2 servers; flow-control windows stay at 64 KiB");
     return false;
   }
   for (const listener of listeners) {
-    listener.on("session", enlargeSession);
+    listener.on("session", (session: ServerHttp2Session) => enlargeSession(session, clock));
   }
   return true;
 }

@@ -14,7 +14,7 @@ import type { ServerHttp2Stream } from "node:http2";
 
 import type { ServerInterceptingCall, ServerInterceptor } from "@grpc/grpc-js";
 
-import { partsOf } from "./grpc-internals.js";
+import { liftDeadlineAtAnswer, partsOf } from "./grpc-internals.js";
 
 /** The memory that a part uses in addition to its bytes. A client may send single bytes. */
 const partOverheadBytes = 256;
@@ -48,7 +48,8 @@ class PartialMessages {
 /** Must be the first interceptor, because only that one gets the original call of grpc-js. */
 export function partialMessageInterceptor(bytesMax: number): ServerInterceptor {
   const partials = new PartialMessages(bytesMax);
-  return (_, call) => {
+  return (method, call) => {
+    if (!method.responseStream) liftDeadlineAtAnswer(call);
     const { stream, decoder } = partsOf(call);
     if (stream !== undefined && decoder !== undefined) {
       const write = decoder.write.bind(decoder);

@@ -125,7 +125,7 @@ export class RpcServer {
       const message = error instanceof Error ? error.message : String(error);
       throw new ProglogError("unavailable", bindFailure(message, address), { cause: error });
     });
-    enlargeServerWindow(this.#server, (reason) =>
+    enlargeServerWindow(this.#server, this.#clock, (reason) =>
       this.#logger.warn({ reason }, "rpc-small-window"),
     );
     const { connectionsMax } = this.#options;

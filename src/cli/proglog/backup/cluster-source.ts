@@ -14,6 +14,7 @@ import type { BackupSink, BackupSummary } from "../../../storage/backup-file.js"
 import { allSegments, formatVersionMax } from "../../../storage/checkpoint/checkpoint.js";
 import { DamageError } from "../../../storage/damage.js";
 import { fromServiceError } from "../../../wire/call-errors.js";
+import { wideWindowBytes } from "../../../wire/held-channel.js";
 import { NodeConnection } from "../../../wire/node-connection.js";
 import type { ConnectionParts } from "../../../wire/node-connection.js";
 
@@ -34,7 +35,8 @@ export async function copyCluster(
   parts: ClusterSourceParts,
   sink: BackupSink,
 ): Promise<BackupSummary & ClusterCounts> {
-  const connection = new NodeConnection(parts.address, parts);
+  const limits = { windowBytesMax: wideWindowBytes, ...parts.limits };
+  const connection = new NodeConnection(parts.address, { ...parts, limits });
   try {
     const name = `The backup from ${parts.address}`;
     const reader = await BackupReader.open(name, passedOn(connection, parts, sink));

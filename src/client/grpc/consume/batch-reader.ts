@@ -24,6 +24,7 @@ export class BatchReader {
   readonly #call: ConsumeBatchesCall;
   readonly #events: Event[] = [];
   #wake: (() => void) | undefined;
+  #missingBytes = 0;
 
   constructor(channel: RecordCalls, request: BatchesRequest) {
     const call = channel.consumeBatches(request);
@@ -48,6 +49,7 @@ export class BatchReader {
   }
 
   #add(event: Event): void {
+    this.#missingBytes = 0;
     this.#events.push(event);
     this.#wake?.();
   }
@@ -64,6 +66,13 @@ export class BatchReader {
       this.#wake = undefined;
       this.#call.pause();
     };
+  }
+
+  /** True if a part of the next batch has arrived since the last call. */
+  hasAdvanced(): boolean {
+    const before = this.#missingBytes;
+    this.#missingBytes = this.#call.missingBytes?.() ?? 0;
+    return this.#missingBytes !== before;
   }
 
   get hasNext(): boolean {

@@ -220,6 +220,10 @@ export class RangeReader {
       this.#request.limit.start(this.#next);
       const isQuiet = await this.#wait(reader);
       if (!isQuiet || reader.hasNext) continue;
+      if (reader.hasAdvanced()) {
+        this.#request.limit.stop();
+        continue;
+      }
       await this.#ask(reader, address);
       if (this.#better === undefined || reader.hasNext) continue;
       this.#left += 1;

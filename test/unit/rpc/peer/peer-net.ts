@@ -110,7 +110,7 @@ class LoopbackNode implements PeerNode {
         else reject(error);
       });
     });
-    enlargeServerWindow(server, (reason) => {
+    enlargeServerWindow(server, systemClock, (reason) => {
       throw new Error(reason);
     });
     this.#server = server;

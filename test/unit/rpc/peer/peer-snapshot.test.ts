@@ -141,7 +141,13 @@ describe("fetching a snapshot", () => {
     const reading = {
       peer: { id: "b", name: "b", rpcAddr: "10.0.0.1:8400", httpAddr: "" },
       ...{ metadata: new Metadata(), signal: never, clock, idleMsMax: 1000 },
-      openChannel: () => ({ client: client as never, drop: async () => Promise.resolve() }),
+      openChannel: () => ({
+        client: client as never,
+        capacity: () => 1,
+        isMoving: () => false,
+        receivedBytes: () => 0,
+        drop: async () => Promise.resolve(),
+      }),
     };
     const parts = readSnapshot(request, reading);
     for (let position = 0; position < 5; position++) {

@@ -5,6 +5,7 @@ import { connect } from "node:http2";
 import { Server, ServerCredentials } from "@grpc/grpc-js";
 import { expect, test } from "vitest";
 
+import { systemClock } from "../../../../src/common/system.js";
 import { RaftService } from "../../../../src/gen/raft/v1/raft.js";
 import {
   allowResets,
@@ -33,7 +34,7 @@ async function acceptedBytes(isEnlarged: boolean): Promise<number> {
   const port = await bind(server);
   const reasons: string[] = [];
   if (isEnlarged) {
-    expect(enlargeServerWindow(server, (reason) => reasons.push(reason))).toBe(true);
+    expect(enlargeServerWindow(server, systemClock, (reason) => reasons.push(reason))).toBe(true);
   }
   expect(reasons).toEqual([]);
   const session = connect(`http://127.0.0.1:${String(port)}`);
@@ -97,7 +98,7 @@ test("a grpc-js version without the private field http2Servers is reported once"
   for (const hidden of [{}, { http2Servers: new Map() }, { http2Servers: [1] }]) {
     const reasons: string[] = [];
     const server = hidden as unknown as Server;
-    expect(enlargeServerWindow(server, (reason) => reasons.push(reason))).toBe(false);
+    expect(enlargeServerWindow(server, systemClock, (reason) => reasons.push(reason))).toBe(false);
     expect(reasons).toHaveLength(1);
   }
 });

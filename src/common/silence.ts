@@ -1,0 +1,27 @@
+/** A time limit for a large message, which doesn't end it while its bytes are arriving. */
+import type { Clock, Timer } from "./clock.js";
+
+/** Fewer bytes than this may be only pings and headers. */
+export const dataBytesMin = 1024;
+
+export interface SilenceLimit {
+  readonly timeoutMs: number;
+  /** Counts the bytes that have arrived so far. */
+  readonly receivedBytes: () => number;
+  /** The timer fires at this time of the monotonic clock, even if data still arrives. */
+  readonly deadlineMs?: number;
+}
+
+/** Fires after the first period of `timeoutMs` in which no data has arrived. */
+export function setSilenceTimer(clock: Clock, limit: SilenceLimit, fire: () => void): Timer {
+  const { timeoutMs, receivedBytes, deadlineMs = Infinity } = limit;
+  const wait = (): Timer => {
+    const before = receivedBytes();
+    return clock.setTimer(Math.max(1, Math.min(timeoutMs, deadlineMs - clock.now())), () => {
+      if (receivedBytes() - before >= dataBytesMin && clock.now() < deadlineMs) timer = wait();
+      else fire();
+    });
+  };
+  let timer = wait();
+  return { cancel: () => timer.cancel() };
+}

@@ -1,0 +1,86 @@
+/**
+ * Every use of a private field of grpc-js's client. Check this file when you upgrade grpc-js. The
+ * tests of slow and dead links fail if a field is gone.
+ */
+import type { Http2Session } from "node:http2";
+
+import { status } from "@grpc/grpc-js";
+import type { Client } from "@grpc/grpc-js";
+
+/** One connection of a channel. */
+export interface Transport {
+  readonly session: Http2Session;
+  readonly activeCalls: ReadonlySet<unknown>;
+  /** Fails the calls as `UNAVAILABLE`, and ends the session. */
+  handleDisconnect(): void;
+}
+
+interface Subchannel {
+  readonly transport: Transport | null;
+  addConnectivityStateListener(listener: (subchannel: Subchannel) => void): void;
+}
+
+interface Channel {
+  readonly internalChannel: {
+    readonly subchannelPool: {
+      readonly pool: Readonly<Record<string, readonly { readonly subchannel: Subchannel }[]>>;
+    };
+  };
+}
+
+/**
+ * Reports each connection of a client once, when it's ready.
+ *
+ * @returns A function to call whenever the client has opened a socket.
+ */
+export function onTransport(report: (transport: Transport) => void): (client: Client) => void {
+  const reported = new WeakSet<Transport>();
+  const check = ({ transport }: Subchannel): void => {
+    if (transport === null || reported.has(transport)) return;
+    reported.add(transport);
+    report(transport);
+  };
+  // A subchannel gets its transport only after it has told its listeners that it is ready.
+  const listener = (subchannel: Subchannel): void => queueMicrotask(() => check(subchannel));
+  return (client) => {
+    const { pool } = (client.getChannel() as unknown as Channel).internalChannel.subchannelPool;
+    for (const { subchannel } of Object.values(pool).flat()) {
+      subchannel.addConnectivityStateListener(listener);
+    }
+  };
+}
+
+/** A call consists of layers, each of which has some of these fields. */
+interface Layer {
+  readonly call?: Layer;
+  readonly nextCall?: Layer;
+  readonly child?: Layer | null;
+  readonly underlyingCalls?: readonly Layer[];
+  readonly deadlineTimer?: unknown;
+  readonly decoder?: { readonly readMessageRemaining: number };
+  cancelWithStatus?: (code: status, details: string) => void;
+}
+
+function layerWith(field: keyof Layer, layer: Layer | undefined): Layer | undefined {
+  if (layer === undefined || field in layer) return layer;
+  const { call, nextCall, child, underlyingCalls } = layer;
+  return layerWith(field, call ?? nextCall ?? child ?? underlyingCalls?.at(-1));
+}
+
+/** How many bytes are missing of the message that is arriving; 0 between two messages. */
+export function missingBytesOf(call: object): number {
+  return layerWith("decoder", call)?.decoder?.readMessageRemaining ?? 0;
+}
+
+/** Lets `decide` choose when a call that has reached its deadline ends on this side. */
+export function onDeadline(call: object, decide: (expire: () => void) => void): void {
+  const layer = layerWith("deadlineTimer", call);
+  const cancel = layer?.cancelWithStatus;
+  if (layer === undefined || cancel === undefined) return;
+  layer.cancelWithStatus = (code, details) => {
+    const end = (): void => cancel.call(layer, code, details);
+    // The text says whether the request was sent. If it wasn't, that must stay true.
+    if (code === status.DEADLINE_EXCEEDED && details.includes("remote_addr=")) decide(end);
+    else end();
+  };
+}

@@ -1,0 +1,58 @@
+/**
+ * Puts a `LinkWatch` on an HTTP/2 session of Node.js.
+ *
+ * The counters come from a private field of the socket. Without it, only answers to pings count as
+ * life, and windows don't grow.
+ */
+import type { Http2Session } from "node:http2";
+
+import type { Clock } from "../../common/clock.js";
+import { LinkWatch } from "./link-watch.js";
+import type { Link, LinkRules, Traffic } from "./link-watch.js";
+
+interface Handle {
+  /** With TLS: the handle of the TCP socket. */
+  readonly _parent?: Handle;
+  readonly bytesRead?: number;
+  readonly bytesWritten?: number;
+  readonly writeQueueSize?: number;
+}
+
+function trafficOf(session: Http2Session): Traffic {
+  const socket = (session.destroyed ? {} : session.socket) as { readonly _handle?: Handle | null };
+  const handle = socket._handle?._parent ?? socket._handle ?? {};
+  const { bytesRead = 0, bytesWritten = 0, writeQueueSize = 0 } = handle;
+  const sentBytes = bytesWritten - writeQueueSize;
+  return { receivedBytes: bytesRead, sentBytes, isBlocked: writeQueueSize > 0 };
+}
+
+/** Watches a session until it closes. */
+export function watchSession(session: Http2Session, clock: Clock, rules: LinkRules): LinkWatch {
+  let streamWindowBytes = rules.windowBytes;
+  /** Sends one change at a time, because Node.js ends a session with ten unanswered ones. */
+  const announce = (): void => {
+    if (session.destroyed || session.pendingSettingsAck) return;
+    if (session.localSettings.initialWindowSize === streamWindowBytes) return;
+    session.settings({ initialWindowSize: streamWindowBytes });
+  };
+  const link: Link = {
+    traffic: () => trafficOf(session),
+    ping: (onAnswer) => {
+      if (session.destroyed) return;
+      session.ping((error) => {
+        if (error === null) onAnswer();
+      });
+    },
+    setConnectionWindow: (bytes) => {
+      if (!session.destroyed) session.setLocalWindowSize(bytes);
+    },
+    setStreamWindow: (bytes) => {
+      streamWindowBytes = bytes;
+      announce();
+    },
+  };
+  const watch = new LinkWatch(link, clock, rules);
+  session.on("localSettings", announce);
+  session.once("close", () => watch.stop());
+  return watch;
+}
