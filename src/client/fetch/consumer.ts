@@ -104,6 +104,8 @@ export class HttpConsumer {
   #gaps = 0;
   /** How many silent streams the reader has abandoned since the last record. */
   #left = 0;
+  /** The longest that the reader has waited for the current stream. */
+  #longestWaitMs = 0;
   #hasHoles = false;
   /** True if the next stream goes to a server of an older release, which refuses `purgeCount`. */
   #isOlder = false;
@@ -162,9 +164,10 @@ export class HttpConsumer {
       limit.start(this.#next);
       const isConfirmed = this.#failures === 0 || this.#range.follow || purgeCount !== undefined;
       const consistency = isConfirmed ? this.#range.consistency : "local";
-      const stream = this.#open(better ?? servers.untried(failed), consistency);
+      const stream = this.#open(better ?? servers.readTarget(failed), consistency);
       better = undefined;
       this.#isOlder = false;
+      this.#longestWaitMs = 0;
       try {
         better = yield* this.#from(stream, loop);
         if (better === undefined && !this.#range.follow) {
@@ -185,6 +188,7 @@ export class HttpConsumer {
         limit.failed(error);
       } finally {
         stream.cancel();
+        if (!this.#range.follow) servers.readTimes.note(stream.server, this.#longestWaitMs);
       }
       if (better !== undefined) {
         this.#left += 1;
@@ -289,7 +293,9 @@ export class HttpConsumer {
     const { limit } = this.#range;
     while (!stream.hasNext) {
       limit.start(this.#next);
+      const askedMs = this.#parts.clock.now();
       const better = await this.#wait(stream);
+      this.#longestWaitMs = Math.max(this.#longestWaitMs, this.#parts.clock.now() - askedMs);
       if (stream.hasNext) break;
       if (better !== undefined) return { kind: "behind", better };
       // Part of a record has arrived, so the server isn't silent.

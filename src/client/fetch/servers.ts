@@ -1,8 +1,9 @@
 /**
  * Chooses the server of an HTTP client, and sends requests.
  *
- * All calls of a client use the same current server. A call that fails must report which server it
- * used. So if two calls fail at the same server, the client moves on by one server, not by two.
+ * All calls of a client use the same current server, except that reads avoid a slow one. A call that
+ * fails must report which server it used. So if two calls fail at the same server, the client moves
+ * on by one server, not by two.
  */
 import { linkedAbort } from "../../common/abort.js";
 import type { Clock } from "../../common/clock.js";
@@ -12,6 +13,7 @@ import { parseJson } from "../../common/text/parse-json.js";
 import { traceHeaders } from "../../common/traceparent.js";
 import type { TraceSource } from "../core/active-trace.js";
 import { withCountedBody } from "./counted-body.js";
+import { ReadTimes } from "../core/read-times.js";
 import { silent } from "./errors.js";
 import { Lookout } from "./lookout.js";
 import { OneCluster } from "./one-cluster.js";
@@ -51,6 +53,7 @@ const avoidMs = 5000;
 export class HttpServers {
   readonly cluster: OneCluster;
   readonly traceparent: TraceSource;
+  readonly readTimes: ReadTimes;
   readonly #urls: readonly string[];
   readonly #clock: Clock;
   /** By server: until when it gets only the fields and parameters that release 0.2.0 knows. */
@@ -65,6 +68,7 @@ export class HttpServers {
     this.cluster = new OneCluster(this.#urls, fetch, clock);
     this.traceparent = traceparent;
     this.#clock = clock;
+    this.readTimes = new ReadTimes(clock);
     this.#lookout = new Lookout({
       clock,
       fetch,
@@ -87,6 +91,15 @@ export class HttpServers {
    * @param failed Where the call has failed. It's emptied once it has all servers.
    */
   untried(failed: Set<string>): string {
+    return this.#allUntried(failed)[0] ?? this.current;
+  }
+
+  /** Like `untried`, for a read of records. */
+  readTarget(failed: Set<string>): string {
+    return this.readTimes.firstUnlessSlow(this.#allUntried(failed)) ?? this.current;
+  }
+
+  #allUntried(failed: Set<string>): readonly string[] {
     const { current } = this;
     const nowMs = this.#clock.now();
     const all = [current, ...this.othersThan(current)];
@@ -97,7 +110,7 @@ export class HttpServers {
     );
     const choices = fit.length > 0 ? fit : all;
     if (choices.every((server) => failed.has(server))) failed.clear();
-    return choices.find((server) => !failed.has(server)) ?? current;
+    return choices.filter((server) => !failed.has(server));
   }
 
   #ours(servers: readonly string[]): readonly string[] {
@@ -117,6 +130,7 @@ export class HttpServers {
    */
   failed(server: string, failed?: Set<string>): void {
     failed?.add(server);
+    this.readTimes.failed(server);
     const [next] = this.othersThan(server);
     if (next !== undefined) this.leave(server, next);
   }

@@ -36,9 +36,8 @@ export class FetchTransport implements Transport {
     this.#parts = parts;
   }
 
-  route(): Route {
+  route(failed = new Set<string>()): Route {
     const { servers, random } = this.#parts;
-    const failed = new Set<string>();
     return {
       isPatient: true,
       next: () => servers.untried(failed),
@@ -47,6 +46,24 @@ export class FetchTransport implements Transport {
         servers.failed(server, failed);
       },
       pauseMs: (attempt) => backoffMs(random, attempt, backoff),
+    };
+  }
+
+  #readRoute(): Route {
+    const { servers, clock } = this.#parts;
+    const failed = new Set<string>();
+    const route = this.route(failed);
+    let askedMs = 0;
+    return {
+      ...route,
+      next: () => {
+        askedMs = clock.now();
+        return servers.readTarget(failed);
+      },
+      note: (server, error) => {
+        servers.readTimes.note(server, clock.now() - askedMs);
+        route.note(server, error);
+      },
     };
   }
 
@@ -105,10 +122,13 @@ export class FetchTransport implements Transport {
   /** Reads a path, with retries. @param take If it throws, another server is asked. */
   async get<T>(path: string, limits: Deadline, take: (from: Response) => Promise<T>): Promise<T> {
     const { servers, clock } = this.#parts;
-    return withRetries({ clock, route: this.route(), rules: readRules }, limits, async (to, one) =>
-      servers.ask(to, { path, ...one, patienceMs: overdueMs }, take).catch((thrown: unknown) => {
-        throw asError(thrown, null);
-      }),
+    return withRetries(
+      { clock, route: this.#readRoute(), rules: readRules },
+      limits,
+      async (to, one) =>
+        servers.ask(to, { path, ...one, patienceMs: overdueMs }, take).catch((thrown: unknown) => {
+          throw asError(thrown, null);
+        }),
     );
   }
 }

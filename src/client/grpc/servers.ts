@@ -22,6 +22,7 @@ import { isRefusal, strangerIn } from "../../wire/call-errors.js";
 import type { ServerInfo } from "../core/cluster-admin.js";
 import { ClusterChoice } from "../core/cluster-choice.js";
 import type { Ballot } from "../core/cluster-choice.js";
+import { ReadTimes } from "../core/read-times.js";
 import type { Deadline } from "../core/retries.js";
 import type { ClientChannels } from "./node-calls.js";
 
@@ -88,6 +89,7 @@ export class Servers {
    */
   position = 0;
   readonly choice: ClusterChoice<ListBallot>;
+  readonly readTimes: ReadTimes;
   readonly #parts: ServersParts;
   #members: readonly ServerInfo[] = [];
   /** The newest list, from which `#members` come. */
@@ -107,6 +109,7 @@ export class Servers {
 
   constructor(parts: ServersParts) {
     this.#parts = parts;
+    this.readTimes = new ReadTimes(parts.clock);
     // Starts at a random node, so that programs that start together don't all read from the same
     // one.
     this.#turn = randomInteger(parts.random, askedMax);
@@ -192,6 +195,7 @@ export class Servers {
     const stranger = strangerIn(error);
     if (stranger !== undefined) this.choice.hear(address, stranger);
     this.choice.noteFailure();
+    this.readTimes.failed(address);
     const { clock, random } = this.#parts;
     const count = (this.#failing.get(address)?.count ?? 0) + 1;
     const delayMs = coolDown.baseMs / 2 + backoffMs(random, count - 1, coolDown);
@@ -227,18 +231,20 @@ export class Servers {
     return this.#oneOf(this.addresses());
   }
 
-  /** Returns the node to read from: if possible not the leader, and none of `except`. */
+  /** Returns the node to read from: if possible a quick one, not the leader, and none of `except`. */
   readTarget(except: readonly string[] = []): string {
     const { readsFromMembers = false } = this.#parts;
     const others = this.addresses().filter(
       (address) => !except.includes(address) && (!readsFromMembers || this.#isMember(address)),
     );
     const avoided = readsFromMembers ? undefined : this.#leader;
-    const fit = others.filter(
-      (address) => address !== avoided && this.#isMember(address) && !this.#isCooling(address),
-    );
+    const ready = others.filter((address) => this.#isMember(address) && !this.#isCooling(address));
+    const quick = this.readTimes.withoutSlow(ready);
+    const fit = quick.filter((address) => address !== avoided);
     this.#turn += 1;
     const next = fit[this.#turn % Math.max(1, fit.length)];
+    // If the only other members are slow, the leader is better.
+    if (next === undefined && quick.length < ready.length) return this.#oneOf(quick);
     return next ?? this.#oneOf(others.length > 0 ? others : this.addresses());
   }
 
@@ -427,6 +433,7 @@ export class Servers {
       for (const address of this.#failing.keys()) {
         if (!addresses.has(address)) this.#failing.delete(address);
       }
+      this.readTimes.keepOnly(addresses);
       this.#parts.onMembers(addresses);
     }
     const leader = dialable.find(({ id }) => id === list.leader?.id)?.rpcAddr;

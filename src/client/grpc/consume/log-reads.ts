@@ -235,7 +235,8 @@ export class LogReads {
   }
 
   #route(): Route {
-    const { servers, random, gateway } = this.parts;
+    const { servers, clock, random, gateway } = this.parts;
+    let askedMs = 0;
     let asked: string[] = [];
     return {
       next: async (limits) => {
@@ -245,9 +246,11 @@ export class LogReads {
         if (!servers.choice.mayCall()) await servers.choice.confirm(limits);
         const address = servers.readTarget(asked);
         asked.push(address);
+        askedMs = clock.now();
         return address;
       },
       note: (address, error) => {
+        servers.readTimes.note(address, clock.now() - askedMs);
         if (error === undefined) servers.succeeded(address);
         else if (!this.isFinal(error)) servers.failed(address, error);
       },

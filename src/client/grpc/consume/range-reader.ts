@@ -103,16 +103,20 @@ export class RangeReader {
 
   async *#fromNext(): AsyncGenerator<RecordBatch, void, undefined> {
     const { signal, follow, limit } = this.#request;
+    const { servers, clock } = this.#reads.parts;
     while (this.#next < this.#to) {
       limit.start(this.#next);
       const address = await this.#choose();
       const reader = this.#open(address);
-      const openedMs = this.#reads.parts.clock.now();
+      const openedMs = clock.now();
+      let longestWaitMs = 0;
       // The error if the stream ends although it should go on: with `follow`, or before `to`.
       let failure: unknown = new ProglogError("unavailable", "The node ended the stream.");
       try {
         for (;;) {
+          const askedMs = clock.now();
           const batch = await this.#take(reader, address);
+          longestWaitMs = Math.max(longestWaitMs, clock.now() - askedMs);
           if (batch === undefined) break;
           if (this.#resumption.isInDoubt && endOffsetOf(batch) > this.#next)
             await this.#resumption.check(this.#markReader(address, signal));
@@ -137,6 +141,7 @@ export class RangeReader {
         failure = error;
       } finally {
         reader.cancel();
+        if (!follow && longestWaitMs > 0) servers.readTimes.note(address, longestWaitMs);
       }
       await this.#recover(address, failure, openedMs);
     }

@@ -1,0 +1,79 @@
+/**
+ * Knows how long each server takes to answer a read, so that reads avoid one that is much slower
+ * than another, because of its disk or its distance (ADR-0070).
+ *
+ * Invariants: of any list of servers, at least one isn't slow. A slow server gets reads again after
+ * a pause, because only a read shows that it has recovered.
+ */
+import type { Clock } from "../../common/clock.js";
+
+/** A server is slow if it takes this many times as long as the quickest, plus the margin. */
+const slowness = { factor: 3, marginMs: 5 };
+/** A slow server is avoided for this many times as long as its last read took. */
+const pause = { factor: 50, maxMs: 30_000 };
+/** What is assumed of a server without recent reads. It gets one if the others are much slower. */
+const unknownMs = 5;
+const memoryMs = 60_000;
+/** The share of the newest read in the average. */
+const weight = 1 / 4;
+
+interface Times {
+  /** Infinity after a failure. */
+  readonly averageMs: number;
+  readonly lastMs: number;
+  readonly notedMs: number;
+}
+
+export class ReadTimes {
+  readonly #clock: Pick<Clock, "now">;
+  readonly #times = new Map<string, Times>();
+
+  constructor(clock: Pick<Clock, "now">) {
+    this.#clock = clock;
+  }
+
+  /** Notes how long a read has waited for a server. */
+  note(server: string, lastMs: number): void {
+    const beforeMs = this.#recent(server)?.averageMs ?? Infinity;
+    const averageMs = beforeMs === Infinity ? lastMs : beforeMs + weight * (lastMs - beforeMs);
+    this.#times.set(server, { averageMs, lastMs, notedMs: this.#clock.now() });
+  }
+
+  /** Keeps a server that has failed from making others seem slow. The caller avoids it. */
+  failed(server: string): void {
+    this.#times.set(server, { averageMs: Infinity, lastMs: 0, notedMs: this.#clock.now() });
+  }
+
+  /** Forgets all other servers. */
+  keepOnly(servers: ReadonlySet<string>): void {
+    for (const server of this.#times.keys()) if (!servers.has(server)) this.#times.delete(server);
+  }
+
+  /** Returns the servers that aren't slow compared with the others, in the same order. */
+  withoutSlow(servers: readonly string[]): string[] {
+    const bestMs = Math.min(...servers.map((server) => this.#averageOf(server)));
+    const limitMs = slowness.factor * bestMs + slowness.marginMs;
+    return servers.filter((server) => {
+      const times = this.#times.get(server);
+      if (times === undefined || Math.min(times.averageMs, times.lastMs) <= limitMs) return true;
+      const pauseMs = Math.min(pause.maxMs, pause.factor * times.lastMs);
+      return this.#clock.now() >= times.notedMs + pauseMs;
+    });
+  }
+
+  /** Returns the first server or, if that is slow, the quickest. */
+  firstUnlessSlow(servers: readonly string[]): string | undefined {
+    const quick = this.withoutSlow(servers);
+    if (quick[0] === servers[0]) return quick[0];
+    return quick.reduce((a, b) => (this.#averageOf(b) < this.#averageOf(a) ? b : a));
+  }
+
+  #averageOf(server: string): number {
+    return this.#recent(server)?.averageMs ?? unknownMs;
+  }
+
+  #recent(server: string): Times | undefined {
+    const times = this.#times.get(server);
+    return times !== undefined && this.#clock.now() - times.notedMs < memoryMs ? times : undefined;
+  }
+}
