@@ -14,12 +14,13 @@ const pause = { factor: 50, maxMs: 30_000 };
 /** What is assumed of a server without recent reads. It gets one if the others are much slower. */
 const unknownMs = 5;
 const memoryMs = 60_000;
-/** The share of the newest read in the average. */
-const weight = 1 / 4;
+/** Of the newest 8 reads, the third slowest counts. So a handshake or a hiccup changes nothing. */
+const reads = { countMax: 8, rank: 3 };
 
 interface Times {
+  readonly newestMs: readonly number[];
   /** Infinity after a failure. */
-  readonly averageMs: number;
+  readonly usualMs: number;
   readonly lastMs: number;
   readonly notedMs: number;
 }
@@ -34,14 +35,15 @@ export class ReadTimes {
 
   /** Notes how long a read has waited for a server. */
   note(server: string, lastMs: number): void {
-    const beforeMs = this.#recent(server)?.averageMs ?? Infinity;
-    const averageMs = beforeMs === Infinity ? lastMs : beforeMs + weight * (lastMs - beforeMs);
-    this.#times.set(server, { averageMs, lastMs, notedMs: this.#clock.now() });
+    const newestMs = [...(this.#recent(server)?.newestMs ?? []), lastMs].slice(-reads.countMax);
+    const usualMs = Math.min(...[...newestMs].sort((a, b) => b - a).slice(0, reads.rank));
+    this.#times.set(server, { newestMs, usualMs, lastMs, notedMs: this.#clock.now() });
   }
 
   /** Keeps a server that has failed from making others seem slow. The caller avoids it. */
   failed(server: string): void {
-    this.#times.set(server, { averageMs: Infinity, lastMs: 0, notedMs: this.#clock.now() });
+    const newestMs = this.#recent(server)?.newestMs ?? [];
+    this.#times.set(server, { newestMs, usualMs: Infinity, lastMs: 0, notedMs: this.#clock.now() });
   }
 
   /** Forgets all other servers. */
@@ -51,11 +53,12 @@ export class ReadTimes {
 
   /** Returns the servers that aren't slow compared with the others, in the same order. */
   withoutSlow(servers: readonly string[]): string[] {
-    const bestMs = Math.min(...servers.map((server) => this.#averageOf(server)));
+    const bestMs = Math.min(...servers.map((server) => this.#usualOf(server)));
     const limitMs = slowness.factor * bestMs + slowness.marginMs;
     return servers.filter((server) => {
       const times = this.#times.get(server);
-      if (times === undefined || Math.min(times.averageMs, times.lastMs) <= limitMs) return true;
+      if (times === undefined || times.newestMs.length < reads.rank) return true;
+      if (Math.min(times.usualMs, times.lastMs) <= limitMs) return true;
       const pauseMs = Math.min(pause.maxMs, pause.factor * times.lastMs);
       return this.#clock.now() >= times.notedMs + pauseMs;
     });
@@ -65,11 +68,11 @@ export class ReadTimes {
   firstUnlessSlow(servers: readonly string[]): string | undefined {
     const quick = this.withoutSlow(servers);
     if (quick[0] === servers[0]) return quick[0];
-    return quick.reduce((a, b) => (this.#averageOf(b) < this.#averageOf(a) ? b : a));
+    return quick.reduce((a, b) => (this.#usualOf(b) < this.#usualOf(a) ? b : a));
   }
 
-  #averageOf(server: string): number {
-    return this.#recent(server)?.averageMs ?? unknownMs;
+  #usualOf(server: string): number {
+    return this.#recent(server)?.usualMs ?? unknownMs;
   }
 
   #recent(server: string): Times | undefined {

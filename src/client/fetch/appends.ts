@@ -16,6 +16,8 @@ import { backoffMs } from "../../common/random.js";
 import type { Random } from "../../common/random.js";
 import { tracesOfCalls } from "../core/active-trace.js";
 import type { SharedBuffer } from "../core/shared-buffer.js";
+import { joinedStep, joinMove } from "../core/cursors/joined-moves.js";
+import type { PendingStep } from "../core/cursors/joined-moves.js";
 import { closedError, invalid, notApplied } from "../core/errors.js";
 import { mayBeMetAgain, ruleOut } from "../core/keys/late-tries.js";
 import type { LogLookup } from "../core/log-lookup.js";
@@ -97,7 +99,7 @@ class Append {
   readonly records: readonly RecordInput[];
   readonly terms: Terms;
   /** How the append moves a cursor, or finishes a job. */
-  readonly move: Promise<AfterStep> | undefined;
+  readonly move: PendingStep | undefined;
   readonly deadlineMs: number;
   readonly promise: Promise<HttpReceipt>;
   isAlone: boolean;
@@ -130,7 +132,7 @@ class Append {
     this.move = move;
     const hasTerms = Object.values(this.terms).some((term) => term !== undefined);
     const isPlain = records.length === 1 && records.every(isBare);
-    this.isAlone = hasTerms || move !== undefined || !isPlain;
+    this.isAlone = hasTerms || (move === undefined && !isPlain);
     let ends: { resolve: (receipt: HttpReceipt) => void; reject: (error: Error) => void };
     this.promise = new Promise((resolve, reject) => {
       ends = { resolve, reject };
@@ -192,6 +194,12 @@ class Sending {
     // be sent again.
     if (!this.mayBeApplied) this.appends = this.appends.filter(({ isSettled }) => !isSettled);
     return this.appends;
+  }
+
+  /** True if it would move its cursor past the record of a call that has ended unapplied. */
+  get hasLostMove(): boolean {
+    const isLost = ({ move, isSettled }: Append): boolean => isSettled && move !== undefined;
+    return !this.mayBeApplied && this.appends.some(isLost);
   }
 
   get mayBeApplied(): boolean {
@@ -288,6 +296,12 @@ export class HttpAppends {
     // Wait, so that all calls of this turn of the event loop share a request.
     await Promise.resolve();
     while (this.#queue.size > 0 && !this.#parts.log.calls.isClosed) {
+      const [first] = this.#queue;
+      if (first?.move?.turn !== undefined) {
+        // Calls can only join one that has its turn. `#prepare` reports a move that has failed.
+        await Promise.race([first.move, first.promise]).catch(() => undefined);
+        if (first.isSettled || this.#parts.log.calls.isClosed) continue;
+      }
       await this.#send(new Sending(this.#take(), this.#number()));
     }
     for (const append of this.#queue) {
@@ -317,10 +331,13 @@ export class HttpAppends {
   #take(): Append[] {
     const taken: Append[] = [];
     let chars = 0;
+    let count = 0;
     for (const append of this.#queue) {
+      const before = taken.at(-1);
+      count += append.records.length;
       chars += append.chars;
-      const isOver = taken.length >= messagesMax || chars > messageCharsMax;
-      if (taken.length > 0 && (append.isAlone || isOver)) break;
+      const isOver = count > messagesMax || chars > messageCharsMax;
+      if (before !== undefined && (isOver || !join(append, { before }))) break;
       taken.push(append);
       if (append.isAlone) break;
     }
@@ -343,6 +360,7 @@ export class HttpAppends {
       let server: string | undefined;
       try {
         const step = await this.#prepare(sending, limits);
+        if (sending.hasLostMove) break;
         server = servers.untried(failed);
         await this.#try(server, sending, step, limits);
         break;
@@ -423,7 +441,7 @@ export class HttpAppends {
       producerId: (this.#producerId ??= `~${random.uuid()}`),
       sequence,
       timeoutMs: copiesMs(timeoutMs),
-      step,
+      step: joinedStep(step, open.at(-1)?.move),
     };
     sending.isUnderWay = true;
     try {
@@ -434,8 +452,10 @@ export class HttpAppends {
       });
       const { offset, timestampMs, duplicate } = receiptOf(answer);
       const keyed = open[0]?.terms.idempotencyKey === undefined ? {} : { duplicate };
-      for (const [nth, append] of open.entries()) {
-        append.settle({ offset: offset + nth, timestampMs, ...keyed });
+      let next = offset;
+      for (const append of open) {
+        append.settle({ offset: next, timestampMs, ...keyed });
+        next += append.records.length;
       }
     } finally {
       sending.isUnderWay = false;
@@ -444,13 +464,15 @@ export class HttpAppends {
 
   /**
    * Ends the calls that have no answer. The exception is a request that may have been refused
-   * because of a single record: its calls go back into the queue, to be sent one by one.
+   * because of a single record: its calls go back into the queue, to be sent one by one. So do
+   * calls whose joined move has lost a part.
    */
-  #finish({ appends, mayBeApplied, last }: Sending, isFinal: boolean): void {
+  #finish({ appends, mayBeApplied, hasLostMove, last }: Sending, isFinal: boolean): void {
     const open = appends.filter(({ isSettled }) => !isSettled);
-    if (appends.length > 1 && ownFaults.has(last.code) && !mayBeApplied) {
+    const isSplit = appends.length > 1 && ownFaults.has(last.code) && !mayBeApplied;
+    if (isSplit || (hasLostMove && open.length > 0)) {
       for (const append of open) {
-        append.isAlone = true;
+        append.isAlone = isSplit;
         append.sending = undefined;
       }
       this.#queue = new Set([...open, ...this.#queue]);
@@ -460,6 +482,13 @@ export class HttpAppends {
     const isUnknown = mayBeApplied && last.outcome !== "applied" && !isFinal;
     for (const append of open) append.settle(isUnknown ? unknownOutcome(last) : last);
   }
+}
+
+/** Lets a call share the request of the one before it. @returns False if it can't. */
+function join(append: Append, { before }: { readonly before: Append }): boolean {
+  if (append.isAlone) return false;
+  if (append.move === undefined && before.move === undefined) return true;
+  return joinMove({ before: before.move, next: append.move });
 }
 
 function entryOf({ key, lastOffset }: KeyCondition): [string, number | null] {

@@ -90,12 +90,12 @@ export interface ClientLogParts {
 }
 
 /**
- * Maximum number of producers in each pool of `Apart`. The pools are small because the log
+ * Maximum number of producers in a pool of `Apart`. The pools are small because the log
  * remembers only a limited number of producers.
  */
 const apartMax = 16;
-/** Maximum number of appends with `ifUnchanged` that are under way at once. */
-const conditionalMax = 64;
+/** For `ifUnchanged`: the size of the pool, and how many appends each producer has under way. */
+const conditionalMax = { producers: 64, appends: 4 };
 
 interface Apart {
   /** For appends with a `w`. */
@@ -143,11 +143,11 @@ export class ClientLog extends LogBase<ConsumedRecord, CursorRecord, StreamValue
   }
 
   #makeApart(): Apart {
-    const appendsInFlightMax = conditionalMax / apartMax;
+    const appendsInFlightMax = conditionalMax.appends;
     const conditional = (): Producer => this.producer({ appendsInFlightMax });
     return {
       copies: new IdleProducers(() => this.producer(), apartMax),
-      conditional: new IdleProducers(conditional, apartMax),
+      conditional: new IdleProducers(conditional, conditionalMax.producers),
       updates: new IdleProducers(conditional, apartMax),
     };
   }

@@ -424,13 +424,13 @@ export class CursorLoop {
       isSent = true;
       return { ...this.#place, id: this.#id, from, to, epoch };
     };
-    return this.#moves.append(offset, (stretch) => {
+    return this.#moves.append(offset, (stretch, turn) => {
       const move = moveOf(stretch).catch((error: unknown) => Promise.reject(notApplied(error)));
       // If the append fails early, nothing awaits the move, so nothing else handles its error.
       move.catch(() => undefined);
-      const call = produce(move);
+      const call = produce(Object.assign(move, { turn }));
       call.catch((error: unknown) => {
-        if (isSent) this.#noteLoss(error);
+        if (isSent || turn.isJoined) this.#noteLoss(error);
       });
       return call;
     });

@@ -6,7 +6,8 @@
  * - Moves are made one at a time, in the order of the program's calls, whichever logs and producers
  *   the appends use. So the cursor never passes a record whose append is under way or has just
  *   failed.
- * - Commits that wait next to each other are sent together.
+ * - Commits that wait next to each other are sent together. So are appends of the same producer
+ *   (joined-moves.ts). Each of them still gets its turn, in which its result is noted.
  * - Without a call of the program, the cursor only passes records that the program never gets.
  */
 import { ProglogError } from "../../../common/errors.js";
@@ -33,10 +34,23 @@ interface Failure {
   readonly nth: number;
 }
 
-/** An append that moves the cursor. */
-interface Step {
+/** The place of an append among the moves of its loop. */
+export interface Turn {
+  readonly moves: CursorMoves;
+  /** How many turns come before it. */
+  readonly nth: number;
   /** The offset after the append's record. */
   readonly offset: number;
+  /** Set when the turn starts, or when the append joins the one before it. It never changes. */
+  move: Stretch | undefined;
+  /** True once the append has joined the one before it. */
+  isJoined: boolean;
+  hasEnded: boolean;
+}
+
+/** An append that moves the cursor. */
+interface Step {
+  readonly turn: Turn;
   /** Resolves when the call has ended: with whether it has appended, or with its failure. */
   readonly ended: Promise<boolean | Failure>;
   readonly start: (move: Stretch) => void;
@@ -57,6 +71,7 @@ export class CursorMoves {
   #last: Promise<unknown> = Promise.resolve();
   /** The commit that later commits can join. Undefined once it is sent, or another move follows. */
   #next: Commit | undefined;
+  #turnCount = 0;
   #failureCount = 0;
   /** The newest failure among the appends whose turns are over. */
   #failure: Failure | undefined;
@@ -100,6 +115,7 @@ export class CursorMoves {
   /** Runs a function when all earlier turns are over. Later turns wait for it. */
   async inTurn<T>(run: () => Promise<T>): Promise<T> {
     this.#next = undefined;
+    this.#turnCount += 1;
     const done = this.#last.then(run);
     // The caller gets the error.
     this.#last = done.catch(() => undefined);
@@ -149,15 +165,30 @@ export class CursorMoves {
    * @param produce Is called at once, and must wait for the move before it sends anything. Returns
    *   undefined if it has decided not to append.
    */
-  append<T>(offset: number, produce: (move: Promise<Stretch>) => Promise<T>): Promise<T> {
+  append<T>(
+    offset: number,
+    produce: (move: Promise<Stretch>, turn: Turn) => Promise<T>,
+  ): Promise<T> {
+    const nth = this.#turnCount;
+    const turn: Turn = {
+      moves: this,
+      nth,
+      offset,
+      move: undefined,
+      isJoined: false,
+      hasEnded: false,
+    };
     let end: (result: boolean | Failure) => void = () => undefined;
     const ended = new Promise<boolean | Failure>((resolve) => {
-      end = resolve;
+      end = (result) => {
+        turn.hasEnded = true;
+        resolve(result);
+      };
     });
     const move = new Promise<Stretch>((start, refuse) => {
-      void this.inTurn(async () => this.#step({ offset, ended, start, refuse }));
+      void this.inTurn(async () => this.#step({ turn, ended, start, refuse }));
     });
-    const call = produce(move);
+    const call = produce(move, turn);
     call.then(
       (receipt) => end(receipt !== undefined),
       (error: unknown) => {
@@ -169,7 +200,21 @@ export class CursorMoves {
     return call;
   }
 
-  async #step({ offset, ended, start, refuse }: Step): Promise<void> {
+  /**
+   * Gives an append its move ahead of its turn, if that move continues the one before it. After a
+   * failure, appends go one by one until the cursor has passed the failed record.
+   */
+  join(turn: Turn, { before }: { readonly before: Turn }): boolean {
+    const from = before.move?.to ?? Infinity;
+    const isNext = before.moves === this && before.nth + 1 === turn.nth;
+    if (!isNext || turn.offset <= from || this.#failed.size > 0) return false;
+    turn.move ??= { from, to: this.#targetOf(turn.offset) };
+    turn.isJoined = true;
+    return true;
+  }
+
+  async #step({ turn, ended, start, refuse }: Step): Promise<void> {
+    const { offset } = turn;
     // An append must say exactly where the cursor stands. Making the put again settles that.
     if (this.#unsure > this.#confirmed) {
       await this.#send(this.#unsure, this.#put).catch((error: unknown) => {
@@ -182,8 +227,12 @@ export class CursorMoves {
       refuse(new ProglogError("cursor-moved", detail, { fields: { offset: from } }));
       return;
     }
-    const move = { from, to: this.#failed.get(offset)?.to ?? this.#targetOf(offset) };
-    start(move);
+    const move = (turn.move ??= {
+      from,
+      to: this.#failed.get(offset)?.to ?? this.#targetOf(offset),
+    });
+    // Starting may read the log, which thousands of calls that have ended must not do.
+    if (!turn.isJoined || !turn.hasEnded) start(move);
     const result = await ended;
     if (result === true) this.reach(move.to);
     if (typeof result === "boolean") return;

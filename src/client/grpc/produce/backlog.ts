@@ -12,6 +12,7 @@ import type { Clock } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
 import { checkEncodable } from "../../../common/record.js";
 import { SharedBuffer } from "../../core/shared-buffer.js";
+import { joinMove } from "../../core/cursors/joined-moves.js";
 import { EncodedRecords } from "./encoded-records.js";
 import type { ProduceCall } from "./produce-call.js";
 
@@ -234,7 +235,7 @@ export class Backlog {
   }
 
   /**
-   * True if the entries in the buffer fill a frame, or if one of them must have a frame of its own.
+   * True if the entries in the buffer fill a frame, or if one of them must not wait for others.
    */
   fills(limits: FrameLimits): boolean {
     let [bytes, records] = [0, 0];
@@ -242,7 +243,7 @@ export class Backlog {
       bytes += entry.bytes;
       records += entry.count;
       const isFull = bytes >= limits.batchBytesMax || records >= limits.batchRecordsMax;
-      if (entry.isAlone || isFull) return true;
+      if (entry.isAlone || entry.move !== undefined || isFull) return true;
     }
     return false;
   }
@@ -256,16 +257,17 @@ export class Backlog {
     const taken: ProduceCall[] = [];
     let [bytes, records] = [0, 0];
     for (let entry = this.first; entry !== undefined; entry = this.first) {
-      if (entry.isHeld) break;
+      const before = taken.at(-1);
       // If the records of a frame are in several buffers of `EncodedRecords`, they must be copied
       // into one. So a frame that is already half full takes no records from a second buffer.
-      const isInOne = taken.at(-1)?.buffer === taken[0]?.buffer;
+      const isInOne = before?.buffer === taken[0]?.buffer;
       const isApart =
         isInOne && bytes >= limits.batchBytesMax / 2 && entry.buffer !== taken[0]?.buffer;
       bytes += entry.bytes;
       records += entry.count;
       const isOver = bytes > limits.batchBytesMax || records > limits.batchRecordsMax;
-      if (taken.length > 0 && (entry.isAlone || isOver || isApart)) break;
+      if (before === undefined ? entry.isHeld : isOver || isApart || !join(entry, { before }))
+        break;
       taken.push(entry);
       this.#leave(entry);
       if (entry.isAlone) break;
@@ -293,4 +295,11 @@ export class Backlog {
     this.#queue = [...entries, ...this.#queued()];
     this.#next = 0;
   }
+}
+
+/** Lets an entry share the frame of the one before it. @returns False if it can't. */
+function join(entry: ProduceCall, { before }: { readonly before: ProduceCall }): boolean {
+  if (entry.isAlone) return false;
+  if (entry.move === undefined && before.move === undefined) return !entry.isHeld;
+  return joinMove({ before: before.move, next: entry.move });
 }

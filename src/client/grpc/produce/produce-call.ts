@@ -12,6 +12,8 @@ import type { Outcome } from "../../../common/errors.js";
 import type { NewContent } from "../../../common/record.js";
 import type { BatchRequest } from "../../../wire/log-codec.js";
 import { tracesOfCalls } from "../../core/active-trace.js";
+import { joinedStep } from "../../core/cursors/joined-moves.js";
+import type { PendingStep } from "../../core/cursors/joined-moves.js";
 import { withOutcome } from "../../core/errors.js";
 import { fieldOf } from "../../core/options/append-options.js";
 import type { AfterStep, WriteConcern } from "../../core/options/append-options.js";
@@ -68,11 +70,14 @@ export class ProduceCall implements Encoded {
   readonly w: WriteConcern | undefined;
   /** A cursor to move, or a job to finish, together with the append. */
   step: AfterStep | undefined = undefined;
+  /** Resolves with `step`. */
+  move: PendingStep | undefined = undefined;
   /** The trace that the call belongs to. */
   traceparent: string | undefined = undefined;
   /**
    * True while the call waits to learn its `step`, or to learn whether the log keeps an index by
-   * key, which `ifUnchanged` needs. Meanwhile, neither this call nor later ones are sent.
+   * key, which `ifUnchanged` needs. Meanwhile, neither this call nor later ones are sent, unless
+   * they join the move of an earlier call.
    */
   isHeld = false;
   /** True while the call is in the buffer, but not yet in a frame. */
@@ -201,7 +206,7 @@ export function requestOf(
     ...(expectedOffset === undefined ? {} : { expectedOffset }),
     ...(typeof w === "number" ? { copies: w } : {}),
     ...(w === "all" ? { allCopies: true } : {}),
-    ...fieldOf(step),
+    ...fieldOf(joinedStep(step, entries.at(-1)?.move)),
     ...(ifUnchanged === undefined ? {} : { ifUnchanged }),
     traceparents: tracesOfCalls(entries),
   };
@@ -226,7 +231,7 @@ export function settleApplied(frame: ProduceBatch, receipt: BatchReceipt, settle
 }
 
 /** Returns the outcome to report if the client gives up on the entry now. */
-function outcomeOf({ frame }: ProduceCall): Outcome {
+export function outcomeOf({ frame }: ProduceCall): Outcome {
   const isOpen = frame !== undefined && (frame.isSent || frame.mayBeApplied);
   return isOpen ? "unknown" : "not_applied";
 }

@@ -281,7 +281,9 @@ export class ProducerLink {
 
   #sendAll(stream: BatchStream): void {
     for (const frame of this.#frames) {
-      if (!frame.isSent) this.#send(stream, this.#withoutSettled(frame));
+      if (frame.isSent) continue;
+      if (hasLostMove(frame)) this.#putBack(frame);
+      else this.#send(stream, this.#withoutSettled(frame));
     }
     while (this.#mayForm()) {
       const entries = this.#backlog.take(this.#parts.limits);
@@ -486,13 +488,16 @@ export class ProducerLink {
 
   /** Sends each entry of a frame alone, so that only the one at fault fails. */
   #split(frame: ProduceBatch): void {
+    for (const entry of frame.entries) entry.isAlone = true;
+    this.#putBack(frame);
+  }
+
+  /** Returns the entries of a frame that wasn't applied to the backlog. */
+  #putBack(frame: ProduceBatch): void {
     this.#frames = this.#frames.filter((other) => other !== frame);
     const open = frame.entries.filter((entry) => !entry.isSettled);
     this.#backlog.release(frame.entries.filter((entry) => entry.isSettled));
-    for (const entry of open) {
-      entry.isAlone = true;
-      entry.frame = undefined;
-    }
+    for (const entry of open) entry.frame = undefined;
     this.#backlog.putBack(open);
   }
 
@@ -684,4 +689,9 @@ export class ProducerLink {
 /** True if the program has named the append, by a producer's id and a sequence, or by a key. */
 function isNamedFrame({ entries }: ProduceBatch): boolean {
   return entries[0]?.sequence !== undefined;
+}
+
+/** True if a frame would move its cursor past the record of a call that has ended unapplied. */
+function hasLostMove({ entries, mayBeApplied }: ProduceBatch): boolean {
+  return !mayBeApplied && entries.some(({ move, isSettled }) => isSettled && move !== undefined);
 }

@@ -21,7 +21,8 @@ import type { TraceSource } from "../../core/active-trace.js";
 import type { SharedBuffer } from "../../core/shared-buffer.js";
 import type { Calls } from "../../core/calls.js";
 import { CursorRecord } from "../../core/cursors/cursor-record.js";
-import { invalid } from "../../core/errors.js";
+import type { PendingStep } from "../../core/cursors/joined-moves.js";
+import { invalid, withOutcome } from "../../core/errors.js";
 import { passBeforeAppend } from "../keys-check.js";
 import type { KeysCheck } from "../keys-check.js";
 import type { Hold } from "../../core/open-calls.js";
@@ -35,7 +36,7 @@ import type { OwnLimits, ResolvedOptions } from "../options.js";
 import { ConsumedRecord, contentOf, WholeRecord } from "../record.js";
 import type { RecordInput, RecordValue } from "../record.js";
 import { Backlog } from "./backlog.js";
-import { ProduceCall, givenUp } from "./produce-call.js";
+import { ProduceCall, givenUp, outcomeOf } from "./produce-call.js";
 import type { BatchReceipt, EntryTerms } from "./produce-call.js";
 import { ProducerLink } from "./producer-link.js";
 import type { LinkParts } from "./producer-link.js";
@@ -287,7 +288,7 @@ export class Producer implements AsyncDisposable {
     given: readonly NewContent[],
     options: AppendOptions,
     toResult: (receipt: BatchReceipt) => Result,
-    move?: Promise<AfterStep>,
+    move?: PendingStep,
   ): Promise<Result> {
     if (this.#isClosed) {
       throw new ProglogError("unavailable", "The producer is closed.", { retryable: false });
@@ -300,7 +301,8 @@ export class Producer implements AsyncDisposable {
     if (options !== noOptions) checkAppend(options, this.#isNamed);
     const signal = signalOf(options.signal);
     if (signal?.aborted === true) throw aborted(signal);
-    const entry = new ProduceCall(contents, bytes, this.#terms(options, bytes, move));
+    const entry = new ProduceCall(contents, bytes, this.#terms(options, bytes));
+    entry.move = move;
     const check = entry.ifUnchanged === undefined ? undefined : this.#openCheck;
     entry.isHeld = move !== undefined || check !== undefined;
     entry.traceparent = this.#traceparent();
@@ -336,11 +338,14 @@ export class Producer implements AsyncDisposable {
       if (!entry.isQueued) this.#backlog.review();
       this.#link.wake();
     } catch (error) {
-      this.#settle(entry, ProglogError.from(error));
+      // The entry may be under way already, joined to an earlier one.
+      const refusal = ProglogError.from(error);
+      const isOpen = outcomeOf(entry) === "unknown";
+      this.#settle(entry, isOpen ? withOutcome(refusal, "unknown") : refusal);
     }
   }
 
-  #terms(options: AppendOptions, bytes: number, move: object | undefined): EntryTerms {
+  #terms(options: AppendOptions, bytes: number): EntryTerms {
     const {
       expectedOffset,
       w,
@@ -365,7 +370,7 @@ export class Producer implements AsyncDisposable {
       deadlineMs: sinceMs + timeoutMs,
       isAlone:
         sequence !== undefined ||
-        travelsAlone({ expectedOffset, ifUnchanged, writeConcern: copies, cursor: move }),
+        travelsAlone({ expectedOffset, ifUnchanged, writeConcern: copies }),
     };
   }
 

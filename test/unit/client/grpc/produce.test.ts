@@ -959,7 +959,9 @@ describe("a call", () => {
 describe("the leader", () => {
   test("gets the appends, and the other nodes get the reads", async () => {
     const cluster = await FakeCluster.start(3);
-    const client = await Client.connect({ servers: [cluster.node(2).address] });
+    // By this clock, no node is slower than another.
+    const clock = { ...systemClock, now: () => 0 };
+    const client = await Client.connect({ servers: [cluster.node(2).address], clock });
     onTestFinished(async () => client.close());
     await produceMany(client, 10);
     expect(cluster.node(0).requests.length).toBeGreaterThan(0);
