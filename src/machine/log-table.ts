@@ -15,11 +15,11 @@ import type { DefaultRetention, LogRow, NamedLogs } from "../storage/checkpoint/
 /** Name of log 0, which always exists. */
 export const defaultLogName = "default";
 
-export type Retention = Omit<LogRow, "log" | "name" | keyof TopicFields>;
+export type StoredLogSettings = Omit<LogRow, "log" | "name" | keyof TopicFields>;
 export type TopicFields = Pick<LogRow, "partitions" | "config">;
 export type NewLog = Omit<LogRow, "log">;
 /** A change of a whole topic, named by its first log. `partitions` can only rise. */
-export type LogChange = Partial<Retention> & TopicFields & { readonly log: number };
+export type LogChange = Partial<StoredLogSettings> & TopicFields & { readonly log: number };
 
 /**
  * Changes of logs, in one entry. They are applied in the order of these fields. A change of a log
@@ -86,7 +86,7 @@ export class LogTable {
    * The settings that entries have given to a log. The nodes' options stand in for missing ones.
    * The object is replaced when they change.
    */
-  settingsOf(log: number): (Partial<Retention> & TopicFields) | undefined {
+  settingsOf(log: number): (Partial<StoredLogSettings> & TopicFields) | undefined {
     return log === 0 ? this.#defaultRetention : this.#rows.get(log);
   }
 

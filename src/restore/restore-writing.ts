@@ -4,6 +4,7 @@
  * The records don't go through the state machine. It never lets timestamps go back, not even from
  * one log to the next, so it would change those of a log that is restored after a newer one.
  */
+import { settingsInForce } from "../common/api/log-settings.js";
 import { assert, present } from "../common/assert.js";
 import type { Clock } from "../common/clock.js";
 import { erasuresAmong } from "../common/holes.js";
@@ -141,17 +142,6 @@ function withLog(checkpoint: Checkpoint, saved: SavedLog, state: LogState): Chec
     return { ...checkpoint, named: { ...named, nextLog: named.nextLog + 1, logs } };
   }
   // A stored 0 would override the options of the new nodes.
-  const { retentionBytes, retentionMs, keys, compact, compactAfterMs, tombstoneMs } = saved;
-  const { localBytes = 0, localMs = 0 } = saved;
-  const defaultRetention = {
-    ...(retentionBytes > 0 && { retentionBytes }),
-    ...(retentionMs > 0 && { retentionMs }),
-    ...(keys === true && { keys }),
-    ...(compact === true && { compact }),
-    ...(compactAfterMs !== undefined && { compactAfterMs }),
-    ...(tombstoneMs !== undefined && { tombstoneMs }),
-    ...(localBytes > 0 && { localBytes }),
-    ...(localMs > 0 && { localMs }),
-  };
+  const defaultRetention = settingsInForce(saved);
   return { ...checkpoint, ...state, named: { ...named, defaultRetention } };
 }

@@ -42,7 +42,7 @@
  */
 import { crc32 } from "node:zlib";
 
-import { newerSettings } from "../common/api/log-description.js";
+import { formatForSettings } from "../common/api/log-settings.js";
 import { assert } from "../common/assert.js";
 import { ProglogError } from "../common/errors.js";
 import { formatFor } from "../common/formats.js";
@@ -113,11 +113,6 @@ export interface BackupSummary extends BackupOrigin {
 /** The name and the settings of a log. */
 export type SavedLog = Omit<LogRow, "log">;
 
-/** True if a log has a setting that releases before 0.4.0 would lose. */
-function hasNewerSettings(log: SavedLog | undefined): boolean {
-  return newerSettings.some((name) => log?.[name] !== undefined);
-}
-
 /** What a backup holds. */
 export type BackupContents =
   /** A backup of version 1 doesn't describe its log. */
@@ -171,8 +166,10 @@ export function encodeBackupDescription(contents: BackupContents): Buffer {
   const head = Buffer.alloc(backupDescriptionBytes);
   head.writeUInt16BE(kinds[contents.kind], 0);
   // An older release can read the backup, unless the cluster or the log uses a newer format.
-  const ofLog = isLog && hasNewerSettings(contents.log) ? formatFor.holes : undefined;
-  head.writeUInt16BE((isLog ? ofLog : contents.format) ?? formatFor.describedBackups, 2);
+  const format = isLog
+    ? Math.max(formatFor.describedBackups, formatForSettings(contents.log ?? {}))
+    : (contents.format ?? formatFor.describedBackups);
+  head.writeUInt16BE(format, 2);
   head.writeUInt32BE(text.length, 4);
   head.writeUInt32BE(crc32(text), 8);
   head.writeUInt32BE(crc32(head.subarray(0, 12)), 12);

@@ -26,6 +26,8 @@ import {
   outcomeToWire,
   settingsFromWire,
   settingsToWire,
+  withPlainSettings,
+  withWireSettings,
 } from "./logs.js";
 import * as queues from "./queues.js";
 import * as removal from "./removal.js";
@@ -88,61 +90,6 @@ const nothing = [() => ({}), () => undefined] as const;
 /** `isLocal` travels as metadata. */
 const view = [() => ({}), (_: unknown, isLocal: boolean) => ({ isLocal })] as const;
 const member = [same, requireId] as const;
-
-type Counts<Count> = Readonly<Record<"retentionBytes" | "retentionMs", Count>> &
-  Readonly<
-    Partial<Record<"compactAfterMs" | "tombstoneMs" | "localBytes" | "localMs", Count | undefined>>
-  >;
-
-function topicToWire<Topic extends Counts<number> & { readonly log: string }>(
-  request: Topic,
-): Omit<Topic, "log" | keyof Counts<number>> & Counts<bigint> & { readonly topic: string } {
-  const {
-    log: topic,
-    retentionBytes,
-    retentionMs,
-    compactAfterMs,
-    tombstoneMs,
-    localBytes,
-    localMs,
-    ...rest
-  } = request;
-  return {
-    ...rest,
-    topic,
-    retentionBytes: BigInt(retentionBytes),
-    retentionMs: BigInt(retentionMs),
-    compactAfterMs: queues.longToWire(compactAfterMs),
-    tombstoneMs: queues.longToWire(tombstoneMs),
-    localBytes: queues.longToWire(localBytes),
-    localMs: queues.longToWire(localMs),
-  };
-}
-
-function topicFromWire<Wire extends Counts<bigint> & { readonly topic: string }>(
-  wire: Wire,
-): Omit<Wire, "topic" | keyof Counts<bigint>> & Counts<number> & { readonly log: string } {
-  const {
-    topic,
-    retentionBytes,
-    retentionMs,
-    compactAfterMs,
-    tombstoneMs,
-    localBytes,
-    localMs,
-    ...rest
-  } = wire;
-  return {
-    ...rest,
-    log: topic,
-    retentionBytes: offsetFrom(retentionBytes, "retention_bytes"),
-    retentionMs: offsetFrom(retentionMs, "retention_ms"),
-    compactAfterMs: queues.longFromWire(compactAfterMs, "compact_after_ms"),
-    tombstoneMs: queues.longFromWire(tombstoneMs, "tombstone_ms"),
-    localBytes: queues.longFromWire(localBytes, "local_bytes"),
-    localMs: queues.longFromWire(localMs, "local_ms"),
-  };
-}
 
 const asJson = (answer: unknown): { json: string } => ({ json: JSON.stringify(answer) });
 
@@ -217,8 +164,22 @@ export const bindings: { readonly [N in Name]: Binding<In<N>, Out<N>> } = {
   bucketReport: bind(cluster.getBucketReport, [same, same], [same, same]),
   bucketTask: bind(cluster.runBucketTask, [same, same], [same, same]),
   compareState: bind(cluster.compareState, [same, same], [same, same]),
-  changeTopic: bind(cluster.changeTopic, [topicToWire, topicFromWire], [same, same]),
-  createTopic: bind(cluster.createTopic, [topicToWire, topicFromWire], [same, same]),
+  changeTopic: bind(
+    cluster.changeTopic,
+    [
+      ({ log, ...rest }) => ({ ...withWireSettings(rest), topic: log }),
+      ({ topic, ...rest }) => ({ ...withPlainSettings(rest), log: topic }),
+    ],
+    [same, same],
+  ),
+  createTopic: bind(
+    cluster.createTopic,
+    [
+      ({ log, ...rest }) => ({ ...withWireSettings(rest), topic: log }),
+      ({ topic, ...rest }) => ({ ...withPlainSettings(rest), log: topic }),
+    ],
+    [same, same],
+  ),
   growTopic: bind(
     cluster.growTopic,
     [

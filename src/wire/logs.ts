@@ -3,12 +3,15 @@
  * messages, offsets, sizes and durations are bigints.
  */
 import type { AppendOutcome, LogDescription, LogSettings } from "../common/api/log-description.js";
+import { numberSettings, pickSettings, spelled, switchesOn } from "../common/api/log-settings.js";
+import type { NumberName, SettingName } from "../common/api/log-settings.js";
 import { ProglogError } from "../common/errors.js";
 import { Outcome as WireOutcome } from "../gen/log/v1/log.js";
 import type {
   GetOutcomeResponse,
   LogDescription as WireLog,
   PutLogRequest,
+  Topic as WireTopic,
 } from "../gen/log/v1/log.js";
 import { offsetFrom } from "./records.js";
 
@@ -21,23 +24,21 @@ export function logToWire(log: LogDescription): WireLog {
     bytes: BigInt(log.bytes),
     retentionBytes: BigInt(log.retentionBytes),
     retentionMs: BigInt(log.retentionMs),
+    ...switchesOn(log),
     keys: log.keys === true,
     indexedOffset: log.indexedOffset === undefined ? undefined : BigInt(log.indexedOffset),
     partitions: log.partitions,
-    compact: log.compact,
     erasing: log.erasing,
     ...converted(log, (value: number) => BigInt(value)),
   };
 }
 
+/** The numbers that a description may lack. */
 const optionalNumbers = [
-  "compactAfterMs",
-  "tombstoneMs",
+  ...numberSettings.filter((name) => name !== "retentionBytes" && name !== "retentionMs"),
   "compactedOffset",
   "purgedOffset",
   "purgeCount",
-  "localBytes",
-  "localMs",
   "localOffset",
   "localBytesUsed",
 ] as const;
@@ -66,49 +67,59 @@ export function logFromWire(wire: WireLog | undefined): LogDescription {
     bytes: offsetFrom(wire.bytes, "bytes"),
     retentionBytes: offsetFrom(wire.retentionBytes, "retention_bytes"),
     retentionMs: offsetFrom(wire.retentionMs, "retention_ms"),
-    ...(wire.keys ? { keys: true } : {}),
+    ...switchesOn(wire),
     ...(wire.indexedOffset !== undefined && {
       indexedOffset: offsetFrom(wire.indexedOffset, "indexed_offset"),
     }),
     ...(wire.partitions !== undefined && { partitions: wire.partitions }),
-    ...(wire.compact === true && { compact: true }),
     ...(wire.erasing !== undefined && { erasing: wire.erasing }),
     ...converted(wire, offsetFrom),
   };
 }
 
-type WireSettings = Pick<PutLogRequest, keyof LogSettings>;
+type Numbers<Count> = Readonly<Partial<Record<NumberName, Count | undefined>>>;
+type WithNumbers<Fields, Count> = {
+  [Name in keyof Fields]: Name extends NumberName
+    ? Count | Extract<Fields[Name], undefined>
+    : Fields[Name];
+};
+
+function withNumbers<From, To, Fields extends Numbers<From>>(
+  fields: Fields,
+  convert: (value: From, name: NumberName) => To,
+): WithNumbers<Fields, To> {
+  const result: Record<string, unknown> = { ...fields };
+  for (const name of numberSettings) {
+    const value = fields[name];
+    if (value !== undefined) result[name] = convert(value, name);
+  }
+  return result as WithNumbers<Fields, To>;
+}
+
+/** Converts the settings in a request, and keeps its other fields. */
+export function withWireSettings<Fields extends Numbers<number>>(
+  fields: Fields,
+): WithNumbers<Fields, bigint> {
+  return withNumbers(fields, (value: number) => BigInt(value));
+}
+
+/** The reverse of `withWireSettings`. @throws ProglogError `invalid-request` */
+export function withPlainSettings<Fields extends Numbers<bigint>>(
+  fields: Fields,
+): WithNumbers<Fields, number> {
+  return withNumbers(fields, (value: bigint, name) => offsetFrom(value, spelled(name, "_")));
+}
+
+/** This doesn't compile if one of the messages lacks a setting. */
+type WireSettings = Pick<PutLogRequest, keyof Pick<WireLog | WireTopic, SettingName>>;
 
 export function settingsToWire(settings: LogSettings): WireSettings {
-  const longOf = (value: number | undefined): bigint | undefined =>
-    value === undefined ? undefined : BigInt(value);
-  return {
-    retentionBytes: longOf(settings.retentionBytes),
-    retentionMs: longOf(settings.retentionMs),
-    keys: settings.keys,
-    compact: settings.compact,
-    compactAfterMs: longOf(settings.compactAfterMs),
-    tombstoneMs: longOf(settings.tombstoneMs),
-    localBytes: longOf(settings.localBytes),
-    localMs: longOf(settings.localMs),
-  };
+  return withWireSettings(pickSettings(settings));
 }
 
 /** @throws ProglogError `invalid-request` */
 export function settingsFromWire(wire: WireSettings): LogSettings {
-  const { keys, compact, compactAfterMs: afterMs, tombstoneMs, localBytes, localMs } = wire;
-  const valueOf = (long: bigint | undefined, name: string): number | undefined =>
-    long === undefined ? undefined : offsetFrom(long, name);
-  return {
-    retentionBytes: valueOf(wire.retentionBytes, "retention_bytes"),
-    retentionMs: valueOf(wire.retentionMs, "retention_ms"),
-    ...(keys !== undefined && { keys }),
-    ...(compact !== undefined && { compact }),
-    ...(afterMs !== undefined && { compactAfterMs: valueOf(afterMs, "compact_after_ms") }),
-    ...(tombstoneMs !== undefined && { tombstoneMs: valueOf(tombstoneMs, "tombstone_ms") }),
-    ...(localBytes !== undefined && { localBytes: valueOf(localBytes, "local_bytes") }),
-    ...(localMs !== undefined && { localMs: valueOf(localMs, "local_ms") }),
-  };
+  return pickSettings(withPlainSettings(wire));
 }
 
 /** Converts an outcome to the answer of GetOutcome. */

@@ -2,6 +2,7 @@
  * Converts topics and consumer groups to and from their gRPC messages. A field that is null in a
  * description is missing in its message.
  */
+import { switchesOn } from "../common/api/log-settings.js";
 import { groupStates } from "../common/api/topics.js";
 import type * as api from "../common/api/topics.js";
 import { ProglogError } from "../common/errors.js";
@@ -10,30 +11,22 @@ import { converted } from "./logs.js";
 import { longFromWire, longToWire, oneOf } from "./queues.js";
 import { offsetFrom } from "./records.js";
 
+/** The fields that are the same in a description and in its message. */
+function plainFields(topic: api.TopicDescription | gen.Topic) {
+  const { name, id, records, bytes, retentionBytes, retentionMs, config } = topic;
+  const partitions = [...topic.partitions];
+  return { name, id, records, bytes, retentionBytes, retentionMs, config, partitions };
+}
+
 export function topicToWire(topic: api.TopicDescription): gen.Topic {
-  return {
-    ...topic,
-    keys: topic.keys === true,
-    compactAfterMs: longToWire(topic.compactAfterMs),
-    tombstoneMs: longToWire(topic.tombstoneMs),
-    localBytes: longToWire(topic.localBytes),
-    localMs: longToWire(topic.localMs),
-    localBytesUsed: longToWire(topic.localBytesUsed),
-    partitions: [...topic.partitions],
-  };
+  const numbers = converted(topic, (value: number) => BigInt(value));
+  return { ...plainFields(topic), keys: false, ...switchesOn(topic), ...numbers };
 }
 
 /** @throws ProglogError */
 export function topicFromWire(wire: gen.Topic | undefined): api.TopicDescription {
   if (wire === undefined) throw new ProglogError("internal", "The answer has no topic.");
-  const { keys, compact, compactAfterMs, tombstoneMs, ...others } = wire;
-  const { localBytes, localMs, localBytesUsed, ...rest } = others;
-  return {
-    ...rest,
-    ...(keys && { keys }),
-    ...(compact === true && { compact }),
-    ...converted({ compactAfterMs, tombstoneMs, localBytes, localMs, localBytesUsed }, offsetFrom),
-  };
+  return { ...plainFields(wire), ...switchesOn(wire), ...converted(wire, offsetFrom) };
 }
 
 function deletedFromWire(deleted: bigint | undefined): { readonly deleted?: number } {

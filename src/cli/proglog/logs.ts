@@ -8,6 +8,8 @@ import type { Argv } from "yargs";
 
 import { readValue } from "../../agent/options/option-kinds.js";
 import { optionTable } from "../../agent/options/option-table.js";
+import { logSettings, settingNames, spelled } from "../../common/api/log-settings.js";
+import type { SettingName } from "../../common/api/log-settings.js";
 import { UsageError } from "../../common/usage-error.js";
 import type { Client } from "../../client/client.js";
 import type { CallOptions as AdminOptions } from "../../client/core/calls.js";
@@ -36,6 +38,23 @@ const removalTime = {
   ...optionTable.retentionMs,
   range: [1, optionTable.retentionMs.range[1]],
 } as const;
+
+const settingTexts: Readonly<Record<SettingName, string>> = {
+  retentionBytes: "Minimum bytes of records to keep; 0 keeps everything",
+  retentionMs: "Age at which records are deleted, such as 7d; 0 keeps everything",
+  keys: "Keep an index by key; --no-keys drops it",
+  compact: "Keep only the newest record of each key; --no-compact stops that",
+  compactAfterMs: "Age before which compaction leaves records alone, such as 1h",
+  tombstoneMs: "How long a tombstone outlives its key's records; at first 1d",
+  localBytes: "Bytes to keep on disk; older records stay only in the bucket. 0 is no limit",
+  localMs: "Age at which records stay only in the bucket, such as 1d; 0 is no limit",
+};
+const settingFlags = Object.fromEntries(
+  settingNames.map((name) => {
+    const type = logSettings[name].kind === "switch" ? { boolean: true } : textFlag;
+    return [spelled(name, "-"), { ...type, describe: settingTexts[name] }];
+  }),
+);
 
 type Action =
   | { readonly type: "list"; readonly prefix: string | undefined }
@@ -71,38 +90,7 @@ export const logsCommand: ProglogCommand = {
       .positional("action", { type: "string", describe: actionWords })
       .positional("name", { type: "string", describe: "Name of the log" })
       .option("prefix", { ...textFlag, describe: "List only logs whose names start with this" })
-      .option("retention-bytes", {
-        ...textFlag,
-        describe: "Minimum bytes of records to keep; 0 keeps everything",
-      })
-      .option("retention-ms", {
-        ...textFlag,
-        describe: "Age at which records are deleted, such as 7d; 0 keeps everything",
-      })
-      .option("keys", {
-        boolean: true,
-        describe: "Keep an index by key; --no-keys drops it",
-      })
-      .option("compact", {
-        boolean: true,
-        describe: "Keep only the newest record of each key; --no-compact stops that",
-      })
-      .option("compact-after-ms", {
-        ...textFlag,
-        describe: "Age before which compaction leaves records alone, such as 1h",
-      })
-      .option("tombstone-ms", {
-        ...textFlag,
-        describe: "How long a tombstone outlives its key's records; at first 1d",
-      })
-      .option("local-bytes", {
-        ...textFlag,
-        describe: "Bytes to keep on disk; older records stay only in the bucket. 0 is no limit",
-      })
-      .option("local-ms", {
-        ...textFlag,
-        describe: "Age at which records stay only in the bucket, such as 1d; 0 is no limit",
-      })
+      .options(settingFlags)
       .option("dry-run", { boolean: true, describe: "accept-damage: only list the lost records" })
       .option("force", {
         boolean: true,
@@ -147,26 +135,23 @@ function actionOf(split: SplitArguments): Action {
   return { type, name, settings };
 }
 
-type NumberRow = (typeof optionTable)["retentionBytes" | "retentionMs"] | typeof removalTime;
+/** The limits take the same values as the retention of a node. */
+const numberRows = {
+  sizeLimit: optionTable.retentionBytes,
+  ageLimit: optionTable.retentionMs,
+  duration: removalTime,
+} as const;
 
-/** Reads the settings. The retention flags take the same values as on a node. @throws UsageError */
+/** @throws UsageError */
 function settingsOf(split: SplitArguments): LogSettings {
-  const valueOf = (row: NumberRow, flag: string): number | undefined => {
+  const valueOf = (name: SettingName): number | boolean | undefined => {
+    const { kind } = logSettings[name];
+    const flag = spelled(name, "-");
+    if (kind === "switch") return split[flag] === undefined ? undefined : isOn(split, flag);
     const given = textOf(split, flag);
-    return given === undefined ? undefined : readValue(row, given, `--${flag}`);
+    return given === undefined ? undefined : readValue(numberRows[kind], given, `--${flag}`);
   };
-  const switchOf = (flag: string): boolean | undefined =>
-    split[flag] === undefined ? undefined : isOn(split, flag);
-  return {
-    retentionBytes: valueOf(optionTable.retentionBytes, "retention-bytes"),
-    retentionMs: valueOf(optionTable.retentionMs, "retention-ms"),
-    keys: switchOf("keys"),
-    compact: switchOf("compact"),
-    compactAfterMs: valueOf(removalTime, "compact-after-ms"),
-    tombstoneMs: valueOf(removalTime, "tombstone-ms"),
-    localBytes: valueOf(optionTable.retentionBytes, "local-bytes"),
-    localMs: valueOf(optionTable.retentionMs, "local-ms"),
-  };
+  return Object.fromEntries(settingNames.map((name) => [name, valueOf(name)]));
 }
 
 function talkOf(action: Action, isJsonPrinted: boolean): RunCommand {

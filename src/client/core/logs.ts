@@ -10,6 +10,7 @@ import type {
   LogDescription,
   LogSettings,
 } from "../../common/api/log-description.js";
+import { pickSettings, settingNames, wrongSetting } from "../../common/api/log-settings.js";
 import type { CursorsPage } from "../../common/api/operations.js";
 import type { CallOptions, Calls } from "./calls.js";
 import { beforeChange, invalid } from "./errors.js";
@@ -55,17 +56,6 @@ export interface ListLogsOptions extends CallOptions {
   /** Only logs whose names start with this. */
   readonly prefix?: string | undefined;
 }
-
-const numberNames = [
-  "retentionBytes",
-  "retentionMs",
-  "compactAfterMs",
-  "tombstoneMs",
-  "localBytes",
-  "localMs",
-] as const;
-const switchNames = ["keys", "compact"] as const;
-const settingNames = [...numberNames, ...switchNames];
 
 export class Logs<K extends Kinds, Log extends PlainLog<K>> {
   readonly #calls: Calls;
@@ -170,18 +160,10 @@ function checkName(name: unknown): void {
 
 /** Copies the settings that are given. @throws ProglogError `invalid-request` */
 function settingsOf(settings: LogSettings): LogSettings {
-  for (const name of switchNames) {
-    const value: unknown = settings[name];
-    if (value === undefined || typeof value === "boolean") continue;
-    throw invalid(`Option ${name} must be true or false.`);
-  }
-  for (const name of numberNames) {
-    const value: unknown = settings[name];
-    if (value === undefined || (Number.isSafeInteger(value) && Number(value) >= 0)) continue;
-    throw invalid(`Option ${name} must be an integer from 0 up.`);
-  }
-  const given = settingNames.filter((name) => settings[name] !== undefined);
-  return Object.fromEntries(given.map((name) => [name, settings[name]]));
+  const wrong = wrongSetting(settings);
+  if (wrong === undefined) return pickSettings(settings);
+  const right = wrong.isSwitch ? "true or false" : "an integer from 0 up";
+  throw invalid(`Option ${wrong.name} must be ${right}.`);
 }
 
 /** What the option `create` asks for; undefined if the log must exist. @throws ProglogError */

@@ -2,8 +2,8 @@
  * How each operation (common/api/operations.ts) travels over HTTP: its method, its path, its fields
  * and its answer. docs/reference/http.md describes the routes.
  */
-import { newerSettings } from "../../common/api/log-description.js";
 import type { LogDescription } from "../../common/api/log-description.js";
+import { newerSettings } from "../../common/api/log-settings.js";
 import type { In, Out } from "../../common/api/operations.js";
 import type { InQueue, QueueStatus } from "../../common/api/queues.js";
 import { newerQueueDefaults } from "../../common/api/queues.js";

@@ -41,12 +41,6 @@ export interface LogSettings {
   readonly localMs?: number | undefined;
 }
 
-/** The settings of compaction and erasure. */
-export const removalSettings = ["compact", "compactAfterMs", "tombstoneMs"] as const;
-
-/** The settings that disk format 4 adds. */
-export const newerSettings = [...removalSettings, "localBytes", "localMs"] as const;
-
 /** Describes a log, as GET /logs/{name} does. */
 export interface LogDescription {
   readonly name: string;

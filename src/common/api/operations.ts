@@ -20,8 +20,8 @@ import type {
   OutcomeRequest,
   PutLog,
 } from "./log-description.js";
-import { newerSettings } from "./log-description.js";
 import type * as queue from "./queues.js";
+import { newerSettings } from "./log-settings.js";
 import { newerQueueDefaults } from "./queues.js";
 import type { AcceptDamageRequest, DamageReport } from "./damage.js";
 import type * as removal from "./removal.js";

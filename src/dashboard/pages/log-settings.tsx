@@ -5,6 +5,7 @@
 import type { VNode } from "preact";
 
 import type { LogDescription } from "../../common/api/log-description.js";
+import { numberSettings, pickSettings, switchSettings } from "../../common/api/log-settings.js";
 import { atMost } from "../../common/api/record-count.js";
 import { removalDefaults } from "../../common/api/removal.js";
 import { go, linkTo, pathOf } from "../data/address.js";
@@ -21,9 +22,12 @@ import { localFacts } from "../parts/bucket.js";
 import { changesIn, NameField, nameIn, SettingFields } from "../parts/setting-fields.js";
 import { removalFacts } from "./compaction.js";
 
+const switchesOff = Object.fromEntries(switchSettings.map((name) => [name, false]));
+const zeros = Object.fromEntries(numberSettings.map((name) => [name, 0]));
+
 /** The button that creates a log. */
 export function CreateLog(): VNode {
-  const settings = { fields: logFields, values: { keys: false, compact: false } };
+  const settings = { fields: logFields, values: switchesOff };
   const create = async (form: HTMLFormElement): Promise<string> => {
     const name = nameIn(form, "name");
     await requestCreation(pathOf(["logs", name]), changesIn(form, settings), `The log ${name}`);
@@ -97,11 +101,9 @@ function Covers({ log, partitions }: Omit<OfTopic, "refusal">): VNode | null {
 }
 
 function Change({ log, partitions, refusal }: OfTopic): VNode {
-  const { name, id, retentionMs, retentionBytes, keys = false, compact = false } = log;
-  const { compactAfterMs, tombstoneMs } = { ...removalDefaults, ...log };
-  const values = { retentionMs, retentionBytes, keys, compact, compactAfterMs, tombstoneMs };
-  const { localMs = 0, localBytes = 0 } = log;
-  const settings = { fields: logFields, values: { ...values, localMs, localBytes } };
+  const { name, id } = log;
+  const values = { ...switchesOff, ...zeros, ...removalDefaults, ...pickSettings(log) };
+  const settings = { fields: logFields, values };
   const submit = async (form: HTMLFormElement): Promise<string> => {
     const body = JSON.stringify(changesIn(form, settings));
     if (body === "{}") return "Nothing was changed.";

@@ -3,6 +3,7 @@
  *
  * A log's records have the same routes as those of the default log at /Data.
  */
+import type { SettingName } from "../../common/api/log-settings.js";
 import type { ErrorCode } from "../../common/errors.js";
 import { integer, json, logId, query, schema, text } from "../openapi/description.js";
 import { localSettingSchemas } from "../openapi/offloading-schemas.js";
@@ -72,7 +73,7 @@ const put = jsonRoute({
       ...removalSettingSchemas,
       ...localSettingSchemas,
       ifNew: { type: "boolean", description: "Leave the settings of an existing log as they are" },
-    },
+    } as const satisfies Record<SettingName | "ifNew", unknown>,
   },
   responses: {
     200: { description: "Changed, or the same as before", content: json(schema("Log")) },

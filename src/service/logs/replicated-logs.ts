@@ -5,12 +5,21 @@
  * Only the leader makes changes. It may answer from its own state without an entry, for example if
  * a log already has the wanted settings. Then it first confirms that it still leads.
  */
-import { newerSettings, topicOf } from "../../common/api/log-description.js";
+import { topicOf } from "../../common/api/log-description.js";
+import {
+  formatForSettings,
+  numberSettings,
+  pickSettings,
+  settingNames,
+  switchesOn,
+  wrongSetting,
+} from "../../common/api/log-settings.js";
+import type { GivenSettings, NumberName, SettingName } from "../../common/api/log-settings.js";
 import { ProglogError } from "../../common/errors.js";
 import type { Outcome } from "../../common/errors.js";
 import { formatFor } from "../../common/formats.js";
 import { defaultLogName } from "../../machine/log-table.js";
-import type { Retention, TopicFields } from "../../machine/log-table.js";
+import type { StoredLogSettings, TopicFields } from "../../machine/log-table.js";
 import { unknownLog } from "../../replica/refusals.js";
 import type {
   LogChanges,
@@ -31,7 +40,7 @@ const namePattern = /^[A-Za-z0-9._-]{1,249}$/;
 
 export interface ReplicatedLogsParts extends ReplicatedLogParts {
   /** The retention of new logs, and of the default log until someone sets it. */
-  readonly retention: Retention;
+  readonly retention: StoredLogSettings;
   /** Maximum number of named logs. */
   readonly logsMax: number;
 }
@@ -93,13 +102,11 @@ export class ReplicatedLogs implements LogsService, LogChanges {
     const { logTable, logs } = replica;
     const id = this.idOf(name);
     if (id === undefined) return undefined;
-    const { retentionBytes, retentionMs, keys } = { ...retention, ...logTable.settingsOf(id) };
+    const settings = { ...retention, ...logTable.settingsOf(id) };
     const { startOffset, endOffset } = logs.boundsOf(id);
     const bytes = logs.bytesOf(id);
-    const retained = { retentionBytes, retentionMs };
     const indexedOffset = replica.keys.indexedOffset(id);
-    const indexed =
-      keys === true ? { keys, ...(indexedOffset !== undefined && { indexedOffset }) } : {};
+    const indexed = indexedOffset === undefined ? {} : { indexedOffset };
     const partitions = this.partitionsOf(name);
     const shared = partitions === undefined ? {} : { partitions };
     const removal = this.#removalOf(id);
@@ -109,7 +116,7 @@ export class ReplicatedLogs implements LogsService, LogChanges {
       startOffset,
       endOffset,
       bytes,
-      ...retained,
+      ...describedSettings(settings),
       ...indexed,
       ...shared,
       ...removal,
@@ -124,23 +131,16 @@ export class ReplicatedLogs implements LogsService, LogChanges {
     const localOffset = logs.localOffsetOf(log);
     const isAllLocal = localOffset <= logs.boundsOf(log).startOffset;
     if (isAllLocal && (localBytes ?? localMs) === undefined) return {};
-    return {
-      ...(localBytes !== undefined && { localBytes }),
-      ...(localMs !== undefined && { localMs }),
-      localOffset,
-      localBytesUsed: logs.localBytesOf(log),
-    };
+    return { localOffset, localBytesUsed: logs.localBytesOf(log) };
   }
 
   /** What a description says about compaction and erasure. */
   #removalOf(log: number): Partial<LogDescription> {
     const { cleaning, logTable } = this.#parts.replica;
-    const { compact, compactAfterMs, tombstoneMs } = logTable.settingsOf(log) ?? {};
+    const { compact } = logTable.settingsOf(log) ?? {};
     const { offset: compactedOffset, purgedOffset, purgeCount } = cleaning.compactionOf(log);
     const erasing = cleaning.unfinishedOf(log).length;
     return {
-      ...(compactAfterMs !== undefined && { compactAfterMs }),
-      ...(tombstoneMs !== undefined && { tombstoneMs }),
       ...(compactedOffset > 0 && { compactedOffset }),
       ...(compact === true && { ...cleaning.settingsOf(log), compact, compactedOffset }),
       ...(purgeCount > 0 && { purgedOffset, purgeCount }),
@@ -170,8 +170,8 @@ export class ReplicatedLogs implements LogsService, LogChanges {
     const isFull = replica.logTable.size >= this.#parts.logsMax;
     if (isFull || ifNew || this.#has(name, settings)) await this.confirmLead();
     if (!this.#has(name, settings)) await replica.formats.raise();
-    const isNewer = newerSettings.some((setting) => settings[setting] !== undefined);
-    if (isNewer && !this.#has(name, settings)) replica.formats.require(formatFor.holes);
+    const format = formatForSettings(settings);
+    if (format > formatFor.logs && !this.#has(name, settings)) replica.formats.require(format);
     const isNew = this.describe(name) === undefined && (await this.create(name, settings));
     const log = this.describe(name);
     if (log === undefined) {
@@ -183,7 +183,7 @@ export class ReplicatedLogs implements LogsService, LogChanges {
     if (!ifNew && !this.#has(name, settings)) {
       if (settings.keys === false) this.#checkKeysUnused(log.id);
       if (settings.compact === true) this.checkCompactable(log.id);
-      await replica.changeLogs({ change: [{ log: log.id, ...given(settings) }] });
+      await replica.changeLogs({ change: [{ log: log.id, ...pickSettings(settings) }] });
       // A queue may have come first. The other settings are in force then.
       if (settings.compact === true && this.describe(name)?.compact !== true)
         this.checkCompactable(log.id, "applied");
@@ -226,10 +226,9 @@ export class ReplicatedLogs implements LogsService, LogChanges {
   #has(name: string, settings: LogSettings): boolean {
     const { logTable } = this.#parts.replica;
     const stored = logTable.settingsOf(logTable.find(name) ?? -1);
-    const known = { keys: false, compact: false, ...stored };
-    const isStored = ([setting, value]: [string, unknown]): boolean =>
-      Reflect.get(known, setting) === value;
-    return stored !== undefined && Object.entries(given(settings)).every(isStored);
+    const isStored = (setting: SettingName): boolean =>
+      settings[setting] === undefined || settings[setting] === (stored?.[setting] ?? false);
+    return stored !== undefined && settingNames.every(isStored);
   }
 
   /**
@@ -239,7 +238,7 @@ export class ReplicatedLogs implements LogsService, LogChanges {
    */
   async create(name: string, settings: LogSettings, topic: TopicFields = {}): Promise<boolean> {
     const { replica, retention } = this.#parts;
-    const create = [{ name, ...retention, ...given(settings), ...topic }];
+    const create = [{ name, ...retention, ...pickSettings(settings), ...topic }];
     return this.add(name, {
       count: () => (replica.logTable.find(name) === undefined ? (topic.partitions ?? 1) : 0),
       make: async () => replica.changeLogs({ create }),
@@ -321,11 +320,11 @@ function onlyWithTopic(name: string): ProglogError {
   return new ProglogError("invalid-request", `${what}. Create, change or delete that instead.`);
 }
 
-/** The settings that have a value. */
-export function given(settings: LogSettings): Partial<Retention> {
-  const names = ["retentionBytes", "retentionMs", "keys", ...newerSettings] as const;
-  const set = names.filter((name) => settings[name] !== undefined);
-  return Object.fromEntries(set.map((name) => [name, settings[name]]));
+/** The settings as the description of a log or a topic has them. */
+export function describedSettings(from: StoredLogSettings): Pick<LogDescription, SettingName> {
+  const { retentionBytes, retentionMs } = from;
+  const numbers: Pick<GivenSettings, NumberName> = pickSettings(from, numberSettings);
+  return { retentionBytes, retentionMs, ...switchesOn(from), ...numbers };
 }
 
 /**
@@ -341,13 +340,8 @@ export function checkName(whole: string, what = "log"): void {
 }
 
 export function checkSettings(settings: LogSettings): void {
-  const { keys, compact, ...retention } = settings;
-  for (const [name, value] of Object.entries({ keys, compact })) {
-    if (value === undefined || typeof value === "boolean") continue;
-    throw new ProglogError("invalid-request", `${name} must be true or false.`);
-  }
-  for (const [name, value] of Object.entries(retention)) {
-    if (value === undefined || (Number.isSafeInteger(value) && value >= 0)) continue;
-    throw new ProglogError("invalid-request", `${name} must be an integer from 0 to 2^53-1.`);
-  }
+  const wrong = wrongSetting(settings);
+  if (wrong === undefined) return;
+  const right = wrong.isSwitch ? "true or false" : "an integer from 0 to 2^53-1";
+  throw new ProglogError("invalid-request", `${wrong.name} must be ${right}.`);
 }

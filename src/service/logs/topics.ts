@@ -7,13 +7,10 @@
  */
 import { crc32 } from "node:zlib";
 
-import {
-  newerSettings,
-  partitionName,
-  partitionOf,
-  topicOf,
-} from "../../common/api/log-description.js";
+import { partitionName, partitionOf, topicOf } from "../../common/api/log-description.js";
 import type { LogSettings } from "../../common/api/log-description.js";
+import { logSettings, newerSettings, pickSettings } from "../../common/api/log-settings.js";
+import type { GivenSettings, NewerName } from "../../common/api/log-settings.js";
 import type { In } from "../../common/api/operations.js";
 import { checkRange } from "../../common/api/queues.js";
 import type { TopicDescription, TopicsPage } from "../../common/api/topics.js";
@@ -24,7 +21,7 @@ import { unknownLog } from "../../replica/refusals.js";
 import type { Replica } from "../../replica/replica.js";
 import { noLeaderError } from "../leader.js";
 import { pageByName } from "../paging.js";
-import { checkName, checkSettings, given } from "./replicated-logs.js";
+import { checkName, checkSettings, describedSettings } from "./replicated-logs.js";
 import type { ReplicatedLogs } from "./replicated-logs.js";
 
 /** 0 keeps everything. */
@@ -34,7 +31,7 @@ interface Kept {
 }
 
 /** Each is undefined until somebody sets it. The text in `config` alone has no effect. */
-export type NewerSettings = Pick<LogSettings, (typeof newerSettings)[number]>;
+export type NewerSettings = Pick<LogSettings, NewerName>;
 
 export interface Topic extends Kept, NewerSettings {
   readonly name: string;
@@ -131,19 +128,10 @@ export class Topics {
     const { partitions: ids = [], config = {} } = this.get(name) ?? {};
     const logs = ids.flatMap((_, at) => this.#logs.describe(partitionName(name, at)) ?? []);
     if (logs[0] === undefined) return undefined;
-    const { id, retentionBytes, retentionMs, keys, compact, compactAfterMs, tombstoneMs } = logs[0];
-    const { localBytes, localMs } = logs[0];
     return {
       name,
-      id,
-      retentionBytes,
-      retentionMs,
-      ...(keys && { keys }),
-      ...(compact && { compact }),
-      ...(compactAfterMs !== undefined && { compactAfterMs }),
-      ...(tombstoneMs !== undefined && { tombstoneMs }),
-      ...(localBytes !== undefined && { localBytes }),
-      ...(localMs !== undefined && { localMs }),
+      id: logs[0].id,
+      ...describedSettings(logs[0]),
       ...(logs.some((log) => log.localBytesUsed !== undefined) && {
         localBytesUsed: logs.reduce((sum, log) => sum + (log.localBytesUsed ?? log.bytes), 0),
       }),
@@ -265,7 +253,7 @@ export class Topics {
     if (settings.compact === true) this.#logs.checkCompactable(log);
     if (isTrial) return;
     const changing = this.#replica
-      .changeLogs({ change: [{ log, config, ...given(settings) }] })
+      .changeLogs({ change: [{ log, config, ...settings }] })
       .finally(() => this.#changing.delete(name));
     this.#changing.set(name, changing);
     await changing;
@@ -275,10 +263,10 @@ export class Topics {
   }
 
   /** The settings that the cluster's disk format has. */
-  #storable(settings: Omit<TopicSettings, "config">): LogSettings {
-    const { retentionBytes, retentionMs } = settings;
-    const hasNewer = this.#replica.formats.applied >= formatFor.holes;
-    return { retentionBytes, retentionMs, ...(hasNewer && newerOf(settings)) };
+  #storable(settings: Omit<TopicSettings, "config">): GivenSettings {
+    const { applied } = this.#replica.formats;
+    const newer = newerSettings.filter((name) => logSettings[name].format <= applied);
+    return pickSettings(settings, ["retentionBytes", "retentionMs", ...newer]);
   }
 
   #changeable(name: string): Topic & { readonly log: number } {
@@ -325,8 +313,7 @@ export function stampOf(topic: Topic): string {
 }
 
 function newerOf(settings: LogSettings): NewerSettings {
-  const set = newerSettings.filter((name) => settings[name] !== undefined);
-  return Object.fromEntries(set.map((name) => [name, settings[name]]));
+  return pickSettings(settings, newerSettings);
 }
 
 export function unknownTopic(name: string): ProglogError {
@@ -348,8 +335,8 @@ function checkCount(partitions: number, current: number): void {
 }
 
 function checked(settings: TopicSettings): TopicSettings {
-  const { config, retentionBytes, retentionMs } = settings;
-  checkSettings({ retentionBytes, retentionMs, ...newerOf(settings) });
+  const { config } = settings;
+  checkSettings(settings);
   if (Buffer.byteLength(JSON.stringify(config)) <= configBytesMax) return settings;
   const detail = `The settings of a topic may have ${String(configBytesMax)} bytes.`;
   throw new ProglogError("invalid-request", detail);

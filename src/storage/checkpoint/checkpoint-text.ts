@@ -7,6 +7,7 @@
  * going on with its old rules. Before format 3, the first line has everything. From format 4 on,
  * the first line names its format, and has `rows` instead of `rowCount`, so 0.3.0 refuses it too.
  */
+import { numberSettings } from "../../common/api/log-settings.js";
 import { formatFor } from "../../common/formats.js";
 import { parseInSteps, stringifyInSteps } from "../../common/json-steps.js";
 import { parseJson } from "../../common/text/parse-json.js";
@@ -190,8 +191,7 @@ function areFloors({
 function areNamedLogs({ defaultRetention, logs, ...counts }: NamedLogs): boolean {
   const isLog = ({ row, state }: NamedLogs["logs"][number]): boolean =>
     [row.name, ...Object.values(row.config ?? {})].every(isText) &&
-    [row.partitions ?? 1, row.compactAfterMs ?? 0, row.tombstoneMs ?? 0].every(isCount) &&
-    [row.localBytes ?? 0, row.localMs ?? 0].every(isCount) &&
+    [row.partitions ?? 1, ...numberSettings.map((name) => row[name] ?? 0)].every(isCount) &&
     [row.log, row.retentionBytes, row.retentionMs, state.startOffset, state.endOffset].every(
       isCount,
     ) &&

@@ -5,6 +5,7 @@
  * be replayed. Losing the newest checkpoint is harmless if the Raft log reaches back to the
  * previous checkpoint. The node checks this when it starts.
  */
+import type { GivenSettings } from "../../common/api/log-settings.js";
 import { formatFor } from "../../common/formats.js";
 import type { SegmentRef } from "../commit-log/segment.js";
 import { noRows } from "./rows.js";
@@ -14,7 +15,7 @@ import type { Rows } from "./rows.js";
 export const formatVersionMax = 5;
 
 /** A named log's description. Never changed in place. */
-export interface LogRow {
+export interface LogRow extends GivenSettings {
   /** Its number, which is never used again. */
   readonly log: number;
   readonly name: string;
@@ -22,15 +23,6 @@ export interface LogRow {
   readonly retentionBytes: number;
   /** Minimum time to keep records; 0 keeps everything. */
   readonly retentionMs: number;
-  /** True if the log keeps an index by key. */
-  readonly keys?: boolean;
-  /** Format 4: these three are as in `LogSettings`. */
-  readonly compact?: boolean;
-  readonly compactAfterMs?: number;
-  readonly tombstoneMs?: number;
-  /** Format 4: these two are as in `LogSettings`. */
-  readonly localBytes?: number;
-  readonly localMs?: number;
   /** Format 3, only in the first partition of a topic: the number of partitions. By default, 1. */
   readonly partitions?: number;
   /** Format 3, only in the first partition of a topic: the settings from Kafka's clients. */

@@ -16,6 +16,7 @@ import type { SecretOptions } from "../../../client/grpc/secrets.js";
 import type { Deadline, Servers } from "../../../client/grpc/servers.js";
 import { GrpcTransport } from "../../../client/grpc/transport.js";
 import { topicOf } from "../../../common/api/log-description.js";
+import { settingsInForce } from "../../../common/api/log-settings.js";
 import type { Clock } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
 import type { Random } from "../../../common/random.js";
@@ -153,17 +154,9 @@ export class LogSource {
     const found = await this.#askCurrent(async (node, one) =>
       node.call("findLog", { log: name }, one),
     );
-    const { retentionBytes = 0, retentionMs = 0, keys, purgeCount = 0 } = found ?? {};
-    const { compact, compactAfterMs, tombstoneMs, localBytes = 0, localMs = 0 } = found ?? {};
-    const log = {
-      ...{ name, retentionBytes, retentionMs },
-      ...(keys === true && { keys }),
-      ...(compact === true && { compact, ...(await this.#config()) }),
-      ...(compactAfterMs !== undefined && { compactAfterMs }),
-      ...(tombstoneMs !== undefined && { tombstoneMs }),
-      ...(localBytes > 0 && { localBytes }),
-      ...(localMs > 0 && { localMs }),
-    };
+    const { purgeCount = 0, compact } = found ?? {};
+    const settings = { retentionBytes: 0, retentionMs: 0, ...settingsInForce(found ?? {}) };
+    const log = { name, ...settings, ...(compact === true && (await this.#config())) };
     return { log, purgeCount };
   }
 

@@ -1,0 +1,94 @@
+/**
+ * The table of a log's settings. Code that only copies, converts or checks settings follows this
+ * table, so it can't lose one. `LogSettings` says what each one means.
+ */
+import { formatFor } from "../formats.js";
+import type { LogSettings } from "./log-description.js";
+
+export type SettingName = keyof LogSettings;
+
+/** Settings that have a value. */
+export type GivenSettings = { readonly [Name in SettingName]?: NonNullable<LogSettings[Name]> };
+
+interface SettingRow {
+  /** A limit of 0 is no limit, whereas a duration of 0 is a value like any other. */
+  readonly kind: "switch" | "sizeLimit" | "ageLimit" | "duration";
+  /** The first disk format that stores it. */
+  readonly format: number;
+}
+
+/** Add rows at the end: nodes of different releases compare texts in this order (`stampOf`). */
+export const logSettings = {
+  retentionBytes: { kind: "sizeLimit", format: formatFor.logs },
+  retentionMs: { kind: "ageLimit", format: formatFor.logs },
+  keys: { kind: "switch", format: formatFor.logs },
+  compact: { kind: "switch", format: formatFor.holes },
+  compactAfterMs: { kind: "duration", format: formatFor.holes },
+  tombstoneMs: { kind: "duration", format: formatFor.holes },
+  localBytes: { kind: "sizeLimit", format: formatFor.bucket },
+  localMs: { kind: "ageLimit", format: formatFor.bucket },
+} as const satisfies Record<SettingName, SettingRow>;
+
+type NamesWith<Row> = {
+  [Name in SettingName]: (typeof logSettings)[Name] extends Row ? Name : never;
+}[SettingName];
+type SwitchName = NamesWith<{ kind: "switch" }>;
+export type NumberName = Exclude<SettingName, SwitchName>;
+export type NewerName = Exclude<SettingName, NamesWith<{ format: typeof formatFor.logs }>>;
+
+export const settingNames = Object.keys(logSettings) as readonly SettingName[];
+export const switchSettings = settingNames.filter(
+  (name): name is SwitchName => logSettings[name].kind === "switch",
+);
+export const numberSettings = settingNames.filter(
+  (name): name is NumberName => logSettings[name].kind !== "switch",
+);
+/** The settings that release 0.3.0 doesn't know. */
+export const newerSettings = settingNames.filter(
+  (name): name is NewerName => logSettings[name].format > formatFor.logs,
+);
+
+/** Copies those of these settings that have a value, and nothing else. */
+export function pickSettings(from: LogSettings, names = settingNames): GivenSettings {
+  const given = names.filter((name) => from[name] !== undefined);
+  return Object.fromEntries(given.map((name) => [name, from[name]]));
+}
+
+/** The switches that are on. A description leaves out the others. */
+export function switchesOn(from: Pick<LogSettings, SwitchName>): Partial<Record<SwitchName, true>> {
+  const on = switchSettings.filter((name) => from[name] === true);
+  return Object.fromEntries(on.map((name) => [name, true]));
+}
+
+/** Copies the settings, but no switch that is off and no limit of 0. */
+export function settingsInForce(from: LogSettings): GivenSettings {
+  const isInForce = (name: SettingName): boolean =>
+    logSettings[name].kind === "duration" || Boolean(from[name]);
+  return pickSettings(from, settingNames.filter(isInForce));
+}
+
+/** The first disk format that stores all these settings. */
+export function formatForSettings(settings: LogSettings): number {
+  const given = settingNames.filter((name) => settings[name] !== undefined);
+  return Math.max(formatFor.logs, ...given.map((name) => logSettings[name].format));
+}
+
+/** The first setting with a wrong value. A number must be an integer from 0 to 2^53-1. */
+export function wrongSetting(
+  settings: LogSettings,
+): { readonly name: SettingName; readonly isSwitch: boolean } | undefined {
+  for (const name of [...switchSettings, ...numberSettings]) {
+    const value: unknown = settings[name];
+    const isSwitch = logSettings[name].kind === "switch";
+    const isRight = isSwitch
+      ? typeof value === "boolean"
+      : Number.isSafeInteger(value) && Number(value) >= 0;
+    if (value !== undefined && !isRight) return { name, isSwitch };
+  }
+  return undefined;
+}
+
+/** A setting's name in lower case, as flags (`-`) and messages (`_`) spell it. */
+export function spelled(name: SettingName, separator: "-" | "_"): string {
+  return name.replace(/[A-Z]/g, (letter) => separator + letter.toLowerCase());
+}
