@@ -74,7 +74,7 @@ export function readingOf(
 function cleaningReadingOf({ cleaning }: NodeCore): CleaningReading {
   const { compacted, erasing } = cleaning.facts();
   return {
-    uncompactedBytes: compacted.reduce((sum, { newBytes }) => sum + newBytes, 0),
+    uncompactedBytes: compacted.reduce((sum, { dirtyBytes }) => sum + dirtyBytes, 0),
     compactionDueMs: compacted.reduce((most, { dueMs }) => Math.max(most, dueMs), 0),
     pendingErasureCount: erasing.reduce((sum, { pending }) => sum + pending, 0),
     valuesRemovedCount: erasing.reduce((sum, { valuesRemoved }) => sum + valuesRemoved, 0),

@@ -47,7 +47,7 @@ export type CleaningChange =
       readonly log: number;
       readonly offsets: readonly number[];
     }
-  /** Tells every member to clear its disk of removed records (replica/retention/wiping.ts). */
+  /** Tells every member to clear its disk of removed records (replica/retention/disk-wiper.ts). */
   | { readonly type: "wipe" }
   | { readonly type: "wiped"; readonly index: number };
 

@@ -42,7 +42,7 @@ import type { SnapshotPart, SnapshotRequest } from "./snapshot/snapshot-parts.js
 import { sendSnapshot } from "./snapshot/snapshot-sending.js";
 import type { Introduction } from "./transport.js";
 import type { Lag } from "./watch/lag.js";
-import { Wiping } from "./retention/wiping.js";
+import { DiskWiper } from "./retention/disk-wiper.js";
 
 /** Who leads, and whether a leader can be elected. This tells `no-leader` from `no-quorum`. */
 export interface Contact {
@@ -82,7 +82,7 @@ export class Replica {
   readonly #parts: ReplicaParts;
   readonly #loop: ReplicaLoop;
   readonly #leading: Leading;
-  readonly #wiping: Wiping;
+  readonly #wiper: DiskWiper;
   /** The number of appends since the last ones were proposed. */
   #gathered = 0;
   /**
@@ -121,7 +121,7 @@ export class Replica {
       keeps: (log) => this.logTable.settingsOf(log)?.keys === true,
     });
     this.times = new SegmentTimes({ ...parts, background: this.background });
-    this.#wiping = new Wiping(parts, this.#loop, this.keys);
+    this.#wiper = new DiskWiper(parts, this.#loop, this.keys);
     this.#leading = new Leading(() =>
       this.isLeader && this.hasAppliedInTerm && !this.#isOutvoted ? this.term : undefined,
     );
@@ -134,8 +134,8 @@ export class Replica {
   start(snapshots?: SnapshotPort): void {
     this.keys.start();
     this.#loop.start(snapshots);
-    this.onApplied(() => this.#wiping.follow());
-    this.#wiping.follow();
+    this.onApplied(() => this.#wiper.follow());
+    this.#wiper.follow();
   }
 
   /** True if a majority has another state than this node, which has therefore stopped serving. */
@@ -273,7 +273,7 @@ export class Replica {
 
   /** How far this node has cleared its disk of removed records. @throws DiskError */
   async wipeState(): Promise<WipeState> {
-    return { id: this.status().id, ...(await this.#wiping.state()) };
+    return { id: this.status().id, ...(await this.#wiper.state()) };
   }
 
   get segmentBytes(): number {
@@ -633,7 +633,7 @@ export class Replica {
 
   /** True if this node leads, and a member has been silent for no longer than a restart takes. */
   get isAnybodyRestarting(): boolean {
-    return this.#wiping.isAnybodyRestarting;
+    return this.#wiper.isAnybodyRestarting;
   }
 
   /**
@@ -710,11 +710,7 @@ export class Replica {
       logger.info({}, "stop-hurried");
       logs.hurry();
     });
-    const indexesClosed = Promise.all([
-      this.#wiping.close(),
-      this.keys.close(),
-      this.times.close(),
-    ]);
+    const indexesClosed = Promise.all([this.#wiper.close(), this.keys.close(), this.times.close()]);
     try {
       await this.#loop.close();
       await indexesClosed;

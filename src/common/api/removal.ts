@@ -116,7 +116,7 @@ export interface ErasuresPage {
   readonly next: number | null;
 }
 
-/** How far a member has cleared its disk of removed records (replica/retention/wiping.ts). */
+/** How far a member has cleared its disk of removed records (replica/retention/disk-wiper.ts). */
 export interface WipeState {
   readonly id: string;
   /** Its disk has nothing that was removed before the entry with this index. */

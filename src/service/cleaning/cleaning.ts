@@ -26,7 +26,7 @@ import { cursorsBefore, describeErasures, erasingFacts } from "./erasure-states.
 import type { ErasingFacts, LeaderView } from "./erasure-states.js";
 import { Rewriter } from "./rewriter.js";
 import type { RewriterParts } from "./rewriter.js";
-import { Wipes } from "./wipes.js";
+import { WipeCoordinator } from "./wipe-coordinator.js";
 
 export interface CleaningParts {
   readonly replica: Replica;
@@ -47,7 +47,7 @@ export interface CleaningFacts {
   readonly compacted: readonly {
     readonly log: string;
     readonly bytes: number;
-    readonly newBytes: number;
+    readonly dirtyBytes: number;
     readonly dueMs: number;
     readonly error: string | undefined;
     /** True if the log has a limit of retention from the node. Set once for each topic. */
@@ -96,7 +96,7 @@ export class Cleaning {
     };
     const compactor = new Compactor(partsFor("compacting logs"));
     const eraser = new Eraser(partsFor("erasing keys"));
-    const wipes = new Wipes(partsFor("coordinating wipes", { isByLog: false }));
+    const wipes = new WipeCoordinator(partsFor("coordinating wipes", { isByLog: false }));
     const follow = (log?: number): void => {
       if (log === undefined) wipes.follow();
       else for (const part of [compactor, eraser]) part.follow(log);
@@ -236,7 +236,7 @@ export class Cleaning {
       .map((log) => ({
         log: logTable.nameOf(log) ?? "",
         bytes: logs.bytesOf(log),
-        newBytes: bytesBetween(replica, log, cleaning.compactionOf(log).offset, Infinity),
+        dirtyBytes: bytesBetween(replica, log, cleaning.compactionOf(log).offset, Infinity),
         ...(this.#work?.compactor.troubleOf(log) ?? { dueMs: 0, error: undefined }),
         ...(this.#hasNodeRetention(log) && { hasNodeRetention: true }),
       }));

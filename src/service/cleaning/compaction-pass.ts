@@ -1,5 +1,5 @@
 /**
- * One pass of compaction over a log. It notes the newest offset of each key among the new records,
+ * One pass of compaction over a log. It notes the newest offset of each key among the dirty records,
  * and then removes the older records of these keys, oldest segment first. It also removes the
  * tombstones that have expired.
  *

@@ -1,7 +1,7 @@
 /**
  * Decides when each compacted log gets a pass, for one term of a leader.
  *
- * A pass reads the whole log. So it starts only when half of the log is new, when a new record is a
+ * A pass reads the whole log. So it starts only when half of the log is new, when a dirty record is a
  * day old, when tombstones have expired, or when somebody asks for it.
  */
 import { present } from "../../common/assert.js";
@@ -39,11 +39,11 @@ interface Age {
 
 /** With two, the long pass of a large log doesn't hold up all others. They share the memory. */
 const passesMax = 2;
-/** A log is looked at this long after an append, and after a pass. */
+/** A log is checked this long after an append, and after a pass. */
 const intervalMs = 1000;
 const dayMs = 24 * 60 * 60 * 1000;
-/** Fewer new bytes aren't worth a rewrite and a checkpoint, unless segments are smaller. */
-const newBytesMin = 1024 * 1024;
+/** Fewer dirty bytes aren't worth a rewrite and a checkpoint, unless segments are smaller. */
+const dirtyBytesMin = 1024 * 1024;
 
 /** About how many bytes a log has in a range of offsets. */
 export function bytesBetween({ logs }: Replica, log: number, from: number, to: number): number {
@@ -63,7 +63,7 @@ export class Compactor {
   readonly #goals = new Map<number, Goal>();
   readonly #ages = new Map<number, Age>();
   readonly #passes = new Map<number, CompactionPass>();
-  /** The timestamp of each log's first new record. */
+  /** The timestamp of each log's first dirty record. */
   readonly #oldest = new Map<number, { readonly offset: number; readonly atMs: number }>();
 
   constructor(parts: CompactorParts) {
@@ -116,7 +116,7 @@ export class Compactor {
   /** Compacts a log up to an offset, which must not be beyond `endOf`. */
   ask(log: number, to: number): void {
     const goal = this.#goals.get(log);
-    const from = this.#newFrom(log);
+    const from = this.#dirtyFrom(log);
     if (to > Math.max(from, goal?.to ?? 0)) {
       this.#goals.set(log, { from, sinceMs: this.#parts.clock.now(), ...goal, to });
     }
@@ -127,13 +127,13 @@ export class Compactor {
   isDone(log: number, offset: number): boolean {
     const { tombstoneOffset } = this.#parts.replica.cleaning.compactionOf(log);
     const hasExpired = tombstoneOffset < offset && expiredPasses(this.#parts, log).length > 0;
-    return this.#newFrom(log) >= offset && !hasExpired;
+    return this.#dirtyFrom(log) >= offset && !hasExpired;
   }
 
   /** How far the passes up to an offset have come, from 0 to 1. */
   progressOf(log: number, offset: number): number {
     const { from = offset } = this.#goals.get(log) ?? {};
-    const reached = Math.max(this.#passes.get(log)?.reached ?? 0, this.#newFrom(log));
+    const reached = Math.max(this.#passes.get(log)?.reached ?? 0, this.#dirtyFrom(log));
     return reached >= offset ? 1 : Math.max(0, (reached - from) / (offset - from));
   }
 
@@ -145,7 +145,7 @@ export class Compactor {
     return { dueMs, error: this.#chores.errorOf(log) };
   }
 
-  #newFrom(log: number): number {
+  #dirtyFrom(log: number): number {
     const { cleaning, logs } = this.#parts.replica;
     return Math.max(cleaning.compactionOf(log).offset, logs.boundsOf(log).startOffset);
   }
@@ -165,46 +165,46 @@ export class Compactor {
     const { replica, dates } = this.#parts;
     const settings = replica.cleaning.settingsOf(log);
     const end = await this.endOf(log);
-    const newMs = await this.#untilNewAreDue(log, end);
+    const dirtyMs = await this.#untilDirtyAreDue(log, end);
     if (!replica.cleaning.hasSettings(log, settings)) throw new SettingsChanged();
-    if (newMs <= 0 && !this.#goals.has(log)) this.ask(log, end);
+    if (dirtyMs <= 0 && !this.#goals.has(log)) this.ask(log, end);
     // The log's `compactAfterMs` may have been raised since the goal was set.
     const to = Math.min(this.#goals.get(log)?.to ?? 0, end);
-    if (to > this.#newFrom(log) || expiredPasses(this.#parts, log).length > 0) {
-      await this.#pass(log, to > this.#newFrom(log) ? to : 0);
-      if (this.#newFrom(log) < (this.#goals.get(log)?.to ?? 0)) return 0;
+    if (to > this.#dirtyFrom(log) || expiredPasses(this.#parts, log).length > 0) {
+      await this.#pass(log, to > this.#dirtyFrom(log) ? to : 0);
+      if (this.#dirtyFrom(log) < (this.#goals.get(log)?.to ?? 0)) return 0;
       this.#goals.delete(log);
       return expiredPasses(this.#parts, log).length > 0 ? 0 : intervalMs;
     }
     if (
-      (this.#goals.get(log)?.to ?? 0) <= this.#newFrom(log) ||
+      (this.#goals.get(log)?.to ?? 0) <= this.#dirtyFrom(log) ||
       end < replica.logs.boundsOf(log).endOffset
     )
       this.#goals.delete(log);
     const [first] = replica.cleaning.compactionOf(log).passes;
     const expiryMs =
       first === undefined ? Infinity : dates.expiryOf(first.atMs, settings.tombstoneMs);
-    return Math.max(intervalMs / 10, Math.min(newMs, expiryMs - dates.nowMs()));
+    return Math.max(intervalMs / 10, Math.min(dirtyMs, expiryMs - dates.nowMs()));
   }
 
-  /** The time until the new records below `end` start a pass, unless more are appended. */
-  async #untilNewAreDue(log: number, end: number): Promise<number> {
+  /** The time until the dirty records below `end` start a pass, unless more are appended. */
+  async #untilDirtyAreDue(log: number, end: number): Promise<number> {
     const { replica, dates } = this.#parts;
-    const from = this.#newFrom(log);
+    const from = this.#dirtyFrom(log);
     const { endOffset } = replica.logs.boundsOf(log);
     const { compactAfterMs } = replica.cleaning.settingsOf(log);
     const agingMs = end < endOffset ? Math.max(intervalMs, compactAfterMs / 16) : Infinity;
     if (from >= end) return agingMs;
     const bytes = bytesBetween(replica, log, from, end);
     const isHalf = bytes >= bytesBetween(replica, log, 0, from);
-    if (isHalf && bytes >= Math.min(newBytesMin, replica.segmentBytes)) return 0;
+    if (isHalf && bytes >= Math.min(dirtyBytesMin, replica.segmentBytes)) return 0;
     if (this.#oldest.get(log)?.offset !== from) {
       const [first] = await replica.logs.at(log).read(from, 1);
       this.#oldest.set(log, { offset: from, atMs: first?.timestampMs ?? dates.nowMs() });
     }
     const lagMs = Number(configOf(replica, log)["max.compaction.lag.ms"]);
     const withinMs = lagMs > 0 ? Math.min(lagMs, dayMs) : dayMs;
-    const { atMs } = present(this.#oldest.get(log), "the oldest new record has been read");
+    const { atMs } = present(this.#oldest.get(log), "the oldest dirty record has been read");
     const oldestMs = dates.believed(atMs);
     // Counted from when the record became old enough. Otherwise, a pass would always be due.
     const dueMs = oldestMs + (withinMs > compactAfterMs ? withinMs : compactAfterMs + withinMs);

@@ -10,7 +10,7 @@ import type { Replica } from "../../replica/replica.js";
 import type { ErasureRow } from "../../storage/checkpoint/rows.js";
 import type { Dates } from "./dates.js";
 import type { Eraser } from "./eraser.js";
-import type { Wipes } from "./wipes.js";
+import type { WipeCoordinator } from "./wipe-coordinator.js";
 
 /** Keeps a page of a thousand erasures small. */
 const cursorNamesMax = 10;
@@ -18,7 +18,7 @@ const cursorNamesMax = 10;
 /** What only a leader knows. */
 export interface LeaderView {
   readonly eraser: Eraser;
-  readonly wipes: Wipes;
+  readonly wipes: WipeCoordinator;
   readonly dates: Dates;
 }
 

@@ -72,7 +72,7 @@ export const removalMutants: readonly Mutant[] = [
     name: "removal-done-when-one-member-has-wiped",
     rule: "R-L18",
     why: "an erasure is reported as done while a member has the records",
-    file: "src/service/cleaning/wipes.ts",
+    file: "src/service/cleaning/wipe-coordinator.ts",
     find: "Math.min(...answers",
     replace: "Math.max(...answers",
   },

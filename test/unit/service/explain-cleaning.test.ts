@@ -11,7 +11,13 @@ const minuteMs = 60_000;
 test("compaction is behind after a quarter of an hour, or as soon as it fails", () => {
   const explain = (...logs: [string, number, string?][]) =>
     explainCleaning({
-      compacted: logs.map(([log, dueMs, error]) => ({ log, dueMs, error, bytes: 9, newBytes: 9 })),
+      compacted: logs.map(([log, dueMs, error]) => ({
+        log,
+        dueMs,
+        error,
+        bytes: 9,
+        dirtyBytes: 9,
+      })),
       erasing: [{ log: "a", pending: 1, valuesRemoved: 0, stuckMs: 55 * minuteMs, waitsFor: [] }],
     });
   expect(explain(["a", 14 * minuteMs])).toEqual([]);

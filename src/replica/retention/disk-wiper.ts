@@ -28,7 +28,7 @@ const retryMs = 1000;
 /** How long a leader keeps old entries for followers that would otherwise need a snapshot. */
 const graceMs = 60_000;
 
-export class Wiping {
+export class DiskWiper {
   readonly #parts: ReplicaParts;
   readonly #task: Task;
   readonly #loop: ReplicaLoop;

@@ -13,7 +13,7 @@ import type { PeerCalls } from "../peer-calls.js";
 import { Chores } from "./chores.js";
 import type { PassParts } from "./compaction-pass.js";
 
-export interface WipesParts extends Omit<PassParts, "memoryBytes"> {
+export interface WipeCoordinatorParts extends Omit<PassParts, "memoryBytes"> {
   readonly peers: Pick<PeerCalls, "call">;
   readonly clock: Clock;
   readonly signal: AbortSignal;
@@ -39,10 +39,10 @@ const obstacleTexts: Readonly<Record<string, string>> = {
   fault: "its wipe fails",
 };
 
-export class Wipes {
+export class WipeCoordinator {
   /** The members that haven't finished the last wipe, each with the reason. */
   laggards: readonly string[] = [];
-  readonly #parts: WipesParts;
+  readonly #parts: WipeCoordinatorParts;
   readonly #chores: Chores;
   #hurriedUntilMs = -Infinity;
   /** When the last wipe began, or else the term. */
@@ -50,7 +50,7 @@ export class Wipes {
   /** Since when the next wipe has been due. */
   #dueSinceMs: number | undefined;
 
-  constructor(parts: WipesParts) {
+  constructor(parts: WipeCoordinatorParts) {
     this.#parts = parts;
     this.#wipedMs = parts.clock.now();
     this.#chores = new Chores({ ...parts, concurrency: 1, run: async () => this.#check() });
