@@ -1,7 +1,22 @@
 /**
- * All that a leader does with the bucket in one term (ADR-0054). One loop uploads the journal.
- * Another uploads the rest and deletes, in rounds, one thing at a time, so none of that can race.
- * The other loops only read: the members' reports, objects in doubt, and the backup (ADR-0060).
+ * All that a leader does with the bucket in one term (ADR-0054). The bucket has three kinds of
+ * objects: sealed segments, the journal (the committed entries), and bases (checkpoints with the
+ * records that have no object yet). A restore takes a base, and replays the journal after it.
+ * Entries record the results, so the next leader goes on from there (machine/bucket-table.ts).
+ *
+ * First, the leader records the bucket's address, and finds the journal's end. Then one task
+ * uploads the journal (journal.ts). Another works in rounds, so that these steps can't race:
+ *
+ * 1. Upload the sealed segments. Evict those beyond a log's local limits (offloading.ts). Each
+ *    member then deletes its own file (evicted-files.ts).
+ * 2. Take a base if there is none, the last one is old, or much journal follows it (bases.ts).
+ * 3. Give up the bases that `--backup-keep-ms` doesn't need any more (deletion.ts).
+ * 4. If a sweep is due, list all objects, and delete those that no log and no restore needs. The
+ *    object of a trimmed or rewritten segment is "retired" until then.
+ * 5. After a recovery, copy the objects of the former cluster (inheritance.ts).
+ *
+ * Three more tasks only read (ADR-0060). They collect the members' reports, verify objects in doubt
+ * (healing.ts), and slowly read the whole backup back (read-back.ts).
  *
  * Invariant: nothing is uploaded or deleted before the state names this node's bucket, and the
  * journal there is known to be this cluster's.

@@ -1,7 +1,7 @@
 /**
- * One pass of compaction over a log. It notes the newest offset of each key among the dirty records,
- * and then removes the older records of these keys, oldest segment first. It also removes the
- * tombstones that have expired.
+ * One pass of compaction over a log. It notes the newest offset of each key among the dirty
+ * records, and then removes the older records of these keys, oldest segment first. It also removes
+ * the tombstones that have expired.
  *
  * If the keys don't fit in memory, the pass takes them in rounds. Each round but the last only
  * marks the records that its keys replace, so a segment is still written once (ADR-0062).

@@ -1,8 +1,22 @@
 /**
- * Decides when each compacted log gets a pass, for one term of a leader.
+ * Compaction keeps only the newest record of each key. This file decides when each log gets a pass,
+ * for one term of a leader. The whole algorithm (ADR-0051):
  *
- * A pass reads the whole log. So it starts only when half of the log is new, when a dirty record is a
- * day old, when tombstones have expired, or when somebody asks for it.
+ *     | clean: compacted before | dirty | younger than compactAfterMs |
+ *
+ * 1. A pass reads the whole log. So it starts only when half of the log is dirty, when a dirty
+ *    record is a day old, when tombstones have expired, or when somebody asks for it.
+ * 2. The pass reads the dirty records, and notes the newest offset of each key
+ *    (compaction-pass.ts). If the keys don't fit in memory, it takes them in rounds.
+ * 3. It then reads the segments, oldest first. A record goes if its key has a newer offset. The
+ *    active segment is sealed first, and small segments are merged (rewriter.ts).
+ * 4. A `rewrite` entry lists the offsets that a segment loses. Every member writes the same new
+ *    segment from its own copy (machine/cleaning-table.ts). The other records keep their offsets.
+ * 5. A checkpoint lets the old files go, and a `passed` entry moves the end of the clean part.
+ * 6. A tombstone stays for `tombstoneMs` after the pass that removed its key's records, so that
+ *    readers can see it. A later pass removes it.
+ *
+ * Only the entries last. A new leader starts an unfinished pass again, and finds less to remove.
  */
 import { present } from "../../common/assert.js";
 import type { Clock } from "../../common/clock.js";

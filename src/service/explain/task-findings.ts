@@ -4,7 +4,9 @@ import { BucketError } from "../../storage/bucket/bucket.js";
 import { timeText } from "./types.js";
 import type { Finding, NamedMember } from "./types.js";
 
-/** @param found The node's other findings. An outage of the bucket is one, not one for each task. */
+/**
+ * @param found The node's other findings. An outage of the bucket is one, not one for each task.
+ */
 export function explainTasks(
   tasks: readonly FailingTask[],
   { id, name }: NamedMember,

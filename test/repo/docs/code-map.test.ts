@@ -1,4 +1,4 @@
-/** The code map names files, functions and classes that exist. */
+/** The code map and the page on segments name files, functions and classes that exist. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 
@@ -7,7 +7,7 @@ import { expect, test } from "vitest";
 
 import { read, root } from "../tidy/tree.js";
 
-const codeMap = read("docs/internals/code-map.md");
+const codeMap = read("docs/internals/code-map.md") + read("docs/internals/segments.md");
 
 /** Names of everything that a file declares, without the # of private members. */
 function declaredIn(path: string): Set<string> {
