@@ -13,7 +13,7 @@
  * Invariants: a log's number is never used again. The files of a deleted log stay until a durable
  * checkpoint no longer names them.
  */
-import { assert } from "../../common/assert.js";
+import { assert, present } from "../../common/assert.js";
 import type { Clock, Timer } from "../../common/clock.js";
 import type { RecordBatch } from "../../common/record.js";
 import type { Checkpoint, LogState } from "../checkpoint/checkpoint.js";
