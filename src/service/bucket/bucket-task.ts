@@ -1,4 +1,7 @@
-/** The background tasks that use the bucket. */
+/**
+ * The background tasks that use the bucket. `BucketAccess` logs failed requests, so a task logs
+ * only its other failures.
+ */
 import type { Logger } from "../../observability/logger.js";
 import type { Task } from "../../replica/background.js";
 import type { Replica } from "../../replica/replica.js";
@@ -10,7 +13,7 @@ interface BucketTaskParts {
   readonly signal: AbortSignal;
 }
 
-/** Adds a task. It doesn't log failed requests, because `BucketAccess` does. */
+/** Adds a task, which lasts until the signal aborts. */
 export function bucketTask({ replica, logger, signal }: BucketTaskParts, name: string): Task {
   const onFailure = (error: Error): void => {
     if (!(error instanceof BucketError))

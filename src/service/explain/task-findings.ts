@@ -1,4 +1,7 @@
-/** The findings about a node's background tasks that keep failing. */
+/**
+ * The findings about background tasks that keep failing (ADR-0065). Each node makes them for its
+ * own tasks, and gather.ts collects them.
+ */
 import type { FailingTask } from "../../replica/background.js";
 import { BucketError } from "../../storage/bucket/bucket.js";
 import { timeText } from "./types.js";
@@ -21,7 +24,7 @@ export function explainTasks(
       member: { id, name },
       detail: `On ${name}, ${task} has been failing for ${timeText(forMs)}: ${error.message}`,
       action: isBug
-        ? "This is a bug in proglog. Report it with the node's log event task-bug. Restart the node."
+        ? "This is a bug in proglog. Report it with the log event task-bug. Restart the node."
         : "The node keeps trying. Check its disk, and look for the cause in the other findings.",
     }));
 }
