@@ -9,11 +9,16 @@ import { hostname } from "node:os";
 
 import type { ChannelCredentials } from "@grpc/grpc-js";
 
+import type { AtomicReceipt } from "../common/api/atomic.js";
 import type { CursorDescription, LogDescription } from "../common/api/log-description.js";
 import type { QueueStatus } from "../common/api/queues.js";
 import { backoffMs } from "../common/random.js";
 import { isAddress } from "../wire/addresses.js";
 import { credentialsWith } from "../wire/credentials.js";
+import { AtomicProducer } from "./core/atomic/atomic-producer.js";
+import type { AtomicTerms } from "./core/atomic/atomic-producer.js";
+import type { AtomicParts, BatchLog } from "./core/atomic/parts.js";
+import type { CursorRecord } from "./core/cursors/cursor-record.js";
 import { SharedBuffer } from "./core/shared-buffer.js";
 import { Calls } from "./core/calls.js";
 import type { Attend, CallOptions } from "./core/calls.js";
@@ -40,10 +45,14 @@ import { LogReads } from "./grpc/consume/log-reads.js";
 import type { ClientChannels } from "./grpc/node-calls.js";
 import { resolveClientOptions } from "./grpc/options.js";
 import type { ClientOptions, ResolvedOptions } from "./grpc/options.js";
+import { atomicOverGrpc } from "./grpc/produce/atomic-wire.js";
 import type { Producer } from "./grpc/produce/producer.js";
 import { secretsFrom } from "./grpc/secrets.js";
 import type { ServerInfo } from "./grpc/servers.js";
 import { GrpcTransport } from "./grpc/transport.js";
+
+/** Options of `produceAtomic`. */
+export type AtomicOptions = AtomicTerms<CursorRecord>;
 
 /** The members of the cluster, as one node lists them. */
 export interface ClientStatus {
@@ -78,6 +87,7 @@ export class Client extends ClientLog implements AsyncDisposable {
   readonly #channels: ClientChannels;
   readonly #shared: ClientLogParts;
   readonly #calls: Calls;
+  readonly #atomic: AtomicProducer<Uint8Array>;
   readonly #logs: Logs<ClientKinds, ClientLog>;
   #closed: Promise<void> | undefined;
 
@@ -101,6 +111,7 @@ export class Client extends ClientLog implements AsyncDisposable {
     this.#channels = channels;
     this.#shared = shared;
     this.#calls = calls;
+    this.#atomic = new AtomicProducer(calls, atomicOverGrpc(channels, resolved));
     this.#logs = new Logs<ClientKinds, ClientLog>(
       this,
       lookup,
@@ -144,6 +155,20 @@ export class Client extends ClientLog implements AsyncDisposable {
   log(name: string, options?: LogOptions): ClientLog;
   log(name: string, options: OpenOptions = {}): ClientLog | TypedLog<unknown> {
     return this.#logs.open(name, options);
+  }
+
+  /**
+   * Appends to several logs in one commit, exactly once: either all parts, or none. Calls that
+   * aren't awaited have no order, except through a cursor's record in `after`.
+   *
+   * @throws ProglogError as `produceBatch` does, with the fields `part` and `log` if one part has
+   *   caused it; `unsafe-change` while a server runs an older release.
+   */
+  produceAtomic<const Targets extends readonly BatchLog[]>(
+    parts: AtomicParts<Targets>,
+    options: AtomicOptions = {},
+  ): Promise<AtomicReceipt> {
+    return this.#atomic.produce(parts, options);
   }
 
   /**
@@ -191,7 +216,8 @@ export class Client extends ClientLog implements AsyncDisposable {
    * Doesn't reject if one fails.
    */
   override async flush(): Promise<void> {
-    await Promise.all([...this.#shared.producers].map(async (producer) => producer.flush()));
+    const flushes = [...this.#shared.producers].map(async (producer) => producer.flush());
+    await Promise.all([...flushes, ...this.#calls.atomicEnds()]);
   }
 
   /**

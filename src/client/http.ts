@@ -10,6 +10,7 @@
  * Invariants: closing the client ends every call under way. Loading this module and making a client
  * need no timer, signal or random number, because edge runtimes refuse those outside a request.
  */
+import type { AtomicReceipt } from "../common/api/atomic.js";
 import type { ClusterStatus } from "../common/api/cluster-status.js";
 import type { CursorDescription, LogDescription } from "../common/api/log-description.js";
 import type { QueueStatus } from "../common/api/queues.js";
@@ -18,6 +19,9 @@ import type { Random } from "../common/random.js";
 import { shownValue } from "../common/shown-value.js";
 import { traceSourceOf } from "./core/active-trace.js";
 import type { TraceOption } from "./core/active-trace.js";
+import { AtomicProducer } from "./core/atomic/atomic-producer.js";
+import type { AtomicTerms } from "./core/atomic/atomic-producer.js";
+import type { AtomicParts, BatchLog } from "./core/atomic/parts.js";
 import { SharedBuffer } from "./core/shared-buffer.js";
 import { Calls } from "./core/calls.js";
 import type { CallOptions } from "./core/calls.js";
@@ -38,9 +42,11 @@ import type {
 import { checkPorts, refuseUnknownOptions } from "./core/options/known-options.js";
 import { checkToken } from "./core/token.js";
 import { webClock, webRandom } from "./core/web-system.js";
+import { atomicOverFetch } from "./fetch/atomic-wire.js";
 import { logPath } from "./fetch/bindings.js";
 import { HttpLog } from "./fetch/log.js";
 import type { HttpKinds, HttpLogParts, HttpTypedLog } from "./fetch/log.js";
+import type { HttpCursorRecord } from "./fetch/record.js";
 import { HttpServers } from "./fetch/servers.js";
 import { FetchTransport } from "./fetch/transport.js";
 
@@ -74,6 +80,8 @@ export type {
   KeyUpdateOptions,
   LastOffset,
 } from "./core/keys/key-stream.js";
+export type { AtomicReceipt } from "../common/api/atomic.js";
+export type { AtomicPart } from "./core/atomic/parts.js";
 export type { Compaction, Erasure } from "../common/api/removal.js";
 export type { AcceptDamageOptions } from "./core/keys/damage.js";
 export type { DamageReport, LostRange } from "../common/api/damage.js";
@@ -140,6 +148,9 @@ export interface HttpClientOptions {
   readonly random?: Random;
 }
 
+/** Options of `produceAtomic`. */
+export type HttpAtomicOptions = AtomicTerms<HttpCursorRecord>;
+
 /** What `GET /cluster` shows, and the fields of `Client.status()`. */
 export interface HttpClientStatus extends ClusterStatus {
   /** null if no leader is known. */
@@ -161,6 +172,7 @@ export class HttpClient extends HttpLog {
   /** Shows and changes the members and the leader of the cluster. */
   readonly cluster: ClusterAdmin;
   readonly #calls: Calls;
+  readonly #atomic: AtomicProducer<string>;
   readonly #servers: HttpServers;
   readonly #pending: HttpLogParts["pending"];
   readonly #logs: Logs<HttpKinds, HttpLog>;
@@ -186,16 +198,18 @@ export class HttpClient extends HttpLog {
     const { readTimeoutMs = 10_000, deliveryTimeoutMs = 30_000, onWarning } = options;
     const transport = new FetchTransport({ servers, clock, random });
     const shared = { transport, clock, random, readTimeoutMs, deliveryTimeoutMs };
+    const appendsWaitingMax = options.appendsWaitingMax ?? 10_000;
     const parts = {
       ...shared,
       servers,
       known: { position: 0 },
       pending: new Map<Promise<unknown>, LogLookup>(),
-      buffer: new SharedBuffer(options.appendsWaitingMax ?? 10_000),
+      buffer: new SharedBuffer(appendsWaitingMax),
     };
     const lookup = new LogLookup(defaultLogName, new Calls({ ...shared, onWarning }));
     super(lookup, parts);
     this.#calls = lookup.calls;
+    this.#atomic = new AtomicProducer(lookup.calls, atomicOverFetch(parts, appendsWaitingMax));
     this.#servers = servers;
     this.#pending = parts.pending;
     // The server checks the form of an address.
@@ -226,6 +240,20 @@ export class HttpClient extends HttpLog {
   log(name: string, options?: LogOptions): HttpLog;
   log(name: string, options: OpenOptions = {}): HttpLog | HttpTypedLog<unknown> {
     return this.#logs.open(name, options);
+  }
+
+  /**
+   * Appends to several logs in one commit, exactly once: either all parts, or none. Calls that
+   * aren't awaited have no order, except through a cursor's record in `after`.
+   *
+   * @throws ProglogError as `produceBatch` does, with the fields `part` and `log` if one part has
+   *   caused it; `unsafe-change` while a server runs an older release.
+   */
+  produceAtomic<const Targets extends readonly BatchLog[]>(
+    parts: AtomicParts<Targets>,
+    options: HttpAtomicOptions = {},
+  ): Promise<AtomicReceipt> {
+    return this.#atomic.produce(parts, options);
   }
 
   /**
@@ -273,7 +301,7 @@ export class HttpClient extends HttpLog {
    * fails.
    */
   override async flush(): Promise<void> {
-    await Promise.allSettled(this.#pending.keys());
+    await Promise.allSettled([...this.#pending.keys(), ...this.#calls.atomicEnds()]);
   }
 
   /**

@@ -54,4 +54,5 @@ export const formatFor = {
   bucketNotes: 5,
   /** A rewrite can give up records that it can't read. */
   losses: 5,
+  atomicAppends: 5,
 } as const;

@@ -186,11 +186,11 @@ export class Exchange {
    */
   async call<N extends Name>(name: N, request: In<N>): Promise<Out<N>> {
     const { call, waitingCalls } = this.host;
-    const { visit } = this;
+    const { visit, span } = this;
     if (operations[name].kind === "write" && visit.revoked !== undefined) throw visit.revoked;
     const scope = this.scopeOf(operations[name].right);
     const run = async (signal: AbortSignal): Promise<Out<N>> =>
-      visit.run(name, request, async () => call(name, request, { scope, signal }));
+      visit.run(name, request, async () => call(name, request, { scope, signal, span }));
     if (waitMsOf(name, request) === 0) return run(this.signal);
     if (!waitingCalls.take(1)) throw new ProglogError("overloaded", "Too many requests wait.");
     return this.patiently(run).finally(() => waitingCalls.giveBack(1));

@@ -11,6 +11,9 @@
  * block is followed by the conditions of that part's appends. In these conditions, ordinals and
  * positions count from the start of the part.
  *
+ * An atomic append has an entry of its own, with the same layout (format 5). Each part is one
+ * append, and may be for the default log.
+ *
  *     Part block, big-endian
  *      0  u32  number of the log
  *      4  u32  record count
@@ -113,6 +116,20 @@ export interface Append {
   readonly erases?: true | undefined;
 }
 
+/**
+ * Appends to different logs, of which all are applied or none. Each part with records has the same
+ * producer, if there is one. A part without records has none. Only the first has a cursor or a job.
+ */
+export interface AtomicAppend {
+  readonly parts: readonly Append[];
+}
+
+/** Size of the records of an append. */
+export function recordBytesOf(append: Append | AtomicAppend): number {
+  if (!("parts" in append)) return append.records.length;
+  return append.parts.reduce((sum, { records }) => sum + records.length, 0);
+}
+
 /** Size of an append's condition block. 0 without conditions. */
 export function conditionBytesOf({
   expectedOffset,
@@ -187,6 +204,16 @@ export function encodeAppends(appends: readonly Append[], timestampMs: number): 
  */
 export function encodeParts(parts: readonly Part[], timestampMs: number): Buffer {
   if (parts[0]?.log === 0) return encodeAppends(parts[0].appends, timestampMs);
+  return frameOfParts(frameKinds.logRecords, parts, timestampMs);
+}
+
+/** Makes the frame of an atomic append. */
+export function encodeAtomic({ parts }: AtomicAppend, timestampMs: number): Buffer {
+  const each = parts.map((append) => ({ log: append.log, appends: [append] }));
+  return frameOfParts(frameKinds.atomicRecords, each, timestampMs);
+}
+
+function frameOfParts(kind: FrameKind, parts: readonly Part[], timestampMs: number): Buffer {
   const sizes = parts.map(({ appends }) => sizesOf(appends));
   const bodyBytes = sizes.reduce((sum, size) => sum + size.bodyBytes, 0);
   const preambleBytes = sizes.reduce((sum, size) => sum + partBytes + size.preambleBytes, 0);
@@ -210,7 +237,7 @@ export function encodeParts(parts: readonly Part[], timestampMs: number): Buffer
   const header = { preambleBytes, bodyBytes, timestampMs, count: countAll, ...unplaced };
   // The records of a single part are the whole body.
   const bodyCrc = parts.length === 1 ? frame.readUInt32BE(frameHeaderBytes + 12) : undefined;
-  sealFrame(frame, { kind: frameKinds.logRecords, ...header }, bodyCrc);
+  sealFrame(frame, { kind, ...header }, bodyCrc);
   return frame;
 }
 

@@ -120,6 +120,27 @@ export type Verdict = "new" | "too-old" | Remembered;
  */
 export type Settlement = Remembered | "never" | "open" | "forgotten" | "uncertain";
 
+/** The append's producer allows no gaps, and must go on with another sequence. */
+interface OutOfSequence {
+  readonly type: "out-of-sequence";
+  readonly nextSequence: number;
+}
+
+/** Why an append with a producer isn't its next one. */
+export type Repeat =
+  | OutOfSequence
+  /** It is already in the log. */
+  | { readonly type: "duplicate"; readonly original: Remembered }
+  /**
+   * A client was told that this append will never be applied. To make sure of that, a void append
+   * has used up its sequence.
+   */
+  | { readonly type: "void" }
+  /** Its producer has used later sequences. */
+  | { readonly type: "too-old"; readonly mayBeApplied: boolean }
+  /** Its producer may have been forgotten since the first try. */
+  | { readonly type: "forgotten"; readonly position: number };
+
 /** What is known about a gapless producer. */
 export interface Standing {
   /** Oldest first. */

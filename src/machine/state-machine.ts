@@ -20,6 +20,8 @@ import type { CommitLogs } from "../storage/commit-log/commit-logs.js";
 import { EntryError, kindNameOf } from "../storage/entry-error.js";
 import { frameKinds, readHeader } from "../storage/frame.js";
 import type { FrameHeader } from "../storage/frame.js";
+import { atomicRepeatOf } from "./atomic-repeat.js";
+import type { AtomicRepeat } from "./atomic-repeat.js";
 import { BucketTable } from "./bucket-table.js";
 import { CleaningTable } from "./cleaning-table.js";
 import type { CleaningChange } from "./cleaning-table.js";
@@ -35,7 +37,7 @@ import type {
   KeyMemory,
   ProducerLimits,
   ProducerSequence,
-  Remembered,
+  Repeat,
   Settlement,
   Standing,
 } from "./producers.js";
@@ -81,31 +83,20 @@ export interface Dropped {
     | Repeat;
 }
 
-/** The append's producer allows no gaps, and must go on with another sequence. */
-interface OutOfSequence {
-  readonly type: "out-of-sequence";
-  readonly nextSequence: number;
-}
+export type { Repeat } from "./producers.js";
 
-/** Why an append with a producer isn't its next one. */
-export type Repeat =
-  | OutOfSequence
-  /** It is already in the log. */
-  | { readonly type: "duplicate"; readonly original: Remembered }
-  /**
-   * A client was told that this append will never be applied. To make sure of that, a void append
-   * (producers.ts) has used up its sequence.
-   */
-  | { readonly type: "void" }
-  /** Its producer has used later sequences. */
-  | { readonly type: "too-old"; readonly mayBeApplied: boolean }
-  /** Its producer may have been forgotten since the first try. */
-  | { readonly type: "forgotten"; readonly position: number };
+/** Why an atomic append added nothing. */
+export type AtomicDrop =
+  | AtomicRepeat
+  | { readonly type: "gone"; readonly part: number }
+  | { readonly type: "unmet"; readonly part: number; readonly why: Dropped["why"] };
 
 /** The result of an entry. */
 export interface Applied {
   /** For an entry with appends: the result for each of its logs. */
   readonly parts?: readonly AppliedPart[];
+  /** For an atomic append that added nothing. `parts` is then empty. */
+  readonly drop?: AtomicDrop;
   /** Logs that were trimmed, rewritten or deleted. */
   readonly changed?: readonly number[];
   /** For an entry with changes of a table: the answer to each. */
@@ -120,6 +111,12 @@ export interface AppliedPart {
   readonly offset: number;
   readonly timestampMs: number;
   readonly dropped: readonly Dropped[];
+}
+
+/** Where the first record of an append goes: in its log, and among the records of all logs. */
+interface Place {
+  readonly offset: number;
+  readonly position: number | undefined;
 }
 
 const nothingApplied: Applied = {};
@@ -412,6 +409,10 @@ export class StateMachine {
         assert(this.#segmentBytes > 0, "the settings come before the first record");
         this.#timestampMs = Math.max(this.#timestampMs, header.timestampMs);
         return { parts: decodeParts(frame, header).map((part) => this.#append(part, term)) };
+      case frameKinds.atomicRecords:
+        assert(this.#format >= formatFor.atomicAppends, "atomic appends are in force");
+        this.#timestampMs = Math.max(this.#timestampMs, header.timestampMs);
+        return this.#appendAll(decodeParts(frame, header), term);
       case frameKinds.logs: {
         this.#startNaming();
         const changes = decodeCommand(frame, header) as LogChanges;
@@ -482,13 +483,41 @@ export class StateMachine {
   #append(added: DecodedPart, term: number): AppliedPart {
     const { log } = added;
     if (!this.#logs.has(log)) return { log, isGone: true, offset: 0, timestampMs: 0, dropped: [] };
-    const commitLog = this.#logs.at(log);
-    const timestampMs = this.#timestampMs;
-    const offset = commitLog.endOffset;
     const dropped =
       added.conditions.length === 0
         ? []
-        : this.#unmet(log, decodeConditions(added.conditions), offset);
+        : this.#unmet(log, decodeConditions(added.conditions), this.#logs.at(log).endOffset);
+    return this.#store(added, dropped, term);
+  }
+
+  /** Checks all parts before it changes anything, and checks nothing after that (ADR-0066). */
+  #appendAll(decoded: readonly DecodedPart[], term: number): Applied {
+    const parts = decoded.map((part) => ({ ...part, terms: decodeConditions(part.conditions)[0] }));
+    const repeat = atomicRepeatOf(
+      parts,
+      ({ log, terms }) => terms?.producer && this.repeatOf(terms.producer, log),
+    );
+    if (repeat !== undefined) return { parts: [], drop: repeat };
+    const gone = parts.findIndex(({ log }) => !this.#logs.has(log));
+    if (gone >= 0) return { parts: [], drop: { type: "gone", part: gone } };
+    for (const [part, { log, terms }] of parts.entries()) {
+      const why = terms && this.#faultOf(terms, this.#logs.boundsOf(log).endOffset);
+      if (why !== undefined) return { parts: [], drop: { type: "unmet", part, why } };
+    }
+    const applied = parts.map((part) => {
+      const place = { offset: this.#logs.boundsOf(part.log).endOffset, position: this.#position };
+      if (part.terms !== undefined) this.#accept(part.log, part.terms, place);
+      return this.#store(part, [], term);
+    });
+    return { parts: applied };
+  }
+
+  /** Adds the records of a part to its log, without those of the dropped appends. */
+  #store(added: DecodedPart, dropped: readonly (Condition & Dropped)[], term: number): AppliedPart {
+    const { log } = added;
+    const commitLog = this.#logs.at(log);
+    const timestampMs = this.#timestampMs;
+    const offset = commitLog.endOffset;
     const count = dropped.reduce((left, drop) => left - drop.count, added.count);
     if (count > 0) {
       const isWhole = dropped.length === 0;
@@ -567,20 +596,24 @@ export class StateMachine {
    * job, remembers its producer and returns undefined. Otherwise, returns why the append adds
    * nothing.
    */
-  #judge(
-    log: number,
-    condition: Condition,
-    { offset, position }: { readonly offset: number; readonly position: number | undefined },
-  ): Dropped["why"] | undefined {
-    const { expectedOffset, count, cursor, job, schedule } = condition;
+  #judge(log: number, condition: Condition, place: Place): Dropped["why"] | undefined {
+    const { offset, position } = place;
     const producer = condition.producer && producerIn(log, condition.producer);
     // A retry gets the same answer as the first time, even if its condition is no longer met.
-    const terms = { position: position ?? offset, isVoid: count === 0 };
+    const terms = { position: position ?? offset, isVoid: condition.count === 0 };
     const repeat = producer === undefined ? undefined : this.#repeatOf(producer, terms);
     if (repeat !== undefined) return repeat;
     if (producer && this.#producers.leavesGap(producer, (other) => !this.#logs.has(other))) {
       return { type: "out-of-sequence", nextSequence: this.#producers.nextSequence(producer.id) };
     }
+    const fault = this.#faultOf(condition, offset);
+    if (fault === undefined) this.#accept(log, condition, place);
+    return fault;
+  }
+
+  /** The condition that a new append doesn't meet, if any. Changes nothing. */
+  #faultOf(condition: Condition, offset: number): Dropped["why"] | undefined {
+    const { expectedOffset, cursor, job, schedule } = condition;
     if (expectedOffset !== undefined && expectedOffset !== offset) {
       return { type: "mismatch", actualOffset: offset };
     }
@@ -589,16 +622,22 @@ export class StateMachine {
     const jobFault = job === undefined ? undefined : this.#queues.faultOf(job);
     if (jobFault !== undefined) return { type: "job", fault: jobFault };
     if (schedule !== undefined && !this.#schedules.canRun(schedule)) return { type: "schedule" };
+    return undefined;
+  }
+
+  /** Does everything that an append does besides adding records. Checks nothing. */
+  #accept(log: number, condition: Condition, { offset, position }: Place): void {
+    const { count, producer, cursor, job, schedule } = condition;
     if (schedule !== undefined) this.#schedules.run(schedule, offset);
     if (job !== undefined) this.#queues.step(job);
     if (condition.erases === true) this.#cleaning.begin(log, offset, this.#timestampMs);
     if (cursor !== undefined) this.#cursors.step(cursor, this.#timestampMs);
     if (producer !== undefined) {
-      const { id, sequence, digest } = producer;
+      const { sequence, digest } = producer;
+      const id = idIn(log, producer.id);
       const append = { sequence, offset, count, timestampMs: this.#timestampMs };
       this.#producers.note(id, digest === undefined ? append : { ...append, digest }, position);
     }
-    return undefined;
   }
 }
 

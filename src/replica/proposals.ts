@@ -8,18 +8,27 @@
  *   condition didn't hold.
  * - Unknown: it reached a log, and then its time ran out or leadership was lost.
  */
+import { inPart } from "../common/api/atomic.js";
 import { present } from "../common/assert.js";
 import type { Clock } from "../common/clock.js";
 import { ProglogError } from "../common/errors.js";
 import {
   conditionBytesMax,
   conditionBytesOf,
+  encodeAtomic,
   encodeParts,
   mayShareEntry,
   partBytes,
+  recordBytesOf,
 } from "../machine/command.js";
-import type { Append, Part } from "../machine/command.js";
-import type { Applied, AppliedPart, Dropped, Repeat } from "../machine/state-machine.js";
+import type { Append, AtomicAppend, Part } from "../machine/command.js";
+import type {
+  Applied,
+  AppliedPart,
+  AtomicDrop,
+  Dropped,
+  Repeat,
+} from "../machine/state-machine.js";
 import type { Proposal, Refusal } from "../raft/index.js";
 import { cursorError, jobError, refusalError, stopping, unknownLog } from "./refusals.js";
 
@@ -30,6 +39,8 @@ export interface Appended {
   readonly timestampMs: number;
   /** True if the log already had this append, at this offset. */
   readonly isDuplicate?: true;
+  /** Only for an atomic append: where each part is, or undefined for one without records. */
+  readonly parts?: readonly (Appended | undefined)[];
 }
 
 /** When the entry of an append reached each stage, on the leader's monotonic clock. */
@@ -51,7 +62,11 @@ export interface EntryTimes {
 export type AppendDone = (result: Appended | ProglogError, times?: EntryTimes) => void;
 
 interface Pending {
+  /** Of an atomic append, the first part with records. */
   append: Append;
+  readonly atomic: AtomicAppend | undefined;
+  /** What it counts towards `pendingBytesMax`. */
+  readonly bytes: number;
   readonly done: AppendDone;
   /** Called when this node's disk has the append, if that happens before `done`. */
   readonly onDurable: (() => void) | undefined;
@@ -115,15 +130,16 @@ export class Proposals {
   }
 
   /**
-   * The number of appends, answered or not, that a leader may still apply.
+   * The number of appends, answered or not, that a leader may still apply. Each part of an atomic
+   * append counts, because each can make the state machine forget a producer.
    *
    * @param term The leader's term. Entries that it proposed in an earlier term may have been cut.
    */
   unappliedCount(term: number): number {
-    let count = this.#waiting.length;
-    for (const { pending } of this.#proposed.values()) count += pending.length;
+    let count = partCountOf(this.#waiting);
+    for (const { pending } of this.#proposed.values()) count += partCountOf(pending);
     for (const group of this.#placed.values()) {
-      if (group.term === term) count += group.pending.length;
+      if (group.term === term) count += partCountOf(group.pending);
     }
     return count;
   }
@@ -139,8 +155,15 @@ export class Proposals {
    * @returns True for the first append since the last `take`. The caller must then arrange for
    *   `take` to be called again.
    */
-  add(append: Append, timeoutMs: number, done: AppendDone, onDurable?: () => void): boolean {
-    const bytes = append.records.length + overheadBytes;
+  add(
+    given: Append | AtomicAppend,
+    timeoutMs: number,
+    done: AppendDone,
+    onDurable?: () => void,
+  ): boolean {
+    const atomic = "parts" in given ? given : undefined;
+    const append = "parts" in given ? firstWithRecords(given.parts) : given;
+    const bytes = recordBytesOf(given) + overheadBytes * (atomic?.parts.length ?? 1);
     if (this.#pendingBytes > 0 && this.#pendingBytes + bytes > this.#limits.pendingBytesMax) {
       const limit = String(this.#limits.pendingBytesMax);
       done(
@@ -155,7 +178,17 @@ export class Proposals {
     const arrivedMs = this.#clock.now();
     const deadline = arrivedMs + timeoutMs;
     this.#nextDeadline = Math.min(this.#nextDeadline, deadline);
-    const pending = { append, done, onDurable, arrivedMs, deadline, firstRecord: 0, isDone: false };
+    const pending = {
+      append,
+      atomic,
+      bytes,
+      done,
+      onDurable,
+      arrivedMs,
+      deadline,
+      firstRecord: 0,
+      isDone: false,
+    };
     this.#waiting.push(pending);
     return this.#waiting.length === 1;
   }
@@ -178,7 +211,7 @@ export class Proposals {
   take(): Proposal[] {
     const waiting = this.#waiting.filter((pending) => !pending.isDone);
     this.#waiting = [];
-    return this.#entriesOf(waiting.sort((one, other) => one.append.log - other.append.log));
+    return this.#entriesOf(sortedByLog(waiting));
   }
 
   #entriesOf(waiting: readonly Pending[]): Proposal[] {
@@ -192,7 +225,10 @@ export class Proposals {
       const arrivedMs = group.reduce((ms, pending) => Math.min(ms, pending.arrivedMs), Infinity);
       const times = { arrivedMs, takenMs: this.#clock.now() };
       this.#proposed.set(id, { pending: group, times, index: 0, term: 0 });
-      proposals.push({ id, data: encodeParts(partsOf(group), this.#stampMs()) });
+      const atomic = group[0]?.atomic;
+      const stampMs = this.#stampMs();
+      const data = atomic ? encodeAtomic(atomic, stampMs) : encodeParts(partsOf(group), stampMs);
+      proposals.push({ id, data });
     }
     return proposals;
   }
@@ -211,11 +247,11 @@ export class Proposals {
       log = pending.append.log;
       const isFull = bytes > this.#limits.entryBytesMax || conditionBytes > conditionBytesMax;
       // An entry's appends are identified by their first record. A void append
-      // (machine/producers.ts) has no records, so it gets an entry of its own.
-      const isVoid = pending.append.count === 0;
-      if (group.length > 0 && (isFull || isVoid)) break;
+      // (machine/producers.ts) has no records, so it gets an entry of its own. So does an atomic one.
+      const isAlone = pending.append.count === 0 || pending.atomic !== undefined;
+      if (group.length > 0 && (isFull || isAlone)) break;
       group.push(pending);
-      if (isVoid) break;
+      if (isAlone) break;
     }
     return group;
   }
@@ -281,7 +317,9 @@ export class Proposals {
       for (const pending of group.pending) this.#finish(pending, superseded());
       return undefined;
     }
-    this.#answerParts(group, result.parts ?? []);
+    const [first] = group.pending;
+    if (first?.atomic === undefined) this.#answerParts(group, result.parts ?? []);
+    else this.#finish(first, atomicAnswer(first.atomic, result), group.times);
     return group.times;
   }
 
@@ -306,7 +344,7 @@ export class Proposals {
       if (drop?.firstRecord === pending.firstRecord) {
         nextDrop += 1;
         droppedCount += drop.count;
-        this.#finish(pending, answerOf(pending, drop), times);
+        this.#finish(pending, answerOf(pending.append, drop), times);
         continue;
       }
       const offset = result.offset + pending.firstRecord - droppedCount;
@@ -375,9 +413,35 @@ export class Proposals {
   #finish(pending: Pending, result: Appended | ProglogError, times?: EntryTimes): void {
     if (pending.isDone) return;
     pending.isDone = true;
-    this.#pendingBytes -= pending.append.records.length + overheadBytes;
+    this.#pendingBytes -= pending.bytes;
     pending.done(result, times);
   }
+}
+
+function partCountOf(appends: readonly Pending[]): number {
+  return appends.reduce((count, { atomic }) => count + (atomic?.parts.length ?? 1), 0);
+}
+
+function firstWithRecords<One extends { readonly count: number }>(
+  parts: readonly (One | undefined)[],
+): One {
+  const first = parts.find((part) => part !== undefined && part.count > 0);
+  return present(first, "an atomic append has records");
+}
+
+/**
+ * Sorts only between atomic appends. An append that overtook one could change a key that the leader
+ * has already checked.
+ */
+function sortedByLog(waiting: Pending[]): Pending[] {
+  const byLog = (one: Pending, other: Pending): number => one.append.log - other.append.log;
+  if (waiting.every(({ atomic }) => atomic === undefined)) return waiting.sort(byLog);
+  const runs: Pending[][] = [[]];
+  for (const pending of waiting) {
+    if (pending.atomic === undefined) runs.at(-1)?.push(pending);
+    else runs.push([pending], []);
+  }
+  return runs.flatMap((run) => run.sort(byLog));
 }
 
 /** Groups sorted appends by log. Numbers the records of each part. */
@@ -413,10 +477,10 @@ function superseded(): ProglogError {
 }
 
 /** The answer to an append that added nothing. */
-function answerOf(pending: Pending, { why }: Dropped): Appended | ProglogError {
+function answerOf(append: Append, { why }: Pick<Dropped, "why">): Appended | ProglogError {
   switch (why.type) {
     case "mismatch":
-      return mismatch(pending, why.actualOffset);
+      return mismatch(append, why.actualOffset);
     case "cursor":
       return cursorError(why.answer);
     case "job":
@@ -426,6 +490,33 @@ function answerOf(pending: Pending, { why }: Dropped): Appended | ProglogError {
     default:
       return repeatAnswer(why);
   }
+}
+
+function atomicAnswer(append: AtomicAppend, applied: Applied): Appended | ProglogError {
+  if (applied.drop !== undefined) return dropAnswer(append, applied.drop);
+  const parts = append.parts.map(({ count }, at) => {
+    const { offset, timestampMs } = present(applied.parts?.[at], "every part is applied");
+    return count === 0 ? undefined : { offset, count, timestampMs };
+  });
+  return { ...firstWithRecords(parts), parts };
+}
+
+/** The answer to an atomic append that added nothing. An error names the part that caused it. */
+export function dropAnswer({ parts }: AtomicAppend, drop: AtomicDrop): Appended | ProglogError {
+  if (drop.type === "whole") {
+    return { ...firstWithRecords(drop.originals), parts: drop.originals, isDuplicate: true };
+  }
+  const { part } = drop;
+  if (drop.type === "gone") return inPart(unknownLog("The log was deleted."), { part });
+  if (drop.type === "partial") {
+    const detail =
+      "Only some of the logs know this key or sequence. Either another append has used it, or " +
+      "this one was applied and is partly forgotten.";
+    return inPart(new ProglogError("sequence-reused", detail, { outcome: "unknown" }), { part });
+  }
+  const error = answerOf(present(parts[part], "a drop names a part"), drop);
+  const isOfCall = drop.why.type === "cursor" || drop.why.type === "job";
+  return isOfCall ? error : inPart(error, { part });
 }
 
 /** The answer to an append that isn't new. */
@@ -466,8 +557,8 @@ export function repeatAnswer(repeat: Repeat): Appended | ProglogError {
   }
 }
 
-function mismatch(pending: Pending, actualOffset: number): ProglogError {
-  const expected = String(pending.append.expectedOffset);
+function mismatch(append: Append, actualOffset: number): ProglogError {
+  const expected = String(append.expectedOffset);
   return new ProglogError(
     "expected-offset-mismatch",
     `The record would have got offset ${String(actualOffset)}, not ${expected}.`,

@@ -9,8 +9,8 @@ import { present } from "../common/assert.js";
 import { ProglogError } from "../common/errors.js";
 import { formatFor } from "../common/formats.js";
 import type { WorkBudget } from "../common/work-budget.js";
-import { encodeCommand } from "../machine/command.js";
-import type { Append } from "../machine/command.js";
+import { encodeCommand, recordBytesOf } from "../machine/command.js";
+import type { Append, AtomicAppend } from "../machine/command.js";
 import type { LogChanges, LogTrim } from "../machine/log-table.js";
 import type { KeyMemory, ProducerSequence, Settlement, Standing } from "../machine/producers.js";
 import type { Applied, Repeat, StateMachine } from "../machine/state-machine.js";
@@ -453,7 +453,12 @@ export class Replica {
    * @param done Called exactly once. A rejection may come before `propose` returns.
    * @param onDurable Called at most once, before `done`, when this node's disk holds the append.
    */
-  propose(append: Append, timeoutMs: number, done: AppendDone, onDurable?: () => void): void {
+  propose(
+    append: Append | AtomicAppend,
+    timeoutMs: number,
+    done: AppendDone,
+    onDurable?: () => void,
+  ): void {
     if (this.#loop.isStopped) {
       done(stopping());
     } else if (this.#isOutvoted) {
@@ -470,7 +475,7 @@ export class Replica {
       // Only an accepted append needs space on the disk. If it was accepted, `pendingBytes` has
       // grown.
       if (this.#loop.proposals.pendingBytes > pendingBytes)
-        this.#loop.diskWatch.take(append.records.length);
+        this.#loop.diskWatch.take(recordBytesOf(append));
       this.#gathered += 1;
       if (!isFirst) return;
       const go = (): void => this.#proposeTaken();

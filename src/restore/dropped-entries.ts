@@ -8,7 +8,7 @@ import { asideDirectory } from "../storage/damage.js";
 import { readWholeFile, replaceFile } from "../storage/disk/disk.js";
 import type { Disk } from "../storage/disk/disk.js";
 import { kindNameOf } from "../storage/entry-error.js";
-import { frameKinds, readHeader } from "../storage/frame.js";
+import { hasRecords, readHeader } from "../storage/frame.js";
 import { sequenceOf } from "../storage/raft-log/raft-file.js";
 import { raftLogDefaults } from "../storage/raft-log/raft-log.js";
 
@@ -45,7 +45,7 @@ export function noteDropped(dropped: DroppedEntries, { kind, data }: Entry): voi
   const name = kind === "command" ? kindNameOf(data) : kind;
   dropped.kinds[name] = (dropped.kinds[name] ?? 0) + 1;
   const header = readHeader(data, 0);
-  if (header?.kind !== frameKinds.records && header?.kind !== frameKinds.logRecords) return;
+  if (header === undefined || !hasRecords(header)) return;
   try {
     for (const { log, count, conditions } of decodeParts(data, header)) {
       dropped.records[log] = (dropped.records[log] ?? 0) + count;

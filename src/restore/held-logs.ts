@@ -12,7 +12,7 @@ import type { Entry } from "../raft/index.js";
 import type { Checkpoint, LogState } from "../storage/checkpoint/checkpoint.js";
 import { blockBytes } from "../storage/disk/disk-space.js";
 import { EntryError, kindNameOf } from "../storage/entry-error.js";
-import { frameBytes, frameKinds, readHeader } from "../storage/frame.js";
+import { frameBytes, frameKinds, hasRecords, readHeader } from "../storage/frame.js";
 
 /** How far a log reaches on one node. */
 export interface Reach {
@@ -66,7 +66,7 @@ export class HeldLogs {
   #note(frame: Buffer): void {
     const header = readHeader(frame, 0);
     if (header === undefined) return;
-    if (header.kind === frameKinds.records || header.kind === frameKinds.logRecords) {
+    if (hasRecords(header)) {
       for (const { log, count, records } of decodeParts(frame, header))
         this.#add(log, count, records);
     } else if (header.kind === frameKinds.cleaning) {

@@ -4,7 +4,7 @@
  */
 import type { Server, ServiceDefinition, UntypedServiceImplementation } from "@grpc/grpc-js";
 
-import { operationNames, waitMsOf } from "../common/api/operations.js";
+import { operationNames, operations, waitMsOf } from "../common/api/operations.js";
 import type { Call, In, Name, Out } from "../common/api/operations.js";
 import type { Context } from "../service/handlers.js";
 import { bindings } from "../wire/bindings.js";
@@ -31,6 +31,11 @@ export function addOperations(server: Server, gate: CallGate, call: Call<Context
         const work = async (): Promise<Out<N>> => call(name, request, { ...context, signal });
         return encodeAnswer(await (isRelayed ? work() : visit.run(name, request, work)));
       };
+      const appendBytes = operations[name].appendBytes?.(request);
+      if (appendBytes !== undefined) {
+        gate.enter(appendBytes, false);
+        return run(context.signal).finally(() => gate.leave(appendBytes, false));
+      }
       return waitMsOf(name, request) > 0 ? gate.patiently(context, run) : run(context.signal);
     };
     const unary = { path, requestStream: false, responseStream: false };

@@ -5,12 +5,14 @@
  * Invariant: a call is relayed at most once. Nodes that disagree about the leader could otherwise
  * pass it around, and it could be applied long after its caller gave up.
  */
+import { logsOfAtomic } from "../common/api/atomic.js";
 import { requireAdded } from "../common/api/cluster-change.js";
 import { sendUnlessOlder } from "../common/api/older-servers.js";
 import { operations } from "../common/api/operations.js";
 import type { Call, In, Listing, Name, Out } from "../common/api/operations.js";
 import { ProglogError } from "../common/errors.js";
 import type { LeaderHint } from "../common/errors.js";
+import type { Span } from "../observability/tracing.js";
 import { outvoted } from "../replica/refusals.js";
 import { fits } from "../security/log-scope.js";
 import type { LogScope } from "../security/log-scope.js";
@@ -36,6 +38,7 @@ import type { Topic, Topics, TopicSettings } from "./logs/topics.js";
 import { listVisible } from "./logs/visible-logs.js";
 import type { PeerCalls } from "./peer-calls.js";
 import type { Queues } from "./queues/queues.js";
+import type { AtomicAppends } from "./records/atomic-appends.js";
 import { namedProducer, relayedProducer } from "./records/producer.js";
 import type { Schedules } from "./schedules/schedules.js";
 import type { Tickets } from "./tickets.js";
@@ -48,6 +51,8 @@ export interface Context {
   readonly signal?: AbortSignal | undefined;
   /** True if another node or a gateway has relayed the call. */
   readonly isForwarded?: boolean;
+  /** The caller's span; undefined if the call isn't traced. */
+  readonly span?: Span | undefined;
 }
 
 /** The services that a gateway has too. */
@@ -58,7 +63,7 @@ export interface SharedServices {
 
 /** The services of a node. */
 export interface NodeServices extends LogSources {
-  readonly logs: LogsService & LogChanges;
+  readonly logs: LogsService & LogChanges & { readonly atomic: AtomicAppends };
   readonly topics: Pick<Topics, "change" | "create" | "grow" | "trim" | "logOf" | "list" | "find">;
   readonly groups: Groups;
   readonly groupResets: GroupResets;
@@ -174,6 +179,7 @@ const handlers: Handlers<NodeServices> = {
   putSchedule: async ({ schedules }, request) => schedules.put(request),
   listSchedules: async ({ schedules }, request) => schedules.list(request),
   deleteSchedule: async ({ schedules }, request) => schedules.delete(request),
+  produceAtomic: async ({ logs }, request, context) => logs.atomic.produce(request, context),
   async outcome(services, request, { scope, isForwarded: forwarded = false }) {
     const records = recordsOf(services, request, scope);
     const { id, sequence } = request.producer;
@@ -197,6 +203,7 @@ const handlers: Handlers<NodeServices> = {
  */
 export function checkScope(request: In<Name>, scope: LogScope): void {
   if ("log" in request && typeof request.log === "string") scope.check(request.log);
+  if ("parts" in request) for (const log of logsOfAtomic(request)) scope.check(log);
 }
 
 function visibleTo({ within }: Listing, scope: LogScope): (log: string) => boolean {

@@ -78,6 +78,8 @@ export const frameKinds = {
   cleaning: 13,
   /** Entry: says which objects in the bucket count, and evicts segments. */
   bucket: 14,
+  /** Entry: records to append to several logs, either all of them or none. */
+  atomicRecords: 15,
   /** Raft log only: the term and the vote. */
   hardState: 16,
   /** Raft log only: entries from the index in `key` on are void. */
@@ -89,6 +91,12 @@ export const frameKinds = {
 } as const;
 
 export type FrameKind = (typeof frameKinds)[keyof typeof frameKinds];
+
+/** True for the kinds of entries whose body is records. */
+export function hasRecords({ kind }: Pick<FrameHeader, "kind">): boolean {
+  const { records, logRecords, atomicRecords } = frameKinds;
+  return kind === records || kind === logRecords || kind === atomicRecords;
+}
 
 const knownKinds = new Set<number>(Object.values(frameKinds));
 

@@ -13,6 +13,7 @@ import { ProglogError } from "../common/errors.js";
 import { ClusterServiceService as cluster } from "../gen/cluster/v1/cluster.js";
 import { LogService as log } from "../gen/log/v1/log.js";
 import { requireAddress } from "./addresses.js";
+import * as atomic from "./atomic.js";
 import {
   cursorChangeFromWire,
   cursorChangeToWire,
@@ -369,6 +370,11 @@ export const bindings: { readonly [N in Name]: Binding<In<N>, Out<N>> } = {
     ],
   ),
   deleteSchedule: bind(log.deleteSchedule, [same, same], nothing),
+  produceAtomic: bind(
+    log.produceAtomic,
+    [atomic.requestToWire, atomic.requestFromWire],
+    [atomic.receiptToWire, atomic.receiptFromWire],
+  ),
   outcome: bind(
     log.getOutcome,
     [

@@ -33,7 +33,7 @@ export const leaderKeys = {
 } as const;
 const decimalPattern = /^(?:0|-?[1-9]\d{0,15})$/;
 /** These fields hold a user's own text, so "42" stays a string. */
-const textFields: ReadonlySet<string> = new Set(["key", "holder"]);
+const textFields: ReadonlySet<string> = new Set(["key", "holder", "log"]);
 
 export type TextFields = Record<string, string>;
 

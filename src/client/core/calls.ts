@@ -30,9 +30,10 @@ export interface CallOptions {
   readonly timeoutMs?: number | undefined;
 }
 
-/** The operations that clients call. */
+/** The operations that clients call through their `Transport`. */
 export type ClientName = Exclude<
   Name,
+  | "produceAtomic"
   | "leave"
   | "bucketReport"
   | "bucketTask"
@@ -97,6 +98,8 @@ export class Calls {
    * same time, all their tries could run out of time, again and again.
    */
   readonly lookups = new ConcurrencyLimit({ placesMax: 32, waitingMax: Infinity });
+  /** The atomic appends that haven't ended, each with its parts. */
+  readonly atomics = new Map<Promise<unknown>, readonly { readonly log: string }[]>();
   readonly #controllers = new Set<AbortController>();
   #isClosed = false;
 
@@ -200,6 +203,13 @@ export class Calls {
       { ...limits, deadlineMs: limits.deadlineMs + waitMs },
       async (server, one) => transport.call(server, name, request, one),
     );
+  }
+
+  /** For each atomic append so far, or each with a part for this log, a promise of its end. */
+  atomicEnds(name?: string): Promise<unknown>[] {
+    return [...this.atomics]
+      .filter(([, parts]) => name === undefined || parts.some(({ log }) => log === name))
+      .map(async ([call]) => Promise.allSettled([call]));
   }
 
   /** Ends all calls. */

@@ -118,7 +118,7 @@ export function requestOf(
   return checkSize({ path: dataPath(log, query.toString()), init });
 }
 
-function jsonBodyOf(records: readonly RecordInput[], terms: object, isOld: boolean): string {
+export function jsonBodyOf(records: readonly RecordInput[], terms: object, isOld: boolean): string {
   const values = records.map(({ value }) => value);
   const texts = values.map(textOf);
   // Without this field, the server would store `json("42")` as the text 42.
@@ -144,7 +144,7 @@ function textOf(value: RecordValue): string {
 }
 
 /** Returns a string with one character for each byte. */
-function latin1Of(bytes: Uint8Array): string {
+export function latin1Of(bytes: Uint8Array): string {
   let text = "";
   for (let at = 0; at < bytes.length; at += 4096) {
     text += String.fromCharCode(...bytes.subarray(at, at + 4096));

@@ -157,7 +157,8 @@ export class HttpLog extends LogBase<
   /** Resolves when every append so far has succeeded or failed. Doesn't reject if one fails. */
   async flush(): Promise<void> {
     const own = [...this.#pending].filter(([, log]) => log === this.#log);
-    await Promise.allSettled(own.map(async ([call]) => call));
+    const atomics = this.#log.calls.atomicEnds(this.#log.name);
+    await Promise.allSettled([...own.map(async ([call]) => call), ...atomics]);
   }
 
   /**

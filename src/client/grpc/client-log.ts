@@ -208,7 +208,8 @@ export class ClientLog extends LogBase<ConsumedRecord, CursorRecord, StreamValue
 
   /** Resolves when every append so far has succeeded or failed. Doesn't reject if one fails. */
   async flush(): Promise<void> {
-    await Promise.all(this.#producers().map(async (producer) => producer.flush()));
+    const flushes = this.#producers().map(async (producer) => producer.flush());
+    await Promise.all([...flushes, ...this.#log.calls.atomicEnds(this.#log.name)]);
   }
 
   /**

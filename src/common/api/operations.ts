@@ -5,6 +5,8 @@
  * The tables in wire/bindings.ts and service/handlers.ts have the same keys, so the compiler finds
  * a missing row. Browsers load this file, so it must never import gRPC or a module of Node.
  */
+import { bytesOfAtomic } from "./atomic.js";
+import type { AtomicReceipt, AtomicRequest } from "./atomic.js";
 import type { BucketProgress, BucketReport, BucketTask } from "./bucket-calls.js";
 import type { AddedMember } from "./cluster-change.js";
 import type { ClusterStatus, Explanation } from "./cluster-status.js";
@@ -127,6 +129,7 @@ interface Shapes {
   putSchedule: [schedule.PutScheduleRequest & Ticketed, schedule.PutSchedule];
   listSchedules: [schedule.SchedulesRequest, schedule.SchedulesPage];
   deleteSchedule: [schedule.InSchedule & Ticketed, undefined];
+  produceAtomic: [AtomicRequest, AtomicReceipt];
   outcome: [OutcomeRequest, AppendOutcome];
   status: [View, ClusterStatus];
   explain: [View, Explanation];
@@ -169,6 +172,8 @@ export interface Operation<N extends Name = Name> {
    * True if release 0.3.0 lacks the call. A function if it lacks only a part (older-servers.ts).
    */
   readonly isNewer?: true | ((request: In<N>) => boolean);
+  /** What the call counts towards a server's limit for the bytes of appends. */
+  readonly appendBytes?: (request: In<N>) => number;
   /** How long the node may hold the call on purpose. Every time limit on the way grows by this. */
   readonly waitMs?: (request: In<N>) => number;
   /**
@@ -235,6 +240,14 @@ export const operations: { readonly [N in Name]: Operation<N> } = {
   putSchedule: { ...write, repeat: "safe", isSlow: true, subject: theSchedule, isNewer: true },
   listSchedules: { ...read, isNewer: true },
   deleteSchedule: { ...write, repeat: "safe", subject: theSchedule, isNewer: true },
+  // Clients always send a producer or a key. Relays never repeat what may have been applied.
+  produceAtomic: {
+    ...write,
+    repeat: "safe",
+    isSlow: true,
+    isNewer: true,
+    appendBytes: bytesOfAtomic,
+  },
   // Asking for an outcome may decide that the append is never applied.
   outcome: { ...read, right: "write", isSlow: true },
   status: read,

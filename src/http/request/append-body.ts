@@ -50,7 +50,7 @@ export interface ParsedAppend {
   readonly mayCreate: boolean;
 }
 
-type Limits = Pick<HttpOptions, "recordBytesMax" | "bodyBytesMax" | "batchCountMax">;
+export type Limits = Pick<HttpOptions, "recordBytesMax" | "bodyBytesMax" | "batchCountMax">;
 
 /**
  * The options of an append. A JSON body contains them as fields. With any other body, they are
@@ -105,17 +105,38 @@ export function* parseJsonAppend(
   idempotencyKey: string | undefined,
   limits: Limits,
 ): Steps<ParsedAppend> {
-  const found = new AppendFields(fieldNames, Math.max(limits.batchCountMax, keyConditionsMax));
+  const fields = yield* fieldsIn(bytes, fieldNames, limits);
+  const conditions = jsonConditions(fields, idempotencyKey);
+  const mayCreate = booleanField("create", fields["create"]) ?? false;
+  const records = yield* recordsIn(fields, bytes.length, limits);
+  const isBatch = fields["message"] === undefined;
+  return { request: { records, ...conditions }, isBatch, mayCreate };
+}
+
+/** Reads a JSON object as `AppendFields` does. @throws ProglogError `invalid-request` */
+export function* fieldsIn(
+  bytes: Buffer,
+  names: ReadonlySet<string>,
+  limits: Limits,
+): Steps<Readonly<Record<string, unknown>>> {
+  const found = new AppendFields(names, Math.max(limits.batchCountMax, keyConditionsMax));
   yield* scanJsonObject(bytes, found);
   const { fields, unknown } = found;
-  if (unknown !== undefined) refuseUnknownFields({ [unknown]: null }, fieldNames);
+  if (unknown !== undefined) refuseUnknownFields({ [unknown]: null }, names);
+  return fields;
+}
+
+/** Encodes the messages among the fields. Throws the same as `parseJsonAppend`. */
+export function* recordsIn(
+  fields: Readonly<Record<string, unknown>>,
+  bodyBytes: number,
+  limits: Limits,
+): Steps<Buffer> {
   const { message, messages } = fields;
   if (message !== undefined && messages !== undefined) {
     throw invalid("Give either message or messages, not both.", "messages");
   }
   const envelope = jsonEnvelope(fields, delayOf(fields["delayMs"], fields["runAt"]));
-  const conditions = jsonConditions(fields, idempotencyKey);
-  const mayCreate = booleanField("create", fields["create"]) ?? false;
   const texts = Buffer.isBuffer(message) ? [message] : batchOf(messages, limits);
   const marks = jsonMarksOf(fields["json"], texts.length);
   const contents: RecordContent[] = [];
@@ -128,12 +149,10 @@ export function* parseJsonAppend(
     }
     contents.push(contentOf(text, marks[contents.length]));
   }
-  if (bytes.length / 512 >= stepWorkMin) yield bytes.length / 512;
-  const records =
-    fields["each"] === undefined
-      ? encode(envelope, contents, limits)
-      : yield* encodeEach(fields, contents, limits);
-  return { request: { records, ...conditions }, isBatch: message === undefined, mayCreate };
+  if (bodyBytes / 512 >= stepWorkMin) yield bodyBytes / 512;
+  return fields["each"] === undefined
+    ? encode(envelope, contents, limits)
+    : yield* encodeEach(fields, contents, limits);
 }
 
 /** Encodes messages that have their own keys, headers and encodings in the field `each`. */
@@ -283,7 +302,8 @@ function jsonEnvelope(fields: Readonly<Record<string, unknown>>, delay: Delay): 
   return key === undefined ? { headers } : { key, headers };
 }
 
-function jsonConditions(
+/** Reads the terms among the fields. @throws ProglogError `invalid-request` */
+export function jsonConditions(
   fields: Readonly<Record<string, unknown>>,
   idempotencyKey: string | undefined,
 ): Terms {

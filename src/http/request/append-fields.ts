@@ -7,10 +7,11 @@ import { parseJson } from "../../common/text/parse-json.js";
 import type { JsonVisitor } from "./json-scan.js";
 
 const [openBracket, openBrace] = [0x5b, 0x7b];
+const textLists: ReadonlySet<string> = new Set(["messages", "each", "parts"]);
 
 export class AppendFields implements JsonVisitor {
   /**
-   * As from JSON.parse, but `message` and the items of `messages` and `each` are Buffers with their
+   * As from JSON.parse, but `message` and the items of `textLists` are Buffers with their
    * JSON text, and an object of `headers` is a Map. A list or an object is cut off once it has too
    * many items.
    */
@@ -45,7 +46,7 @@ export class AppendFields implements JsonVisitor {
     if (depth === 1) {
       this.fields[this.#field] = this.#fieldValue(json, start, end);
     } else if (this.#wantsItem) {
-      const isText = this.#field === "messages" || this.#field === "each";
+      const isText = textLists.has(this.#field);
       const item = isText ? json.subarray(start, end) : plainValue(json, start, end);
       (this.#items ??= new Map()).set(this.#itemName ?? this.#items.size, item);
     }

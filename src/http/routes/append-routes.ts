@@ -1,19 +1,21 @@
 /**
- * POST /Data, which appends.
+ * POST /Data, which appends, and POST /appends, which appends to several logs at once.
  *
  * An append takes a slot only when its body has arrived, so that slow senders don't occupy slots.
  */
 import { ProglogError } from "../../common/errors.js";
 import { finish } from "../../common/work-budget.js";
 import { isCommitted, isPatient } from "../../service/api.js";
-import type { AppendAnswer, AppendRequest } from "../../service/api.js";
+import type { AppendAnswer } from "../../service/api.js";
 import type { Exchange } from "../exchange.js";
+import { atomicAppend, atomicReceipt } from "../openapi/atomic-schemas.js";
 import { integer, json, query, schema, text } from "../openapi/description.js";
 import { delayMs, producerId, timeoutMs, writeConcern } from "../openapi/schemas.js";
 import { isJsonType, parseJsonAppend, parseRawAppend } from "../request/append-body.js";
 import type { ParsedAppend } from "../request/append-body.js";
 import { idempotencyKey, idempotencyKeyOf } from "../request/append-producer.js";
 import type { AppendSlots } from "../request/append-slots.js";
+import { parseAtomic } from "../request/atomic-body.js";
 import { readBody } from "../request/body.js";
 import { invalid } from "../request/json-body.js";
 import { refuseQuery } from "../request/query.js";
@@ -119,11 +121,62 @@ const dashboardAppend: Route = {
   serve: (exchange) => serveAppend(exchange, exchange.host.dashboardAppends, true),
 };
 
+const atomic: Route = {
+  method: "POST",
+  path: "/appends",
+  needs: "write",
+  log: "given",
+  startsTraces: true,
+  operationId: "appendAtomic",
+  summary: "Append to several logs in one commit: either all parts, or none",
+  description:
+    "The caller must be allowed to write every log. An error that one part has caused has the " +
+    "fields part and log. Repeat a request only if it has an Idempotency-Key or a producerId.",
+  parameters: [idempotencyKey],
+  requestBody: { required: true, content: json(atomicAppend) },
+  responses: {
+    200: { description: "Appended by an earlier attempt", content: json(atomicReceipt) },
+    201: { description: "Committed", content: json(atomicReceipt) },
+  },
+  problems: [
+    ...(append.problems ?? []).filter((code) => !code.startsWith("write-concern")),
+    "unknown-log",
+    "unsafe-change",
+  ],
+  serve: serveAtomic,
+};
+
 export const appendRoutes: readonly Route[] = [
   append,
   { ...append, path: "/data", operationId: "appendLowerCase" },
   dashboardAppend,
+  atomic,
 ];
+
+async function serveAtomic(exchange: Exchange): Promise<void> {
+  refuseOtherOrigin(exchange, "A page from another origin may not append.");
+  refuseQuery(exchange.query);
+  const { options, appendLane, appends } = exchange.host;
+  const key = idempotencyKeyOf(exchange.request);
+  const body = await readBody(exchange, options.bodyBytesMax);
+  let release: (() => void) | undefined;
+  let isRepeatable = false;
+  try {
+    const request = await appendLane.run(parseAtomic(body.bytes, key, options));
+    isRepeatable = (key ?? request.producerId) !== undefined;
+    release = appends.take({ records: body.bytes });
+    const { results, timestampMs, duplicate } = await exchange.call("produceAtomic", request);
+    const receipt = { results, timestamp: timestampText(timestampMs) };
+    if (duplicate) exchange.sendJson(200, JSON.stringify({ ...receipt, duplicate }));
+    else exchange.sendJson(201, JSON.stringify(receipt));
+  } catch (error) {
+    throw withAdvice(error, isRepeatable);
+  } finally {
+    release?.();
+    // The body counts until now, because nothing else limits the bytes that a relay holds.
+    body.release();
+  }
+}
 
 async function serveAppend(
   exchange: Exchange,
@@ -147,7 +200,7 @@ async function serveAppend(
       : log.produce(request, { relay }));
     answerAppend(exchange, parsed, answer);
   } catch (error) {
-    throw withAdvice(error, request);
+    throw withAdvice(error, request.producer !== undefined);
   } finally {
     release();
   }
@@ -200,16 +253,15 @@ async function parseAppend(exchange: Exchange): Promise<ParsedAppend> {
  * to repeat the append. The advice matters because many programs and proxies repeat a request after
  * a status such as 500 or 504.
  */
-function withAdvice(thrown: unknown, { producer }: AppendRequest): unknown {
+function withAdvice(thrown: unknown, isRepeatable: boolean): unknown {
   if (!(thrown instanceof ProglogError)) return thrown;
   const { message, outcome, retryable, fields, cause } = thrown;
   if (outcome !== "unknown" && outcome !== "applied") return thrown;
   // The cluster may have forgotten the append, so a repeat would get the same answer.
-  if (thrown.code === "sequence-too-old") return thrown;
-  const advice =
-    producer === undefined
-      ? "Don't repeat it blindly: without an Idempotency-Key, a repeat can add it twice."
-      : "You can safely send it again: a repeat adds nothing.";
+  if (thrown.code === "sequence-too-old" || thrown.code === "sequence-reused") return thrown;
+  const advice = !isRepeatable
+    ? "Don't repeat it blindly: without an Idempotency-Key, a repeat can add it twice."
+    : "You can safely send it again: a repeat adds nothing.";
   const options = { outcome, retryable, fields, cause };
   return new ProglogError(thrown.code, `${message} ${advice}`, options);
 }

@@ -16,7 +16,7 @@ import { allSegments } from "../../storage/checkpoint/checkpoint.js";
 import type { ErasureRow } from "../../storage/checkpoint/rows.js";
 import { batchesIn } from "../../storage/commit-log/survivors.js";
 import { DamageError } from "../../storage/damage.js";
-import { frameBytesOf, frameKinds, readHeader } from "../../storage/frame.js";
+import { frameBytesOf, hasRecords, readHeader } from "../../storage/frame.js";
 import { openBase } from "./backup-catalog.js";
 import type { Base, Catalog } from "./backup-catalog.js";
 import { asDamage } from "./bucket-calls.js";
@@ -173,7 +173,7 @@ async function rangesToRead({ calls, catalog, replay }: LaterErasuresParts): Pro
 /** The append of a tombstone has no other condition, so it takes effect if its log exists. */
 function erasuresIn({ data }: Entry): LaterErasure[] {
   const header = readHeader(data, 0);
-  if (header?.kind !== frameKinds.records && header?.kind !== frameKinds.logRecords) return [];
+  if (header === undefined || !hasRecords(header)) return [];
   return decodeParts(data, header).flatMap(({ log, records, conditions }) =>
     decodeConditions(conditions)
       .filter(({ erases }) => erases === true)

@@ -32,6 +32,7 @@ import type {
   PutLog,
 } from "../api.js";
 import { confirmLead, noLeaderError, notApplied } from "../leader.js";
+import { AtomicAppends } from "../records/atomic-appends.js";
 import { KeyGuard } from "../records/key-guard.js";
 import { ReplicatedLog } from "../records/replicated-log.js";
 import type { ReplicatedLogParts } from "../records/log-handle.js";
@@ -46,6 +47,7 @@ export interface ReplicatedLogsParts extends ReplicatedLogParts {
 }
 
 export class ReplicatedLogs implements LogsService, LogChanges {
+  readonly atomic: AtomicAppends;
   readonly #parts: ReplicatedLogsParts;
   readonly #default: ReplicatedLog;
   /** Creations that are proposed but not answered, by the log's name. */
@@ -54,7 +56,9 @@ export class ReplicatedLogs implements LogsService, LogChanges {
   #creatingCount = 0;
 
   constructor(parts: ReplicatedLogsParts) {
-    this.#parts = { guard: new KeyGuard(parts.replica, parts.clock), ...parts };
+    const { guard = new KeyGuard(parts.replica, parts.clock) } = parts;
+    this.#parts = { ...parts, guard };
+    this.atomic = new AtomicAppends(parts, guard);
     this.#default = new ReplicatedLog(this.#parts);
   }
 

@@ -10,6 +10,8 @@
  * knows what is under way, every append to a log with an index by key passes through this guard.
  * Appends from before the log had an index, or from an earlier leader, must be applied first.
  *
+ * An atomic append is proposed only if the keys of all its logs are decided without a wait between.
+ *
  * A key whose newest record is the tombstone of an erasure, or has been removed, counts as one
  * without records. The index doesn't know that, so the leader reads the record before it refuses.
  *
@@ -20,13 +22,12 @@ import { lossAdvice } from "../../common/api/damage.js";
 import { keyConditionsMax } from "../../common/api/keys.js";
 import type { KeyCondition } from "../../common/api/keys.js";
 import { erasesKey, isErasure } from "../../common/api/removal.js";
+import { present } from "../../common/assert.js";
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import type { Lane } from "../../common/work-budget.js";
 import { decodeRecord, isHole, rawKeyOf } from "../../common/record.js";
-import type { ProducerSequence } from "../../machine/producers.js";
-import { repeatAnswer } from "../../replica/proposals.js";
-import type { AppendDone } from "../../replica/proposals.js";
+import type { AppendDone, Appended } from "../../replica/proposals.js";
 import { refusalError, unknownLog } from "../../replica/refusals.js";
 import type { Replica } from "../../replica/replica.js";
 import { isDamage } from "../../storage/damage.js";
@@ -37,14 +38,31 @@ import { proposeVoid } from "./outcome.js";
 import { UnderwayKeys } from "./underway-keys.js";
 import type { Blocker } from "./underway-keys.js";
 
-export interface GuardedAppend {
+/** The records of an append for one log. A plain append has one such part. */
+interface GuardedPart {
   readonly log: number;
   readonly records: Buffer;
-  readonly producer: ProducerSequence | undefined;
   readonly ifUnchanged: readonly KeyCondition[] | undefined;
+}
+
+export interface GuardedAppend {
+  readonly parts: readonly GuardedPart[];
+  /** The answer if the applied entries show that the append isn't new. */
+  readonly repeat: () => Appended | ProglogError | undefined;
+  /** Adds to an error which part has caused it. */
+  readonly blame?: (error: unknown, part: number) => unknown;
   /** Monotonic milliseconds. */
   readonly deadline: number;
   readonly signal: AbortSignal | undefined;
+}
+
+/** The conditions of one part. */
+interface Check {
+  readonly part: number;
+  readonly log: number;
+  readonly conditions: readonly (KeyCondition & { readonly rawKey: string })[];
+  /** Offsets that the index has named, but at which there is no record of the key. */
+  readonly voids: Set<number>;
 }
 
 type Settings = Replica["logTable"]["defaultRetention"];
@@ -81,7 +99,7 @@ export class KeyGuard {
   }
 
   /**
-   * Proposes an append to a log with an index by key. If the append has conditions, first waits
+   * Proposes an append to logs with an index by key. If the append has conditions, first waits
    * until it's certain whether they are met.
    *
    * @param propose Called at most once, and not for a repeat. It must propose the append at once,
@@ -94,39 +112,44 @@ export class KeyGuard {
     done: AppendDone,
     propose: (done: AppendDone) => void,
   ): Promise<void> {
-    const { ifUnchanged = [], log, producer } = append;
-    const conditions = ifUnchanged.map(({ key, lastOffset }) => ({
-      ...{ key, lastOffset },
-      rawKey: rawKeyOf(key),
-    }));
+    const checks = append.parts.flatMap(checksOf);
     const confirmation = new Confirmation(this.#replica);
-    /** Offsets that the index has named, but at which there is no record of the key. */
-    const voids = new Set<number>();
-    while (conditions.length > 0) {
-      const repeat = producer === undefined ? undefined : this.#replica.repeatOf(producer, log);
+    for (let at = 0; at < checks.length;) {
+      const repeat = at === 0 ? append.repeat() : undefined;
       if (repeat !== undefined) {
-        done(repeatAnswer(repeat));
+        done(repeat);
         return;
       }
-      const verdict = this.#decide(log, conditions, voids);
-      if (verdict === undefined) break;
-      if (!(verdict instanceof ProglogError)) {
-        await this.#waitFor(verdict, append);
-        continue;
+      const check = present(checks[at], "at is in range");
+      try {
+        const verdict = this.#decide(check);
+        // After any wait, the keys of the earlier parts may have changed.
+        at = verdict === undefined ? at + 1 : 0;
+        if (verdict === undefined) continue;
+        if (!(verdict instanceof ProglogError)) {
+          this.#trackAll(checks);
+          await this.#waitFor(verdict, check, append);
+        } else if (!confirmation.isDone) {
+          await this.#waitFor(confirmation.asked(), check, append);
+        } else {
+          await this.#refuseUnlessVoid(verdict, check);
+        }
+      } catch (error) {
+        throw append.blame?.(error, check.part) ?? error;
       }
-      if (!confirmation.isDone) {
-        await this.#waitFor(confirmation.asked(), append);
-        continue;
-      }
-      const last = verdict.fields["lastOffset"];
-      if (typeof last !== "number") throw verdict;
-      const isVoid = await this.#isVoid(log, last).catch((cause: unknown) => {
-        throw uncheckable(cause);
-      });
-      if (!isVoid) throw verdict;
-      voids.add(last);
     }
     propose(this.#follow(append, done));
+  }
+
+  /** @throws The refusal, unless the record that it names doesn't count. */
+  async #refuseUnlessVoid(refusal: ProglogError, { log, voids }: Check): Promise<void> {
+    const last = refusal.fields["lastOffset"];
+    if (typeof last !== "number") throw refusal;
+    const isVoid = await this.#isVoid(log, last).catch((cause: unknown) => {
+      throw uncheckable(cause);
+    });
+    if (!isVoid) throw refusal;
+    voids.add(last);
   }
 
   async #isVoid(log: number, offset: number): Promise<boolean> {
@@ -146,23 +169,15 @@ export class KeyGuard {
    * @returns undefined if all conditions are met; `key-changed` if one isn't; otherwise what to
    *   wait for before deciding.
    */
-  #decide(
-    log: number,
-    conditions: readonly (KeyCondition & { readonly rawKey: string })[],
-    voids: ReadonlySet<number>,
-  ): Blocker | ProglogError | undefined {
+  #decide({ log, conditions, voids }: Check): Blocker | ProglogError | undefined {
     const replica = this.#replica;
     if (!replica.isLeader) throw refusalError("not-leader");
     if (!replica.logs.has(log)) throw unknownLog("The log was deleted.");
     // Without an index, other appends with these keys don't come through here.
     requireKeys(replica, log);
     const table = this.#table();
-    const settings = settingsOf(replica, log);
-    if (this.#tracked.get(log) !== settings) {
-      const tracking = this.#tracking.get(log) ?? this.#track(log, settings);
-      this.#tracking.set(log, tracking);
-      return tracking;
-    }
+    const tracking = this.#untilTracked(log);
+    if (tracking !== undefined) return tracking;
     const whole = replica.keys.find(log);
     if (whole === undefined) return replica.keys.open(log);
     const { later } = replica.keys;
@@ -189,7 +204,11 @@ export class KeyGuard {
     );
   }
 
-  async #waitFor(blocker: Blocker, { log, deadline, signal }: GuardedAppend): Promise<void> {
+  async #waitFor(
+    blocker: Blocker,
+    { log }: Check,
+    { deadline, signal }: GuardedAppend,
+  ): Promise<void> {
     // The append may have run out of time, so that nobody waits for the work.
     if (typeof blocker !== "function") blocker.catch(() => undefined);
     if (deadline <= this.#clock.now() || signal?.aborted === true) {
@@ -213,6 +232,21 @@ export class KeyGuard {
       if (cause instanceof ProglogError && cause.outcome === "not_applied") throw cause;
       throw uncheckable(cause);
     }
+  }
+
+  /** What to wait for before a log is tracked; undefined if it is. */
+  #untilTracked(log: number): Promise<void> | undefined {
+    const settings = settingsOf(this.#replica, log);
+    if (this.#tracked.get(log) === settings) return undefined;
+    const tracking = this.#tracking.get(log) ?? this.#track(log, settings);
+    this.#tracking.set(log, tracking);
+    return tracking;
+  }
+
+  /** Lets the logs of an append share the commit that starts their tracking. */
+  #trackAll(checks: readonly Check[]): void {
+    // After a failure, the next decision about the log tries again.
+    for (const { log } of checks) this.#untilTracked(log)?.catch(() => undefined);
   }
 
   /**
@@ -240,8 +274,12 @@ export class KeyGuard {
   }
 
   /** Keeps an append's keys in `#underway` until it's certain whether the append is applied. */
-  #follow({ log, records }: GuardedAppend, done: AppendDone): AppendDone {
-    const settle = this.#table().add(log, records);
+  #follow({ parts }: GuardedAppend, done: AppendDone): AppendDone {
+    const indexed = parts.filter(({ log }) => keepsKeys(this.#replica, log));
+    const ends = indexed.map(({ log, records }) => this.#table().add(log, records));
+    const settle = (): void => {
+      for (const end of ends) end();
+    };
     return (result, times) => {
       const isUncertain = result instanceof ProglogError && result.outcome === "unknown";
       if (isUncertain) this.#whenApplied(settle);
@@ -281,6 +319,11 @@ class Confirmation {
     });
     return this.#asked;
   }
+}
+
+function checksOf({ log, ifUnchanged = [] }: GuardedPart, part: number): Check[] {
+  const conditions = ifUnchanged.map((one) => ({ ...one, rawKey: rawKeyOf(one.key) }));
+  return conditions.length === 0 ? [] : [{ part, log, conditions, voids: new Set() }];
 }
 
 async function learnAll(index: KeyIndex, rawKeys: readonly string[]): Promise<void> {

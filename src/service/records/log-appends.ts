@@ -9,12 +9,9 @@ import { formatFor } from "../../common/formats.js";
 import { withoutErasures } from "../../common/holes.js";
 import { countRecords } from "../../common/record.js";
 import type { Append } from "../../machine/command.js";
-import type { CursorStep } from "../../machine/cursor-table.js";
 import type { ProducerSequence } from "../../machine/producers.js";
-import type { JobStep } from "../../machine/queues/queue-table.js";
 import { repeatAnswer } from "../../replica/proposals.js";
 import type { AppendDone, Appended } from "../../replica/proposals.js";
-import { cursorError, jobError, unknownLog } from "../../replica/refusals.js";
 import type { Replica } from "../../replica/replica.js";
 import type {
   AppendAnswer,
@@ -22,16 +19,25 @@ import type {
   AppendReceipt,
   AppendRequest,
   CommittedAppend,
-  CursorMove,
   ProduceOptions,
 } from "../api.js";
 import { confirmLead, leaderHint, noLeaderError, notLeaderError } from "../leader.js";
-import { checkConditions, keepsKeys, KeyGuard, keysNotKept } from "./key-guard.js";
-import { decidedOutcome, knownOutcome, proposeVoid } from "./outcome.js";
+import {
+  awaitEarlier,
+  checkBytes,
+  checkTerms,
+  cursorStepOf,
+  jobStepOf,
+  logRefusalOf,
+  stepRefusalOf,
+  timeoutOf,
+} from "./append-checks.js";
+import { keepsKeys, KeyGuard } from "./key-guard.js";
+import { decidedOutcome, knownOutcome } from "./outcome.js";
 import { addStages, appendAttributes } from "./record-span.js";
 import { checkRepeated } from "./repeated-append.js";
 import { checkConcern, copiesOf, exceedsMembers, whenCopied } from "./write-concern.js";
-import { invalid, isOffset } from "./log-handle.js";
+import { invalid } from "./log-handle.js";
 import type { LogHandle, ReplicatedLogParts } from "./log-handle.js";
 
 /**
@@ -39,8 +45,7 @@ import type { LogHandle, ReplicatedLogParts } from "./log-handle.js";
  * `recordBytesMax`.
  */
 const framingBytesMax = 4096;
-/** Maximum timeout of an append. A waiting append uses memory even if its client has gone. */
-const timeoutMsMax = 600_000;
+
 export class LogAppends {
   readonly #parts: ReplicatedLogParts;
   readonly #replica: Replica;
@@ -66,7 +71,8 @@ export class LogAppends {
       return this.#produceElsewhere({ ...request, log, logName: this.#log.meantName }, options);
     }
     if (request.hasDetails === true) this.#replica.formats.require(formatFor.details);
-    const { records, producer, cursor: move, ifUnchanged } = request;
+    const { records, ifUnchanged } = request;
+    const { signal } = options;
     const timeoutMs = this.#timeoutMs(request);
     const startMs = this.#parts.clock.now();
     // A repeat gets the answer of its first try, whatever has changed since.
@@ -77,8 +83,8 @@ export class LogAppends {
       const refusal = repeat === undefined ? this.#refusalOf(request) : undefined;
       if (refusal !== undefined) throw refusal;
     }
-    const cursor = move === undefined ? undefined : this.#stepOf(move);
-    const job = repeat === undefined ? this.#jobStepOf(request) : undefined;
+    const cursor = cursorStepOf(this.#parts, request);
+    const job = repeat === undefined ? jobStepOf(this.#parts, request) : undefined;
     if (job instanceof ProglogError) throw job;
     const copies = copiesOf(this.#replica, request, log);
     return new Promise((resolve, reject) => {
@@ -101,7 +107,7 @@ export class LogAppends {
           resolve(result);
           return;
         }
-        const limits = { deadline: startMs + timeoutMs, signal: options.signal };
+        const limits = { deadline: startMs + timeoutMs, signal };
         checkRepeated(this.#log, append, result)
           .then(async () => (isPlain ? result : whenCopied(this.#replica, copies, limits, result)))
           .then(resolve, reject);
@@ -118,9 +124,9 @@ export class LogAppends {
         propose(done);
         return;
       }
-      const guarded = { log, records, ifUnchanged, deadline: startMs + timeoutMs };
+      const guarded = { parts: [{ log, records, ifUnchanged }], deadline: startMs + timeoutMs };
       this.#guard
-        .propose({ ...guarded, producer, signal: options.signal }, done, propose)
+        .propose({ ...guarded, repeat: () => this.#repeatOf(request), signal }, done, propose)
         .catch((error: unknown) => done(ProglogError.from(error)));
     });
   }
@@ -144,25 +150,7 @@ export class LogAppends {
 
   /** Why the applied entries rule out this append. They may be outdated. */
   #refusalOf(request: AppendRequest): ProglogError | undefined {
-    const { ifUnchanged, cursor } = request;
-    if (this.#log.isGone) return unknownLog("The log was deleted, or never existed.");
-    if (ifUnchanged !== undefined && !keepsKeys(this.#replica, this.#log.id)) return keysNotKept();
-    const job = this.#jobStepOf(request);
-    if (job instanceof ProglogError) return job;
-    const isUnknown = cursor !== undefined && this.#stepOf(cursor) === undefined;
-    return isUnknown ? cursorError({ row: undefined, fault: "unknown" }) : undefined;
-  }
-
-  #jobStepOf({ job }: AppendRequest): JobStep | ProglogError | undefined {
-    return job && (this.#parts.jobs?.().stepOf(job) ?? jobError("unknown-queue"));
-  }
-
-  /** undefined if this node doesn't know the cursor. */
-  #stepOf({ log, name, id, from, to, epoch = 0 }: CursorMove): CursorStep | undefined {
-    const { logTable, cursors } = this.#replica;
-    const row = cursors.find(logTable.find(log) ?? -1, name);
-    const isMeant = row !== undefined && (id ?? row.cursor) === row.cursor;
-    return isMeant ? { cursor: row.cursor, from, to, epoch } : undefined;
+    return logRefusalOf(this.#replica, this.#log, request) ?? stepRefusalOf(this.#parts, request);
   }
 
   /**
@@ -176,37 +164,22 @@ export class LogAppends {
     // A first try may have passed the checks, and still wait for its commit. That can't save it if
     // its log is gone.
     if (request.producer === undefined || this.#log.isGone) return;
-    const waited = await proposeVoid(replica, { log: this.#log.id }, this.#timeoutMs(request));
-    if (!(waited instanceof ProglogError)) return;
-    if (waited.outcome !== "unknown") throw waited;
-    throw new ProglogError("unavailable", "The leader can't commit entries now. Retry.");
+    await awaitEarlier(replica, this.#log, this.#timeoutMs(request));
   }
 
   #check(request: AppendRequest): number {
-    const { records, expectedOffset, timeoutMs, cursor, ifUnchanged } = request;
-    const { appendBytesMax, recordBytesMax } = this.#parts.options;
-    if (records.length > appendBytesMax) {
-      const limit = String(appendBytesMax);
-      const detail = `The append has ${String(records.length)} bytes; the limit is ${limit}.`;
-      throw new ProglogError("record-too-large", detail, { fields: { bytesMax: appendBytesMax } });
-    }
+    const { records } = request;
+    const { recordBytesMax } = this.#parts.options;
+    checkBytes(records.length, this.#parts.options);
     const count = countRecords(records, recordBytesMax + framingBytesMax, request.hasDetails);
     if (count === 0) throw invalid("An append needs at least one record.");
-    if (expectedOffset !== undefined && !isOffset(expectedOffset)) {
-      throw invalid("expectedOffset must be an integer from 0 to 2^53-1.");
-    }
-    if (timeoutMs !== undefined && !(timeoutMs > 0)) throw invalid("timeoutMs must be above 0.");
-    if (cursor !== undefined) checkMove(cursor);
-    if (ifUnchanged !== undefined) checkConditions(ifUnchanged);
-    if (!isOffset(request.producer?.since ?? 0)) {
-      throw invalid("since must be an integer from 0 to 2^53-1.");
-    }
+    checkTerms(request);
     checkConcern(request);
     return count;
   }
 
-  #timeoutMs({ timeoutMs = this.#parts.options.requestTimeoutMs }: AppendRequest): number {
-    return Math.min(timeoutMs, timeoutMsMax);
+  #timeoutMs(request: AppendRequest): number {
+    return timeoutOf(request, this.#parts.options);
   }
 
   async #produceElsewhere(
@@ -239,13 +212,6 @@ export class LogAppends {
     const request = { log, logName: this.#log.meantName, producer };
     return this.#parts.peers.call(leader.rpcAddr, "outcome", request, { isForwarded: true });
   }
-}
-
-/** Refuses values that don't fit an entry and would crash the leader. @throws ProglogError */
-function checkMove({ from, to, epoch = 0 }: CursorMove): void {
-  const isEpoch = Number.isInteger(epoch) && epoch >= 0 && epoch < 2 ** 32;
-  if (isOffset(from) && isOffset(to) && from <= to && isEpoch) return;
-  throw invalid("A cursor moves from an offset to one that isn't below it, with a valid epoch.");
 }
 
 /** What is proposed for a request, once its log, cursor and job are known. */

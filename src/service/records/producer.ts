@@ -89,6 +89,40 @@ export function relayedProducer(id: string, sequence: number): ProducerSequence 
   return { id, sequence };
 }
 
+/** The fields of a request that identify its producer. A request has both or neither. */
+interface ProducerFields {
+  readonly producerId?: string | undefined;
+  readonly sequence?: number | undefined;
+  readonly since?: number | undefined;
+  readonly idempotencyKey?: string | undefined;
+}
+
+/**
+ * Reads the producer of a request.
+ *
+ * @param read Converts the id to the producer's id in the log, which has a prefix. A client sends
+ *   the id without this prefix, and a relaying node sends it with the prefix.
+ * @throws ProglogError `invalid-request`.
+ */
+export function producerFrom(
+  { producerId, sequence, since, idempotencyKey }: ProducerFields,
+  read: (id: string, sequence: number) => ProducerSequence,
+): ProducerSequence | undefined {
+  if (idempotencyKey !== undefined) {
+    if (producerId === undefined) return { ...keyedProducer(idempotencyKey), since };
+    throw new ProglogError("invalid-request", "Give either producer_id or idempotency_key.");
+  }
+  if (producerId === undefined && sequence === undefined) return undefined;
+  if (producerId === undefined) {
+    throw new ProglogError("invalid-request", "A sequence needs a producer_id.");
+  }
+  if (sequence === undefined) {
+    throw new ProglogError("invalid-request", "A producer_id needs a sequence.");
+  }
+  const producer = read(producerId, sequence);
+  return since === undefined ? producer : { ...producer, since };
+}
+
 function checkSequence(sequence: number): void {
   if (Number.isSafeInteger(sequence) && sequence >= 0) return;
   throw new ProglogError("invalid-request", "A sequence must be an integer from 0 to 2^53-1.");

@@ -32,7 +32,7 @@ import {
   findFileId,
   frameBytesOf,
   frameHeaderBytes,
-  frameKinds,
+  hasRecords,
   isBodyValid,
   isOfNewerVersion,
   readFileId,
@@ -43,7 +43,6 @@ import type { FrameHeader } from "../frame.js";
 
 export const raftFileHeaderBytes = 4096;
 const magic = "PLRAFT01";
-const recordKinds: ReadonlySet<number> = new Set([frameKinds.records, frameKinds.logRecords]);
 
 /** The name is `00000000000000000007.raft` for 7. */
 export function raftFileName(sequence: number): string {
@@ -187,7 +186,7 @@ export async function readCoveredFile(
       const header = readFrame(bytes, end, salt);
       const next = end + (header === undefined ? 0 : frameBytesOf(header));
       if (header === undefined || next > bytes.length) break;
-      const isSkipped = recordKinds.has(header.kind);
+      const isSkipped = hasRecords(header);
       if (!isSkipped && !((await load(end, next)) && isBodyValid(bytes, end, header))) break;
       frames.push({ header, position: end });
       end = next;

@@ -42,9 +42,8 @@ export const modelMutants: readonly Mutant[] = [
     rule: "R-L4",
     why: "a repeat is refused because its own first try changed the key, so update appends twice",
     file: "src/service/records/key-guard.ts",
-    find: "const repeat = producer === undefined ? undefined :",
-    replace:
-      "const repeat = producer === undefined || this.#replica.mayForgetUnapplied ? undefined :",
+    find: "const repeat = at === 0 ?",
+    replace: "const repeat = at === 0 && !this.#replica.mayForgetUnapplied ?",
     also: [
       {
         file: "src/service/records/log-appends.ts",

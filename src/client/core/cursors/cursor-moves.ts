@@ -10,6 +10,7 @@
  *   (joined-moves.ts). Each of them still gets its turn, in which its result is noted.
  * - Without a call of the program, the cursor only passes records that the program never gets.
  */
+import { secondAfterAdvice } from "../../../common/api/atomic.js";
 import { ProglogError } from "../../../common/errors.js";
 import { notApplied } from "../errors.js";
 
@@ -223,7 +224,8 @@ export class CursorMoves {
     }
     const from = Math.max(this.#confirmed, this.#failed.get(offset)?.from ?? this.#stands);
     if (offset <= from) {
-      const detail = `The cursor is already past this record, at offset ${String(from)}.`;
+      const past = `The cursor is already past this record, at offset ${from}.`;
+      const detail = `${past} ${secondAfterAdvice}`;
       refuse(new ProglogError("cursor-moved", detail, { fields: { offset: from } }));
       return;
     }

@@ -4,13 +4,14 @@
  *
  * Invariant: no append is sent for a job whose lease the worker has given up.
  */
+import { secondAfterAdvice } from "../../../common/api/atomic.js";
 import type { Failure, JobFinish } from "../../../common/api/queues.js";
 import { queueRanges } from "../../../common/api/queues.js";
 import type { Timer } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
 import { shareClass } from "../../../common/shared-class.js";
 import { shownValue } from "../../../common/shown-value.js";
-import { invalid } from "../errors.js";
+import { hasCode, invalid } from "../errors.js";
 import { hideDelay } from "./delay.js";
 
 /** The members of every job, whichever client has taken it. */
@@ -159,7 +160,7 @@ export class Held<Item extends AnyJob> {
       throw new ProglogError("job-finished", "The job was cancelled, so nothing was appended.");
     }
     if (this.#isFinished || this.outcome === "done") {
-      throw new ProglogError("job-finished", "The job is finished, so nothing was appended.");
+      throw this.#finishedError();
     }
     if (!all.has(this) || this.outcome !== undefined) throw leaseLost();
     const call = produce(Promise.resolve({ log: place.log, queue: place.name, lease: this.lease }));
@@ -173,8 +174,17 @@ export class Held<Item extends AnyJob> {
       this.#isFinished = true;
       all.delete(this);
       return receipt;
+    } catch (error) {
+      const hasRival = this.#isFinished || this.appends.size > 1;
+      throw hasRival && hasCode(error, "job-finished") ? this.#finishedError() : error;
     } finally {
       this.appends.delete(call);
     }
+  }
+
+  #finishedError(): ProglogError {
+    const { offset } = this.job;
+    const detail = `The job at offset ${offset} is finished, so nothing was appended.`;
+    return new ProglogError("job-finished", `${detail} ${secondAfterAdvice}`);
   }
 }

@@ -94,6 +94,11 @@ export class TypedView<Input, Output, K extends Kinds> extends LogBase<
     }
   }
 
+  /** Checks and converts a record as `produceBatch` does. */
+  static inputOf(view: object, record: TypedInput<unknown>): RecordInput {
+    return (view as TypedView<unknown, unknown, Kinds>).#inputOf(record);
+  }
+
   #inputOf(record: TypedInput<Input>): RecordInput {
     if (!("data" in Object(record))) throw invalid("Each record of the batch needs a field data.");
     // A record that was read can be appended again, although it has more fields.

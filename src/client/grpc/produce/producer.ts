@@ -435,7 +435,7 @@ export class Producer implements AsyncDisposable {
 }
 
 /** @throws ProglogError `invalid-request` */
-function contentOfInput(record: RecordInput): NewContent {
+export function contentOfInput(record: RecordInput): NewContent {
   if (record instanceof WholeRecord) return record.content;
   // A record that was read can be appended again, although it has more fields than `RecordInput`.
   if (!(record instanceof ConsumedRecord)) refuseUnknownOptions(record, recordNames);

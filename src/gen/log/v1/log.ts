@@ -680,6 +680,53 @@ export interface ProduceError_FieldsEntry {
   value: string;
 }
 
+/**
+ * All fields but parts are as in ProduceBatchRequest. Send the request again only if it has a
+ * producer_id or an idempotency_key.
+ */
+export interface ProduceAtomicRequest {
+  /** 1 to 100, each for another log. At least one has records. */
+  parts: AtomicPart[];
+  producerId?: string | undefined;
+  sequence?: bigint | undefined;
+  since?: bigint | undefined;
+  idempotencyKey?: string | undefined;
+  cursor?:
+    | CursorMove
+    | undefined;
+  /** Its count is ignored. */
+  job?: JobFinish | undefined;
+  timeoutMs: number;
+}
+
+export interface AtomicPart {
+  /** The name of the log. */
+  log: string;
+  /** Only if the log still has this number. */
+  logId?:
+    | number
+    | undefined;
+  /** Encoded as in ProduceBatchRequest. Without records, the part only checks its conditions. */
+  records: Buffer;
+  count: number;
+  expectedOffset?: bigint | undefined;
+  ifUnchanged?: KeyConditions | undefined;
+}
+
+export interface ProduceAtomicResponse {
+  /** One for each part, in order. */
+  results: AtomicResult[];
+  timestampMs: number;
+  /** True if this is a repeat. The fields above are those of the original. */
+  duplicate: boolean;
+}
+
+export interface AtomicResult {
+  /** Offset of the part's first record. Missing if it has no records. */
+  offset?: bigint | undefined;
+  count: number;
+}
+
 export interface GetOutcomeRequest {
   /** Who appended, as in ProduceRequest. */
   producerId: string;
@@ -5127,6 +5174,386 @@ export const ProduceError_FieldsEntry: MessageFns<ProduceError_FieldsEntry> = {
             }
 
             message.value = reader.string();
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseProduceAtomicRequest(): ProduceAtomicRequest {
+  return {
+    parts: [],
+    producerId: undefined,
+    sequence: undefined,
+    since: undefined,
+    idempotencyKey: undefined,
+    cursor: undefined,
+    job: undefined,
+    timeoutMs: 0,
+  };
+}
+
+export const ProduceAtomicRequest: MessageFns<ProduceAtomicRequest> = {
+  encode(message: ProduceAtomicRequest, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    for (const v of message.parts) {
+      AtomicPart.encode(v!, writer.uint32(10).fork()).join();
+    }
+    if (message.producerId !== undefined) {
+      writer.uint32(18).string(message.producerId);
+    }
+    if (message.sequence !== undefined) {
+      if (BigInt.asUintN(64, message.sequence) !== message.sequence) {
+        throw new globalThis.Error("value provided for field message.sequence of type uint64 too large");
+      }
+      writer.uint32(24).uint64(message.sequence);
+    }
+    if (message.since !== undefined) {
+      if (BigInt.asUintN(64, message.since) !== message.since) {
+        throw new globalThis.Error("value provided for field message.since of type uint64 too large");
+      }
+      writer.uint32(32).uint64(message.since);
+    }
+    if (message.idempotencyKey !== undefined) {
+      writer.uint32(42).string(message.idempotencyKey);
+    }
+    if (message.cursor !== undefined) {
+      CursorMove.encode(message.cursor, writer.uint32(50).fork()).join();
+    }
+    if (message.job !== undefined) {
+      JobFinish.encode(message.job, writer.uint32(58).fork()).join();
+    }
+    if (message.timeoutMs !== 0) {
+      writer.uint32(64).uint32(message.timeoutMs);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): ProduceAtomicRequest {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseProduceAtomicRequest();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.parts.push(AtomicPart.decode(reader, reader.uint32()));
+            continue;
+          }
+          case 2: {
+            if (tag !== 18) {
+              break;
+            }
+
+            message.producerId = reader.string();
+            continue;
+          }
+          case 3: {
+            if (tag !== 24) {
+              break;
+            }
+
+            message.sequence = reader.uint64() as bigint;
+            continue;
+          }
+          case 4: {
+            if (tag !== 32) {
+              break;
+            }
+
+            message.since = reader.uint64() as bigint;
+            continue;
+          }
+          case 5: {
+            if (tag !== 42) {
+              break;
+            }
+
+            message.idempotencyKey = reader.string();
+            continue;
+          }
+          case 6: {
+            if (tag !== 50) {
+              break;
+            }
+
+            message.cursor = CursorMove.decode(reader, reader.uint32());
+            continue;
+          }
+          case 7: {
+            if (tag !== 58) {
+              break;
+            }
+
+            message.job = JobFinish.decode(reader, reader.uint32());
+            continue;
+          }
+          case 8: {
+            if (tag !== 64) {
+              break;
+            }
+
+            message.timeoutMs = reader.uint32();
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseAtomicPart(): AtomicPart {
+  return {
+    log: "",
+    logId: undefined,
+    records: Buffer.alloc(0),
+    count: 0,
+    expectedOffset: undefined,
+    ifUnchanged: undefined,
+  };
+}
+
+export const AtomicPart: MessageFns<AtomicPart> = {
+  encode(message: AtomicPart, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.log !== "") {
+      writer.uint32(10).string(message.log);
+    }
+    if (message.logId !== undefined) {
+      writer.uint32(16).uint32(message.logId);
+    }
+    if (message.records.length !== 0) {
+      writer.uint32(26).bytes(message.records);
+    }
+    if (message.count !== 0) {
+      writer.uint32(32).uint32(message.count);
+    }
+    if (message.expectedOffset !== undefined) {
+      if (BigInt.asUintN(64, message.expectedOffset) !== message.expectedOffset) {
+        throw new globalThis.Error("value provided for field message.expectedOffset of type uint64 too large");
+      }
+      writer.uint32(40).uint64(message.expectedOffset);
+    }
+    if (message.ifUnchanged !== undefined) {
+      KeyConditions.encode(message.ifUnchanged, writer.uint32(50).fork()).join();
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): AtomicPart {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseAtomicPart();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.log = reader.string();
+            continue;
+          }
+          case 2: {
+            if (tag !== 16) {
+              break;
+            }
+
+            message.logId = reader.uint32();
+            continue;
+          }
+          case 3: {
+            if (tag !== 26) {
+              break;
+            }
+
+            message.records = Buffer.from(reader.bytes());
+            continue;
+          }
+          case 4: {
+            if (tag !== 32) {
+              break;
+            }
+
+            message.count = reader.uint32();
+            continue;
+          }
+          case 5: {
+            if (tag !== 40) {
+              break;
+            }
+
+            message.expectedOffset = reader.uint64() as bigint;
+            continue;
+          }
+          case 6: {
+            if (tag !== 50) {
+              break;
+            }
+
+            message.ifUnchanged = KeyConditions.decode(reader, reader.uint32());
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseProduceAtomicResponse(): ProduceAtomicResponse {
+  return { results: [], timestampMs: 0, duplicate: false };
+}
+
+export const ProduceAtomicResponse: MessageFns<ProduceAtomicResponse> = {
+  encode(message: ProduceAtomicResponse, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    for (const v of message.results) {
+      AtomicResult.encode(v!, writer.uint32(10).fork()).join();
+    }
+    if (message.timestampMs !== 0) {
+      if (BigInt.asUintN(64, BigInt(message.timestampMs)) !== BigInt(message.timestampMs)) {
+        throw new globalThis.Error("value provided for field BigInt(message.timestampMs) of type uint64 too large");
+      }
+      writer.uint32(16).uint64(BigInt(message.timestampMs));
+    }
+    if (message.duplicate !== false) {
+      writer.uint32(24).bool(message.duplicate);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): ProduceAtomicResponse {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseProduceAtomicResponse();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.results.push(AtomicResult.decode(reader, reader.uint32()));
+            continue;
+          }
+          case 2: {
+            if (tag !== 16) {
+              break;
+            }
+
+            message.timestampMs = longToNumber(reader.uint64());
+            continue;
+          }
+          case 3: {
+            if (tag !== 24) {
+              break;
+            }
+
+            message.duplicate = reader.bool();
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseAtomicResult(): AtomicResult {
+  return { offset: undefined, count: 0 };
+}
+
+export const AtomicResult: MessageFns<AtomicResult> = {
+  encode(message: AtomicResult, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.offset !== undefined) {
+      if (BigInt.asUintN(64, message.offset) !== message.offset) {
+        throw new globalThis.Error("value provided for field message.offset of type uint64 too large");
+      }
+      writer.uint32(8).uint64(message.offset);
+    }
+    if (message.count !== 0) {
+      writer.uint32(16).uint32(message.count);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): AtomicResult {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseAtomicResult();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 8) {
+              break;
+            }
+
+            message.offset = reader.uint64() as bigint;
+            continue;
+          }
+          case 2: {
+            if (tag !== 16) {
+              break;
+            }
+
+            message.count = reader.uint32();
             continue;
           }
         }
@@ -11385,6 +11812,17 @@ export const LogService = {
       Buffer.from(ProduceBatchResponse.encode(value).finish()),
     responseDeserialize: (value: Buffer): ProduceBatchResponse => ProduceBatchResponse.decode(value),
   },
+  /** Appends to several logs in one commit: either all parts, or none. */
+  produceAtomic: {
+    path: "/log.v1.Log/ProduceAtomic" as const,
+    requestStream: false as const,
+    responseStream: false as const,
+    requestSerialize: (value: ProduceAtomicRequest): Buffer => Buffer.from(ProduceAtomicRequest.encode(value).finish()),
+    requestDeserialize: (value: Buffer): ProduceAtomicRequest => ProduceAtomicRequest.decode(value),
+    responseSerialize: (value: ProduceAtomicResponse): Buffer =>
+      Buffer.from(ProduceAtomicResponse.encode(value).finish()),
+    responseDeserialize: (value: Buffer): ProduceAtomicResponse => ProduceAtomicResponse.decode(value),
+  },
   /** Reads many records with each message, in the batches of the log. */
   consumeBatches: {
     path: "/log.v1.Log/ConsumeBatches" as const,
@@ -11748,6 +12186,8 @@ export interface LogServer extends UntypedServiceImplementation {
    * and may come in any order. If a batch fails, its answer has an error and the stream stays open.
    */
   produceBatch: handleBidiStreamingCall<ProduceBatchRequest, ProduceBatchResponse>;
+  /** Appends to several logs in one commit: either all parts, or none. */
+  produceAtomic: handleUnaryCall<ProduceAtomicRequest, ProduceAtomicResponse>;
   /** Reads many records with each message, in the batches of the log. */
   consumeBatches: handleServerStreamingCall<ConsumeBatchesRequest, ConsumeBatchesResponse>;
   /**
@@ -11902,6 +12342,22 @@ export interface LogClient extends Client {
     metadata: Metadata,
     options?: Partial<CallOptions>,
   ): ClientDuplexStream<ProduceBatchRequest, ProduceBatchResponse>;
+  /** Appends to several logs in one commit: either all parts, or none. */
+  produceAtomic(
+    request: ProduceAtomicRequest,
+    callback: (error: ServiceError | null, response: ProduceAtomicResponse) => void,
+  ): ClientUnaryCall;
+  produceAtomic(
+    request: ProduceAtomicRequest,
+    metadata: Metadata,
+    callback: (error: ServiceError | null, response: ProduceAtomicResponse) => void,
+  ): ClientUnaryCall;
+  produceAtomic(
+    request: ProduceAtomicRequest,
+    metadata: Metadata,
+    options: Partial<CallOptions>,
+    callback: (error: ServiceError | null, response: ProduceAtomicResponse) => void,
+  ): ClientUnaryCall;
   /** Reads many records with each message, in the batches of the log. */
   consumeBatches(
     request: ConsumeBatchesRequest,

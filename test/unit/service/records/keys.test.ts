@@ -282,8 +282,12 @@ test("a key is free only after all appends with it have ended", async () => {
     start: (done: AppendDone) => void,
   ): Promise<void> => {
     const deadline = systemClock.now() + 20_000;
-    const append = { log: 1, records, producer: undefined, signal: undefined, deadline };
-    await guard.propose({ ...append, ifUnchanged }, () => undefined, start);
+    const append = { repeat: () => undefined, signal: undefined, deadline };
+    await guard.propose(
+      { ...append, parts: [{ log: 1, records, ifUnchanged }] },
+      () => undefined,
+      start,
+    );
   };
   for (let count = 0; count < 2; count += 1) await propose(undefined, (done) => ends.push(done));
   const applied = { offset: 0, count: 1, timestampMs: 0 };
@@ -370,8 +374,12 @@ test("an append that meets a full leader after its deadline fails alone", async 
   const replica = net.replica("n1");
   const guard = new KeyGuard(replica, systemClock);
   const propose = async (timeoutMs: number): Promise<void> => {
-    const append = { ...appendOf(["a"]), log: 1, producer: undefined, signal: undefined };
-    const terms = { ifUnchanged: only("a", null), deadline: systemClock.now() + timeoutMs };
+    const append = { parts: [{ ...appendOf(["a"]), log: 1, ifUnchanged: only("a", null) }] };
+    const terms = {
+      repeat: () => undefined,
+      signal: undefined,
+      deadline: systemClock.now() + timeoutMs,
+    };
     await guard.propose({ ...append, ...terms }, vi.fn(), vi.fn());
   };
   vi.spyOn(replica, "propose").mockImplementationOnce(() => {

@@ -1,0 +1,103 @@
+/**
+ * The parts of an atomic append as a program gives them. They are checked and copied at the call,
+ * so later changes by the program have no effect.
+ */
+import { checkPartList, checkTogether, inPart } from "../../../common/api/atomic.js";
+import type { RequestPart } from "../../../common/api/atomic.js";
+import type { Calls } from "../calls.js";
+import { invalid } from "../errors.js";
+import { LogBase, partsOf } from "../log-base.js";
+import type { LogLookup } from "../log-lookup.js";
+import { checkInteger } from "../options/append-options.js";
+import type { AppendTerms } from "../options/append-options.js";
+import { conditionsOf } from "../options/key-options.js";
+import { refuseUnknownOptions } from "../options/known-options.js";
+import { inputOf } from "../options/record-input.js";
+import type { RecordInput } from "../options/record-input.js";
+import { withDelay } from "../queues/delay.js";
+import type { Delay } from "../queues/delay.js";
+import { TypedView } from "../typed/typed-log.js";
+
+/** A log of either client, typed or not. */
+export interface BatchLog {
+  produceBatch(records: readonly unknown[]): unknown;
+}
+
+/** What `produceAtomic` appends to one log, and the conditions for that log. */
+export interface AtomicPart<Log extends BatchLog = BatchLog>
+  extends Delay, Pick<AppendTerms<never>, "expectedOffset" | "ifUnchanged"> {
+  /** From `log(name)` of the same client. The client itself stands for the default log. */
+  readonly log: Log;
+  /** What the log's `produceBatch` takes. Without records, the part only checks its conditions. */
+  readonly records: Parameters<Log["produceBatch"]>[0];
+}
+
+/** A list of parts, each with the type of its own log. */
+export type AtomicParts<Logs extends readonly BatchLog[]> = {
+  readonly [Nth in keyof Logs]: AtomicPart<Logs[Nth]>;
+};
+
+/** Checks records, and encodes them for a transport. @throws ProglogError */
+export type Encode<Records> = (records: readonly RecordInput[], delay: Delay) => Records;
+
+/** A checked part, whose log may not be looked up yet. */
+export interface CheckedPart<Records> extends RequestPart<Records> {
+  readonly lookup: LogLookup;
+}
+
+const partNames = ["log", "records", "expectedOffset", "ifUnchanged", "delayMs", "runAt"];
+
+/** @throws ProglogError `invalid-request` or `invalid-value`, with the part and the field. */
+export function checkParts<Records>(
+  given: unknown,
+  calls: Calls,
+  encode: Encode<Records>,
+): CheckedPart<Records>[] {
+  checkPartList(given);
+  const parts = Array.from(given, (one, part) => checkPart(one, part, calls, encode));
+  checkTogether(parts);
+  return parts;
+}
+
+function checkPart<Records>(
+  given: unknown,
+  part: number,
+  calls: Calls,
+  encode: Encode<Records>,
+): CheckedPart<Records> {
+  const terms = Object(given) as AtomicPart;
+  const { log, records, expectedOffset } = terms;
+  const lookup = log instanceof LogBase ? partsOf(log).log : undefined;
+  const check = <Value>(field: string | undefined, read: () => Value): Value => {
+    try {
+      return read();
+    } catch (error) {
+      throw inPart(error, { part, log: lookup?.name, field });
+    }
+  };
+  if (lookup?.calls !== calls) {
+    const detail = "A part needs a log from log(name) of the same client.";
+    throw inPart(invalid(detail), { part, field: "log" });
+  }
+  const unknown = Object.keys(terms).find((name) => !partNames.includes(name));
+  check(unknown, () => refuseUnknownOptions(terms, partNames));
+  check("expectedOffset", () => checkInteger("expectedOffset", expectedOffset));
+  const delayName = terms.runAt === undefined ? "delayMs" : "runAt";
+  check(delayName, () => withDelay([], terms, calls.parts.clock));
+  return {
+    lookup,
+    log: lookup.name,
+    expectedOffset,
+    ifUnchanged: check("ifUnchanged", () => conditionsOf(terms.ifUnchanged)),
+    records: check("records", () => encode(inputsOf(log, records), terms)),
+    count: records.length,
+  };
+}
+
+function inputsOf(log: BatchLog, records: unknown): RecordInput[] {
+  if (!Array.isArray(records)) throw invalid("A part needs a list of records, which may be empty.");
+  // Each record is checked where it is converted.
+  return Array.from(records as never[], (record) =>
+    log instanceof TypedView ? TypedView.inputOf(log, record) : inputOf(record),
+  );
+}

@@ -1,0 +1,33 @@
+/**
+ * Decides whether an atomic append is a repeat. Each log remembers only its own part, and the parts
+ * are forgotten one by one (ADR-0066). The state machine and the leader share this rule.
+ *
+ * Invariant: an atomic append is new only if all of its parts are.
+ */
+import type { Remembered, Repeat } from "./producers.js";
+
+/** Why an atomic append isn't new. `part` is the ordinal of the part that shows it. */
+export type AtomicRepeat =
+  /** It is in the logs. Parts without records have no original. */
+  | { readonly type: "whole"; readonly originals: readonly (Remembered | undefined)[] }
+  /** Only some of its logs know the sequence. The others may have forgotten it. */
+  | { readonly type: "partial"; readonly part: number }
+  | { readonly type: "refused"; readonly part: number; readonly why: Repeat };
+
+/** @returns undefined if the append is new. */
+export function atomicRepeatOf<Part extends { readonly count: number }>(
+  parts: readonly Part[],
+  repeatOf: (part: Part) => Repeat | undefined,
+): AtomicRepeat | undefined {
+  const repeats = parts.map(repeatOf);
+  const originals = repeats.map((one) => (one?.type === "duplicate" ? one.original : undefined));
+  const known = originals.findIndex((original) => original !== undefined);
+  if (known >= 0) {
+    const isWhole = parts.every(({ count }, at) => count === 0 || originals[at] !== undefined);
+    return isWhole ? { type: "whole", originals } : { type: "partial", part: known };
+  }
+  for (const [part, why] of repeats.entries()) {
+    if (why !== undefined) return { type: "refused", part, why };
+  }
+  return undefined;
+}

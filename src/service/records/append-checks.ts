@@ -1,0 +1,114 @@
+/**
+ * The checks that plain and atomic appends share: of the request itself, and against the entries
+ * that the leader has applied.
+ */
+import type { Conditions } from "../../common/api/append-terms.js";
+import { ProglogError } from "../../common/errors.js";
+import type { CursorStep } from "../../machine/cursor-table.js";
+import type { ProducerSequence } from "../../machine/producers.js";
+import type { JobStep } from "../../machine/queues/queue-table.js";
+import { cursorError, jobError, unknownLog } from "../../replica/refusals.js";
+import type { Replica } from "../../replica/replica.js";
+import type { CursorMove } from "../api.js";
+import { checkConditions, keepsKeys, keysNotKept } from "./key-guard.js";
+import { invalid, isOffset } from "./log-handle.js";
+import type { LogHandle, ReplicatedLogOptions, ReplicatedLogParts } from "./log-handle.js";
+import { proposeVoid } from "./outcome.js";
+
+/** Maximum timeout of an append. A waiting append uses memory even if its client has gone. */
+const timeoutMsMax = 600_000;
+
+interface Terms extends Conditions {
+  readonly timeoutMs?: number | undefined;
+  readonly producer?: ProducerSequence | undefined;
+}
+
+/** How long an append may wait for its answer. */
+export function timeoutOf({ timeoutMs }: Terms, options: ReplicatedLogOptions): number {
+  return Math.min(timeoutMs ?? options.requestTimeoutMs, timeoutMsMax);
+}
+
+/** @throws ProglogError `record-too-large` */
+export function checkBytes(bytes: number, { appendBytesMax }: ReplicatedLogOptions): void {
+  if (bytes <= appendBytesMax) return;
+  const detail = `The append has ${bytes} bytes; the limit is ${appendBytesMax}.`;
+  throw new ProglogError("record-too-large", detail, { fields: { bytesMax: appendBytesMax } });
+}
+
+/** @throws ProglogError `invalid-request` */
+export function checkTerms(request: Terms): void {
+  const { expectedOffset, timeoutMs, cursor, ifUnchanged } = request;
+  if (expectedOffset !== undefined && !isOffset(expectedOffset)) {
+    throw invalid("expectedOffset must be an integer from 0 to 2^53-1.");
+  }
+  if (timeoutMs !== undefined && !(timeoutMs > 0)) throw invalid("timeoutMs must be above 0.");
+  if (cursor !== undefined) checkMove(cursor);
+  if (ifUnchanged !== undefined) checkConditions(ifUnchanged);
+  if (!isOffset(request.producer?.since ?? 0)) {
+    throw invalid("since must be an integer from 0 to 2^53-1.");
+  }
+}
+
+/** Refuses values that don't fit an entry and would crash the leader. @throws ProglogError */
+function checkMove({ from, to, epoch = 0 }: CursorMove): void {
+  const isEpoch = Number.isInteger(epoch) && epoch >= 0 && epoch < 2 ** 32;
+  if (isOffset(from) && isOffset(to) && from <= to && isEpoch) return;
+  throw invalid("A cursor moves from an offset to one that isn't below it, with a valid epoch.");
+}
+
+/** Why the applied entries rule out an append to this log. They may be outdated. */
+export function logRefusalOf(
+  replica: Replica,
+  log: LogHandle,
+  { ifUnchanged }: Pick<Conditions, "ifUnchanged">,
+): ProglogError | undefined {
+  if (log.isGone) return unknownLog("The log was deleted, or never existed.");
+  return ifUnchanged !== undefined && !keepsKeys(replica, log.id) ? keysNotKept() : undefined;
+}
+
+/** The same for the job or the cursor of an append. */
+export function stepRefusalOf(
+  parts: ReplicatedLogParts,
+  terms: Conditions,
+): ProglogError | undefined {
+  const job = jobStepOf(parts, terms);
+  if (job instanceof ProglogError) return job;
+  const isUnknown = terms.cursor !== undefined && cursorStepOf(parts, terms) === undefined;
+  return isUnknown ? cursorError({ row: undefined, fault: "unknown" }) : undefined;
+}
+
+/** undefined if the append has no job. */
+export function jobStepOf(
+  { jobs }: ReplicatedLogParts,
+  { job }: Conditions,
+): JobStep | ProglogError | undefined {
+  return job && (jobs?.().stepOf(job) ?? jobError("unknown-queue"));
+}
+
+/** undefined if the append has no cursor, or this node doesn't know it. */
+export function cursorStepOf(
+  { replica }: ReplicatedLogParts,
+  { cursor }: Conditions,
+): CursorStep | undefined {
+  if (cursor === undefined) return undefined;
+  const { log, name, id, from, to, epoch = 0 } = cursor;
+  const row = replica.cursors.find(replica.logTable.find(log) ?? -1, name);
+  const isMeant = row !== undefined && (id ?? row.cursor) === row.cursor;
+  return isMeant ? { cursor: row.cursor, from, to, epoch } : undefined;
+}
+
+/**
+ * Waits until the earlier appends to a log are applied.
+ *
+ * @throws ProglogError whose outcome is `not_applied`.
+ */
+export async function awaitEarlier(
+  replica: Replica,
+  { id }: LogHandle,
+  timeoutMs: number,
+): Promise<void> {
+  const waited = await proposeVoid(replica, { log: id }, timeoutMs);
+  if (!(waited instanceof ProglogError)) return;
+  if (waited.outcome !== "unknown") throw waited;
+  throw new ProglogError("unavailable", "The leader can't commit entries now. Retry.");
+}

@@ -1,0 +1,222 @@
+/**
+ * Checks and proposes atomic appends, on the leader (ADR-0066).
+ *
+ * Invariants: a repeat gets the answer of its first try, whatever has changed since. A leader
+ * confirms that it still leads before its state makes it refuse an append. A part only reaches a
+ * log with the name that it gives, because the caller's rights were checked by name.
+ */
+import { checkPartList, checkTogether, inPart } from "../../common/api/atomic.js";
+import type { AtomicReceipt, AtomicRequest } from "../../common/api/atomic.js";
+import { ProglogError } from "../../common/errors.js";
+import { formatFor } from "../../common/formats.js";
+import { countRecords } from "../../common/record.js";
+import { atomicRepeatOf } from "../../machine/atomic-repeat.js";
+import type { Append } from "../../machine/command.js";
+import { dropAnswer } from "../../replica/proposals.js";
+import type { AppendDone, Appended } from "../../replica/proposals.js";
+import type { AppendRequest, ReadOptions } from "../api.js";
+import { confirmLead, noLeaderError } from "../leader.js";
+import {
+  awaitEarlier,
+  checkBytes,
+  checkTerms,
+  cursorStepOf,
+  jobStepOf,
+  logRefusalOf,
+  stepRefusalOf,
+  timeoutOf,
+} from "./append-checks.js";
+import type { KeyGuard } from "./key-guard.js";
+import { invalid, LogHandle } from "./log-handle.js";
+import type { ReplicatedLogParts } from "./log-handle.js";
+import { namedProducer, producerFrom } from "./producer.js";
+import type { ProducerSequence } from "./producer.js";
+import { addStages, appendAttributes } from "./record-span.js";
+import { checkRepeated } from "./repeated-append.js";
+
+/** A checked request. */
+interface Call extends AtomicRequest, Pick<ReadOptions, "signal" | "span"> {
+  readonly producer: ProducerSequence | undefined;
+  readonly startMs: number;
+  readonly timeoutMs: number;
+}
+
+/** A part, with the log that it means according to the applied entries. */
+interface Found extends Append {
+  readonly handle: LogHandle;
+  readonly ifUnchanged: AppendRequest["ifUnchanged"];
+}
+
+/** The number of a log whose name is unknown. */
+const noLog = -1;
+
+export class AtomicAppends {
+  readonly #parts: ReplicatedLogParts;
+  readonly #guard: KeyGuard;
+
+  constructor(parts: ReplicatedLogParts, guard: KeyGuard) {
+    this.#parts = parts;
+    this.#guard = guard;
+  }
+
+  /** @throws ProglogError as for a plain append; `unsafe-change` while a member is too old. */
+  async produce(request: AtomicRequest, { signal, span }: ReadOptions): Promise<AtomicReceipt> {
+    const { replica, clock, options, onAppend } = this.#parts;
+    const producer = producerFrom(request, namedProducer);
+    checkTerms({ ...request, producer });
+    this.#checkParts(request);
+    if (!replica.isLeader) throw noLeaderError(replica);
+    const count = request.parts.reduce((sum, part) => sum + part.count, 0);
+    span?.set(appendAttributes(request.parts[0]?.log, count));
+    const startMs = clock.now();
+    const timeoutMs = timeoutOf(request, options);
+    try {
+      const receipt = await this.#append({
+        ...request,
+        producer,
+        startMs,
+        timeoutMs,
+        signal,
+        span,
+      });
+      onAppend?.((clock.now() - startMs) / 1000, "applied", count);
+      return receipt;
+    } catch (error) {
+      const { code, fields } = ProglogError.from(error);
+      onAppend?.((clock.now() - startMs) / 1000, code, 0);
+      const { part } = fields;
+      if (typeof part !== "number") throw error;
+      throw inPart(error, { part, log: request.parts[part]?.log });
+    }
+  }
+
+  #checkParts({ parts }: AtomicRequest): void {
+    const { options } = this.#parts;
+    checkPartList(parts);
+    const bytes = parts.reduce((sum, { records }) => sum + records.length, 0);
+    checkBytes(bytes, options);
+    for (const [part, given] of parts.entries()) {
+      try {
+        checkTerms(given);
+        const counted = countRecords(bufferOf(given.records), options.recordBytesMax);
+        if (counted === given.count) continue;
+        throw invalid(`Its count is ${given.count}, but it has ${counted} records.`);
+      } catch (error) {
+        throw inPart(error, { part, log: given.log });
+      }
+    }
+    checkTogether(parts);
+  }
+
+  async #append(call: Call): Promise<AtomicReceipt> {
+    const { replica } = this.#parts;
+    // A new leader may not know the format yet, or may see a deleted log under a name.
+    if (!replica.hasAppliedInTerm) await this.#confirm(call);
+    await replica.formats.raise();
+    replica.formats.require(formatFor.atomicAppends);
+    let parts = this.#find(call);
+    let known = this.#repeatOf(parts);
+    if (known === undefined && this.#refusalOf(call, parts) !== undefined) {
+      await this.#settle(call);
+      parts = this.#find(call);
+      known = this.#repeatOf(parts) ?? this.#refusalOf(call, parts);
+    }
+    const answer = known ?? (await this.#propose(call, parts));
+    if (answer instanceof ProglogError) throw answer;
+    const duplicate = answer.isDuplicate === true;
+    if (duplicate) await checkAllRepeated(parts, answer);
+    const results = (answer.parts ?? []).map((place) => ({
+      offset: place?.offset ?? null,
+      count: place?.count ?? 0,
+    }));
+    return { results, timestampMs: answer.timestampMs, duplicate };
+  }
+
+  #find(call: Call): Found[] {
+    return call.parts.map(({ log: name, logId, records, count, expectedOffset, ifUnchanged }) => {
+      const log = logId ?? this.#parts.replica.logTable.find(name) ?? noLog;
+      const handle = new LogHandle(this.#parts, log, name);
+      // With a producer, a part without records would be a void append.
+      const producer = count > 0 ? call.producer : undefined;
+      const terms = { expectedOffset, ifUnchanged, producer };
+      return { log, handle, records: bufferOf(records), count, ...terms };
+    });
+  }
+
+  /** The answer to an append that isn't new, as far as the applied entries show. */
+  #repeatOf(parts: readonly Found[]): Appended | ProglogError | undefined {
+    const { replica } = this.#parts;
+    const repeat = atomicRepeatOf(parts, ({ log, handle, producer }) =>
+      log === noLog || handle.isOther ? undefined : producer && replica.repeatOf(producer, log),
+    );
+    return repeat && dropAnswer({ parts }, repeat);
+  }
+
+  #refusalOf(call: Call, parts: readonly Found[]): ProglogError | undefined {
+    for (const [part, found] of parts.entries()) {
+      const refusal = logRefusalOf(this.#parts.replica, found.handle, found);
+      if (refusal !== undefined) return inPart(refusal, { part });
+    }
+    return stepRefusalOf(this.#parts, call);
+  }
+
+  get #defaultLog(): LogHandle {
+    return new LogHandle(this.#parts, 0, undefined);
+  }
+
+  async #confirm({ signal }: Call): Promise<void> {
+    await confirmLead(this.#parts.replica, this.#defaultLog.confirm(signal));
+  }
+
+  /** Brings this leader up to date before it refuses an append without an entry. */
+  async #settle(call: Call): Promise<void> {
+    await this.#confirm(call);
+    if (call.producer === undefined) return;
+    // A first try may still wait for its commit. No append to any log overtakes an atomic one.
+    await awaitEarlier(this.#parts.replica, this.#defaultLog, call.timeoutMs);
+  }
+
+  async #propose(call: Call, found: readonly Found[]): Promise<Appended | ProglogError> {
+    const { replica, clock, jobs } = this.#parts;
+    const { startMs, timeoutMs, signal, span } = call;
+    const job = jobStepOf(this.#parts, call);
+    if (job instanceof ProglogError) return job;
+    const cursor = cursorStepOf(this.#parts, call);
+    const parts = found.map((part, at) => (at === 0 ? { ...part, cursor, job } : part));
+    const free = job && jobs?.().keep(job);
+    return new Promise((resolve) => {
+      const done: AppendDone = (result, times) => {
+        free?.(result instanceof ProglogError && result.outcome === "unknown");
+        if (span !== undefined) addStages(span, startMs, times, clock.now());
+        resolve(result);
+      };
+      const guarded = {
+        parts,
+        repeat: () => this.#repeatOf(parts),
+        blame: (error: unknown, part: number) => inPart(error, { part }),
+        deadline: startMs + timeoutMs,
+        signal,
+      };
+      this.#guard
+        .propose(guarded, done, (whenDone) => replica.propose({ parts }, timeoutMs, whenDone))
+        .catch((error: unknown) => done(ProglogError.from(error)));
+    });
+  }
+}
+
+/** @throws ProglogError `sequence-reused` if a log has other records under this sequence. */
+async function checkAllRepeated(parts: readonly Found[], first: Appended): Promise<void> {
+  for (const [part, found] of parts.entries()) {
+    const original = first.parts?.[part];
+    if (original === undefined) continue;
+    try {
+      await checkRepeated(found.handle, found, { ...original, isDuplicate: true });
+    } catch (error) {
+      throw inPart(error, { part });
+    }
+  }
+}
+
+function bufferOf({ buffer, byteOffset, length }: Uint8Array): Buffer {
+  return Buffer.from(buffer, byteOffset, length);
+}
