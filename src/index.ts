@@ -170,6 +170,10 @@ class NodeWithClient implements EmbeddedNode {
     return this.#node.httpAddr;
   }
 
+  get kafkaAddr(): string | undefined {
+    return this.#node.kafkaAddr;
+  }
+
   get rpcAddr(): string {
     return this.#node.rpcAddr;
   }
