@@ -30,7 +30,8 @@ extraEnv: []
 
 # Name of a Secret with the access file of the nodes under the key access.yaml, and a token that may
 # read under the key token (docs/operate/security.md). Without it, everyone who can reach the ports may do
-# anything.
+# anything. All its keys are files in /access, so an issuer's jwks can name one. Changes apply without
+# a restart.
 accessSecret: ""
 
 # TLS on all ports of the nodes and gateways.

@@ -614,6 +614,21 @@ describe("monitoring", () => {
   });
 });
 
+describe("the access file", () => {
+  test("is mounted with its key sets, and without subPath, which would hide changes", () => {
+    const servers = templatesOf(manifestsOf("everything")).filter(
+      ({ spec }) => environmentNameOf("accessFile") in environmentOf(spec.containers[0]),
+    );
+    expect(servers).toHaveLength(2);
+    for (const { spec } of servers) {
+      const mount = { name: "access", mountPath: "/access", readOnly: true };
+      expect(spec.containers[0]?.volumeMounts).toContainEqual(mount);
+      const secret = spec.volumes?.find(({ name }) => name === "access")?.secret;
+      expect([secret?.secretName, secret?.items]).toEqual(["tokens", undefined]);
+    }
+  });
+});
+
 describe("TLS", () => {
   const withTls = {
     everything: "certificate",

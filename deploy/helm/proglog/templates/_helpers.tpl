@@ -145,15 +145,13 @@ true
 {{- end }}
 {{- end -}}
 
+{{/* All keys of the Secret, because the access file may name key sets beside it. */}}
 {{- define "proglog.accessVolume" -}}
 {{- if .Values.accessSecret }}
 - name: access
   secret:
     secretName: {{ .Values.accessSecret }}
     defaultMode: 0440
-    items:
-      - key: access.yaml
-        path: access.yaml
 {{- end }}
 {{- end -}}
 
