@@ -68,6 +68,8 @@ export function isRefusal(code: string): boolean {
 export function isAudited<N extends Name>(name: N, request: In<N>): boolean {
   const { kind, right } = operations[name];
   if (kind !== "write" || Reflect.get(request, "dryRun") === true) return false;
+  // With an index, the call only waits for a task that has begun.
+  if (name === "bucketTask" && Reflect.get(request, "index") !== 0) return false;
   return right === "admin" || subjectOf(name, request) !== undefined;
 }
 

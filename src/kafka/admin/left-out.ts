@@ -43,7 +43,10 @@ const noAcls = refusal(
   "There are no ACLs. The nodes' access file gives rights.",
 );
 const noQuotas = refusal("policyViolation", "There are no quotas.");
-const noScram = refusal("unsupportedSaslMechanism", "The only SASL mechanism is PLAIN.");
+const noScram = refusal(
+  "unsupportedSaslMechanism",
+  "The only SASL mechanisms are PLAIN and OAUTHBEARER.",
+);
 const noUser = refusal("resourceNotFound", "No user has credentials for SCRAM.");
 const noMoves = refusal("invalidReplicaAssignment", "Every node has every partition.");
 const noElection = refusal(

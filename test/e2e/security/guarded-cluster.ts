@@ -8,9 +8,12 @@ import { gatewayOptions } from "../../../src/agent/options/gateway-options.js";
 import { resolveOptions } from "../../../src/agent/options/option-sources.js";
 import { Client, startNode } from "../../../src/index.js";
 import type { Logger } from "../../../src/index.js";
+import type { Tables } from "../../../src/kafka/wire/messages.js";
 import { until } from "../../support/cluster/poll.js";
 import { freePort } from "../../support/cluster/ports.js";
 import { tokenOf } from "../../support/security/tokens.js";
+import { tables } from "../../unit/kafka/invented-requests.js";
+import { RawClient } from "../kafka/raw-client.js";
 
 export type GuardedCluster = Awaited<ReturnType<typeof startGuarded>>;
 
@@ -62,4 +65,18 @@ export async function ask(
     ...init.headers,
   };
   return fetch(`http://${httpAddr}${path}`, { ...init, headers });
+}
+
+/** Signs in at Kafka's port with SASL PLAIN, on a new connection unless one is given. */
+export async function signIn(
+  { kafkaAddr = "" }: { readonly kafkaAddr?: string | undefined },
+  token: string,
+  given?: RawClient,
+) {
+  const client = given ?? (await RawClient.connect(kafkaAddr));
+  await client.ask(tables.get(17) as Tables, 1, { mechanism: "PLAIN" });
+  const answer = await client.ask(tables.get(36) as Tables, 1, {
+    authBytes: Buffer.from(`\0any\0${token}`),
+  });
+  return { client, ...(answer as { errorCode: number; sessionLifetimeMs: number }) };
 }

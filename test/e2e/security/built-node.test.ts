@@ -1,0 +1,58 @@
+/** What the built command loads for access control, and what it prints. */
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+
+import { expect, onTestFinished, test } from "vitest";
+
+import { read } from "../../repo/tidy/tree.js";
+import { TestCluster } from "../../support/cluster/harness.js";
+import { shopContent, shopToken } from "../../support/security/provider.js";
+import { accessContent, tokenOf } from "../../support/security/tokens.js";
+
+test("a node loads only what its access file needs, and no level hides the audit trail", async () => {
+  const directory = mkdtempSync(join(tmpdir(), "proglog-access-"));
+  const path = join(directory, "access.json");
+  const cluster = new TestCluster();
+  onTestFinished(async () => {
+    await cluster.close();
+    rmSync(directory, { recursive: true });
+  });
+  // Node.js then prints the name of each module that it loads.
+  const node = await cluster.prepare(["--log-level", "error"], {
+    launch: { env: { NODE_DEBUG: "esm" } },
+  });
+  const loaded = () =>
+    ["/access-watch-", "/signed-tokens-"].map((name) => node.log(Infinity).includes(name));
+  const createAs = async (caller: string | null, token: string): Promise<void> => {
+    const init = { method: "PUT", headers: { authorization: `Bearer ${token}` } };
+    await expect
+      .poll(async () => (await fetch(`http://${node.httpAddr}/logs/a`, init)).ok, {
+        timeout: 60_000,
+        interval: 200,
+      })
+      .toBe(true);
+    await expect
+      .poll(() => node.log(Infinity))
+      .toMatch(new RegExp(`"caller":${JSON.stringify(caller)},.*"ok","msg":"audit"`));
+  };
+  node.start();
+  await createAs(null, "none");
+  expect(loaded()).toEqual([false, false]);
+  await node.terminate();
+  writeFileSync(path, JSON.stringify(accessContent));
+  node.restart(["--access-file", path]);
+  await createAs("admins", tokenOf("admin"));
+  expect(loaded()).toEqual([true, false]);
+  writeFileSync(path, JSON.stringify(shopContent));
+  await createAs("pages", await shopToken());
+  expect(loaded()).toEqual([true, true]);
+});
+
+test("jose is bundled, so an install gains no package", () => {
+  expect(JSON.parse(read("package-lock.json")).packages["node_modules/jose"].dev).toBe(true);
+  for (const path of ["dist/security/jwt.js", "dist/commonjs/security/jwt.js"]) {
+    expect(read(path)).toContain("// node_modules/jose/");
+    expect(read(path)).not.toMatch(/(?:from |require\()"jose/);
+  }
+});

@@ -1,0 +1,240 @@
+/**
+ * Every route, gRPC method and Kafka API, tried on the log `payroll` by callers who must not see
+ * its records. The calls come from the servers' own tables, so a new one fails here until
+ * call-rights.ts says who may use it.
+ */
+import { Client as GrpcClient, status } from "@grpc/grpc-js";
+import type { MethodDefinition, StatusObject } from "@grpc/grpc-js";
+import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
+
+import { encodeRecords } from "../../../src/common/record.js";
+import { ClusterServiceService } from "../../../src/gen/cluster/v1/cluster.js";
+import {
+  JobSelection,
+  LogService,
+  QueueName,
+  Record as WireRecord,
+} from "../../../src/gen/log/v1/log.js";
+import { RaftService } from "../../../src/gen/raft/v1/raft.js";
+import type { Route } from "../../../src/http/routes/route-table.js";
+import { routes } from "../../../src/http/routes/routes.js";
+import type { Tables } from "../../../src/kafka/wire/messages.js";
+import { Reader } from "../../../src/kafka/wire/reader.js";
+import { credentialsWith } from "../../../src/wire/credentials.js";
+import { shopContent, shopToken } from "../../support/security/provider.js";
+import { tokenOf } from "../../support/security/tokens.js";
+import { tables } from "../../unit/kafka/invented-requests.js";
+import { kafkaJs } from "../kafka/kafka-cluster.js";
+import { decodeResponse, encodeRequest, framed } from "../kafka/raw-client.js";
+import { grpcRights, kafkaRights, restRights } from "./call-rights.js";
+import type { Decisions } from "./call-rights.js";
+import { ask, signIn, startGuarded } from "./guarded-cluster.js";
+import type { GuardedCluster } from "./guarded-cluster.js";
+
+const log = "payroll";
+/** The key, value and header of the records that nobody here may see. */
+const secret = "classified";
+/** A log that no request names, so no answer has a reason to. */
+const unnamed = "mergers";
+const limited = { name: "limited", right: "admin", token: "token-for-another-log", logs: ["own"] };
+const tokens = {
+  limited: limited.token,
+  narrowed: await shopToken({ proglog: { logs: ["own"] } }),
+  keyed: await shopToken({ proglog: { logs: [log, "default"], keys: ["mine"] } }),
+};
+
+let cluster: GuardedCluster;
+let logId: number;
+
+beforeAll(async () => {
+  cluster = await startGuarded({ ...shopContent, tokens: [...shopContent.tokens, limited] });
+  for (const name of ["own", unnamed, log])
+    ({ id: logId } = await cluster.admin.createLog(name, { keys: true }));
+  for (const name of ["default", unnamed, log]) {
+    await cluster.admin.log(name).produce(secret, { key: secret, headers: { secret } });
+    for (const [path, body] of [
+      ["cursors/c", '{"offset":0}'],
+      ["queues/q", "{}"],
+    ] as const) {
+      const made = await ask(cluster.leader, `/logs/${name}/${path}`, tokenOf("admin"), {
+        method: "PUT",
+        body,
+      });
+      expect(made.ok, await made.text()).toBe(true);
+    }
+  }
+});
+afterAll(async () => cluster.close());
+
+interface Answer {
+  readonly isRefused: boolean;
+  readonly text: string;
+}
+
+async function expectRights<Call>(
+  decisions: Decisions,
+  calls: readonly (readonly [name: string, Call])[],
+  send: (call: Call, token: string) => Promise<Answer>,
+): Promise<void> {
+  const found: Record<string, string> = {};
+  for (const [name, call] of calls) {
+    const admitted = [];
+    for (const [who, token] of Object.entries(tokens)) {
+      const { isRefused, text } = await send(call, token);
+      if (!isRefused) admitted.push(who);
+      expect(text, `${name} for ${who}`).not.toContain(secret);
+      // The manual says that these may name any log.
+      if (who === "limited" && /^(?:metrics|explain)/i.test(name)) continue;
+      expect(text, `${name} for ${who}`).not.toContain(unnamed);
+    }
+    found[name] = admitted.join(" ") || "nobody";
+  }
+  const decided = Object.entries(decisions).flatMap(([who, names]) =>
+    names
+      .trim()
+      .split(/\s+/)
+      .map((name) => [name, who]),
+  );
+  expect(found).toEqual(Object.fromEntries(decided));
+  for (const [name, end] of [
+    ["own", 0],
+    [log, 1],
+  ] as const)
+    expect(await cluster.admin.log(name).endOffset()).toBe(end);
+}
+
+/** For the routes whose path doesn't name the log. */
+const bodies: Readonly<Record<string, object>> = {
+  "/groups/{group}/reset": { topic: log, to: "earliest" },
+  "/appends": { parts: ["own", log].map((name) => ({ log: name, message: "new" })) },
+};
+const queries: Readonly<Record<string, string>> = { "/ticket": `?log=${log}` };
+
+test.each(["follower", "gateway"] as const)("every route of a %s", async (server) => {
+  const send = async ({ method, path, readsRecords }: Route, token: string): Promise<Answer> => {
+    const target = path
+      .replace("{name}", log)
+      .replace("{offset}", "0")
+      .replaceAll(/\{(\w)\w*\}/g, "$1");
+    const query = readsRecords ? "?key=mine" : (queries[path] ?? "");
+    const body = method === "GET" ? null : JSON.stringify(bodies[path] ?? {});
+    const answer = await ask(cluster[server], target + query, token, { method, body });
+    const text = await answer.text();
+    expect([400, 401], `${path}: ${text}`).not.toContain(answer.status);
+    return { isRefused: answer.status === 403, text: text + [...answer.headers].join() };
+  };
+  await expectRights(
+    restRights,
+    routes.map((route) => [route.operationId, route]),
+    send,
+  );
+});
+
+type Method = MethodDefinition<object, object>;
+
+/** A message that names the log in whichever way the method has. Other fields are ignored. */
+function messageOf(method: Method): Buffer {
+  if (!method.path.startsWith("/log.")) return Buffer.alloc(0);
+  const blank = method.requestDeserialize(Buffer.alloc(0));
+  const value = Buffer.from("new");
+  const batch = { records: encodeRecords([{ value }]), count: 1 };
+  const isByNumber = /\/(?:Produce|Consume|GetOutcome)/.test(method.path);
+  const fields: Readonly<Record<string, object>> = {
+    GetOutcome: { producerId: "p" },
+    ChangeCursor: { change: { $case: "delete", value: {} } },
+    ResetGroup: { to: { $case: "edge", value: "earliest" } },
+    ChangeJobs: { action: "drop" },
+    ProduceAtomic: { parts: ["own", log].map((name) => ({ log: name, ...batch })) },
+    ProduceBatch: batch,
+  };
+  return method.requestSerialize({
+    ...blank,
+    record: { ...WireRecord.decode(Buffer.alloc(0)), value },
+    log: isByNumber ? logId : log,
+    name: log,
+    topic: log,
+    queue: { ...QueueName.decode(Buffer.alloc(0)), log, name: "q" },
+    selection: { ...JobSelection.decode(Buffer.alloc(0)), state: "dead" },
+    ...fields[nameOf(method)],
+  });
+}
+
+function nameOf({ path }: Method): string {
+  return path.slice(path.lastIndexOf("/") + 1);
+}
+
+test("every gRPC method", async () => {
+  const same = (bytes: Buffer): Buffer => bytes;
+  const send = async (method: Method, token: string): Promise<Answer> => {
+    const client = new GrpcClient(cluster.leader.rpcAddr, credentialsWith({ token }));
+    const call = client.makeBidiStreamRequest(method.path, same, same);
+    let text = "";
+    call.on("data", (bytes: Buffer) => (text += bytes.toString())).on("error", () => undefined);
+    call.end(messageOf(method));
+    const { code, details, metadata } = await new Promise<StatusObject>((resolve) =>
+      call.on("status", resolve),
+    );
+    client.close();
+    expect
+      .soft([status.INVALID_ARGUMENT, status.UNAUTHENTICATED], `${method.path}: ${details}`)
+      .not.toContain(code);
+    // ProduceBatch refuses each batch in its answer.
+    const isRefused = code === status.PERMISSION_DENIED || text.includes("permission-denied");
+    return { isRefused, text: text + details + Object.values(metadata.getMap()).join() };
+  };
+  const methods = [LogService, ClusterServiceService, RaftService].flatMap(
+    (service) => Object.values(service) as Method[],
+  );
+  await expectRights(
+    grpcRights,
+    methods.map((method) => [nameOf(method), method]),
+    send,
+  );
+});
+
+/** Makes up a request in which each list has one item, and each text is the log's name. */
+class Filler extends Reader {
+  /** Among resources, 2 stands for a topic. */
+  override int8 = (): number => 2;
+  override int16 = (): number => 1;
+  override int32 = (): number => 0;
+  override int64 = (): number => 0;
+  override length = (plainBytes: 2 | 4): number => (plainBytes === 2 ? log.length : 1);
+  override take = (length: number): Buffer => Buffer.alloc(length, length === log.length ? log : 0);
+  override skipTags = (): void => undefined;
+}
+
+test("every API of Kafka", async () => {
+  const sasl = { mechanism: "plain", username: "any", password: tokenOf("read") } as const;
+  const member = kafkaJs([cluster.leader.kafkaAddr ?? ""], { sasl }).consumer({
+    groupId: log,
+    maxWaitTimeInMs: 200,
+  });
+  onTestFinished(async () => member.disconnect());
+  await member.subscribe({ topics: [log, unnamed] });
+  await member.run({ eachMessage: async () => undefined });
+  const send = async (api: Tables, token: string): Promise<Answer> => {
+    // Later versions of Fetch have no names.
+    const version = Math.min(api.versions[1], 12);
+    const filled = api.request.read(new Filler(Buffer.alloc(0), { version, isFlexible: false }));
+    const request = {
+      ...(filled as object),
+      transactionalId: null,
+      isTrial: false,
+      keyType: 0,
+      sessionTimeoutMs: 10_000,
+    };
+    const { client } = await signIn(cluster.leader, token);
+    client.socket.write(framed(encodeRequest(api, version, request)));
+    const bytes = await client.receive();
+    client.close();
+    if (bytes === undefined) return { isRefused: true, text: "" };
+    const json = JSON.stringify(decodeResponse(api, version, bytes));
+    return { isRefused: /"errorCode":(?:29|30|31)\b/.test(json), text: json + bytes.toString() };
+  };
+  await expectRights(
+    kafkaRights,
+    [...tables.values()].map((api) => [api.name, api]),
+    send,
+  );
+});

@@ -1,0 +1,165 @@
+/** A changed access file at running servers, and what their audit trail says. */
+import { Client as GrpcClient, Metadata } from "@grpc/grpc-js";
+import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
+
+import { ClusterServiceClient } from "../../../src/gen/cluster/v1/cluster.js";
+import { Client } from "../../../src/index.js";
+import { bindings } from "../../../src/wire/bindings.js";
+import { credentialsWith } from "../../../src/wire/credentials.js";
+import { forwardedKey } from "../../../src/wire/node-connection.js";
+import { shopContent, shopToken } from "../../support/security/provider.js";
+import { tokenOf } from "../../support/security/tokens.js";
+import { kafkaJs } from "../kafka/kafka-cluster.js";
+import { ask, signIn, startGuarded } from "./guarded-cluster.js";
+import type { GuardedCluster } from "./guarded-cluster.js";
+
+let cluster: GuardedCluster;
+const leaked = { name: "leaked", right: "write", token: "a-leaked-token-for-tests" };
+const patience = { timeout: 20_000 };
+const same = (bytes: Buffer): Buffer => bytes;
+
+beforeAll(async () => {
+  cluster = await startGuarded({ ...shopContent, tokens: [...shopContent.tokens, leaked] });
+});
+afterAll(async () => cluster.close());
+
+/** The audit lines that some work causes, each as one text. */
+async function trailOf(work: () => Promise<unknown>): Promise<string[]> {
+  const from = cluster.output.length;
+  await work();
+  const lines = cluster.output.slice(from).filter(({ event }) => event === "audit");
+  for (const { address } of lines) expect(address).toBe("127.0.0.1");
+  const names = ["server", "protocol", "caller", "operation", "log", "name", "result"];
+  return lines.map((line) =>
+    names
+      .flatMap((name) => line[name] ?? [])
+      .map(String)
+      .join(" "),
+  );
+}
+
+function kafkaAdmin(password: string) {
+  const sasl = { mechanism: "plain", username: "any", password } as const;
+  const admin = kafkaJs([cluster.follower.kafkaAddr ?? ""], { sasl }).admin();
+  onTestFinished(async () => admin.disconnect());
+  return admin;
+}
+
+async function deleteOverGrpc(address: string, token: string, metadata = new Metadata()) {
+  const { path, encodeRequest } = bindings.deleteLog;
+  const client = new GrpcClient(address, credentialsWith({ token }));
+  await new Promise((resolve) =>
+    client.makeUnaryRequest(path, same, same, encodeRequest({ log: "old" }), metadata, resolve),
+  );
+  client.close();
+}
+
+test("each way to delete a log gives one line, at the first server, and so does a refusal", async () => {
+  const { leader, follower, gateway, admin } = cluster;
+  const asRelay = new Metadata();
+  asRelay.set(forwardedKey, "1");
+  const ways: Record<string, (token: string) => Promise<unknown>> = {
+    "gateway http": async (token) => ask(gateway, "/logs/old", token, { method: "DELETE" }),
+    "follower http": async (token) => ask(follower, "/logs/old", token, { method: "DELETE" }),
+    "follower grpc": async (token) => deleteOverGrpc(follower.rpcAddr, token),
+    "leader grpc": async (token) => deleteOverGrpc(leader.rpcAddr, token, asRelay),
+    "leader kafka": async (token) =>
+      kafkaAdmin(token)
+        .deleteTopics({ topics: ["old"] })
+        .catch(String),
+  };
+  for (const [way, remove] of Object.entries(ways)) {
+    await admin.createLog("old");
+    const operation = way.endsWith("kafka") ? "DeleteTopics" : "deleteLog";
+    expect(await trailOf(async () => remove(tokenOf("read")))).toEqual([
+      expect.stringMatching(`^${way} reads ${operation} (old )?permission-denied$`),
+    ]);
+    expect(await trailOf(async () => remove(await shopToken({ sub: "ann" })))).toEqual([
+      `${way} pages:ann ${operation} old ok`,
+    ]);
+  }
+});
+
+test("the trail has changes, failures and backups, but no reads, appends, keys or tokens", async () => {
+  const send = async (method: string, path: string, body = {}) =>
+    ask(cluster.gateway, `/logs/people${path}`, tokenOf("admin"), {
+      method,
+      body: JSON.stringify(body),
+    });
+  const trail = await trailOf(async () => {
+    await send("DELETE", "");
+    await send("PUT", "", { keys: true });
+    await send("POST", "/data", { message: "private-value", key: "private-key" });
+    await cluster.admin.log("people").read(0);
+    await send("PUT", "/cursors/mailer", { offset: 0 });
+    await send("DELETE", "/cursors/mailer");
+    await kafkaAdmin(tokenOf("admin")).deleteGroups(["gone"]).catch(String);
+    const client = new ClusterServiceClient(
+      cluster.leader.rpcAddr,
+      credentialsWith({ token: tokenOf("admin") }),
+    );
+    await client.backup({ format: 5 }).toArray();
+    client.close();
+    await send("POST", "/erasures", { key: "private-key" });
+    await ask(cluster.gateway, "/Data?key=private-key", "private-wrong-token");
+  });
+  expect(trail).toEqual([
+    "gateway http admins deleteLog people unknown-log",
+    "gateway http admins putLog people ok",
+    "gateway http admins changeCursor.put people mailer ok",
+    "gateway http admins changeCursor.delete people mailer ok",
+    "leader kafka admins DeleteGroups gone group-id-not-found",
+    "leader grpc admins backup ok",
+    "gateway http admins erase people ok",
+    "gateway http read default unauthenticated",
+  ]);
+  expect(JSON.stringify(cluster.output)).not.toMatch(/private-|112,114,105|token-for-tests|eyJ/);
+});
+
+test("a removed token loses its streams, waits and connections, and others keep theirs", async () => {
+  const { leader, follower, gateway, admin } = cluster;
+  const servers = [leader, follower, gateway];
+  const follow = async (token: string) =>
+    Promise.all(
+      servers.map(async (server) =>
+        ask(server, "/Data?limit=2", token, { headers: { accept: "text/event-stream" } }),
+      ),
+    );
+  const client = new Client({ servers: [leader.rpcAddr], token: leaked.token });
+  onTestFinished(async () => client.close());
+  await client.produce("before");
+  const loop = client.consume({ follow: true });
+  await loop.next();
+  const waiting = ask(gateway, "/Data?offset=1&wait=30s", leaked.token);
+  const [lost, kept] = [await follow(leaked.token), await follow(await shopToken())];
+  const [lostKafka, keptKafka] = [
+    await signIn(leader, leaked.token),
+    await signIn(leader, tokenOf("read")),
+  ];
+
+  await cluster.save(shopContent);
+  const refused = { code: "unauthenticated" };
+  await expect(loop.next()).rejects.toMatchObject(refused);
+  for (const stream of lost) expect(await stream.text()).toMatch(/before.*unauthenticated/s);
+  await expect(client.produce("too late")).rejects.toMatchObject(refused);
+  expect((await waiting).status).toBe(401);
+  expect(await lostKafka.client.receive()).toBeUndefined();
+  expect((await signIn(leader, leaked.token)).errorCode).toBe(58);
+  for (const server of servers) expect((await ask(server, "/Data", leaked.token)).status).toBe(401);
+
+  await admin.produce("after");
+  for (const stream of kept) expect(await stream.text()).toMatch(/before.*after/s);
+  expect((await signIn(leader, tokenOf("read"), keptKafka.client)).errorCode).toBe(0);
+});
+
+test("explain names each server that can't use its file, until the file is right again", async () => {
+  const named = async (): Promise<number> => {
+    const answer = await ask(cluster.gateway, "/cluster/explain", tokenOf("read"));
+    expect(answer.status).toBe(200);
+    return (await answer.text()).split('"access-not-replaced"').length - 1;
+  };
+  await cluster.save({ tokens: "none" });
+  await expect.poll(named, patience).toBe(3);
+  await cluster.save(shopContent);
+  await expect.poll(named, patience).toBe(0);
+});

@@ -1,0 +1,107 @@
+/** Reading the access file again, and reading the keys of its issuers. */
+import { mkdtempSync, renameSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+
+import { expect, onTestFinished, test, vi } from "vitest";
+
+import { AccessWatch } from "../../../src/agent/access-watch.js";
+import { readKeySet } from "../../../src/agent/key-sets.js";
+import { plainCaller as caller } from "../../../src/common/caller.js";
+import { silentLogger } from "../../../src/observability/logger.js";
+import { Access } from "../../../src/security/access.js";
+import { explainAccess } from "../../../src/service/explain/access-findings.js";
+import { newKey, startProvider } from "../../support/security/provider.js";
+import { accessContent, tokenOf } from "../../support/security/tokens.js";
+import { HandClock } from "../client/hand-clock.js";
+
+const { tokens } = accessContent;
+const added = { name: "added", right: "read", token: "an-added-token-for-tests" };
+
+function world() {
+  const directory = mkdtempSync(join(tmpdir(), "proglog-watch-"));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  const path = join(directory, "access.yaml");
+  const [access, told] = [new Access(accessContent), vi.fn()];
+  const logger = { ...silentLogger, info: told, warn: told };
+  const watch = new AccessWatch({ access, path, clock: new HandClock(), logger });
+  let version = 0;
+  /** Swaps a link, as Kubernetes does. */
+  const save = async (content: object | string | undefined, reads = 2): Promise<void> => {
+    const target = `${path}.${++version}`;
+    if (content !== undefined)
+      writeFileSync(target, typeof content === "string" ? content : JSON.stringify(content));
+    symlinkSync(target, `${path}.new`);
+    renameSync(`${path}.new`, path);
+    for (let count = 0; count < reads; count += 1) await watch.read();
+  };
+  const scopeOf = async (token: string) => (await access.passOf({ token, caller })).find("read");
+  const findings = () => explainAccess({ id: "1", name: "a" }, watch.facts);
+  return { directory, save, scopeOf, told, findings };
+}
+
+test("new content counts once two reads agree, so half a file never does", async () => {
+  const { save, scopeOf, told } = world();
+  await save(accessContent);
+  await save({ tokens: [...tokens, added] }, 1);
+  expect(await scopeOf(added.token)).toBeUndefined();
+  await save({ tokens: [...tokens, { ...added, logs: ["a"] }] }, 4);
+  expect((await scopeOf(added.token))?.patterns).toEqual(["a"]);
+  expect(told.mock.calls).toMatchObject([[{}, "access-replaced"]]);
+});
+
+test.each([
+  ["needs tokens", ""],
+  ["doesn't exist", undefined],
+  ["neither valid JSON nor YAML", `tokens: [{ token: ${added.token}`],
+  ["turns enforce off", { tokens, enforce: false }],
+  ["lacks the token that this server shows", { tokens: [{ ...added, right: "node" }] }],
+])("a bad file changes no right, and is reported once: %s", async (why, content) => {
+  const { save, scopeOf, told, findings } = world();
+  await save(content, 5);
+  expect(await scopeOf(tokenOf("read"))).toBeDefined();
+  expect(await scopeOf(added.token)).toBeUndefined();
+  expect(told.mock.calls).toEqual([
+    [{ reason: expect.stringContaining(why) }, "access-not-replaced"],
+  ]);
+  expect(findings()).toMatchObject([
+    { code: "access-not-replaced", detail: expect.not.stringContaining(added.token) },
+  ]);
+  await save(accessContent);
+  expect(findings()).toEqual([]);
+});
+
+test("keys come from an address or a file beside the access file, never from a token", async () => {
+  const { directory, save, scopeOf, findings } = world();
+  const [remote, local] = [await newKey("remote"), await newKey("local")];
+  const provider = await startProvider([remote.jwk]);
+  onTestFinished(provider.close);
+  const entry = { name: "staff", right: "read", issuer: "company", claims: {} };
+  const use = async (jwks: string) =>
+    save({ issuers: [{ ...provider.issuer, jwks }], tokens: [...tokens, entry] });
+  await use(provider.issuer.jwks);
+  expect(await scopeOf(await remote.sign())).toBeDefined();
+  expect(
+    await scopeOf(await local.sign({}, { jku: `${provider.issuer.jwks}/own` })),
+  ).toBeUndefined();
+  expect(new Set(provider.paths)).toEqual(new Set(["/keys"]));
+  writeFileSync(join(directory, "keys.json"), JSON.stringify({ keys: [local.jwk] }));
+  await use("keys.json");
+  expect(await scopeOf(await local.sign())).toBeDefined();
+  await use("missing.json");
+  await expect.poll(findings).toMatchObject([{ code: "issuer-failing", severity: "error" }]);
+});
+
+test("a provider can't redirect, flood or hold up a server", async () => {
+  const provider = await startProvider([{ filler: "x".repeat(2 ** 20) }]);
+  onTestFinished(provider.close);
+  const clock = new HandClock();
+  const read = async () => readKeySet(provider.issuer.jwks, { clock, directory: "" }).catch(String);
+  expect(await read()).toContain("larger than 1 MiB");
+  provider.status = 302;
+  expect(await read()).toContain("status 302");
+  provider.status = 0;
+  const reading = read();
+  await clock.advance(5000);
+  expect(await reading).toContain("in time");
+});

@@ -1,0 +1,261 @@
+/** Which JWTs are accepted, what they may do, and when visits with them end. */
+import fc from "fast-check";
+import { UnsecuredJWT } from "jose";
+import { expect, onTestFinished, test, vi } from "vitest";
+
+import { plainCaller as caller } from "../../../src/common/caller.js";
+import { ProglogError } from "../../../src/common/errors.js";
+import { Access, rights } from "../../../src/security/access.js";
+import { Audit } from "../../../src/security/audit.js";
+import { fits } from "../../../src/security/log-scope.js";
+import { SignedTokens } from "../../../src/security/signed-tokens.js";
+import { Visit } from "../../../src/security/visit.js";
+import { newKey, shop, shopToken } from "../../support/security/provider.js";
+import { accessContent } from "../../support/security/tokens.js";
+import { HandClock } from "../client/hand-clock.js";
+
+const company = {
+  name: "company",
+  issuer: "company",
+  audience: "proglog",
+  jwks: "https://a.example/keys",
+};
+const pages = { name: "pages", right: "write", issuer: "shop", claims: {} };
+const staff = { name: "staff", right: "read", issuer: "company", claims: {} };
+const [first, second] = [await newKey("first"), await newKey("second")];
+const now = new HandClock().wallNow() / 1000;
+
+function contentOf(entries: readonly object[], issuers: readonly object[] = [shop, company]) {
+  return { issuers, tokens: [...accessContent.tokens, ...entries] };
+}
+
+function world(entries: readonly object[] = [pages, staff], keys: readonly object[] = [first.jwk]) {
+  const clock = new HandClock();
+  const readKeys = vi.fn(async () => JSON.stringify({ keys }));
+  const warn = vi.fn();
+  const tokens = new SignedTokens({ clock, readKeys, logger: { warn } });
+  const access = new Access(accessContent);
+  const load = (...content: Parameters<typeof contentOf>): void => {
+    const rules = access.nextRules(contentOf(...content));
+    tokens.trust(rules.issuers);
+    access.replace(rules, tokens);
+  };
+  load(entries);
+  const passOf = async (token: string | Promise<string>) =>
+    access.passOf({ token: await token, caller });
+  const visitOf = async (token: Promise<string>, takesRequests = false): Promise<Visit> => {
+    const visit = new Visit({ access }, "http", () => "");
+    await visit.identify({ token: await token, caller });
+    visit.watch({ rights: ["write"], takesRequests });
+    return visit;
+  };
+  const pass = async (ms: number): Promise<void> => {
+    await clock.advance(ms);
+    tokens.refreshIfDue();
+    await clock.advance(0);
+    access.review();
+  };
+  const codeOf = async (token: Promise<string>) => (await passOf(token)).refusal?.code ?? "ok";
+  return { access, readKeys, warn, load, passOf, codeOf, visitOf, pass };
+}
+
+test.each<[string, string | Promise<string>]>([
+  ["signed with HS256", new UnsecuredJWT({ iss: "shop", aud: "proglog", exp: now }).encode()],
+  ["signed with HS256", first.sign({ iss: "shop" })],
+  ["signed with RS256", shopToken({ iss: "company" }, JSON.stringify(first.jwk))],
+  ["a key of its issuer", shopToken({}, "another-secret-of-more-than-32-bytes")],
+  ["a key of its issuer", second.sign({}, { kid: "first", jwk: second.jwk })],
+  ["no claim iss", shopToken({ iss: "other" })],
+  ["no claim iss", shopToken({ iss: undefined })],
+  ["wrong claim aud", shopToken({ aud: "other" })],
+  ["lacks the claim aud", shopToken({ aud: undefined })],
+  ["lacks the claim exp", shopToken({ exp: undefined })],
+  ["wrong claim exp", shopToken({ exp: "never" })],
+  ["isn't a time", shopToken({ exp: 1e300 })],
+  ["22:12:51.000Z, and this server's clock says 2023-11-14T22:13:21", shopToken({ exp: now - 30 })],
+  ["is valid from", shopToken({ nbf: now + 31 })],
+  ["over 8192", shopToken({ filler: "x".repeat(8192) })],
+  ["isn't a JWT", "one.two.three"],
+  ...[
+    null,
+    "read",
+    [],
+    { log: ["a"] },
+    { right: "node" },
+    { logs: "a" },
+    { logs: null },
+    { keys: [""] },
+    { keys: "a" },
+  ].map((proglog): [string, Promise<string>] => ["claim proglog", shopToken({ proglog })]),
+])("refuses bad token %#: %s", async (why, token) => {
+  const found = await world().passOf(token);
+  expect(found.find("read")).toBeUndefined();
+  expect(found.refusal).toMatchObject({
+    code: "unauthenticated",
+    message: expect.stringContaining(why),
+  });
+});
+
+test.each(["RS256", "PS256", "ES256", "EdDSA"])("accepts %s from a key set", async (alg) => {
+  const key = await newKey("key", alg);
+  expect(await world([staff], [key.jwk]).codeOf(key.sign({ aud: ["a", "proglog"] }))).toBe("ok");
+});
+
+test("entries match by all their claims and add up, and a fixed token may have dots", async () => {
+  const { passOf, codeOf } = world([
+    { ...pages, name: "a", claims: { groups: "a", paid: true }, logs: ["a"] },
+    { ...pages, name: "b", claims: { groups: "b" }, logs: ["b"] },
+    { name: "dots", right: "read", token: "fixed.token.with-dots" },
+  ]);
+  const both = await passOf(shopToken({ sub: "ann", groups: ["a", "b"], paid: true }));
+  expect([both.name, both.scopeOf("write").patterns]).toEqual(["a,b:ann", ["a", "b"]]);
+  for (const token of [
+    shopToken({ groups: "a", paid: "true" }),
+    shopToken({ groups: "ab" }),
+    first.sign({ groups: "b" }),
+  ]) {
+    expect(await codeOf(token)).toBe("unauthenticated");
+  }
+  expect((await passOf("fixed.token.with-dots")).name).toBe("dots");
+});
+
+test("a narrowed token may do exactly what both its entry and its claim allow", async () => {
+  const logs = fc.option(fc.subarray(["*", "a", "a*", "ab", "ab*", "b"]), { nil: undefined });
+  const grant = fc.record({ right: fc.constantFrom(...rights.slice(0, 3)), logs });
+  await fc.assert(
+    fc.asyncProperty(grant, grant, async (entry, proglog) => {
+      const found = await world([{ ...pages, ...entry }]).passOf(shopToken({ proglog }));
+      for (const [rank, needed] of rights.entries()) {
+        for (const log of ["a", "a~1", "ab", "abc", "b", "c"]) {
+          const allows = (one: typeof entry): boolean =>
+            rights.indexOf(one.right) >= rank &&
+            one.logs?.some((name) => fits(log, name)) !== false;
+          expect(found.find(needed)?.has(log) ?? false).toBe(allows(entry) && allows(proglog));
+        }
+      }
+    }),
+  );
+});
+
+test("a thousand requests with one token cause one check of its signature", async () => {
+  const verify = vi.spyOn(crypto.subtle, "verify");
+  onTestFinished(() => verify.mockRestore());
+  const [{ codeOf }, token] = [world(), first.sign()];
+  for (const length of [500, 500]) {
+    const codes = await Promise.all(Array.from({ length }, async () => codeOf(token)));
+    expect(new Set(codes)).toEqual(new Set(["ok"]));
+  }
+  expect(verify).toHaveBeenCalledOnce();
+});
+
+test("known keys work while the provider is down for an hour, even across a reload", async () => {
+  const { codeOf, readKeys, warn, load, pass } = world();
+  readKeys.mockRejectedValue(new Error("ECONNREFUSED"));
+  await pass(0);
+  for (let minute = 0; minute < 70; minute += 10) await pass(600_000);
+  load([staff]);
+  expect(await codeOf(first.sign())).toBe("ok");
+  expect([readKeys.mock.calls.length, warn.mock.calls.length]).toEqual([8, 1]);
+});
+
+test("without any keys, callers are told to try again", async () => {
+  const { codeOf, readKeys, pass } = world([staff], []);
+  expect(await codeOf(first.sign())).toBe("unavailable");
+  readKeys.mockResolvedValue(JSON.stringify({ keys: [first.jwk] }));
+  await pass(2000);
+  expect(await codeOf(first.sign())).toBe("ok");
+});
+
+test("an unknown key causes one fetch in 30 s, and only a withdrawn key ends visits", async () => {
+  const { codeOf, visitOf, readKeys, pass, access } = world([{ ...staff, right: "write" }]);
+  const token = first.sign();
+  const old = await visitOf(token);
+  for (const sub of ["a", "b", "c"])
+    expect(await codeOf(second.sign({ sub }))).toBe("unauthenticated");
+  expect(readKeys).toHaveBeenCalledTimes(2);
+  readKeys.mockResolvedValue(JSON.stringify({ keys: [first.jwk, second.jwk] }));
+  await pass(30_000);
+  const fresh = await visitOf(second.sign());
+  readKeys.mockResolvedValue(JSON.stringify({ keys: [second.jwk] }));
+  await pass(600_000);
+  await expect.poll(() => access.visits.size).toBe(2);
+  expect([old.revoked?.code, fresh.revoked, await codeOf(token)]).toEqual([
+    "unauthenticated",
+    undefined,
+    "unauthenticated",
+  ]);
+});
+
+test("two secrets of one issuer work side by side, until one is removed", async () => {
+  const { codeOf, load } = world();
+  const next = { ...shop, name: "next", secret: "the-next-secret-of-more-than-32-bytes" };
+  const entry = { ...pages, name: "next", issuer: "next" };
+  const both = [shopToken(), shopToken({}, next.secret)];
+  load([pages, entry], [shop, next]);
+  expect(await Promise.all(both.map(codeOf))).toEqual(["ok", "ok"]);
+  load([entry], [next]);
+  expect(await Promise.all(both.map(codeOf))).toEqual(["unauthenticated", "ok"]);
+});
+
+test.each([
+  [{ right: "admin" }, undefined, undefined],
+  [{ logs: ["a*", "b"] }, undefined, "unavailable"],
+  [{ logs: ["ab*"] }, "unavailable", "unavailable"],
+  [{ right: "read" }, "permission-denied", "permission-denied"],
+  [{ claims: { paid: true } }, "unauthenticated", "unauthenticated"],
+])(
+  "the change %j ends a call with %s, and a stream of requests with %s",
+  async (change, ...codes) => {
+    const entry = { ...pages, logs: ["a*"] };
+    const { visitOf, load } = world([entry]);
+    const visits = [await visitOf(shopToken()), await visitOf(shopToken(), true)];
+    load([{ ...entry, ...change }]);
+    expect(visits.map(({ revoked }) => revoked?.code)).toEqual(codes);
+  },
+);
+
+test("a visit is revoked once, 30 s after its token's end, and leaves nothing behind", async () => {
+  const { visitOf, pass, access } = world();
+  const visit = await visitOf(shopToken({ exp: now + 60, proglog: {} }));
+  visit.onRevoked = vi.fn();
+  visit.takeShare("streams", 10);
+  await pass(89_999);
+  expect([visit.revoked, access.shares.size]).toEqual([undefined, 1]);
+  await pass(1);
+  await pass(1000);
+  expect(visit.onRevoked).toHaveBeenCalledOnce();
+  visit.end();
+  expect([access.visits.size, access.shares.size]).toEqual([0, 0]);
+});
+
+test("the trail has ten refusals a second and a count of the rest, but every change", async () => {
+  const [clock, info] = [new HandClock(), vi.fn()];
+  const visit = new Visit({ audit: new Audit({ info }, clock) }, "http", () => "");
+  const refuse = (): void => visit.noteFailure(new ProglogError("unauthenticated", "No."));
+  for (let count = 0; count < 25; count += 1) refuse();
+  const lost = async () => Promise.reject(new ProglogError("outcome-unknown", "Lost."));
+  await expect(visit.run("deleteLog", { log: "a" }, lost)).rejects.toThrow("Lost.");
+  await clock.advance(1000);
+  refuse();
+  expect(info.mock.calls.slice(10)).toMatchObject([
+    [{ caller: null, log: "a", result: "unknown" }, "audit"],
+    [{ count: 15 }, "audit-skipped"],
+    [{ result: "unauthenticated" }, "audit"],
+  ]);
+});
+
+test.each([
+  ["needs claims", { claims: undefined }, {}],
+  ["needs claims", { claims: { groups: ["a"] } }, {}],
+  ["right node to an issuer", { right: "node" }, {}],
+  ["one of its issuers", { issuer: shop.secret }, {}],
+  ["beside a token", { token: shop.secret }, {}],
+  ["at least 32 bytes", {}, { secret: "short" }],
+  ["issuer and audience", {}, { audience: undefined }],
+  ["either jwks or secret", {}, { jwks: "keys.json" }],
+  ["https://", {}, { secret: undefined, jwks: "http://127.0.0.1.example/keys" }],
+])("refuses a file without showing its secret: %s", (why, entry, issuer) => {
+  const read = () => new Access(contentOf([{ ...pages, ...entry }], [{ ...shop, ...issuer }]));
+  expect(read).toThrow(why);
+  expect(read).not.toThrow(shop.secret);
+});
