@@ -80,9 +80,9 @@ export async function startGateway(
   let served = serveCluster(parts, join);
   const metrics = new GatewayMetrics(() => {
     const { count, answeringCount, hasQuorum, endOffset, leader } = served.members;
-    const certificateExpiresMs = tls?.validity.toMs;
+    const own = { certificateExpiresMs: tls?.validity.toMs, access: accessFacts() };
     const hasLeader = leader !== undefined;
-    return { count, answeringCount, hasQuorum, endOffset, hasLeader, certificateExpiresMs };
+    return { count, answeringCount, hasQuorum, endOffset, hasLeader, ...own };
   });
   const http = new HttpServer({
     ...served.services,

@@ -313,7 +313,10 @@ class Node implements RunningNode {
     this.#self = { id: directory.identity.nodeId, ...(await this.#introduction()) };
     const transport = this.#openTransport();
     const metrics = new Metrics(
-      () => readingOf(core, this.#security.tls, this.#servers),
+      () => ({
+        ...readingOf(core, this.#security.tls, this.#servers),
+        access: this.#security.accessFacts(),
+      }),
       async () => boundedReadingOf(core, this.#ports.clock, this.#options.metricsSeriesMax),
     );
     const core = await this.#openCore(directory, transport, metrics);

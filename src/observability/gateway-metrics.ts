@@ -4,11 +4,11 @@
  * A gateway doesn't count appends and records, because the nodes do that already. A test compares
  * docs/reference/metrics.md with this file.
  */
-import { certificateGauge, MetricsPage } from "./gauges.js";
-import type { GaugeTable } from "./gauges.js";
+import { securityGauges, MetricsPage } from "./gauges.js";
+import type { AccessReading, GaugeTable } from "./gauges.js";
 
 /** The current state of the cluster, as the gateway sees it. */
-export interface GatewayReading {
+export interface GatewayReading extends AccessReading {
   readonly count: number;
   readonly answeringCount: number;
   readonly hasLeader: boolean;
@@ -20,7 +20,7 @@ export interface GatewayReading {
 
 /** Every gauge: its name, its help text and how to read its value. */
 export const gatewayGaugeTable: GaugeTable<GatewayReading> = {
-  ...certificateGauge,
+  ...securityGauges,
   proglog_gateway_members: {
     help: "Members that the gateway knows.",
     read: ({ count }) => count,

@@ -64,11 +64,21 @@ export class MetricsPage<Reading> {
   }
 }
 
-/** The gauge for a node's or gateway's certificate. */
-export const certificateGauge = {
+export interface AccessReading {
+  /** What is wrong with the access file and its issuers. Undefined without such a file. */
+  readonly access?: { readonly problem: unknown; readonly issuers: readonly unknown[] } | undefined;
+}
+
+/** The gauges for a node's or gateway's certificate and access file. */
+export const securityGauges = {
   proglog_certificate_expiry_timestamp_seconds: {
     help: "When the certificate or its chain expires, as a Unix time; 0 without TLS.",
     read: ({ certificateExpiresMs = 0 }: { readonly certificateExpiresMs?: number | undefined }) =>
       certificateExpiresMs / 1000,
+  },
+  proglog_access_problems: {
+    help: "Issuers whose keys can't be read, plus 1 for an unusable access file.",
+    read: ({ access }: AccessReading) =>
+      (access?.issuers.length ?? 0) + (access?.problem === undefined ? 0 : 1),
   },
 } as const;

@@ -11,13 +11,13 @@ import { finish } from "../common/work-budget.js";
 import { boundedText, emptyReading } from "./bounded-gauges.js";
 import { bucketGauges } from "./bucket-gauges.js";
 import type { BucketReading } from "./bucket-gauges.js";
-import { certificateGauge, MetricsPage } from "./gauges.js";
-import type { GaugeTable } from "./gauges.js";
+import { securityGauges, MetricsPage } from "./gauges.js";
+import type { AccessReading, GaugeTable } from "./gauges.js";
 import { Histogram } from "./histogram.js";
 import type { Buckets } from "./histogram.js";
 
 /** The current state of the node. */
-export interface NodeReading extends CleaningReading {
+export interface NodeReading extends AccessReading, CleaningReading {
   readonly term: number;
   readonly isLeader: boolean;
   readonly hasLeader: boolean;
@@ -91,7 +91,7 @@ export interface FollowerReading {
 
 /** Every gauge: its name, its help text and how to read its value. */
 export const gaugeTable: GaugeTable<NodeReading> = {
-  ...certificateGauge,
+  ...securityGauges,
   ...bucketGauges,
   proglog_raft_term: { help: "Current Raft term.", read: (node) => node.term },
   proglog_raft_is_leader: {

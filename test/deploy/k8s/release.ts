@@ -151,7 +151,9 @@ export class Release {
       const { data = {} } = await this.namespace.get(`configmaps/${configMap.name}`);
       for (const [file, text] of Object.entries(data)) writeFileSync(join(path, file), text);
     } else if (secret !== undefined) {
-      for (const { key, path: file } of secret.items ?? []) {
+      const { data = {} } = await this.namespace.get(`secrets/${secret.secretName}`);
+      const all = Object.keys(data).map((key) => ({ key, path: key }));
+      for (const { key, path: file } of secret.items ?? all) {
         writeFileSync(join(path, file), secretValue(secrets, secret.secretName, key));
       }
     } else if (emptyDir === undefined) {

@@ -50,7 +50,7 @@ export async function startGuarded(content: object) {
     for (const part of [admin, gateway, follower, leader]) await part.close();
     await rm(directory, { recursive: true, force: true });
   };
-  return { leader, follower, gateway, admin, output, save, close };
+  return { leader, follower, gateway, admin, output, save, start, close };
 }
 
 export async function ask(

@@ -160,6 +160,32 @@ test("explain names each server that can't use its file, until the file is right
   };
   await cluster.save({ tokens: "none" });
   await expect.poll(named, patience).toBe(3);
+  for (const server of [cluster.leader, cluster.gateway]) {
+    const metrics = await ask(server, "/metrics", tokenOf("read"));
+    expect(await metrics.text()).toContain("\nproglog_access_problems 1\n");
+  }
   await cluster.save(shopContent);
   await expect.poll(named, patience).toBe(0);
+});
+
+test("a removed token of nodes loses its stream of Raft's messages", async () => {
+  const former = { name: "former", right: "node", token: "a-former-token-for-tests" };
+  await cluster.save({ ...shopContent, tokens: [former, ...shopContent.tokens] });
+  await expect
+    .poll(async () => (await ask(cluster.leader, "/cluster", former.token)).ok, patience)
+    .toBe(true);
+  const late = await cluster.start("late", { join: [cluster.leader.rpcAddr] });
+  onTestFinished(async () => late.close());
+  const isHeard = async () =>
+    (await cluster.leader.status()).members.find(({ id }) => id === late.id)?.alive;
+  await expect.poll(async () => (await ask(late, "/readyz")).ok, patience).toBe(true);
+  await expect.poll(isHeard, patience).toBe(true);
+  await cluster.save(shopContent);
+  const line = expect.objectContaining({
+    caller: "former",
+    operation: "exchange",
+    result: "unauthenticated",
+  });
+  await expect.poll(() => cluster.output, patience).toContainEqual(line);
+  await expect.poll(isHeard, patience).toBe(false);
 });

@@ -1,7 +1,11 @@
 /** JWTs at running nodes and gateways: keys, tokens in addresses, expiry and shares. */
+import { once } from "node:events";
+
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 
+import { ConsumeRequest, LogClient } from "../../../src/gen/log/v1/log.js";
 import { Client } from "../../../src/index.js";
+import { credentialsWith } from "../../../src/wire/credentials.js";
 import { acceptedFor, shopContent, shopToken } from "../../support/security/provider.js";
 import { tokenOf } from "../../support/security/tokens.js";
 import { ask, startGuarded } from "./guarded-cluster.js";
@@ -111,4 +115,24 @@ test("the narrowed tokens of one user get a tenth of the streams", async () => {
   expect(answers.map(({ status }) => status)).toEqual([200, 200, 200, 429, 200]);
   await answers[0]?.body?.cancel();
   await expect.poll(async () => (await open("eve")).status).toBe(200);
+});
+
+test("the same holds for streams over gRPC", async () => {
+  await cluster.admin.produce("first");
+  const token = await shopToken({ proglog: { right: "read" } });
+  const client = new LogClient(cluster.leader.rpcAddr, credentialsWith({ token }));
+  onTestFinished(() => client.close());
+  const open = async () => {
+    const stream = client.consumeStream(ConsumeRequest.decode(Buffer.alloc(0)));
+    onTestFinished(() => stream.cancel());
+    await once(
+      stream.on("error", () => undefined),
+      "data",
+    );
+    return stream;
+  };
+  const [first] = await Promise.all([open(), open(), open()]);
+  await expect(open()).rejects.toThrow("at most 3 streams");
+  first.cancel();
+  await expect.poll(async () => open().then(() => "open", String)).toBe("open");
 });
