@@ -270,15 +270,19 @@ export class Raft {
   #propose(proposals: readonly Proposal[]): void {
     const state = this.#state;
     const entries: Entry[] = [];
+    // A small proposal must not overtake a refused one, because appends rely on their order.
+    let isFull = false;
     for (const { id, data } of proposals) {
       if (state.role !== "leader") {
         state.emit({ type: "rejected", id, reason: "not-leader" });
       } else if (state.transfer !== null) {
         state.emit({ type: "rejected", id, reason: "transferring" });
       } else if (
-        state.uncommittedBytes > 0 &&
-        state.uncommittedBytes + data.length > state.options.uncommittedBytesMax
+        isFull ||
+        (state.uncommittedBytes > 0 &&
+          state.uncommittedBytes + data.length > state.options.uncommittedBytesMax)
       ) {
+        isFull = true;
         state.emit({ type: "rejected", id, reason: "overloaded" });
       } else {
         const index = state.log.lastIndex + entries.length + 1;

@@ -40,6 +40,7 @@ import type { PeerCalls } from "./peer-calls.js";
 import type { Queues } from "./queues/queues.js";
 import type { AtomicAppends } from "./records/atomic-appends.js";
 import { namedProducer, relayedProducer } from "./records/producer.js";
+import type { SeriesAppends } from "./records/series-appends.js";
 import type { Schedules } from "./schedules/schedules.js";
 import type { Tickets } from "./tickets.js";
 
@@ -63,7 +64,8 @@ export interface SharedServices {
 
 /** The services of a node. */
 export interface NodeServices extends LogSources {
-  readonly logs: LogsService & LogChanges & { readonly atomic: AtomicAppends };
+  readonly logs: LogsService &
+    LogChanges & { readonly atomic: AtomicAppends; readonly series: SeriesAppends };
   readonly topics: Pick<Topics, "change" | "create" | "grow" | "trim" | "logOf" | "list" | "find">;
   readonly groups: Groups;
   readonly groupResets: GroupResets;
@@ -180,6 +182,10 @@ const handlers: Handlers<NodeServices> = {
   listSchedules: async ({ schedules }, request) => schedules.list(request),
   deleteSchedule: async ({ schedules }, request) => schedules.delete(request),
   produceAtomic: async ({ logs }, request, context) => logs.atomic.produce(request, context),
+  async produceSeries(services, request, { scope, span }) {
+    const records = recordsOf(services, { log: request.logId, logName: request.log }, scope);
+    return services.logs.series.produce(records, request, span);
+  },
   async outcome(services, request, { scope, isForwarded: forwarded = false }) {
     const records = recordsOf(services, request, scope);
     const { id, sequence } = request.producer;

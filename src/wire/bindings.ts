@@ -34,6 +34,7 @@ import * as queues from "./queues.js";
 import * as removal from "./removal.js";
 import * as schedules from "./schedules.js";
 import { offsetFrom } from "./records.js";
+import * as series from "./series.js";
 import * as topics from "./topics.js";
 
 /**
@@ -374,6 +375,11 @@ export const bindings: { readonly [N in Name]: Binding<In<N>, Out<N>> } = {
     log.produceAtomic,
     [atomic.requestToWire, atomic.requestFromWire],
     [atomic.receiptToWire, atomic.receiptFromWire],
+  ),
+  produceSeries: bind(
+    log.produceSeries,
+    [series.requestToWire, series.requestFromWire],
+    [series.resultsToWire, series.resultsFromWire],
   ),
   outcome: bind(
     log.getOutcome,

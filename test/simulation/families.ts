@@ -3,6 +3,7 @@ import { SeededRandom } from "../../src/testing/seeded-random.js";
 import { withBadDay } from "./bad-day.js";
 import { withBucket, withMishap } from "./bucket/plan.js";
 import { withKafka } from "./model/kafka/plan.js";
+import { withPipelines } from "./model/pipelines.js";
 import { modelPlan } from "./model/plan.js";
 import { withControls, withQueues } from "./model/queues/plan.js";
 import { withRemoval } from "./model/removal/plan.js";
@@ -45,6 +46,11 @@ const families = {
   "bad-day": ofModel(6_000_000, seldomDamaged(badQueues)),
   "bad-kafka": ofModel(7_000_000, seldomDamaged(badKafka)),
   schedules: ofModel(8_000_000, seldomDamaged(badSchedules)),
+  pipelines: ofModel(
+    17_000_000,
+    (plan, random) => withPipelines(random.chance(0.5) ? withBadDay(plan) : plan),
+    5000,
+  ),
   removal: ofModel(9_000_000, removalPlan),
   bucket: ofModel(9_010_000, (plan, random) => withBucket(anyFeatures(plan, random))),
   restore: ofModel(10_000_000, restorePlan, 4000),

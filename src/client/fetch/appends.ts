@@ -5,11 +5,16 @@
  * Records that are appended while a request is under way go together in the next request. Each call
  * ends once: with an answer, with an error, or because its caller aborted it.
  *
+ * Appends with an `idempotencyKey` or `ifUnchanged` go together as a series (core/series-line.ts).
+ *
  * Invariants: a request that may have been applied is sent again with the same records, sequence
  * and `since`. A call that ended with `not_applied` is never sent afterwards.
  */
 import { onAbort, signalOf, unlessAborted } from "../../common/abort.js";
 import type { KeyCondition } from "../../common/api/keys.js";
+import { seriesCountMax } from "../../common/api/series.js";
+import type { SeriesResult } from "../../common/api/series.js";
+import { present } from "../../common/assert.js";
 import type { Clock, Timer } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import { backoffMs } from "../../common/random.js";
@@ -29,11 +34,14 @@ import type { RecordInput } from "../core/options/record-input.js";
 import { copiesMs } from "../core/producer-pool.js";
 import { withDelay } from "../core/queues/delay.js";
 import type { Try } from "../core/retries.js";
+import { SeriesLine } from "../core/series-line.js";
 import { pauseBeforeTry } from "../core/try-pause.js";
 import { copyOf, isBare, newerNames, requestOf } from "./append-request.js";
 import { asError, unknownOutcome } from "./errors.js";
 import { overdueMs } from "./lookout.js";
 import type { HttpCursorRecord } from "./record.js";
+import { askSeries } from "./series-request.js";
+import type { SeriesPart } from "./series-request.js";
 import { toJson } from "./servers.js";
 import type { HttpServers } from "./servers.js";
 
@@ -148,6 +156,12 @@ class Append {
     );
   }
 
+  get fitsSeries(): boolean {
+    const { expectedOffset, w, idempotencyKey, ifUnchanged } = this.terms;
+    const hasOthers = (expectedOffset ?? w ?? this.move) !== undefined;
+    return !hasOthers && (idempotencyKey ?? ifUnchanged) !== undefined;
+  }
+
   settle(result: HttpReceipt | ProglogError): void {
     if (this.isSettled) return;
     this.isSettled = true;
@@ -164,6 +178,7 @@ type Numbering = Pick<Sending, "sequence" | "since">;
 class Sending {
   /** The appends that it carries. They don't change once a try may have been applied. */
   appends: readonly Append[];
+  readonly producerId: string;
   sequence: number;
   /** A position that the cluster had reached before the first try with this sequence. */
   since: number;
@@ -177,7 +192,8 @@ class Sending {
   /** Why the last try failed. */
   last = notSent();
 
-  constructor(appends: readonly Append[], { sequence, since }: Numbering) {
+  constructor(appends: readonly Append[], producerId: string, { sequence, since }: Numbering) {
+    this.producerId = producerId;
     this.appends = appends;
     this.sequence = sequence;
     this.since = since;
@@ -220,6 +236,24 @@ class Sending {
     return this.isUnderWay || this.mayBeApplied;
   }
 
+  /** The request as a part of a series. */
+  get part(): SeriesPart {
+    const { records, terms } = present(this.appends[0], "a request has an append");
+    const { producerId, sequence, since } = this;
+    const name = terms.idempotencyKey === undefined && { producerId, sequence };
+    return { records, terms: { ...terms, ...name, since } };
+  }
+
+  /** Ends the calls with the places of their records. */
+  applied({ offset, timestampMs, duplicate }: Required<HttpReceipt>): void {
+    const keyed = this.appends[0]?.terms.idempotencyKey === undefined ? {} : { duplicate };
+    let next = offset;
+    for (const append of this.appends) {
+      append.settle({ offset: next, timestampMs, ...keyed });
+      next += append.records.length;
+    }
+  }
+
   get isWanted(): boolean {
     return this.appends.some(({ isSettled }) => !isSettled);
   }
@@ -227,8 +261,9 @@ class Sending {
 
 export class HttpAppends {
   readonly #parts: HttpAppendsParts;
+  readonly #series: SeriesLine<Sending>;
   /** Chosen at the first append, because edge runtimes refuse random numbers outside a request. */
-  #producerId: string | undefined;
+  #uuid: string | undefined;
   #sequence = 0;
   /** The appends that wait to be sent, in the order of the calls. */
   #queue = new Set<Append>();
@@ -236,6 +271,12 @@ export class HttpAppends {
 
   constructor(parts: HttpAppendsParts) {
     this.#parts = parts;
+    this.#series = new SeriesLine(parts.clock);
+  }
+
+  /** The cluster keeps ids that start with ~ apart from those that programs have chosen. */
+  get #producerId(): string {
+    return `~${(this.#uuid ??= this.#parts.random.uuid())}`;
   }
 
   /**
@@ -302,13 +343,71 @@ export class HttpAppends {
         await Promise.race([first.move, first.promise]).catch(() => undefined);
         if (first.isSettled || this.#parts.log.calls.isClosed) continue;
       }
-      await this.#send(new Sending(this.#take(), this.#number()));
+      if (this.#startSeries()) await this.#sendSeries();
+      else await this.#send(new Sending(this.#take(), this.#producerId, this.#number()));
     }
     for (const append of this.#queue) {
       this.#leave(append);
       append.settle(closedError("not_applied"));
     }
     this.#isSending = false;
+  }
+
+  /** Moves the first appends of the queue into a series. @returns False if there aren't two. */
+  #startSeries(): boolean {
+    const taken: Append[] = [];
+    let chars = 0;
+    for (const append of this.#queue) {
+      chars += append.chars;
+      if (!append.fitsSeries || taken.length === seriesCountMax || chars > messageCharsMax) break;
+      taken.push(append);
+    }
+    if (taken.length < 2 || this.#series.isPaused) return false;
+    for (const [nth, append] of taken.entries()) {
+      this.#leave(append);
+      // Appends with conditions overtake each other, so each needs a producer of its own.
+      this.#series.add(new Sending([append], `${this.#producerId}-${nth}`, this.#number()));
+    }
+    return true;
+  }
+
+  /** Sends the series until all its calls have ended. Never rejects. */
+  async #sendSeries(): Promise<void> {
+    const series = this.#series;
+    const hear = (sending: Sending, result: SeriesResult): void => {
+      sending.isUnderWay = false;
+      if (result.outcome === "applied") sending.applied(result);
+      else if (result.outcome === "unknown") sending.unsureCount += 1;
+    };
+    const { log, servers } = this.#parts;
+    while (!log.calls.isClosed) {
+      series.take(({ isWanted }) => !isWanted);
+      const [first] = series.items;
+      if (first === undefined) return;
+      // An append that goes alone also finds the cluster and the log.
+      const isReady = log.isSure && log.hold === undefined && servers.cluster.choice.mayCall();
+      const alone = isReady ? series.takeAlone() : series.take((one) => one === first)[0];
+      if (alone === undefined) await series.send(async (all) => this.#askSeries(all), hear);
+      else await this.#send(alone);
+    }
+    for (const { appends, mayBeApplied } of series.take(() => true)) {
+      appends[0]?.settle(closedError(mayBeApplied ? "unknown" : "not_applied"));
+    }
+  }
+
+  async #askSeries(all: readonly Sending[]): Promise<SeriesResult[]> {
+    const { log, known } = this.#parts;
+    for (const sending of all) {
+      sending.isUnderWay = true;
+      if (!sending.mayBeApplied) sending.since = known.position;
+    }
+    const appends = all.flatMap((sending) => sending.appends);
+    const patienceMs = appends.reduce((ms, { chars }) => ms + chars / charsPerMs, overdueMs);
+    const [traceparent = null] = tracesOfCalls(appends) ?? [];
+    const parts = all.map(({ part }) => part);
+    return log.calls.within({}, async ({ signal }) =>
+      askSeries(this.#parts, parts, { timeoutMs: tryMsMax, patienceMs, signal, traceparent }),
+    );
   }
 
   #number(): Numbering {
@@ -392,9 +491,9 @@ export class HttpAppends {
     const isOpen = mayBeApplied && mayBeMetAgain(last, Object.values(ifUnchanged));
     if (!isOpen) return last.code === "key-changed";
     // The program may use its key again, so the key must not be used up.
-    if (idempotencyKey !== undefined || this.#producerId === undefined) return false;
+    if (idempotencyKey !== undefined) return false;
     const limits = { timeoutMs: deadlineMs - this.#parts.clock.now(), signal: givenUp.signal };
-    return ruleOut(this.#parts.log, { id: this.#producerId, sequence }, limits);
+    return ruleOut(this.#parts.log, { id: sending.producerId, sequence }, limits);
   }
 
   /**
@@ -406,7 +505,9 @@ export class HttpAppends {
     const { sending } = append;
     if (sending === undefined) append.settle(notSent());
     else if (!sending.isOpen) append.settle(sending.last);
-    else if (append.deadlineMs < sending.deadlineMs) append.settle(unknownOutcome(notAnswered()));
+    else if (append.deadlineMs < sending.deadlineMs || this.#series.items.includes(sending)) {
+      append.settle(unknownOutcome(notAnswered()));
+    }
     if (sending?.isWanted === false) sending.givenUp.abort();
   }
 
@@ -432,13 +533,12 @@ export class HttpAppends {
     step: AfterStep | undefined,
     limits: Try,
   ): Promise<void> {
-    const { log, servers, clock, random } = this.#parts;
+    const { log, servers, clock } = this.#parts;
     const open = sending.next();
     const timeoutMs = Math.min(tryMsMax, sending.deadlineMs - clock.now());
     const { sequence, since, patienceMs } = sending;
     const terms = {
-      // The cluster keeps ids that start with ~ apart from those that programs have chosen.
-      producerId: (this.#producerId ??= `~${random.uuid()}`),
+      producerId: sending.producerId,
       sequence,
       timeoutMs: copiesMs(timeoutMs),
       step: joinedStep(step, open.at(-1)?.move),
@@ -450,13 +550,7 @@ export class HttpAppends {
         const request = requestOf(open, { ...terms, since, isOld }, log);
         return servers.ask(server, { ...request, ...limits, patienceMs, traceparent }, toJson);
       });
-      const { offset, timestampMs, duplicate } = receiptOf(answer);
-      const keyed = open[0]?.terms.idempotencyKey === undefined ? {} : { duplicate };
-      let next = offset;
-      for (const append of open) {
-        append.settle({ offset: next, timestampMs, ...keyed });
-        next += append.records.length;
-      }
+      sending.applied(receiptOf(answer));
     } finally {
       sending.isUnderWay = false;
     }

@@ -227,6 +227,7 @@ export class ClientLog extends LogBase<ConsumedRecord, CursorRecord, StreamValue
       traceparent,
       servers: reads.parts.servers,
       channels: reads.parts.channels,
+      nodes: reads.parts.nodes,
       log: this.#log,
       keys,
       hold,

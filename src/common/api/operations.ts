@@ -28,6 +28,8 @@ import { newerQueueDefaults } from "./queues.js";
 import type { AcceptDamageRequest, DamageReport } from "./damage.js";
 import type * as removal from "./removal.js";
 import type * as schedule from "./schedules.js";
+import { bytesOfSeries } from "./series.js";
+import type { SeriesRequest, SeriesResult } from "./series.js";
 import type * as topic from "./topics.js";
 
 /** Names a log. With `logId`, the call fails with `unknown-log` if another log has the name now. */
@@ -130,6 +132,7 @@ interface Shapes {
   listSchedules: [schedule.SchedulesRequest, schedule.SchedulesPage];
   deleteSchedule: [schedule.InSchedule & Ticketed, undefined];
   produceAtomic: [AtomicRequest, AtomicReceipt];
+  produceSeries: [SeriesRequest, readonly SeriesResult[]];
   outcome: [OutcomeRequest, AppendOutcome];
   status: [View, ClusterStatus];
   explain: [View, Explanation];
@@ -247,6 +250,13 @@ export const operations: { readonly [N in Name]: Operation<N> } = {
     isSlow: true,
     isNewer: true,
     appendBytes: bytesOfAtomic,
+  },
+  produceSeries: {
+    ...write,
+    repeat: "safe",
+    isSlow: true,
+    isNewer: true,
+    appendBytes: bytesOfSeries,
   },
   // Asking for an outcome may decide that the append is never applied.
   outcome: { ...read, right: "write", isSlow: true },

@@ -6,6 +6,7 @@
 import { json } from "../openapi/description.js";
 import { openApiOf } from "../openapi/openapi.js";
 import { appendRoutes } from "./append-routes.js";
+import { seriesRoute } from "./series-routes.js";
 import { clusterRoutes } from "./cluster-routes.js";
 import { cursorRoutes } from "./cursor-routes.js";
 import { dashboardRoutes } from "./dashboard-routes.js";
@@ -36,6 +37,7 @@ export const routes: readonly Route[] = [
   ...dashboardRoutes,
   ...readRoutes,
   ...appendRoutes,
+  seriesRoute,
   ...outcomeRoutes,
   ...logRoutes,
   ...removalRoutes,

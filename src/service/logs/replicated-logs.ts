@@ -35,6 +35,7 @@ import { confirmLead, noLeaderError, notApplied } from "../leader.js";
 import { AtomicAppends } from "../records/atomic-appends.js";
 import { KeyGuard } from "../records/key-guard.js";
 import { ReplicatedLog } from "../records/replicated-log.js";
+import { SeriesAppends } from "../records/series-appends.js";
 import type { ReplicatedLogParts } from "../records/log-handle.js";
 
 const namePattern = /^[A-Za-z0-9._-]{1,249}$/;
@@ -48,6 +49,7 @@ export interface ReplicatedLogsParts extends ReplicatedLogParts {
 
 export class ReplicatedLogs implements LogsService, LogChanges {
   readonly atomic: AtomicAppends;
+  readonly series: SeriesAppends;
   readonly #parts: ReplicatedLogsParts;
   readonly #default: ReplicatedLog;
   /** Creations that are proposed but not answered, by the log's name. */
@@ -59,6 +61,7 @@ export class ReplicatedLogs implements LogsService, LogChanges {
     const { guard = new KeyGuard(parts.replica, parts.clock) } = parts;
     this.#parts = { ...parts, guard };
     this.atomic = new AtomicAppends(parts, guard);
+    this.series = new SeriesAppends(parts);
     this.#default = new ReplicatedLog(this.#parts);
   }
 

@@ -58,13 +58,14 @@ export class CursorReader {
     const signal = this.#program.signalFor(random.between(200, 2500));
     const [awaitRate, finishRate] = [random.pick([0, 0.5, 1]), random.pick([0.2, 0.7])];
     let left = random.integer(1, 16);
+    const isEager = this.#program.plan.hasPipelines === true;
     const filter = cursorFilters[this.name];
     for await (const record of this.handle.api.consume({ ...options, ...filter, signal })) {
       this.#reading.got(record);
       if (options.exclusive) this.#checkClaim(record);
       this.#floor ??= record.offset;
       if (!random.chance(finishRate)) continue;
-      await this.#program.pause(random.exponential(random.pick([1, 1, 100])));
+      if (!isEager) await this.#program.pause(random.exponential(random.pick([1, 1, 100])));
       // To go on after a failed append would skip its record on purpose.
       if (this.#hasFailed) return;
       const finishing = finish(record).then(({ answer }) => {
@@ -72,7 +73,7 @@ export class CursorReader {
         else this.passed(record);
       });
       this.#pending.push(finishing);
-      if (random.chance(awaitRate)) await finishing;
+      if (!isEager && random.chance(awaitRate)) await finishing;
       left -= 1;
       if (left === 0) return;
     }

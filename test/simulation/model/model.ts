@@ -16,6 +16,7 @@ import { Ledger } from "./ledger.js";
 import type { TrueLog } from "./ledger.js";
 import { logs } from "./logs.js";
 import { Moves } from "./moves.js";
+import { pipelines } from "./pipelines.js";
 import type { ModelPlan } from "./plan.js";
 import { Program } from "./program.js";
 import { queues } from "./queues/queues.js";
@@ -36,6 +37,7 @@ const features: Readonly<Record<string, (scene: Scene) => Feature>> = {
   keys,
   cursors,
   results,
+  pipelines,
   // Its probe ends the schedules, whose jobs would keep the queues busy.
   schedules,
   queues,

@@ -33,6 +33,8 @@ export interface ModelPlan {
   /** Whether all nodes restart before only a quorum heals. */
   readonly restartsQuorum: boolean;
   readonly limits: Pick<NodeLimits, "producers" | "cursorsMax" | "format">;
+  /** Whether programs make many calls without awaiting them (pipelines.ts). */
+  readonly hasPipelines?: true;
   /** The family decides which of these a run has. None has both queues and Kafka. */
   readonly queues?: QueuePlan;
   readonly kafka?: KafkaPlan;

@@ -8,6 +8,7 @@ import type { Call } from "./call.js";
 import { CursorReader } from "./cursor-reader.js";
 import type { Feature, Scene } from "./feature.js";
 import { anyKeys } from "./keys.js";
+import { anyPatience } from "./pipelines.js";
 import type { Program } from "./program.js";
 import { nameOf } from "./writes.js";
 import type { Write } from "./writes.js";
@@ -30,7 +31,7 @@ export function results(scene: Scene): Feature {
     const append = async (after: CursorRecord): Promise<Call> => {
       const write = writes.make(random.pick(targets), anyKeys(program).slice(0, 2));
       made.push({ write, reader, source: after.offset });
-      const sent = writes.send(program, write, { after });
+      const sent = writes.send(program, write, { after, ...anyPatience(program) });
       const copies = (): ReturnType<typeof writes.copiesOf> => writes.copiesOf(write);
       const step = reader.stepPast(after);
       for (const call of write.calls) {
@@ -43,8 +44,9 @@ export function results(scene: Scene): Feature {
       random.chance(0.15) ? reader.commit(record) : append(record),
     );
   };
+  const isEssential = scene.world.plan.model?.hasPipelines === true;
   return {
-    actions: { pipe: { weight: 5, isLong: true, run: pipe } },
+    actions: { pipe: { weight: isEssential ? 25 : 5, isEssential, isLong: true, run: pipe } },
     judge: () => checkResults(scene, made),
   };
 }

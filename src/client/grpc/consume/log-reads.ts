@@ -27,6 +27,8 @@ import { Servers } from "../servers.js";
 export interface ReadParts {
   readonly servers: Servers;
   readonly channels: RecordChannels;
+  /** Only for clients, whose producers also make unary calls. */
+  readonly nodes?: Pick<ClientChannels, "to">;
   readonly clock: Clock;
   readonly random: Random;
   /**
@@ -106,6 +108,7 @@ export class LogReads {
     return new LogReads({
       servers,
       channels: sharedStreams(channels, clock, clusterId),
+      nodes: channels,
       clock,
       random,
     });

@@ -8,6 +8,7 @@
  * without an answer, count towards the `SharedBuffer`. At most `waitingMax` entries of all its
  * producers wait for room.
  */
+import { seriesCountMax } from "../../../common/api/series.js";
 import type { Clock } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
 import { checkEncodable } from "../../../common/record.js";
@@ -246,6 +247,23 @@ export class Backlog {
       if (entry.isAlone || entry.move !== undefined || isFull) return true;
     }
     return false;
+  }
+
+  /** How many of the first entries in the buffer can travel in one series. */
+  seriesCount(limits: FrameLimits): number {
+    let count = 0;
+    let bytes = 0;
+    let records = 0;
+    for (let at = this.#next; count < seriesCountMax; at += 1) {
+      const entry = this.#queue[at];
+      if (entry?.isQueued === false) continue;
+      if (entry?.fitsSeries !== true) break;
+      bytes += entry.bytes;
+      records += entry.count;
+      if (bytes > limits.batchBytesMax || records > limits.batchRecordsMax) break;
+      count += 1;
+    }
+    return count;
   }
 
   /**

@@ -111,6 +111,12 @@ export class ProduceCall implements Encoded {
     this.isAlone = terms.isAlone;
   }
 
+  /** True if the call can travel in a series (core/series-line.ts). */
+  get fitsSeries(): boolean {
+    if (this.idempotencyKey === undefined || this.hasDetails) return false;
+    return (this.expectedOffset ?? this.ifUnchanged ?? this.w) === undefined;
+  }
+
   /** Makes the promise of this call. @param toResult Makes its result from the receipt. */
   promise<Result>(toResult: (receipt: BatchReceipt) => Result): Promise<Result> {
     this.#toResult = toResult;
@@ -150,7 +156,7 @@ export interface ProduceBatch {
   sequence: number;
   /** The cluster's position that the client knew when the frame got its sequence. */
   since: number;
-  /** True while the frame waits for an answer on the open stream. */
+  /** True while the frame waits for an answer on the open stream, or in a series. */
   isSent: boolean;
   /** True once the node was told to stop waiting for copies. */
   isWithdrawn: boolean;

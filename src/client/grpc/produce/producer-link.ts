@@ -1,7 +1,7 @@
 /**
  * Sends a producer's records to the leader: makes frames from the backlog, and sends each frame
  * until it is answered. A frame is one append, and its entries are calls of `produce`
- * (produce-call.ts).
+ * (produce-call.ts). Frames with an `idempotencyKey` go together as a series (core/series-line.ts).
  *
  * Invariants:
  * - The oldest frame without an answer is among the newest five frames, because the log remembers
@@ -12,6 +12,9 @@
  *   forgotten the producer never takes a repeat, or a frame that it could follow, for a new append.
  * - No new frame is sent while another one has to be sent again.
  */
+import { seriesCountMax } from "../../../common/api/series.js";
+import type { SeriesResult } from "../../../common/api/series.js";
+import { present } from "../../../common/assert.js";
 import type { Clock, Timer } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
 import { backoffMs } from "../../../common/random.js";
@@ -19,13 +22,16 @@ import type { Random } from "../../../common/random.js";
 import { isRefusal } from "../../../wire/call-errors.js";
 import { fromProduceError } from "../../../wire/described-error.js";
 import type { BatchApplied, BatchResponse } from "../../../wire/log-codec.js";
+import { tracesOfCalls } from "../../core/active-trace.js";
 import { notApplied, withOutcome } from "../../core/errors.js";
 import { mayBeMetAgain, ruleOut } from "../../core/keys/late-tries.js";
 import type { LogLookup } from "../../core/log-lookup.js";
 import { copiesMs } from "../../core/producer-pool.js";
+import { SeriesLine } from "../../core/series-line.js";
 import { BatchStream } from "../consume/batch-stream.js";
 import { whichLog } from "../log-channels.js";
 import type { RecordChannels } from "../log-channels.js";
+import type { ClientChannels } from "../node-calls.js";
 import { rememberedAppends } from "../options.js";
 import type { ResolvedOptions } from "../options.js";
 import type { Servers } from "../servers.js";
@@ -45,12 +51,12 @@ export interface LinkParts {
   readonly limits: ResolvedOptions;
   readonly servers: Servers;
   readonly channels: RecordChannels;
+  /** For series. Without it, each frame is sent alone. */
+  readonly nodes?: Pick<ClientChannels, "to"> | undefined;
   readonly log: LogLookup;
   readonly clock: Clock;
   readonly random: Random;
 }
-
-type Unsure = Pick<ProduceBatch, "sequence" | "since"> & Pick<ProduceCall, "idempotencyKey">;
 
 /** How long a node may take to accept a stream. */
 const acceptMs = { baseMs: 1000, maxMs: 8000 };
@@ -85,6 +91,10 @@ export class ProducerLink {
   readonly #settle: Settle;
   /** Frames without an answer, by ordinal. */
   #frames: ProduceBatch[] = [];
+  /** Frames that come after `#frames`, and before the backlog. */
+  readonly #series: SeriesLine<ProduceBatch>;
+  /** Ends the wait for the answer to a series. Undefined unless one is under way. */
+  #seriesWait: AbortController | undefined;
   /** Refused frames whose earlier tries are being ruled out. */
   readonly #ruling = new Set<ProduceBatch>();
   /** Frames that wait for an answer on the stream, by the id of their message. */
@@ -116,8 +126,8 @@ export class ProducerLink {
   #nextSequence = 0;
   /** The `since` of the frame with the highest sequence. */
   #since: number | undefined;
-  /** The newest append with a name of the program's that has ended with an unknown outcome. */
-  #unsure: Unsure | undefined;
+  /** The `since` of the newest appends with an unknown outcome, by the program's name for them. */
+  readonly #unsure = new Map<string | number | undefined, number>();
   #lastError: ProglogError | undefined;
 
   /** @param settle Resolves or rejects an entry. */
@@ -125,6 +135,7 @@ export class ProducerLink {
     this.#parts = parts;
     this.#backlog = backlog;
     this.#settle = settle;
+    this.#series = new SeriesLine(parts.clock);
   }
 
   /** The error of the last try, if nothing has succeeded since. */
@@ -134,7 +145,9 @@ export class ProducerLink {
 
   /** All entries in frames that have no answer yet. */
   get entries(): readonly ProduceCall[] {
-    return [...this.#frames, ...this.#ruling].flatMap(({ entries }) => entries);
+    return [...this.#frames, ...this.#series.items, ...this.#ruling].flatMap(
+      ({ entries }) => entries,
+    );
   }
 
   /**
@@ -156,13 +169,14 @@ export class ProducerLink {
   close(): void {
     this.#isClosed = true;
     this.#closing.abort();
+    this.#seriesWait?.abort();
     this.#stream?.drop();
     this.#stream = undefined;
     for (const timer of [this.#pause, this.#linger, this.#watch, this.#idle]) timer?.cancel();
   }
 
   #pump(): void {
-    if (this.#isClosed || this.#pause !== undefined) return;
+    if (this.#isClosed || this.#pause !== undefined || this.#seriesWait !== undefined) return;
     this.#dropSettled();
     this.#withdrawSettled();
     if (this.#isIdle) {
@@ -191,7 +205,11 @@ export class ProducerLink {
   }
 
   get #isIdle(): boolean {
-    return this.#frames.length === 0 && this.#backlog.isEmpty;
+    return this.#frames.length + this.#series.items.length === 0 && this.#backlog.isEmpty;
+  }
+
+  get #isUnanswered(): boolean {
+    return this.#sent.size > 0 || this.#seriesWait !== undefined;
   }
 
   #leaveLater(): void {
@@ -285,31 +303,79 @@ export class ProducerLink {
       if (hasLostMove(frame)) this.#putBack(frame);
       else this.#send(stream, this.#withoutSettled(frame));
     }
-    while (this.#mayForm()) {
-      const entries = this.#backlog.take(this.#parts.limits);
-      if (entries.length === 0) return;
-      const ordinal = this.#nextOrdinal++;
-      const sequence = entries[0]?.sequence ?? this.#nextSequence++;
-      const frame = frameOf(entries, { ordinal, sequence, since: this.#takeSince(entries) });
-      this.#frames.push(frame);
-      this.#isSingle = entries.length === 1;
-      this.#send(stream, frame);
+    while (this.#series.items.length === 0 && this.#mayForm()) {
+      if (this.#startSeries()) break;
+      const frame = this.#form();
+      if (frame === undefined) return;
+      this.#isSingle = frame.entries.length === 1;
+      this.#sendFirst(stream, frame);
     }
+    if (this.#frames.length > 0 || this.#series.items.length === 0) return;
+    const alone = this.#series.takeAlone();
+    if (alone === undefined) void this.#sendSeries(stream.address);
+    else this.#sendFirst(stream, alone);
+  }
+
+  /** Makes the next frame from the backlog; undefined if its first entry must wait. */
+  #form(): ProduceBatch | undefined {
+    const entries = this.#backlog.take(this.#parts.limits);
+    if (entries.length === 0) return undefined;
+    const ordinal = this.#nextOrdinal++;
+    const sequence = entries[0]?.sequence ?? this.#nextSequence++;
+    return frameOf(entries, { ordinal, sequence, since: this.#takeSince(entries) });
+  }
+
+  #sendFirst(stream: BatchStream, frame: ProduceBatch): void {
+    this.#frames.push(frame);
+    this.#send(stream, frame);
+  }
+
+  /** Moves the first entries of the backlog into a series. @returns False if there aren't two. */
+  #startSeries(): boolean {
+    const count = this.#backlog.seriesCount(this.#parts.limits);
+    if (count < 2 || this.#series.isPaused || this.#parts.nodes === undefined) return false;
+    for (let nth = 0; nth < count; nth += 1) {
+      this.#series.add(present(this.#form(), "an entry of a series is never held"));
+    }
+    this.#isSingle = false;
+    return true;
+  }
+
+  async #sendSeries(address: string): Promise<void> {
+    const { nodes, log, limits } = this.#parts;
+    const { signal } = (this.#seriesWait = new AbortController());
+    const ask = async (frames: readonly ProduceBatch[]): Promise<readonly SeriesResult[]> => {
+      const appends = frames.map((frame) => {
+        const { records, entries } = frame;
+        frame.isSent = true;
+        if (!frame.mayBeApplied) frame.since = this.#takeSince(entries);
+        return { records, since: frame.since, idempotencyKey: entries[0]?.idempotencyKey };
+      });
+      const request = { log: log.name, logId: log.id ?? 0, appends };
+      const [traceparent] = tracesOfCalls(frames.flatMap(({ entries }) => entries)) ?? [];
+      const terms = { timeoutMs: limits.requestTimeoutMs, signal, traceparent };
+      return present(nodes, "a series has nodes").to(address).call("produceSeries", request, terms);
+    };
+    this.#beginToWait();
+    await this.#series.send(ask, (frame, result) => {
+      frame.isSent = false;
+      frame.mayBeApplied ||= result.outcome === "unknown";
+      if (result.outcome !== "applied") return;
+      this.#failures = this.#silences = 0;
+      this.#lastError = undefined;
+      this.#unsure.delete(nameOf(frame.entries[0]));
+      this.#backlog.release(frame.entries);
+      settleApplied(frame, result, this.#settle);
+    });
+    this.#seriesWait = undefined;
+    this.wake();
   }
 
   /** Returns the `since` for a frame that gets a new sequence. */
   #takeSince([entry]: readonly ProduceCall[]): number {
     const { position } = this.#parts.servers;
     if (entry?.sequence === undefined) return (this.#since = position);
-    return this.#unsureOf(entry)?.since ?? position;
-  }
-
-  /** The earlier frame that the program repeats with this entry, if it may have been applied. */
-  #unsureOf(entry: ProduceCall | undefined): Unsure | undefined {
-    const { sequence, idempotencyKey } = entry ?? {};
-    const unsure = this.#unsure;
-    const isSame = unsure?.sequence === sequence && unsure?.idempotencyKey === idempotencyKey;
-    return isSame ? unsure : undefined;
+    return this.#unsure.get(nameOf(entry)) ?? position;
   }
 
   /**
@@ -395,6 +461,7 @@ export class ProducerLink {
     this.#remove(frame);
     const { offset, count, timestampMs, isDuplicate: duplicate = false } = response;
     const isNamed = isNamedFrame(frame);
+    if (isNamed) this.#unsure.delete(nameOf(frame.entries[0]));
     if (!isNamed && count !== frame.count) {
       const detail = "The log has another append with this producer's sequence.";
       this.#fail(frame, new ProglogError("internal", detail));
@@ -466,7 +533,7 @@ export class ProducerLink {
     const { position } = error.fields;
     if (typeof position === "number") this.#parts.servers.position = position;
     const mayBeForgotten = position !== undefined || frame.since !== this.#since;
-    const mayBeApplied = frame.mayBeApplied || this.#unsureOf(frame.entries[0]) !== undefined;
+    const mayBeApplied = frame.mayBeApplied || this.#unsure.has(nameOf(frame.entries[0]));
     if (mayBeApplied && mayBeForgotten) {
       this.#remove(frame);
       this.#fail(frame, forgottenError(error));
@@ -504,11 +571,16 @@ export class ProducerLink {
   #remove(frame: ProduceBatch): void {
     // The end of its stream may have removed the frame already.
     if (!this.#frames.includes(frame)) return;
-    if (frame.mayBeApplied && isNamedFrame(frame)) {
-      const { sequence, since, entries } = frame;
-      this.#unsure = { sequence, since, idempotencyKey: entries[0]?.idempotencyKey };
-    }
     this.#frames = this.#frames.filter((other) => other !== frame);
+    this.#release(frame);
+  }
+
+  #release(frame: ProduceBatch): void {
+    if (frame.mayBeApplied && isNamedFrame(frame)) {
+      this.#unsure.set(nameOf(frame.entries[0]), frame.since);
+      const [oldest] = this.#unsure.keys();
+      if (this.#unsure.size > seriesCountMax) this.#unsure.delete(oldest);
+    }
     this.#backlog.release(frame.entries);
   }
 
@@ -585,6 +657,8 @@ export class ProducerLink {
   #refuseAll(error: ProglogError): void {
     // The refusal says nothing about later calls.
     this.#lastError = undefined;
+    // A series that is under way has yet to learn its outcome.
+    if (this.#seriesWait === undefined) this.#frames.push(...this.#series.take(() => true));
     for (const frame of this.#frames) this.#refused(frame, error);
     for (let { first } = this.#backlog; first !== undefined; { first } = this.#backlog) {
       this.#settle(first, error);
@@ -607,6 +681,7 @@ export class ProducerLink {
   }
 
   #forget(isUntaken: boolean): void {
+    this.#seriesWait?.abort();
     this.#stream = undefined;
     for (const frame of this.#sent.values()) {
       frame.isSent = false;
@@ -619,8 +694,10 @@ export class ProducerLink {
   /** Drops frames that would be sent again although no caller waits for them. */
   #dropSettled(): void {
     for (const frame of [...this.#frames]) {
-      if (!frame.isSent && frame.entries.every((entry) => entry.isSettled)) this.#remove(frame);
+      if (isUnwanted(frame)) this.#remove(frame);
     }
+    if (this.#series.items.length === 0) return;
+    for (const frame of this.#series.take(isUnwanted)) this.#release(frame);
   }
 
   /**
@@ -648,7 +725,7 @@ export class ProducerLink {
   /** Checks whether the node has fallen silent. If so, asks other nodes for the leader. */
   #listen(): void {
     this.#watch = undefined;
-    const isWaiting = this.#sent.size > 0 || this.#stream?.isAccepted === false;
+    const isWaiting = this.#isUnanswered || this.#stream?.isAccepted === false;
     if (this.#isClosed || !isWaiting) return;
     const { clock } = this.#parts;
     const patience = Math.max(0, this.#silences - promptSilences);
@@ -675,7 +752,7 @@ export class ProducerLink {
       // the old leader, and may still wait for that leader's answer. Only in this case does it help
       // to send the frame again. The term tells this from a node that has led all the time.
       const hasLed = leader === this.#knownLead?.leader && servers.term === this.#knownLead.term;
-      if (hasLed || this.#sent.size === 0) return;
+      if (hasLed || !this.#isUnanswered) return;
     } else {
       // The leader may be out of reach. Then this node keeps its time to accept the stream.
       if (!stream.isAccepted && servers.writeTarget() !== leader) return;
@@ -694,4 +771,12 @@ function isNamedFrame({ entries }: ProduceBatch): boolean {
 /** True if a frame would move its cursor past the record of a call that has ended unapplied. */
 function hasLostMove({ entries, mayBeApplied }: ProduceBatch): boolean {
   return !mayBeApplied && entries.some(({ move, isSettled }) => isSettled && move !== undefined);
+}
+
+function nameOf(entry: ProduceCall | undefined): string | number | undefined {
+  return entry?.idempotencyKey ?? entry?.sequence;
+}
+
+function isUnwanted({ isSent, entries }: ProduceBatch): boolean {
+  return !isSent && entries.every((entry) => entry.isSettled);
 }

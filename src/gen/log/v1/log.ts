@@ -727,6 +727,41 @@ export interface AtomicResult {
   count: number;
 }
 
+export interface ProduceSeriesRequest {
+  /** The name and the number of the log. */
+  log: string;
+  logId: number;
+  /** 1 to 256. */
+  appends: SeriesAppend[];
+}
+
+/** The fields are as in ProduceBatchRequest. An idempotency_key or a producer_id is required. */
+export interface SeriesAppend {
+  records: Buffer;
+  idempotencyKey?: string | undefined;
+  producerId?: string | undefined;
+  sequence?: bigint | undefined;
+  since?: bigint | undefined;
+  ifUnchanged?: KeyConditions | undefined;
+}
+
+export interface ProduceSeriesResponse {
+  /** One for each append, in order. */
+  results: SeriesResult[];
+}
+
+export interface SeriesResult {
+  /** "applied", "not_applied" or "unknown". "not_applied" says nothing about earlier tries. */
+  outcome: string;
+  /** Unless the append is applied: a code of docs/reference/errors.md. */
+  code: string;
+  /** If it is applied: as in ProduceBatchResponse. */
+  offset: number;
+  count: number;
+  timestampMs: number;
+  duplicate: boolean;
+}
+
 export interface GetOutcomeRequest {
   /** Who appended, as in ProduceRequest. */
   producerId: string;
@@ -5554,6 +5589,341 @@ export const AtomicResult: MessageFns<AtomicResult> = {
             }
 
             message.count = reader.uint32();
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseProduceSeriesRequest(): ProduceSeriesRequest {
+  return { log: "", logId: 0, appends: [] };
+}
+
+export const ProduceSeriesRequest: MessageFns<ProduceSeriesRequest> = {
+  encode(message: ProduceSeriesRequest, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.log !== "") {
+      writer.uint32(10).string(message.log);
+    }
+    if (message.logId !== 0) {
+      writer.uint32(16).uint32(message.logId);
+    }
+    for (const v of message.appends) {
+      SeriesAppend.encode(v!, writer.uint32(26).fork()).join();
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): ProduceSeriesRequest {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseProduceSeriesRequest();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.log = reader.string();
+            continue;
+          }
+          case 2: {
+            if (tag !== 16) {
+              break;
+            }
+
+            message.logId = reader.uint32();
+            continue;
+          }
+          case 3: {
+            if (tag !== 26) {
+              break;
+            }
+
+            message.appends.push(SeriesAppend.decode(reader, reader.uint32()));
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseSeriesAppend(): SeriesAppend {
+  return {
+    records: Buffer.alloc(0),
+    idempotencyKey: undefined,
+    producerId: undefined,
+    sequence: undefined,
+    since: undefined,
+    ifUnchanged: undefined,
+  };
+}
+
+export const SeriesAppend: MessageFns<SeriesAppend> = {
+  encode(message: SeriesAppend, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.records.length !== 0) {
+      writer.uint32(10).bytes(message.records);
+    }
+    if (message.idempotencyKey !== undefined) {
+      writer.uint32(18).string(message.idempotencyKey);
+    }
+    if (message.producerId !== undefined) {
+      writer.uint32(26).string(message.producerId);
+    }
+    if (message.sequence !== undefined) {
+      if (BigInt.asUintN(64, message.sequence) !== message.sequence) {
+        throw new globalThis.Error("value provided for field message.sequence of type uint64 too large");
+      }
+      writer.uint32(32).uint64(message.sequence);
+    }
+    if (message.since !== undefined) {
+      if (BigInt.asUintN(64, message.since) !== message.since) {
+        throw new globalThis.Error("value provided for field message.since of type uint64 too large");
+      }
+      writer.uint32(40).uint64(message.since);
+    }
+    if (message.ifUnchanged !== undefined) {
+      KeyConditions.encode(message.ifUnchanged, writer.uint32(50).fork()).join();
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): SeriesAppend {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseSeriesAppend();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.records = Buffer.from(reader.bytes());
+            continue;
+          }
+          case 2: {
+            if (tag !== 18) {
+              break;
+            }
+
+            message.idempotencyKey = reader.string();
+            continue;
+          }
+          case 3: {
+            if (tag !== 26) {
+              break;
+            }
+
+            message.producerId = reader.string();
+            continue;
+          }
+          case 4: {
+            if (tag !== 32) {
+              break;
+            }
+
+            message.sequence = reader.uint64() as bigint;
+            continue;
+          }
+          case 5: {
+            if (tag !== 40) {
+              break;
+            }
+
+            message.since = reader.uint64() as bigint;
+            continue;
+          }
+          case 6: {
+            if (tag !== 50) {
+              break;
+            }
+
+            message.ifUnchanged = KeyConditions.decode(reader, reader.uint32());
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseProduceSeriesResponse(): ProduceSeriesResponse {
+  return { results: [] };
+}
+
+export const ProduceSeriesResponse: MessageFns<ProduceSeriesResponse> = {
+  encode(message: ProduceSeriesResponse, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    for (const v of message.results) {
+      SeriesResult.encode(v!, writer.uint32(10).fork()).join();
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): ProduceSeriesResponse {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseProduceSeriesResponse();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.results.push(SeriesResult.decode(reader, reader.uint32()));
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseSeriesResult(): SeriesResult {
+  return { outcome: "", code: "", offset: 0, count: 0, timestampMs: 0, duplicate: false };
+}
+
+export const SeriesResult: MessageFns<SeriesResult> = {
+  encode(message: SeriesResult, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.outcome !== "") {
+      writer.uint32(10).string(message.outcome);
+    }
+    if (message.code !== "") {
+      writer.uint32(18).string(message.code);
+    }
+    if (message.offset !== 0) {
+      if (BigInt.asUintN(64, BigInt(message.offset)) !== BigInt(message.offset)) {
+        throw new globalThis.Error("value provided for field BigInt(message.offset) of type uint64 too large");
+      }
+      writer.uint32(24).uint64(BigInt(message.offset));
+    }
+    if (message.count !== 0) {
+      writer.uint32(32).uint32(message.count);
+    }
+    if (message.timestampMs !== 0) {
+      if (BigInt.asUintN(64, BigInt(message.timestampMs)) !== BigInt(message.timestampMs)) {
+        throw new globalThis.Error("value provided for field BigInt(message.timestampMs) of type uint64 too large");
+      }
+      writer.uint32(40).uint64(BigInt(message.timestampMs));
+    }
+    if (message.duplicate !== false) {
+      writer.uint32(48).bool(message.duplicate);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): SeriesResult {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseSeriesResult();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.outcome = reader.string();
+            continue;
+          }
+          case 2: {
+            if (tag !== 18) {
+              break;
+            }
+
+            message.code = reader.string();
+            continue;
+          }
+          case 3: {
+            if (tag !== 24) {
+              break;
+            }
+
+            message.offset = longToNumber(reader.uint64());
+            continue;
+          }
+          case 4: {
+            if (tag !== 32) {
+              break;
+            }
+
+            message.count = reader.uint32();
+            continue;
+          }
+          case 5: {
+            if (tag !== 40) {
+              break;
+            }
+
+            message.timestampMs = longToNumber(reader.uint64());
+            continue;
+          }
+          case 6: {
+            if (tag !== 48) {
+              break;
+            }
+
+            message.duplicate = reader.bool();
             continue;
           }
         }
@@ -11823,6 +12193,20 @@ export const LogService = {
       Buffer.from(ProduceAtomicResponse.encode(value).finish()),
     responseDeserialize: (value: Buffer): ProduceAtomicResponse => ProduceAtomicResponse.decode(value),
   },
+  /**
+   * Makes several appends to one log, each with its own name and result. Those without conditions
+   * keep their order, even if the request is repeated.
+   */
+  produceSeries: {
+    path: "/log.v1.Log/ProduceSeries" as const,
+    requestStream: false as const,
+    responseStream: false as const,
+    requestSerialize: (value: ProduceSeriesRequest): Buffer => Buffer.from(ProduceSeriesRequest.encode(value).finish()),
+    requestDeserialize: (value: Buffer): ProduceSeriesRequest => ProduceSeriesRequest.decode(value),
+    responseSerialize: (value: ProduceSeriesResponse): Buffer =>
+      Buffer.from(ProduceSeriesResponse.encode(value).finish()),
+    responseDeserialize: (value: Buffer): ProduceSeriesResponse => ProduceSeriesResponse.decode(value),
+  },
   /** Reads many records with each message, in the batches of the log. */
   consumeBatches: {
     path: "/log.v1.Log/ConsumeBatches" as const,
@@ -12188,6 +12572,11 @@ export interface LogServer extends UntypedServiceImplementation {
   produceBatch: handleBidiStreamingCall<ProduceBatchRequest, ProduceBatchResponse>;
   /** Appends to several logs in one commit: either all parts, or none. */
   produceAtomic: handleUnaryCall<ProduceAtomicRequest, ProduceAtomicResponse>;
+  /**
+   * Makes several appends to one log, each with its own name and result. Those without conditions
+   * keep their order, even if the request is repeated.
+   */
+  produceSeries: handleUnaryCall<ProduceSeriesRequest, ProduceSeriesResponse>;
   /** Reads many records with each message, in the batches of the log. */
   consumeBatches: handleServerStreamingCall<ConsumeBatchesRequest, ConsumeBatchesResponse>;
   /**
@@ -12357,6 +12746,25 @@ export interface LogClient extends Client {
     metadata: Metadata,
     options: Partial<CallOptions>,
     callback: (error: ServiceError | null, response: ProduceAtomicResponse) => void,
+  ): ClientUnaryCall;
+  /**
+   * Makes several appends to one log, each with its own name and result. Those without conditions
+   * keep their order, even if the request is repeated.
+   */
+  produceSeries(
+    request: ProduceSeriesRequest,
+    callback: (error: ServiceError | null, response: ProduceSeriesResponse) => void,
+  ): ClientUnaryCall;
+  produceSeries(
+    request: ProduceSeriesRequest,
+    metadata: Metadata,
+    callback: (error: ServiceError | null, response: ProduceSeriesResponse) => void,
+  ): ClientUnaryCall;
+  produceSeries(
+    request: ProduceSeriesRequest,
+    metadata: Metadata,
+    options: Partial<CallOptions>,
+    callback: (error: ServiceError | null, response: ProduceSeriesResponse) => void,
   ): ClientUnaryCall;
   /** Reads many records with each message, in the batches of the log. */
   consumeBatches(

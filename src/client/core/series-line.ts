@@ -1,0 +1,96 @@
+/**
+ * Holds the appends of a producer that travel as a series (common/api/series.ts), until each is
+ * applied or must be sent alone.
+ *
+ * A series is only a shortcut, and never makes a call fail. If it leaves appends over, the first of
+ * them is sent alone, with the usual retries and errors. The others wait, and then go together
+ * again. A server of release 0.4.0 refuses a series, so it gets every append alone.
+ *
+ * Invariant: appends leave the line in their order. The producer must send nothing else meanwhile.
+ */
+import type { SeriesResult } from "../../common/api/series.js";
+import type { Clock } from "../../common/clock.js";
+import { ProglogError } from "../../common/errors.js";
+
+/** How long no series is sent after a lasting refusal, or after `failuresMax` failures in a row. */
+const pauseMs = 10_000;
+const failuresMax = 3;
+/** Refusals that another series would only repeat. */
+const verdicts: ReadonlySet<string> = new Set(["key-changed", "sequence-reused", "keys-not-kept"]);
+
+export class SeriesLine<Item> {
+  readonly #clock: Pick<Clock, "now">;
+  #items: Item[] = [];
+  readonly #alone = new Set<Item>();
+  #failures = 0;
+  #pausedUntilMs = -Infinity;
+
+  constructor(clock: Pick<Clock, "now">) {
+    this.#clock = clock;
+  }
+
+  get items(): readonly Item[] {
+    return this.#items;
+  }
+
+  /** True while it's no use to start a series. */
+  get isPaused(): boolean {
+    return this.#clock.now() < this.#pausedUntilMs;
+  }
+
+  add(item: Item): void {
+    this.#items.push(item);
+  }
+
+  /** Takes some appends out of the line. */
+  take(isMeant: (item: Item) => boolean): Item[] {
+    const taken = this.#items.filter(isMeant);
+    this.#items = this.#items.filter((item) => !isMeant(item));
+    for (const item of taken) this.#alone.delete(item);
+    return taken;
+  }
+
+  /** Takes the first append out of the line, if it must be sent alone. */
+  takeAlone(): Item | undefined {
+    const [first] = this.#items;
+    if (first === undefined) return undefined;
+    const isAlone = this.#alone.delete(first) || this.#items.length === 1 || this.isPaused;
+    return isAlone ? this.#items.shift() : undefined;
+  }
+
+  /**
+   * Sends all appends once. Those that are applied leave the line. Never rejects.
+   *
+   * @param ask Makes the request. Its errors must have the right `outcome`.
+   * @param hear Gets the result of each append.
+   */
+  async send(
+    ask: (items: readonly Item[]) => Promise<readonly SeriesResult[]>,
+    hear: (item: Item, result: SeriesResult) => void,
+  ): Promise<void> {
+    const items = [...this.#items];
+    let results: readonly SeriesResult[] = [];
+    let missing: SeriesResult = { outcome: "unknown", code: "outcome-unknown" };
+    try {
+      results = await ask(items);
+      this.#failures = 0;
+    } catch (thrown) {
+      const { code, outcome, retryable } = ProglogError.from(thrown);
+      const isRefused = outcome === "not_applied" || code === "not-found";
+      if (isRefused) missing = { outcome: "not_applied", code };
+      this.#failures += 1;
+      const isLasting = (isRefused && !retryable) || this.#failures >= failuresMax;
+      if (isLasting) this.#pausedUntilMs = this.#clock.now() + pauseMs;
+    }
+    this.#items = [];
+    this.#alone.clear();
+    for (const [nth, item] of items.entries()) {
+      const result = results[nth] ?? missing;
+      if (result.outcome !== "applied") {
+        if (this.#items.length === 0 || verdicts.has(result.code)) this.#alone.add(item);
+        this.#items.push(item);
+      }
+      hear(item, result);
+    }
+  }
+}

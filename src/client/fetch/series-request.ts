@@ -1,0 +1,49 @@
+/** Sends a series of appends (common/api/series.ts) over HTTP, once. */
+import type { SeriesResult } from "../../common/api/series.js";
+import { ProglogError } from "../../common/errors.js";
+import type { LogLookup } from "../core/log-lookup.js";
+import type { RecordInput } from "../core/options/record-input.js";
+import { jsonBodyOf } from "./append-request.js";
+import { logPath } from "./bindings.js";
+import { asError, isKeptOut, notOfNode } from "./errors.js";
+import { toJson } from "./servers.js";
+import type { Asked, HttpServers } from "./servers.js";
+
+/** The records of one append, and its other fields. */
+export interface SeriesPart {
+  readonly records: readonly RecordInput[];
+  readonly terms: object;
+}
+
+/** @throws ProglogError whose `outcome` is that of all parts. */
+export async function askSeries(
+  { servers, log }: { readonly servers: HttpServers; readonly log: LogLookup },
+  parts: readonly SeriesPart[],
+  limits: Omit<Asked, "path" | "init">,
+): Promise<SeriesResult[]> {
+  const texts = parts.map(({ records, terms }) => jsonBodyOf(records, terms, false));
+  const path = `${logPath(log.name)}/series?id=${log.id ?? 0}`;
+  const headers = { "content-type": "application/json" };
+  const init = { method: "POST", headers, body: `{"parts":[${texts.join(",")}]}` };
+  const server = servers.untried(new Set());
+  try {
+    const answer = await servers.ask(server, { ...limits, path, init }, toJson);
+    const { results } = Object(answer) as { readonly results?: unknown };
+    if (!Array.isArray(results) || results.length !== parts.length) throw notOfNode();
+    return results.map(resultOf);
+  } catch (thrown) {
+    // An answer that isn't JSON may be a node's answer that was cut off.
+    if (thrown instanceof SyntaxError || !isKeptOut(thrown)) throw asError(thrown, "unknown");
+    throw new ProglogError("not-found", "A proxy doesn't pass this path on.", { cause: thrown });
+  }
+}
+
+function resultOf(json: unknown): SeriesResult {
+  const fields = Object(json) as Readonly<Record<string, unknown>>;
+  const { outcome, offset, count, timestamp, duplicate, code } = fields;
+  if (outcome !== "applied" || typeof offset !== "number") {
+    return { outcome: outcome === "not_applied" ? outcome : "unknown", code: String(code) };
+  }
+  const timestampMs = Date.parse(String(timestamp));
+  return { outcome, offset, count: Number(count), timestampMs, duplicate: duplicate === true };
+}

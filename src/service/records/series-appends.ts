@@ -1,0 +1,77 @@
+/**
+ * Proposes the appends of a series on the leader, so that they share a commit (ADR-0070).
+ *
+ * Invariant: an append without conditions is proposed only behind all earlier ones of its series,
+ * in the same turn of the event loop. Raft commits a prefix of a leader's log. So however often a
+ * series is sent, and however late a try arrives, no such append overtakes an earlier one.
+ */
+import { bytesOfSeries, seriesCountMax } from "../../common/api/series.js";
+import type { SeriesAppend, SeriesRequest, SeriesResult } from "../../common/api/series.js";
+import { ProglogError } from "../../common/errors.js";
+import { countRecords } from "../../common/record.js";
+import type { Span } from "../../observability/tracing.js";
+import type { LogService } from "../api.js";
+import { checkBytes } from "./append-checks.js";
+import { invalid } from "./log-handle.js";
+import type { ReplicatedLogParts } from "./log-handle.js";
+import { producerFrom, namedProducer } from "./producer.js";
+import type { ProducerSequence } from "./producer.js";
+
+interface Checked extends Pick<SeriesAppend, "ifUnchanged"> {
+  readonly records: Buffer;
+  readonly producer: ProducerSequence;
+}
+
+const notTried: SeriesResult = { outcome: "not_applied", code: "unavailable" };
+
+export class SeriesAppends {
+  readonly #parts: ReplicatedLogParts;
+
+  constructor(parts: ReplicatedLogParts) {
+    this.#parts = parts;
+  }
+
+  /** @throws ProglogError `invalid-request`, `record-too-large`. Nothing is appended then. */
+  async produce(log: LogService, request: SeriesRequest, span?: Span): Promise<SeriesResult[]> {
+    const { replica, options } = this.#parts;
+    const { length } = request.appends;
+    if (length === 0 || length > seriesCountMax) {
+      throw invalid(`A series must have 1 to ${seriesCountMax} appends.`);
+    }
+    checkBytes(bytesOfSeries(request), options);
+    let isBroken = false;
+    const results = request.appends.map(check).map(async (append, nth) => {
+      if (isBroken) return notTried;
+      const { pendingAppendBytes } = replica;
+      const result = this.#produce(log, append, nth === 0 ? span : undefined);
+      const isProposed = replica.pendingAppendBytes > pendingAppendBytes;
+      if (isProposed || append.ifUnchanged !== undefined) return result;
+      isBroken = replica.repeatOf(append.producer, request.logId)?.type !== "duplicate";
+      return result;
+    });
+    return Promise.all(results);
+  }
+
+  async #produce(log: LogService, append: Checked, span?: Span): Promise<SeriesResult> {
+    try {
+      countRecords(append.records, this.#parts.options.recordBytesMax);
+      const receipt = await log.produce({ ...append, span, forwarded: true });
+      const { offset, count, timestampMs, isDuplicate: duplicate = false } = receipt;
+      return { outcome: "applied", offset, count, timestampMs, duplicate };
+    } catch (error) {
+      if (!(error instanceof ProglogError)) throw error;
+      // The outcome of `sequence-too-old` is about earlier tries.
+      const isRefused = error.outcome === "not_applied" || error.code === "sequence-too-old";
+      return { outcome: isRefused ? "not_applied" : "unknown", code: error.code };
+    }
+  }
+}
+
+function check({ records, ifUnchanged, ...names }: SeriesAppend): Checked {
+  const producer = producerFrom(names, namedProducer);
+  if (producer === undefined) {
+    throw invalid("Each append of a series needs an idempotency key or a producer.");
+  }
+  const { buffer, byteOffset, length } = records;
+  return { records: Buffer.from(buffer, byteOffset, length), ifUnchanged, producer };
+}

@@ -1,0 +1,58 @@
+/**
+ * Calls that aren't awaited, and so share commits: appends with idempotency keys here, and appends
+ * with `after` in results.ts. Some calls give up early, so that the others must go on without them.
+ */
+import { SeededRandom } from "../../../src/testing/seeded-random.js";
+import type { Plan } from "../plan.js";
+import type { Feature, Scene } from "./feature.js";
+import { anyKeys } from "./keys.js";
+import type { Program } from "./program.js";
+import { nameOf } from "./writes.js";
+import type { Write } from "./writes.js";
+
+export function withPipelines(plan: Plan): Plan {
+  if (plan.model === undefined) return plan;
+  const random = new SeededRandom(plan.seed, "pipelines");
+  const { producers } = plan.model.limits;
+  const own = producers && { producers: { ...producers, keys: random.pick([3, 20, 1000]) } };
+  // With small entries, a new leader may have only the start of a series.
+  const replica = { ...plan.limits.replica, entryBytesMax: random.pick([64, 1024 * 1024]) };
+  return {
+    ...plan,
+    model: { ...plan.model, hasPipelines: true },
+    limits: { ...plan.limits, ...own, replica },
+  };
+}
+
+/** The options of a call that may give up early. */
+export function anyPatience({ plan, random }: Program): { readonly timeoutMs?: number } {
+  if (plan.hasPipelines !== true || random.chance(0.92)) return {};
+  return { timeoutMs: random.pick([10, 40, 150]) };
+}
+
+export function pipelines({ world, writes }: Scene): Feature {
+  if (world.plan.model?.hasPipelines !== true) return { actions: {} };
+  const checkOrder = (made: readonly Write[]): void => {
+    let newest = -1;
+    for (const write of made) {
+      const offset = write.calls[0]?.answer?.value?.offset;
+      if (offset === undefined || writes.mayBeForgotten(write)) continue;
+      if (offset < newest) world.violate("producer-order", `${nameOf(write)} has overtaken a call`);
+      newest = offset;
+    }
+  };
+  const series = async (program: Program): Promise<void> => {
+    const { random } = program;
+    const handle = program.anyHandle();
+    const made = Array.from({ length: random.integer(2, 16) }, () =>
+      writes.make(handle, anyKeys(program)),
+    );
+    const send = async (write: Write): Promise<unknown> => {
+      const idempotencyKey = random.chance(0.93) ? write.records[0]?.value : undefined;
+      return writes.send(program, write, { idempotencyKey, ...anyPatience(program) });
+    };
+    await Promise.all(made.map(send));
+    if (program.keepsOrder) checkOrder(made);
+  };
+  return { actions: { series: { weight: 20, isEssential: true, run: series } } };
+}
