@@ -19,6 +19,8 @@ export function withPipelines(plan: Plan): Plan {
   const replica = { ...plan.limits.replica, entryBytesMax: random.pick([64, 1024 * 1024]) };
   return {
     ...plan,
+    // A leader that is nearly full refuses a large append, but has room for a small one.
+    options: { ...plan.options, pendingBytesMax: random.pick([1120, 1400, 65_536]) },
     model: { ...plan.model, hasPipelines: true },
     limits: { ...plan.limits, ...own, replica },
   };

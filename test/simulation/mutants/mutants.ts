@@ -14,6 +14,7 @@ import { hostMutants } from "./host-mutants.js";
 import { kafkaMutants } from "./kafka-mutants.js";
 import { modelMutants } from "./model-mutants.js";
 import type { Mutant } from "./mutant.js";
+import { pipelineMutants } from "./pipeline-mutants.js";
 import { queueMutants } from "./queue-mutants.js";
 import { removalMutants } from "./removal-mutants.js";
 import { restoreMutants } from "./restore-mutants.js";
@@ -32,6 +33,7 @@ export const mutants: readonly Mutant[] = [
   ...storageMutants,
   ...retentionMutants,
   ...inFamily("model", modelMutants),
+  ...inFamily("pipelines", pipelineMutants),
   ...inFamily("queues", queueMutants),
   ...inFamily("kafka", kafkaMutants),
   ...inFamily("bad-day", badDayMutants),

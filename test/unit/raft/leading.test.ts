@@ -17,11 +17,18 @@ function verdictsOf(effects: readonly Effect[]): (number | string)[] {
 }
 
 describe("proposals", () => {
-  test("of one step fill the room exactly, and a refused one takes neither room nor an index", () => {
+  test("fill the room exactly, and a refused one takes neither room nor an index", () => {
     const core = new LoneCore({ uncommittedBytesMax: 10 }).lead();
-    const effects = core.propose(4, 7, 6, 1);
-    expect(verdictsOf(effects)).toEqual([2, "overloaded", 3, "overloaded"]);
-    expect(only(effects, "persist")[0]?.entries.map(({ data }) => data.length)).toEqual([4, 6]);
+    expect(verdictsOf(core.propose(1, 10))).toEqual([2, "overloaded"]);
+    core.sync();
+    const effects = core.propose(3, 6, 1);
+    expect(verdictsOf(effects)).toEqual([3, 4, "overloaded"]);
+    expect(only(effects, "persist")[0]?.entries.map(({ data }) => data.length)).toEqual([3, 6]);
+  });
+
+  test("of one step don't overtake a refused one", () => {
+    const core = new LoneCore({ uncommittedBytesMax: 10 }).lead();
+    expect(verdictsOf(core.propose(4, 7, 1))).toEqual([2, "overloaded", "overloaded"]);
   });
 
   test("get back exactly the room of the entries that are committed", () => {
@@ -29,9 +36,9 @@ describe("proposals", () => {
     core.propose(1, 2, 3, 4);
     core.sync();
     core.appendAnswer({ index: 3 });
-    expect(verdictsOf(core.propose(4, 3))).toEqual(["overloaded", 6]);
+    expect(verdictsOf([...core.propose(4), ...core.propose(3)])).toEqual(["overloaded", 6]);
     core.appendAnswer({ index: 4 });
-    expect(verdictsOf(core.propose(4, 3))).toEqual(["overloaded", 7]);
+    expect(verdictsOf([...core.propose(4), ...core.propose(3)])).toEqual(["overloaded", 7]);
   });
 
   test("of one step are each refused by a follower and during a transfer", () => {
