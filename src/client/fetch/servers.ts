@@ -1,7 +1,7 @@
 /**
  * Chooses the server of an HTTP client, and sends requests.
  *
- * All calls of a client use the same current server, except that reads avoid a slow one. A call that
+ * All calls of a client use the same current server, but reads avoid a slow one. A call that
  * fails must report which server it used. So if two calls fail at the same server, the client moves
  * on by one server, not by two.
  */

@@ -231,7 +231,7 @@ export class Servers {
     return this.#oneOf(this.addresses());
   }
 
-  /** Returns the node to read from: if possible a quick one, not the leader, and none of `except`. */
+  /** Returns the node to read from: if possible a quick follower, and none of `except`. */
   readTarget(except: readonly string[] = []): string {
     const { readsFromMembers = false } = this.#parts;
     const others = this.addresses().filter(
