@@ -7,7 +7,7 @@
  * of its request, once per node, and only from a voter of the candidate's own configuration.
  */
 import { assert } from "../common/assert.js";
-import type { NodeId, VoteRequest, VoteResponse } from "./message.js";
+import type { NodeId, TimeoutNow, VoteRequest, VoteResponse } from "./message.js";
 import { hasQuorum } from "./quorum.js";
 import { appendNoop, followConfiguration } from "./replication.js";
 import { becomeFollower, rejectForwardedReads } from "./roles.js";
@@ -69,7 +69,7 @@ export function checkQuorum(state: RaftState): void {
 }
 
 /** Starts a campaign, with a poll first unless the leader is handing over (thesis §3.10). */
-export function campaign(state: RaftState, isTransfer: boolean): void {
+function campaign(state: RaftState, isTransfer: boolean): void {
   assert(mayCampaign(state), "only a voter campaigns");
   assert(state.role !== "leader", "a leader does not campaign");
   rejectForwardedReads(state);
@@ -84,6 +84,12 @@ export function campaign(state: RaftState, isTransfer: boolean): void {
   state.role = "preCandidate";
   state.votes.set(state.id, true);
   if (!maybeWin(state)) requestVotes(state, true);
+}
+
+/** The target of a transfer campaigns without a poll, if it is a voter that follows the sender. */
+export function handleTimeoutNow(state: RaftState, message: TimeoutNow): void {
+  if (!state.isVoter || state.role !== "follower" || state.leaderId !== message.from) return;
+  campaign(state, true);
 }
 
 function becomeCandidate(state: RaftState): void {

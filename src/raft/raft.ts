@@ -14,6 +14,7 @@ import { handleChange, isLagging, maybeLeaveOffice } from "./configuration.js";
 import type { Effect, Event, Proposal } from "./effects.js";
 import {
   checkQuorum,
+  handleTimeoutNow,
   handleVoteRequest,
   handleVoteResponse,
   isLeaderFresh,
@@ -47,7 +48,7 @@ import { becomeFollower } from "./roles.js";
 import { handleSnapshotFetched, handleSnapshotOffer, handleSnapshotResponse } from "./snapshot.js";
 import { RaftState } from "./state.js";
 import type { InitialState, RaftOptions, Role } from "./state.js";
-import { handleTimeoutNow, handleTransfer, maybeFinishTransfer, tickTransfer } from "./transfer.js";
+import { handleTransfer, maybeFinishTransfer, tickTransfer } from "./transfer.js";
 
 /** A follower's state, as its leader sees it. */
 export interface FollowerStatus {

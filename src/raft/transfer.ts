@@ -3,8 +3,7 @@
  * entries that it lacks, and asks it to campaign at once. If the target hasn't taken over within an
  * election timeout, the leader accepts proposals again.
  */
-import { campaign } from "./election.js";
-import type { NodeId, TimeoutNow } from "./message.js";
+import type { NodeId } from "./message.js";
 import { maybeAppend } from "./replication.js";
 import { endTransfer } from "./roles.js";
 import { isIn } from "./state.js";
@@ -85,10 +84,4 @@ export function tickTransfer(state: RaftState): void {
   if (!isLate && isIn(state.configuration.voters, transfer.target)) return;
   state.transfer = null;
   endTransfer(state, transfer, "transfer-aborted");
-}
-
-/** Target: campaigns without a poll, if it is a voter that follows the sender. */
-export function handleTimeoutNow(state: RaftState, message: TimeoutNow): void {
-  if (!state.isVoter || state.role !== "follower" || state.leaderId !== message.from) return;
-  campaign(state, true);
 }

@@ -156,6 +156,8 @@ test("a member is compared soon after its start, and after a snapshot", async ()
   const { cluster, orders, follower, stopped } = await start(3, 3_600_000);
   cluster.partition([follower]);
   for (let count = 0; count < 8; count += 1) await orders.produce(Buffer.alloc(600_000));
+  // Until the leader misses the follower, it keeps these entries.
+  await cluster.advance(1000);
   cluster.heal();
   await cluster.advance(8000);
   const { replica, comparing } = coreOf(follower);
