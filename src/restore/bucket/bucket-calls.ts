@@ -6,7 +6,8 @@
  * does. So an object counts as damaged if its reads keep failing while other requests work.
  *
  * A refusal, a busy store or a timeout usually says nothing about the object. It's withheld only if
- * the retries are used up, and even one byte of it keeps failing between reads of other objects.
+ * the retries are used up, and a small piece of it keeps failing between equally large reads of
+ * other objects.
  */
 import { linkedAbort, withTimeout } from "../../common/abort.js";
 import { sleep } from "../../common/clock.js";
@@ -29,8 +30,8 @@ import { DamageError, isDamage } from "../../storage/damage.js";
 const retry = { baseMs: 100, maxMs: 5000 };
 /** An object is damaged after this many such reads in a row, if they took this long. */
 const unreadable = { countMin: 6, msMin: 5000 };
-/** An object is withheld after this many further reads. */
-const withheld = { countMin: 4, pauseMs: 1000 };
+/** An object is withheld after this many further reads of a piece. */
+const withheld = { countMin: 4, pauseMs: 1000, pieceBytes: 64 * 1024 };
 /** Garage keeps objects up to this size with their names, and delivers them without its disks. */
 const inlineBytesMax = 3072;
 const listedMax = 3;
@@ -116,7 +117,10 @@ export class BucketCalls {
       }
     };
     const contents = await this.#call(range?.bytes ?? bytes, read).catch(async (error: unknown) => {
-      if (!mayWithhold(error) || !(await this.#isWithheld({ key, bytes }, range))) throw error;
+      if (!mayWithhold(error)) throw error;
+      const pieces = await this.#inPieces({ key, bytes }, range);
+      if (pieces === "unclear") throw error;
+      if (pieces !== "withheld") return pieces;
       const { withheldAdvice } = this.#parts;
       throw withheldAdvice === undefined
         ? this.#giveUp(key, `the store delivers other objects, but not this one (${error.message})`)
@@ -135,31 +139,49 @@ export class BucketCalls {
     return damage;
   }
 
-  async #isWithheld(object: ListedObject, range: ByteRange | undefined): Promise<boolean> {
-    for (let count = 0; await this.#deliversOtherThan(object); count += 1) {
-      if (count === withheld.countMin) return true;
+  /** A download may stop anywhere. Small reads find that place, and tell it from a thin link. */
+  async #inPieces(
+    object: ListedObject,
+    range: ByteRange = { position: 0, bytes: object.bytes },
+  ): Promise<Buffer | "withheld" | "unclear"> {
+    const other = await this.#deliveredBeside(object);
+    if (other === undefined) return "unclear";
+    const end = Math.min(object.bytes, range.position + range.bytes);
+    const pieces: Buffer[] = [];
+    for (let [position, failedCount] = [range.position, 0]; position < end;) {
+      const bytes = Math.min(withheld.pieceBytes, other.bytes, end - position);
+      const piece = await this.#once(object.key, { position, bytes });
+      if (!(piece instanceof BucketError)) {
+        pieces.push(piece);
+        [position, failedCount] = [position + bytes, 0];
+        continue;
+      }
+      if (!mayWithhold(piece) || !(await this.#delivers(other, bytes))) return "unclear";
+      failedCount += 1;
+      if (failedCount === withheld.countMin) return "withheld";
       await this.#pause(withheld.pauseMs);
-      if (!mayWithhold(await this.#faultAt(object.key, range?.position))) break;
     }
-    return false;
+    return Buffer.concat(pieces);
   }
 
   /** A listing wouldn't do, because it needs another right. */
-  async #deliversOtherThan({ key, bytes }: ListedObject): Promise<boolean> {
+  async #deliveredBeside({ key, bytes }: ListedObject): Promise<ListedObject | undefined> {
     const smallBytes = bytes > inlineBytesMax ? inlineBytesMax : 0;
     for (const other of [this.#largest, ...this.#listed]) {
       if (other === undefined || other.key === key || other.bytes <= smallBytes) continue;
-      if ((await this.#faultAt(other.key)) === undefined) return true;
+      if (await this.#delivers(other, withheld.pieceBytes)) return other;
     }
-    return false;
+    return undefined;
   }
 
-  /** Tries once to read one byte. */
-  async #faultAt(key: string, position = 0): Promise<BucketError | undefined> {
+  async #delivers({ key }: ListedObject, bytes: number): Promise<boolean> {
+    return !((await this.#once(key, { position: 0, bytes })) instanceof BucketError);
+  }
+
+  async #once(key: string, range: ByteRange): Promise<Buffer | BucketError> {
     const { bucket } = this.#parts;
     try {
-      await this.#try(0, async (end) => bucket.get(key, { position, bytes: 1 }, end), true);
-      return undefined;
+      return await this.#try(range.bytes, async (end) => bucket.get(key, range, end), true);
     } catch (error) {
       if (error instanceof BucketError) return error;
       throw error;

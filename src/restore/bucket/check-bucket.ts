@@ -1,7 +1,8 @@
 /**
  * Reads every object of a cluster, and finds what is damaged or missing. It changes nothing.
  *
- * Invariant: if it finds no fault, a restore of the newest entry has every object that it needs.
+ * Invariant: if it finds no fault, a restore has every object that it needs to reach `lastIndex`.
+ * Later uploads that were lost leave no trace, so only the caller can know of them (`toEntry`).
  *
  * The cluster may be alive, and delete or add objects meanwhile. So something counts as missing
  * only if a second look doesn't find it either, and the base that needs it is still there.
@@ -23,9 +24,10 @@ import { catalogOf, openBase } from "./backup-catalog.js";
 import type { Base, Catalog } from "./backup-catalog.js";
 import { asDamage, checkedBytesMax, MissingObject, objectOf } from "./bucket-calls.js";
 import type { BucketCalls, ClusterObject } from "./bucket-calls.js";
-import { forkText } from "./histories.js";
-import { entriesIn } from "./journal-reading.js";
+import { forkAt, forkText } from "./histories.js";
+import { entriesIn, stampOf } from "./journal-reading.js";
 import type { JournalObject } from "./journal-reading.js";
+import { Lineage } from "./lineage.js";
 import { downloadSegment, isStored } from "./segment-objects.js";
 import { workAhead } from "./work-ahead.js";
 
@@ -45,6 +47,16 @@ export interface BucketCheck {
   readonly faults: readonly BucketFault[];
   /** How often the journal started again after an outage. That isn't a fault. */
   readonly gapCount: number;
+  /** The last entry that follows the newest base without a hole, and the time by then. Or 0. */
+  readonly lastIndex: number;
+  readonly lastMs: number;
+}
+
+interface CheckOptions {
+  /** An entry that the backup must reach. */
+  readonly toEntry?: number | undefined;
+  /** Gets the bytes that were read so far. */
+  readonly onProgress?: (bytes: number) => void;
 }
 
 /** An object that a restore from a base reads or copies. */
@@ -56,13 +68,13 @@ interface Need {
   readonly local?: StoredRef | undefined;
 }
 
-/** @param onProgress Gets the bytes that were read so far. */
+/** @throws BucketError; the signal's reason. */
 export async function checkBucket(
   calls: BucketCalls,
   clusterId: string,
-  onProgress?: (bytes: number) => void,
+  options: CheckOptions = {},
 ): Promise<BucketCheck> {
-  return new Checker(calls, clusterId).run(onProgress);
+  return new Checker(calls, clusterId).run(options);
 }
 
 class Checker {
@@ -83,13 +95,16 @@ class Checker {
   /** The bases that the journal tells of. */
   readonly #recorded: BaseId[] = [];
   #bases: readonly Base[] = [];
+  /** From the newest base that can be read. */
+  #lineage: Lineage | undefined;
+  #lastMs = 0;
 
   constructor(calls: BucketCalls, clusterId: string) {
     this.#calls = calls;
     this.#clusterId = clusterId;
   }
 
-  async run(onProgress?: (bytes: number) => void): Promise<BucketCheck> {
+  async run({ toEntry = 0, onProgress }: CheckOptions): Promise<BucketCheck> {
     const clusterId = this.#clusterId;
     this.#bases = (await catalogOf(this.#calls, clusterId)).whole;
     for (const base of this.#bases) await this.#report(base, this.#noteBase(base));
@@ -109,8 +124,13 @@ class Checker {
       if (need !== undefined) await this.#report(need.base, this.#lookAgain(need));
     }
     const gapCount = await this.#checkChain();
+    const lastIndex = this.#lineage?.index ?? 0;
+    if (lastIndex < toEntry) {
+      const what = `the backup reaches entry ${lastIndex}, not ${toEntry}`;
+      this.#faults.set(`${clusterId}/journal/`, what);
+    }
     const faults = [...this.#faults].map(([key, what]) => ({ key, what }));
-    return { clusterId, objectCount, bytes, faults, gapCount };
+    return { clusterId, objectCount, bytes, faults, gapCount, lastIndex, lastMs: this.#lastMs };
   }
 
   /** Notes the damage that a read finds, unless the base that needs the object has expired. */
@@ -131,6 +151,8 @@ class Checker {
     }
     for (const { name } of checkpoint.retired) this.#retired.add(name);
     this.#sources = checkpoint.bucket?.sources ?? [];
+    this.#lineage = new Lineage(checkpoint, base.end.key);
+    this.#lastMs = base.atMs;
     this.#starts.set(base.index, checkpoint.bucket?.journal?.startIndex ?? 0);
   }
 
@@ -157,6 +179,12 @@ class Checker {
     const entries = await entriesIn(this.#calls, object);
     return () => {
       for (const entry of entries) this.#noteEntry(entry);
+      const lineage = this.#lineage;
+      if (lineage?.follow(object, entries) === false) {
+        this.#faults.set(object.key, forkText(forkAt(lineage, object)));
+      } else if (lineage?.key === object.key) {
+        this.#lastMs = entries.reduce((ms, entry) => Math.max(ms, stampOf(entry)), this.#lastMs);
+      }
     };
   }
 

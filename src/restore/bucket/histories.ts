@@ -16,6 +16,7 @@ import { asDamage } from "./bucket-calls.js";
 import type { BucketCalls } from "./bucket-calls.js";
 import { entriesIn, journalFromEntry } from "./journal-reading.js";
 import type { JournalObject } from "./journal-reading.js";
+import { Lineage } from "./lineage.js";
 
 /** Entries of which the journal has two versions. No restore applies any of them. */
 export interface Fork {
@@ -23,6 +24,11 @@ export interface Fork {
   last: number;
   /** Two objects that disagree about the first one. */
   readonly keys: readonly [string, string];
+}
+
+/** The fork at an object that a lineage has rejected. */
+export function forkAt({ index, key }: Lineage, other: JournalObject): Fork {
+  return { first: index + 1, last: other.last, keys: [key, other.key] };
 }
 
 export function forkText({ first, last }: Fork): string {
@@ -47,22 +53,20 @@ export async function isForeignBase(
 }
 
 /**
- * True if the entry after a base comes neither from the base's leader nor from a later one. A base
- * may be ahead of its own journal, so that only the other history has uploaded that entry.
+ * True if the entry after a base follows another history. A base may be ahead of its own journal,
+ * so that only the other history has uploaded that entry.
  */
 async function hasForeignSequel(
   calls: BucketCalls,
   writers: Writers,
-  { clusterId, appliedIndex, appliedTerm, bucket }: Checkpoint,
+  base: Checkpoint,
 ): Promise<boolean> {
-  const own = writers.get(bucket?.notes?.writers?.at(-1)?.id ?? "");
-  const next = appliedIndex + 1;
-  const sequels = [...writers.values()].filter(({ first, last }) => first <= next && next <= last);
-  if (sequels.length === 0 || sequels.some((uploads) => uploads === own)) return false;
-  if (sequels.every(({ term }) => term <= (own?.term ?? 0))) return true;
-  const hasLast = ({ first }: JournalRange): boolean => first <= appliedIndex;
-  for await (const piece of journalFromEntry(calls, clusterId, appliedIndex, hasLast)) {
-    return piece.kind === "entries" && piece.entries[0]?.term !== appliedTerm;
+  const own = writers.get(base.bucket?.notes?.writers?.at(-1)?.id ?? "");
+  const next = base.appliedIndex + 1;
+  const hasNext = ({ first, last }: JournalRange): boolean => first <= next && next <= last;
+  if ([...writers.values()].filter(hasNext).every((uploads) => uploads === own)) return false;
+  for await (const piece of journalFromEntry(calls, base.clusterId, next, hasNext)) {
+    return piece.kind === "entries" && !new Lineage(base).follow(piece.object, piece.all);
   }
   return false;
 }

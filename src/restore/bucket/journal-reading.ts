@@ -29,7 +29,14 @@ export interface Hole {
 export type JournalPiece =
   | Hole
   /** An object that wasn't read gives no entries. */
-  | { readonly kind: "entries"; readonly entries: readonly Entry[]; readonly last: number };
+  | {
+      readonly kind: "entries";
+      readonly entries: readonly Entry[];
+      readonly last: number;
+      /** Where they are from, and all entries there. */
+      readonly object: JournalObject;
+      readonly all: readonly Entry[];
+    };
 
 /** The objects of a journal, by their first entry. */
 export async function* journalOf(
@@ -81,7 +88,8 @@ export async function* journalFromEntry(
   }
   const read = async (object: JournalObject) =>
     [object, isNeeded(object) ? await entriesIn(calls, object).catch(asDamage) : []] as const;
-  for await (const [{ first, last }, entries] of workAhead(wanted(), read)) {
+  for await (const [object, entries] of workAhead(wanted(), read)) {
+    const { first, last } = object;
     if (last < next) continue;
     if (first > next) {
       yield holeTo(first - 1);
@@ -91,7 +99,7 @@ export async function* journalFromEntry(
       if (last > (bad?.last ?? 0)) bad = { last, damage: entries };
       continue;
     }
-    yield { kind: "entries", entries: entries.slice(next - first), last };
+    yield { kind: "entries", entries: entries.slice(next - first), last, object, all: entries };
     next = last + 1;
   }
   if (bad !== undefined && bad.last >= next) yield holeTo(bad.last);

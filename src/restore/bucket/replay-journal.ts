@@ -1,19 +1,21 @@
 /**
  * Applies a cluster's journal up to the moment that a restore wants, and then the later erasures.
  *
- * Invariant: it applies no entry after a hole, and none of which the journal has two versions.
+ * Invariant: it applies no entry after a hole, none of which the journal has two versions, and
+ * none that follows another history.
  */
 import type { JournalRange } from "../../storage/bucket/objects.js";
 import type { Replay } from "../replay.js";
 import { timeText, UnreachableTime } from "./backup-catalog.js";
 import type { Base, Catalog } from "./backup-catalog.js";
 import type { BucketCalls } from "./bucket-calls.js";
-import { forkText } from "./histories.js";
+import { forkAt, forkText } from "./histories.js";
 import type { Fork } from "./histories.js";
 import { journalFromEntry, stampOf } from "./journal-reading.js";
 import type { Hole } from "./journal-reading.js";
 import { LaterErasures } from "./later-erasures.js";
 import type { RepeatedErasures } from "./later-erasures.js";
+import type { Lineage } from "./lineage.js";
 
 /** Stamps may fall by this much when another member starts to lead. */
 const clocksApartMsMax = 5000;
@@ -53,6 +55,7 @@ export async function replayJournal(
   source: JournalSource,
   replay: Replay,
   base: Base,
+  lineage: Lineage,
 ): Promise<Reached> {
   const { calls, clusterId, catalog, untilMs = Infinity, beforeEntry, signal, onProgress } = source;
   let [index, atMs, bytes] = [replay.index, base.atMs, 0];
@@ -63,7 +66,7 @@ export async function replayJournal(
     at < (beforeEntry ?? Infinity) &&
     stampMs > 0 &&
     stampMs < untilMs - clocksApartMsMax;
-  const fork = catalog.forks.find(({ last }) => last > base.index);
+  let fork = catalog.forks.find(({ last }) => last > base.index);
   const isNeeded = (range: JournalRange): boolean => later?.needs(range) ?? true;
   for await (const piece of journalFromEntry(calls, clusterId, index + 1, isNeeded)) {
     signal?.throwIfAborted();
@@ -73,12 +76,15 @@ export async function replayJournal(
       await later.add(piece);
       continue;
     }
+    if (later === undefined && !lineage.follow(piece.object, piece.all)) {
+      fork = forkAt(lineage, piece.object);
+    }
     for (const entry of later === undefined ? piece.entries : []) {
       const stampMs = stampOf(entry);
-      const isForked = entry.index === fork?.first;
+      const parted = entry.index === fork?.first ? fork : undefined;
       // The other version of the entry may be earlier than this one.
-      if (isForked && entry.index !== beforeEntry && untilMs > atMs) throw forkError(fork, atMs);
-      if (stampMs > untilMs || entry.index === beforeEntry || isForked) {
+      if (parted && entry.index !== beforeEntry && untilMs > atMs) throw forkError(parted, atMs);
+      if (stampMs > untilMs || entry.index === beforeEntry || parted) {
         later = await LaterErasures.open({ ...source, replay });
         break;
       }

@@ -17,6 +17,7 @@ import { writeCluster } from "../restore-writing.js";
 import { openBase, UnreachableTime } from "./backup-catalog.js";
 import type { Base } from "./backup-catalog.js";
 import { asDamage } from "./bucket-calls.js";
+import { Lineage } from "./lineage.js";
 import { downloadMissing } from "./missing-files.js";
 import type { LostSegment } from "./missing-files.js";
 import { replayJournal } from "./replay-journal.js";
@@ -97,7 +98,7 @@ async function fromBase(source: Source, base: Base): Promise<Attempt> {
   for (const directory of [logDirectory(0), namedDirectory]) await disk.removeTree(directory);
   const { checkpoint: saved, lost } = await writeBase(source, base);
   const replay = await Replay.open({ ...source, lacksSegments: lost.length > 0 }, saved);
-  const replayed = await replayJournal(source, replay, base)
+  const replayed = await replayJournal(source, replay, base, new Lineage(saved, base.end.key))
     .then(async (reached) => ({ ...reached, base, checkpoint: await replay.finish() }))
     .finally(async () => replay.close());
   if (lost.length === 0 && source.isLocal !== true) return { ...replayed, lost };

@@ -99,6 +99,7 @@ export async function takeBase(parts: BasesParts): Promise<void> {
     if (await parts.access.hasAny(baseName(base, 0), parts.signal)) {
       throw new Error(`another history has written ${baseName(base, 0)}`);
     }
+    parts.notes.startBase(base);
     const bytes = await writeBase(parts, base, checkpoint);
     await change(parts, { type: "based", base });
     logger.info({ index: base.index, bytes }, "backup-base-taken");

@@ -9,9 +9,12 @@
  * base needs them".
  */
 import { BucketError } from "../../storage/bucket/bucket.js";
+import { markOf } from "../../storage/bucket/writers.js";
 import { Dates } from "../cleaning/dates.js";
 import { oldestNeeded } from "./bases.js";
 import type { Journal } from "./journal.js";
+import { fateOf } from "./leftovers.js";
+import type { Fate } from "./leftovers.js";
 import { floorOf, survey } from "./survey.js";
 import type { Survey, SurveyParts } from "./survey.js";
 import { change, keepMsOf, stateOf } from "./term.js";
@@ -148,11 +151,17 @@ export class Deletion {
     due: readonly string[],
     reachable: number,
   ): Promise<"nothing" | "orphans"> {
-    const { access, notes, clock, startedMs, limits, signal } = this.#parts;
-    // If this node was copied during an upload, that object looks like an orphan here, although the
-    // original has named it. So the original gets time to show itself.
+    const { access, clock, startedMs, limits, signal } = this.#parts;
+    const sweep = { floor: floorOf(stateOf(this.#parts)), due: new Set(due) };
+    const fates: Record<Fate, string[]> = { spare: [], early: [], unknown: [], due: [] };
+    for (const one of backup.leftovers) fates[await fateOf(this.#parts, one, sweep)].push(one.name);
+    // Without a retired twin, no row says since when the segment is gone. A copy has removed it
+    // after its start.
     const isYoung = clock.now() - startedMs < limits.retiredMs;
-    const orphans = backup.orphans.filter((name) => !isYoung || notes.isOfThisTerm(name));
+    const single = new Set(
+      backup.leftovers.flatMap(({ name, twins }) => (twins.length === 0 ? name : [])),
+    );
+    const orphans = fates.due.filter((name) => !isYoung || !single.has(name));
     await access.remove([...backup.needless, ...orphans], signal);
     for (let from = 0; from < due.length; from += entryNamesMax) {
       const names = due.slice(from, from + entryNamesMax);
@@ -160,10 +169,14 @@ export class Deletion {
       await change(this.#parts, { type: "deleted", names });
     }
     access.forget("deletion");
-    const isClean = orphans.length === backup.orphans.length && backup.unknown.length === 0;
+    const isClean = orphans.length === fates.due.length && fates.unknown.length === 0;
+    const cleanIndex = fates.early.reduce(
+      (index, name) => Math.min(index, markOf(name)?.index ?? 0),
+      reachable,
+    );
     const swept = {
       type: "swept",
-      cleanIndex: Math.min(reachable, backup.firstIndex),
+      cleanIndex: Math.min(cleanIndex, backup.firstIndex),
     } as const;
     await change(this.#parts, isClean ? swept : { ...swept, cleanIndex: 0 });
     this.#triedIndex = reachable;

@@ -3,7 +3,7 @@
  *
  *     a segment that is on the disks        is uploaded again, and a new base follows
  *     a base, journal or a retired segment  is made needless by a new base
- *     an evicted segment                    is reported until its object is back
+ *     an evicted segment                    is reported until it has an object (damage/kept-files.ts)
  *
  * Each object is judged by the state as it is now, because it may rightly have been deleted.
  */
@@ -65,8 +65,11 @@ export class Healing {
     return ref?.stored?.name === name ? ref : undefined;
   }
 
-  async afterSurvey({ plan, missingRetired, foreign, unknown }: Survey): Promise<void> {
+  async afterSurvey({ plan, missingRetired, foreign, leftovers }: Survey): Promise<void> {
     const { notes, logger } = this.#parts;
+    const unknown = leftovers.flatMap(({ name, isOwn, twins }) =>
+      isOwn || twins.length > 0 ? [] : name,
+    );
     const others = foreign.length > 0 ? foreign : unknown;
     const names = others.slice(0, examplesMax);
     const strangers = { count: others.length, names, isForeign: foreign.length > 0 };
@@ -78,7 +81,14 @@ export class Healing {
     await notes.update(() => ({ strangers: others.length > 0 ? strangers : null }));
     for (const { missing } of plan.brokenBases) await this.judge(missing, "damaged");
     const hole = plan.holes.at(-1);
-    if (hole) await this.#noteGap(hole.last, `journal/ from ${hole.first} to ${hole.last}`);
+    if (hole) {
+      // If the journal has started again there, nothing was lost, and `backup-gap` has said why.
+      const isOwn = hole.last <= (stateOf(this.#parts).journal?.startIndex ?? 0);
+      await this.#noteGap(
+        hole.last,
+        isOwn ? undefined : `journal/ from ${hole.first} to ${hole.last}`,
+      );
+    }
     const isCopying = stateOf(this.#parts).sources !== undefined;
     const missing: string[] = [];
     for (const name of [...plan.missingSegments.map((stored) => stored.name), ...missingRetired]) {
@@ -160,10 +170,10 @@ export class Healing {
   }
 
   /** Notes that restores from the bases before this entry may fail. */
-  async #noteGap(index: number, object: string): Promise<void> {
+  async #noteGap(index: number, object: string | undefined): Promise<void> {
     const { notes, logger } = this.#parts;
     if (index <= Math.max(floorOf(stateOf(this.#parts)), notes.now.gapIndex ?? 0)) return;
-    logger.warn({ object }, "bucket-object-lost");
+    if (object !== undefined) logger.warn({ object }, "bucket-object-lost");
     await notes.update(({ gapIndex = 0 }) => ({ gapIndex: Math.max(gapIndex, index) }));
   }
 }

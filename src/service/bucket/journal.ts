@@ -269,7 +269,7 @@ export class Journal {
 
   /** @returns False if this node's Raft log doesn't have the next entry any more. */
   async #upload(signal: AbortSignal): Promise<boolean> {
-    const { replica, access, clock, random, logger, limits } = this.#parts;
+    const { replica, access, notes, clock, random, logger, limits } = this.#parts;
     const first = this.index + 1;
     const { appendedBytes } = replica.logs;
     const end = this.#appliedIndex;
@@ -291,7 +291,10 @@ export class Journal {
     }
     assert(first <= this.index + 1, "the journal has no hole at its end");
     assert(last <= this.#appliedIndex, "the journal has only entries that this leader has applied");
-    const name = this.#parts.notes.marked(journalName({ first, last, term }, random), last);
+    const name = notes.marked(
+      notes.linked(journalName({ first, last, term }, random), first),
+      last,
+    );
     const object = await replica.budget.lane("bucket").run(withChecksumInSteps(name, contents));
     await access.put(name, object, signal);
     if (last === end) this.#appendedBytes = appendedBytes;

@@ -5,12 +5,21 @@
 import { formatFor } from "../../common/formats.js";
 import type { Random } from "../../common/random.js";
 import type { Replica } from "../../replica/replica.js";
-import { newWriterId, originOf, withMark } from "../../storage/bucket/writers.js";
+import type { BaseId } from "../../storage/bucket/objects.js";
+import {
+  newWriterId,
+  markOf,
+  originOf,
+  withMark,
+  withParent,
+} from "../../storage/bucket/writers.js";
 import type { Origin } from "../../storage/bucket/writers.js";
 import type { BucketNotes } from "../../storage/checkpoint/checkpoint.js";
 
 /** An orphan of an older writer than these is reported instead of deleted. */
 const writersMax = 256;
+/** The parts of older tries stay until they expire. */
+const startedBasesMax = 1000;
 
 interface NotesParts {
   readonly replica: Replica;
@@ -22,6 +31,7 @@ interface NotesParts {
 export class Notes {
   readonly #parts: NotesParts;
   readonly #writerId: string;
+  #startedBases: readonly BaseId[] = [];
   #unsaved: BucketNotes = {};
   #updating: Promise<unknown> = Promise.resolve();
 
@@ -85,8 +95,33 @@ export class Notes {
     return isWriter ? withMark(name, { writer, index }) : name;
   }
 
+  /** The name of a base has no mark, so only this shows that the leader wrote it. */
+  startBase(base: BaseId): void {
+    this.#startedBases = [...this.#startedBases, base].slice(-startedBasesMax);
+  }
+
+  hasStarted({ index, term }: BaseId): boolean {
+    return this.#startedBases.some((base) => base.index === index && base.term === term);
+  }
+
+  /** Adds to the name of a journal's object which history its first entry goes on from. */
+  linked(name: string, first: number): string {
+    const { replica } = this.#parts;
+    const { writers = [] } = replica.bucket.state?.notes ?? {};
+    // The entry that notes the last of them may come after `first`.
+    const ids = writers
+      .filter(({ index }) => index < first)
+      .slice(-2)
+      .map(({ id }) => id);
+    const isForgotten = writers.length === writersMax && ids.length < 2;
+    return withParent(name, {
+      term: replica.termAt(first - 1) ?? 0,
+      writers: isForgotten ? [] : ids,
+    });
+  }
+
   isOfThisTerm(name: string): boolean {
-    return name.includes(this.#writerId);
+    return markOf(name)?.writer === this.#writerId;
   }
 
   originOf(name: string): Origin {

@@ -97,6 +97,8 @@ export class Offloading {
     let position = 0;
     for await (const chunk of readChecked(this.#parts, ref))
       position += chunk.copy(plain, position);
+    // Erasures rely on the mark: an object has nothing that was removed before that entry.
+    if (!replica.logs.holds(ref)) return;
     await this.withObject(ref, plain, async (stored) =>
       change(this.#parts, { type: "stored", id: idOf(ref), stored }),
     );

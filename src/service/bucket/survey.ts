@@ -9,6 +9,8 @@ import type { BaseRow, BucketState } from "../../storage/checkpoint/checkpoint.j
 import type { CommitLogs } from "../../storage/commit-log/commit-logs.js";
 import type { SegmentRef } from "../../storage/commit-log/segment.js";
 import type { Journal } from "./journal.js";
+import { withTwins } from "./leftovers.js";
+import type { Leftover } from "./leftovers.js";
 import type { Offloading } from "./offloading.js";
 import { change, stateOf } from "./term.js";
 import type { TermParts } from "./term.js";
@@ -20,17 +22,15 @@ export interface SurveyParts extends TermParts {
 
 /** Names of objects that the state doesn't need. */
 interface Unneeded {
-  /** Bases, journal and probes. End markers come first, so that no half base looks whole. */
+  /** No history needs these. End markers come first, so that no half base looks whole. */
   readonly needless: string[];
-  /** Segments that this history wrote, and that no state can name any more. */
-  readonly orphans: string[];
   /** Objects of a second history. */
   readonly foreign: string[];
-  /** Segments that may be orphans, or may belong to a second history. */
-  readonly unknown: string[];
+  readonly leftovers: Pick<Leftover, "name" | "isOwn">[];
 }
 
 export interface Survey extends Unneeded {
+  readonly leftovers: Leftover[];
   /** The cluster's time and its last entry, before the first request. */
   readonly beganMs: number;
   readonly index: number;
@@ -68,7 +68,7 @@ export async function survey(parts: SurveyParts): Promise<Survey> {
   const retired = [...replica.bucket.retired.keys()];
   const floor = floorOf(stateOf(parts));
   const inventory = new Inventory();
-  const found: Unneeded = { needless: [], orphans: [], foreign: [], unknown: [] };
+  const found: Unneeded = { needless: [], foreign: [], leftovers: [] };
   const listed: string[] = [];
   let firstIndex = Infinity;
   for (const folder of ["bases/", "probes/", "segments/", "journal/"]) {
@@ -88,33 +88,36 @@ export async function survey(parts: SurveyParts): Promise<Survey> {
   // After this entry, whatever was proposed for these objects is applied, or never will be. And
   // none of them is from a later leader, because this one has led since before the listing.
   await change(parts, { type: "barrier" });
-  sortOut(parts, settled, found);
+  const known = new Set([...storedSegments(replica.logs).keys(), ...replica.bucket.retired.keys()]);
+  const unnamed = settled.filter((name) => !known.has(name));
+  sortOut(parts, unnamed, found);
+  const leftovers = withTwins(found.leftovers, known, inventory);
   const plan = planRestore(inventory, wanted);
   // The journal is about to fill the later ones.
   const holes = plan.holes.filter(({ first }) => first <= wanted.lastIndex);
   const missingRetired = retired.filter((name) => inventory.bytesOf(name) === undefined);
-  return { ...began, ...found, plan: { ...plan, holes }, missingRetired, firstIndex };
+  return { ...began, ...found, leftovers, plan: { ...plan, holes }, missingRetired, firstIndex };
 }
 
 function sortOut(parts: SurveyParts, names: readonly string[], found: Unneeded): void {
   const { replica, notes, term } = parts;
   const state = stateOf(parts);
-  const named = storedSegments(replica.logs);
   const keptTerms = new Map(state.bases.map((base) => [base.index, base.term]));
-  const newest = state.bases.at(-1)?.index ?? floorOf(state);
   for (const name of names) {
     const base = basePartOf(name);
     if (name.startsWith("probes/")) found.needless.push(name);
     else if (base !== undefined) {
       if (keptTerms.get(base.index) === base.term) continue;
       if (base.term > term || base.index > replica.appliedIndex) found.foreign.push(name);
-      // A base that a deposed leader has finished stays until a later one is recorded.
-      else if (base.index > newest && base.term < term) continue;
+      // If this is a copy, its original may have recorded that base. So it expires like the others.
+      else if (base.index > floorOf(state) && !notes.hasStarted(base)) continue;
       else if (base.part === "end") found.needless.unshift(name);
       else found.needless.push(name);
-    } else if (segmentOfObject(name) && !named.has(name) && !replica.bucket.retired.has(name)) {
+    } else if (segmentOfObject(name)) {
       const origin = notes.originOf(name);
-      found[origin === "own" || origin === "inherited" ? "orphans" : origin].push(name);
+      if (notes.isOfThisTerm(name)) found.needless.push(name);
+      else if (origin === "foreign") found.foreign.push(name);
+      else found.leftovers.push({ name, isOwn: origin !== "unknown" });
     }
   }
 }

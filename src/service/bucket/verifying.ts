@@ -8,6 +8,7 @@ import { sleep } from "../../common/clock.js";
 import { BucketError, BusyStore, isNotFound } from "../../storage/bucket/bucket.js";
 import type { ByteRange } from "../../storage/bucket/bucket.js";
 import { baseName, checksumBytes, ObjectChecksum } from "../../storage/bucket/objects.js";
+import { objectBytesOf } from "../../storage/bucket/segment-object.js";
 import type { NamedObject } from "./bucket-access.js";
 import { pause, stateOf } from "./term.js";
 import type { TermParts } from "./term.js";
@@ -19,6 +20,7 @@ const triesMax = 4;
 /** A slow or busy store gets this many times `retryMsMax` before the object is suspected. */
 const stallPausesMax = 30;
 const stallsMax = 100;
+const pieceBytes = 64 * 1024;
 
 /**
  * @param beforeRead Is awaited before each range.
@@ -61,6 +63,8 @@ export async function readRange(
     // On a thin link, a large read times out although a small one works.
     const byte = await readRepeatedly(parts, name, { ...range, bytes: 1 }, { isStalled });
     if (typeof byte === "string") return byte;
+    const other = largestBeside(parts, name);
+    if (other !== undefined) return readInPieces(parts, name, range, other);
   }
   try {
     return await readRepeatedly(parts, name, range, { isStalled: false });
@@ -71,11 +75,41 @@ export async function readRange(
   }
 }
 
+function largestBeside({ replica }: TermParts, name: string): NamedObject | undefined {
+  let largest: NamedObject | undefined;
+  for (const log of replica.logs.all()) {
+    for (const { stored } of replica.logs.sealedFrom(log, 0)) {
+      if (stored === undefined || stored.name === name) continue;
+      const bytes = objectBytesOf(stored);
+      if (bytes >= (largest?.bytes ?? 0)) largest = { name: stored.name, bytes };
+    }
+  }
+  return largest;
+}
+
+/** A download may stop anywhere. That counts if an equally large read of `other` works. */
+async function readInPieces(
+  parts: TermParts,
+  name: string,
+  range: ByteRange,
+  other: NamedObject,
+): ReturnType<typeof readRange> {
+  const step = Math.min(pieceBytes, other.bytes);
+  const pieces: Buffer[] = [];
+  for (let at = 0; at < range.bytes; at += step) {
+    const piece = { position: range.position + at, bytes: Math.min(step, range.bytes - at) };
+    const read = await readRepeatedly(parts, name, piece, { isStalled: true, other: other.name });
+    if (typeof read === "string") return read;
+    pieces.push(read);
+  }
+  return Buffer.concat(pieces);
+}
+
 async function readRepeatedly(
   parts: TermParts,
   name: string,
   range: ByteRange,
-  { isStalled }: { readonly isStalled: boolean },
+  { isStalled, other }: { readonly isStalled: boolean; readonly other?: string },
 ): Promise<Buffer | Exclude<Verdict, "intact">> {
   const { access, clock, limits, signal } = parts;
   for (let count = 1; ; count += 1) {
@@ -88,7 +122,8 @@ async function readRepeatedly(
       const isSlow = error instanceof BusyStore || clock.now() - startMs >= limits.requestMs;
       if (!(error instanceof BucketError) || (isSlow && !isStalled)) throw error;
     }
-    await readAnother(parts, name);
+    if (other === undefined) await readAnother(parts, name);
+    else await access.get(other, { position: 0, bytes: range.bytes }, signal);
     if (count === triesMax) return "unreadable";
     await sleep(clock, limits.lookMs, signal);
   }

@@ -5,6 +5,10 @@
  *
  *     _WRITER_INDEX   WRITER is 6 hex digits that depend on the cluster's id, and 10 random ones
  *                     INDEX is an entry that the leader had applied
+ *
+ * Before the mark, an object of the journal names what its first entry follows:
+ *
+ *     tTERMwWRITERwWRITER   the term of the entry before it, and up to two last writers by then
  */
 import { crc32 } from "node:zlib";
 
@@ -48,6 +52,23 @@ export function withMark(name: string, { writer, index }: Mark): string {
 export function markOf(name: string): Mark | undefined {
   const [, writer, index] = /_([0-9a-f]{16})_(\d+)$/.exec(name) ?? [];
   return writer === undefined ? undefined : { writer, index: Number(index) };
+}
+
+/** What an object of the journal follows. The term 0 and an empty list mean that it's unknown. */
+export interface Parent {
+  readonly term: number;
+  readonly writers: readonly string[];
+}
+
+/** Call it before `withMark`. */
+export function withParent(name: string, { term, writers }: Parent): string {
+  return [`${name}t${term}`, ...writers].join("w");
+}
+
+/** Release 0.4.0 names no parent. */
+export function parentOf(name: string): Parent {
+  const [, term = "0", ids = ""] = /-[0-9a-f]+t(\d+)((?:w[0-9a-f]{16})*)/.exec(name) ?? [];
+  return { term: Number(term), writers: ids.split("w").slice(1) };
 }
 
 /** Judges a segment or an object of the journal. A later leader's objects look foreign. */

@@ -139,8 +139,17 @@ export class ClusterObjects {
     return this.#names().filter((name) => {
       const [, last = 0] = journalEntriesOf(name) ?? [];
       const isBase = bases.some((base) => name.startsWith(baseFolderOf(base)));
-      return !named.has(name) && !isBase && last <= since;
+      return !named.has(name) && !isBase && last <= since && !this.#mayStay(name, keepsRetired);
     });
+  }
+
+  /** An upload of an earlier term stays as long as if the cluster had named it. */
+  #mayStay(name: string, keepsRetired: boolean): boolean {
+    const [, stem, term] = /^(segments\/\d+\/\d+-\d+-|bases\/\d+-)(\d+)/.exec(name) ?? [];
+    if (stem === undefined || Number(term) === this.state.appliedTerm) return false;
+    return (
+      keepsRetired || allSegments(this.state).some(({ stored }) => stored?.name.startsWith(stem))
+    );
   }
 
   /** Describes what a healthy cluster still has to do, for its backup to reach this entry. */

@@ -8,7 +8,6 @@
 import { UnreachableTime } from "../../../src/restore/bucket/backup-catalog.js";
 import type { StateMachine } from "../../../src/machine/state-machine.js";
 import { silentLogger } from "../../../src/observability/logger.js";
-import { bucketLimits } from "../../../src/service/bucket/limits.js";
 import { allSegments } from "../../../src/storage/checkpoint/checkpoint.js";
 import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.js";
 import { SeededRandom } from "../../../src/testing/seeded-random.js";
@@ -52,6 +51,7 @@ export class Copy {
     const hasBackup = world.plan.options.backupKeepMs > 0;
     const isFirst = hasBackup && random.chance(0.7);
     await scribe.begin();
+    if (random.chance(0.5)) await this.#untilUnderWay(scribe);
     this.#nodes = world.nodes.map((node) => this.#copyOf(node, isFirst));
     world.inject("copy", "", isFirst ? "uploads first" : "starts after the original's uploads");
     if (isFirst) for (const { name } of world.nodes) run.faults.barred.add(name);
@@ -71,6 +71,16 @@ export class Copy {
     await this.#restore(this.#restores.anyTime(run.copyOfBucket()));
   }
 
+  /** Tries to reach a moment at which the bucket has a segment whose entry is still to come. */
+  async #untilUnderWay(scribe: Scribe): Promise<void> {
+    const { site, objects } = this.#run;
+    const count = (): number => site.store.keys(`${objects.clusterId}/segments/`).length;
+    await scribe.write(3);
+    const before = count();
+    for (let left = 300; left > 0 && count() <= before; left -= 1) await scribe.pause(1);
+    if (count() > before) this.#world.count("copies during an upload");
+  }
+
   async #untilUploaded(scribe: Scribe): Promise<void> {
     const { objects } = this.#run;
     await scribe.write(9);
@@ -84,11 +94,9 @@ export class Copy {
     const caller = copyPrefix + name;
     const say = (fields: object, event: string): void =>
       world.note(caller, "copy", `${event} ${JSON.stringify(fields)}`);
-    // Until the original writes, a copy can't know that it is one (ADR-0060). It lets bases expire,
-    // and takes an upload that was under way for an orphan. With real limits, that takes an hour.
-    const { retiredMs } = bucketLimits;
-    const { limits } = world.plan;
-    const keep = isFirst && { backupKeepMs: retiredMs };
+    // Until the original writes, a copy can't know that it is one, and lets old bases expire
+    // (ADR-0060). With real times, that takes days.
+    const keep = isFirst && { backupKeepMs: 3_600_000 };
     return new SimulatedNode({
       simulation: world.simulation,
       network: this.#network,
@@ -97,7 +105,7 @@ export class Copy {
       options: { ...world.optionsOf(name, false), ...keep },
       logger: { ...silentLogger, info: say, warn: say, error: say },
       membershipLookMs: 0,
-      limits: isFirst ? { ...limits, bucket: { ...limits.bucket, retiredMs } } : limits,
+      limits: world.plan.limits,
       adjust: (parts) => ({ ...parts, bucket: this.#run.site.view(caller, parts.clock) }),
       onFailed: (_node, error) => {
         if (!world.mayBeDamaged(name)) world.fail("crash", `${caller}: ${error.stack ?? ""}`);

@@ -158,7 +158,10 @@ export class Restores {
       clock,
       random: this.#random,
     });
-    const [fault] = (await checkBucket(calls, state.clusterId)).faults;
+    const { faults, lastIndex } = await checkBucket(calls, state.clusterId, {
+      toEntry: source.uploadedIndex,
+    });
+    const [fault] = faults;
     if (fault !== undefined) {
       if (site.spoiled.size > 0) {
         world.count("checks that found damage");
@@ -173,12 +176,7 @@ export class Restores {
       }
       return world.violate("backup", `a check wrongly reports ${JSON.stringify(fault)}`);
     }
-    // If the newest objects of the journal are lost, nothing in the bucket tells of them.
-    const prefix = `${state.clusterId}/`;
-    const lasts = site.store
-      .keys(prefix)
-      .map((key) => journalEntriesOf(key.slice(prefix.length))?.[1] ?? 0);
-    const uploadedIndex = Math.min(source.uploadedIndex, Math.max(...lasts));
+    const uploadedIndex = Math.max(source.uploadedIndex, lastIndex);
     await this.prove({ ...source, uploadedIndex }, "a check");
   }
 

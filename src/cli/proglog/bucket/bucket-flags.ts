@@ -32,6 +32,7 @@ export const bucketCommand: ProglogCommand = {
       .positional("address", { type: "string", describe: "The bucket, as in --bucket" })
       .option("bucket", { ...textFlag, describe: "s3://name/prefix (default: PROGLOG_BUCKET)" })
       .options(bucketFlags)
+      .option("to-entry", { ...textFlag, describe: "check: an entry that the backup must reach" })
       .option("yes", { boolean: true, describe: "forget: don't ask" })
       .option("json", { boolean: true, describe: "Print JSON" }),
   plan: (split) => async (session) => {

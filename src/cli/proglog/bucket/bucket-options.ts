@@ -5,13 +5,14 @@
 import type { BucketPlace } from "../../../agent/bucket/open-bucket.js";
 import { UsageError } from "../../../common/usage-error.js";
 import type { SplitArguments } from "../../proglog-node/node-flags.js";
-import { isOn, textOf, textsOf } from "../flags.js";
+import { integerOf, isOn, textOf, textsOf } from "../flags.js";
 import type { ProglogSurroundings } from "../surroundings.js";
 
 export interface BucketOptions {
   readonly action: "list" | "check" | "forget";
   readonly place: BucketPlace;
   readonly clusterId: string | undefined;
+  readonly toEntry?: number | undefined;
   readonly isConfirmed: boolean;
   readonly json: boolean;
 }
@@ -50,6 +51,10 @@ export function bucketOptions(split: SplitArguments, env: Env): BucketOptions {
   if (ids.length > 1 || (action === "forget" && ids.length === 0)) {
     throw new UsageError(`bucket ${action} takes the id of one cluster.`);
   }
-  const flags = { isConfirmed: isOn(split, "yes"), json: isOn(split, "json") };
+  const toEntry = integerOf(split, "to-entry", { min: 1, max: Number.MAX_SAFE_INTEGER });
+  if (toEntry !== undefined && action !== "check") {
+    throw new UsageError("--to-entry is only for bucket check.");
+  }
+  const flags = { toEntry, isConfirmed: isOn(split, "yes"), json: isOn(split, "json") };
   return { action, place: placeOfBucket(address, split, env), clusterId: ids[0], ...flags };
 }

@@ -132,18 +132,19 @@ async function isUnusedCopy(
 }
 
 async function check(run: Run): Promise<Result> {
-  const { calls, progress } = run;
-  const ids = await clustersOf(run);
+  const { calls, progress, toEntry } = run;
+  const ids =
+    toEntry === undefined ? await clustersOf(run) : [await chooseCluster(calls, run.clusterId)];
   // A wrong prefix must not look like an intact backup.
   if (ids.length === 0) throw new Error(`${calls.address} has no cluster. Check the prefix.`);
   const checks: BucketCheck[] = [];
   for (const id of ids) {
     const onProgress = (bytes: number): void => progress.at(`Checking ${id}`, bytes, undefined);
-    checks.push(await checkBucket(calls, id, onProgress));
+    checks.push(await checkBucket(calls, id, { toEntry, onProgress }));
   }
   const copies = new Set<string>();
   for (const one of checks) if (await isUnusedCopy(run, one, checks)) copies.add(one.clusterId);
-  const lines = checks.flatMap(({ clusterId, objectCount, bytes, faults, gapCount }) => {
+  const lines = checks.flatMap(({ clusterId, objectCount, bytes, faults, gapCount, ...end }) => {
     const read = `${counted(objectCount, "object")}, ${roundBytes(bytes)}`;
     if (copies.has(clusterId)) return `${clusterId}: ${read}, copies without a backup of their own`;
     const verdict = faults.length === 0 ? "intact" : counted(faults.length, "fault");
@@ -151,12 +152,23 @@ async function check(run: Run): Promise<Result> {
     return [
       ...faults.map(({ key, what }) => `${key}: ${what}`),
       `${clusterId}: ${read}, ${verdict}${gaps}`,
+      ...(faults.length === 0 ? endLines(end, toEntry) : []),
     ];
   });
   const isIntact = checks.every(
     ({ clusterId, faults }) => faults.length === 0 || copies.has(clusterId),
   );
   return [checks, lines, isIntact ? exitCodes.done : exitCodes.couldNot];
+}
+
+function endLines(
+  { lastIndex, lastMs }: Pick<BucketCheck, "lastIndex" | "lastMs">,
+  toEntry: number | undefined,
+): string[] {
+  const end = `  A restore reaches entry ${lastIndex}, of ${timeText(lastMs)}.`;
+  const limit =
+    "  The bucket can't show whether later uploads were lost. To check, add --to-entry.";
+  return toEntry === undefined ? [end, limit] : [end];
 }
 
 async function forget(run: Run): Promise<Result> {

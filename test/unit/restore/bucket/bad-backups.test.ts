@@ -11,6 +11,7 @@ import { BusyStore, StaleCredentials } from "../../../../src/storage/bucket/buck
 import { contentsOf, withChecksum } from "../../../../src/storage/bucket/objects.js";
 import { inspectLogs } from "../../../../src/storage/inspect/inspect-logs.js";
 import { Report } from "../../../../src/storage/inspect/inspect-report.js";
+import { restart } from "../../service/bucket/operator.js";
 import { quickDisk } from "../../storage/simulated.js";
 import { startSource, startWith } from "./source.js";
 import type { Source } from "./source.js";
@@ -30,7 +31,7 @@ async function stopWithOneBase(source: Source): Promise<void> {
 }
 
 describe("a bad segment that every base names", () => {
-  test.each(["flipped", "missing", "down", "refused", "hang", "busy"] as const)(
+  test.each(["flipped", "missing", "down", "refused", "hang", "busy", "stops"] as const)(
     "costs only itself with the fault: %s",
     async (how) => {
       const source = await startSource({ keys: true }, withBases);
@@ -43,10 +44,11 @@ describe("a bad segment that every base names", () => {
       if (how === "flipped") source.store.flip(key);
       else if (how === "missing") source.store.lose(key);
       else {
-        source.store.onRequest = ({ operation, keys }) => {
+        source.store.onRequest = ({ operation, keys, range }) => {
           if (operation !== "get" || keys[0] !== key) return undefined;
           if (how === "busy") throw new BusyStore("503");
-          return how;
+          if (how !== "stops") return how;
+          return range && range.position + range.bytes < 2000 ? undefined : "hang";
         };
       }
 
@@ -264,6 +266,52 @@ describe("after a copy of a node has run", () => {
     plant(short, long, [...short.keys("bases/"), ...short.keys("segments/")]);
 
     await expect(long.restore()).rejects.toThrow(/another history.*two histories/);
+  });
+
+  /** Each has a leader of its own in the same term. */
+  async function restartedTwins(): Promise<readonly [Source, Source]> {
+    const both = await twins();
+    for (const one of both) await restart(one);
+    const [ours, theirs] = both.map(
+      (one) => one.core().replica.bucket.state?.notes?.writers?.at(-1)?.id,
+    );
+    expect(ours).not.toBe(theirs);
+    return both;
+  }
+
+  test("a base isn't joined to what a later leader of the other history has uploaded", async () => {
+    const [long, short] = await restartedTwins();
+    const uploaded = short.keys("journal/");
+    await short.fill(20, "short");
+    await short.nextBase();
+    long.store.faults.set("n1", "down");
+    await long.fill(35, "long");
+    await long.cluster.node("n1").stop();
+    long.store.faults.clear();
+    await restart(long);
+    await long.cluster.node("n1").stop();
+    plant(short, long, [...uploaded, ...short.keys("bases/"), ...short.keys("segments/")]);
+
+    await expect(long.restore()).rejects.toThrow(/another history.*two histories/);
+  });
+
+  test("two journals aren't joined where one ends and the other begins", async () => {
+    const both = await restartedTwins();
+    const [source, copy] = both;
+    const index = source.core().replica.appliedIndex + 5;
+    for (const one of both) {
+      while (one.core().replica.appliedIndex < index) await one.client.produce("filler");
+      await one.mark();
+    }
+    const before = copy.keys("journal/");
+    await copy.fill(1, "copy");
+    source.cluster.node("n1").pause();
+    plant(copy, source, copy.keys("journal/").slice(before.length));
+
+    await expect(source.restore()).rejects.toThrow(`--before-entry ${index + 1}.`);
+    expect(await faultsOf(source)).toContain("two versions");
+    const heir = await source.revive({ beforeEntry: index + 1 });
+    expect(await heir.texts()).toEqual(source.texts);
   });
 
   test("a restore stops before the fork, until a later base has settled it", async () => {

@@ -171,3 +171,15 @@ test.each([
   expect(complaints.join()).toContain(why);
   expect(complaints.join()).not.toContain("secret");
 });
+
+test("check says how far the backup reaches, and fails if that is short of --to-entry", async () => {
+  const source = await stopped();
+  const { index: toEntry } = await source.restore({ isLocal: true });
+  expect(await run(source, { action: "check", toEntry })).toMatchObject({ code: 0 });
+  source.store.lose(source.keys("journal/").at(-1) ?? "");
+  const { index, atMs } = await source.restore({ isLocal: true });
+  const plain = await run(source, { action: "check" });
+  expect(plain.printed).toContain(`reaches entry ${index}, of ${timeText(atMs)}`);
+  const { code, printed } = await run(source, { action: "check", toEntry });
+  expect([code, printed]).toEqual([1, expect.stringContaining(`entry ${index}, not ${toEntry}`)]);
+});

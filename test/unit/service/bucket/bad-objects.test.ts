@@ -9,23 +9,27 @@ const bucketLimits = { sweepMs: 5000, readBackPauseMs: 10, requestMs: 500, retry
 
 const stalls = {
   hangs: () => "hang" as const,
+  "stops after a byte": (bytes?: number) => (bytes === 1 ? undefined : ("hang" as const)),
   "is busy": () => {
     throw new BusyStore("The store answered 503.");
   },
 };
 
-test.each(["hangs", "is busy"] as const)("an object that always %s is replaced", async (how) => {
-  const source = await startSource({}, { bucketLimits });
-  await source.fill(7);
-  await runTask(source, "base");
-  const [first, second = ""] = source.keys("segments/");
-  source.store.onRequest = ({ operation, keys }) =>
-    operation === "get" && keys[0] === first ? stalls[how]() : undefined;
-  source.store.flip(second);
-  await source.cluster.advance(20_000);
-  expect(source.core().replica.bucket.retired.size).toBe(2);
-  expect(await (await source.revive()).texts()).toEqual(source.texts);
-});
+test.each(["hangs", "stops after a byte", "is busy"] as const)(
+  "an object that always %s is replaced",
+  async (how) => {
+    const source = await startSource({}, { bucketLimits });
+    await source.fill(7);
+    await runTask(source, "base");
+    const [first, second = ""] = source.keys("segments/");
+    source.store.onRequest = ({ operation, keys, range }) =>
+      operation === "get" && keys[0] === first ? stalls[how](range?.bytes) : undefined;
+    source.store.flip(second);
+    await source.cluster.advance(20_000);
+    expect(source.core().replica.bucket.retired.size).toBe(2);
+    expect(await (await source.revive()).texts()).toEqual(source.texts);
+  },
+);
 
 test("a new leader uploads even if each read of the journal's end hangs", async () => {
   const source = await startSource({}, { bucketLimits });

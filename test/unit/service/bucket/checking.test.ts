@@ -138,3 +138,11 @@ test("an idle cluster with 10 GiB is read back with under 1000 requests a day", 
   expect(readCount).toBeGreaterThanOrEqual((10 * 2 ** 30) / bucketLimits.checkBytes);
   expect(world.facts().checks?.wholeMs).toBeGreaterThan(filledMs);
 });
+
+test("a gap that the leader has left itself isn't logged as a lost object", async () => {
+  const source = await startSource({}, { bucketLimits: quick });
+  await source.inGap();
+  await source.cluster.advance(6000);
+  expect(await codesOf(source)).toEqual(["backup-has-gap"]);
+  expect(source.events.filter(({ event }) => event === "bucket-object-lost")).toEqual([]);
+});
