@@ -1473,464 +1473,465 @@ b=Ls(h,y=>y===l?a.length:1);return{name:l,id:u.id,rate:f,slowest:m,isChecked\
 oors:3,formatEntries:3,cursorTerms:3,separateProducers:3,describedBackups:3,\
 groups:4,schedules:4,holes:4,wipes:4,bucket:4,compression:4,newerQueues:4,pr\
 oducerDigests:4,statedFormat:4,uniqueSchedules:5,jobOutcomes:5,provisionalQu\
-eues:5,notedJobs:5,bucketNotes:5,losses:5};var Os={retentionBytes:{kind:"siz\
-eLimit",format:wn.logs},retentionMs:{kind:"ageLimit",format:wn.logs},keys:{k\
-ind:"switch",format:wn.logs},compact:{kind:"switch",format:wn.holes},compact\
-AfterMs:{kind:"duration",format:wn.holes},tombstoneMs:{kind:"duration",forma\
-t:wn.holes},localBytes:{kind:"sizeLimit",format:wn.bucket},localMs:{kind:"ag\
-eLimit",format:wn.bucket}},Ds=Object.keys(Os),Jc=Ds.filter(e=>Os[e].kind==="\
-switch"),Kc=Ds.filter(e=>Os[e].kind!=="switch"),cb=Ds.filter(e=>Os[e].format\
->wn.logs);function Yc(e,t=Ds){let n=t.filter(o=>e[o]!==void 0);return Object\
-.fromEntries(n.map(o=>[o,e[o]]))}function nr(e){return re(e,async(t,n)=>{let\
- o=await t.json(ne(["logs",e])),i=(await t.list(["logs"],{prefix:\`\${e}~\`}\
-)).filter(({name:l})=>Ye(l)===e);return i.sort((l,a)=>Ze(l.name)-Ze(a.name))\
-,qo([o,...i],n)})}function pl(e,...t){return ne(["groups","-",...t],{name:e}\
-)}var or=new Qt(void 0),mo=new Qt(void 0);le.listen(()=>{or.set(void 0),mo.s\
-et(void 0)});var Zc="The node hasn't said yet what you may do.",Up={not_appl\
-ied:"Nothing was changed.",unknown:"The change may have been made."};functio\
-n It(e,t="write"){let n=ne(e===void 0?["dashboard","rights"]:["logs",e,"righ\
-ts"]),{value:o}=re(n,async r=>r.json(n),{everyMs:3e4});return o===void 0?Zc:\
-o[t==="write"?"reason":"adminReason"]??void 0}function As({reason:e}){return\
- e===void 0||e===Zc?null:s("p",{class:"notice plain",children:[s("strong",{c\
-hildren:"You can't change anything here."})," ",e]})}function gl({detail:e})\
-{return e>1}function Ie(e){let{refusal:t}=e,[n,o]=X(!1),r=async()=>{t!==void\
- 0&&mo.set({tone:"bad",text:t}),!(t!==void 0||n)&&(mo.set(void 0),"form"in e\
-?or.set(e.form):e.question?or.set({...e.question,change:e.change}):(o(!0),mo\
-.set(await Xc(e.change)),o(!1)))};return s("button",{type:"button",class:e.i\
-sDangerous?"danger":e.isPrimary?"primary":void 0,"aria-label":e.label,"aria-\
-disabled":t!==void 0||n,title:t,onClick:i=>gl(i)||void r(),onKeyDown:i=>i.re\
-peat&&i.key==="Enter"&&i.preventDefault(),children:e.children})}async functi\
-on Xc(e){try{return{tone:"good",text:await e()}}catch(t){let{message:n,outco\
-me:o}=sn(t);return{tone:"bad",text:\`\${n} \${Up[o??""]??""}\`}}finally{ro()\
-}}function ed(){let e=to(or),t=to(mo);return s(R,{children:[e&&s(Jp,{shown:e\
-}),s("div",{id:"result",role:"status",children:t&&s("p",{class:\`notice \${t\
-.tone}\`,children:[s("span",{children:L(t.text,500)}),s("button",{type:"butt\
-on",onClick:()=>mo.set(void 0),children:"Dismiss"})]})})]})}function Jp({sho\
-wn:e}){let t=Ke(null),[n,o]=X(""),[r,i]=X(void 0);bn(()=>t.current?.showModa\
-l(),[]);let l="change"in e?e.name:void 0,a=r!=="busy"&&(l===void 0||n.trim()\
-===l),u=()=>{t.current?.close(),or.value===e&&or.set(void 0)},f=async m=>{i(\
-"busy"),"change"in e&&u();let h=await Xc("change"in e?e.change:async()=>e.su\
-bmit(m));if(h.tone==="bad"&&t.current?.open===!0){i(h);return}u(),mo.set(h)}\
-;return s("dialog",{ref:t,"aria-labelledby":"question",onClose:u,children:s(\
-"form",{autocomplete:"off",onSubmit:m=>{m.preventDefault(),a&&f(m.currentTar\
-get)},children:[s("h2",{id:"question",children:e.title}),e.body,l!==void 0&&\
-s(Kp,{name:l,onType:o}),typeof r=="object"&&s("p",{class:"notice bad",role:"\
-alert",children:L(r.text,500)}),s("div",{class:"row end",children:[s("button\
-",{type:"button",onClick:u,children:"Cancel"}),s("button",{type:"submit",cla\
-ss:"change"in e?"primary danger":"primary","aria-disabled":!a,children:e.ver\
-b})]})]})})}function Kp(e){return s("label",{children:[s("span",{children:["\
-Type ",s("code",{children:L(e.name)})," to confirm"]}),s("input",{type:"text\
-",spellcheck:!1,autocapitalize:"off",onInput:t=>e.onType(t.currentTarget.val\
-ue)})]})}function rr({fields:e,values:t}){return s("div",{class:"settings",c\
-hildren:e.map(n=>s(Yp,{field:n,value:t[n.name]}))})}function Yp(e){let{field\
-:t,value:n}=e,o=rs();return s("div",{children:[s("label",{for:o,children:t.t\
-itle}),"choices"in t?s("select",{id:o,name:t.name,children:t.choices.map(([r\
-,i])=>s("option",{value:String(r),selected:r===n,children:i}))}):s(Zp,{id:o,\
-field:t,value:typeof n=="number"?n:void 0})]})}function Zp(e){let{id:t,field\
-:n,value:o}=e,{name:r,title:i,units:l,hasNoLimit:a=!1}=n,[,u]=Oi(o??0,l);ret\
-urn s(R,{children:[s("div",{class:"quantity",children:[s("input",{id:t,name:\
-r,type:"number",min:0,step:l?"any":1,required:o!==void 0,placeholder:o===voi\
-d 0?"default":"",defaultValue:o===void 0?"":String(o/u),"aria-describedby":a\
-?\`\${t}-note\`:void 0}),l&&s("select",{name:\`\${r}-unit\`,"aria-label":\`\$\
-{i}: unit\`,children:l.map(([f,m])=>s("option",{value:m,selected:m===u,child\
-ren:f}))})]}),a&&s("span",{class:"note",id:\`\${t}-note\`,children:"0 is no \
-limit"})]})}function td(e){return new Rt({code:"invalid-request",detail:e,ou\
-tcome:null})}function sr(e,{fields:t,values:n}){let o=uu(t,n,r=>Ae(e,r));if(\
-typeof o=="string")throw td(o);return o}function $s(e){return s("label",{chi\
-ldren:[e.title,s("input",{name:e.name,type:"text",required:!0,spellcheck:!1,\
-autocapitalize:"off"})]})}function $r(e,t){let n=Ae(e,t).trim();if(/^\\.{0,2\
-}$/.test(n))throw td("A name can't be empty, or one or two dots.");return n}\
-function hl(e){let{compactAfterMs:t,tombstoneMs:n}={...Vo,...e};return[["Com\
-paction",e.compact===!0?"on":"off"],["Compact after",t===0?"no delay":ln(t)]\
-,["Tombstones stay",ln(n)]]}function nd({log:e,partitions:t,refusal:n}){let[\
-o,r]=X({count:0}),i=async()=>{let f=[];for(let h of t){let b=await Et(...od(\
-h,{waitMs:0}));f.push({...Xe(await b.text()),log:h})}return r({count:o.count\
-+1,passes:f}),\`Started to compact \${t.length===1?"":\`all \${S(t.length)} \
-partitions of \`}\${e.name}.\`},l=e.compact===!0,a=s(Ie,{change:i,refusal:n?\
-?(l?void 0:"Turn compaction on first."),children:"Compact now"}),u=[...hl(e)\
-,...l?Xp(t):[]];return s(ue,{id:"compaction",title:"Compaction",tools:a,chil\
-dren:s("div",{class:"card-body",children:[s("p",{class:"note",children:["Com\
-paction keeps only the newest record of each key. Offsets don't change."," "\
-,s("a",{href:ce({tab:"settings"}),children:"Go to the settings"})]}),s(Le,{a\
-s:"list",facts:u}),o.passes&&s(eg,{first:o.passes},o.count)]})})}function Xp\
-(e){let t=({startOffset:r,compactedOffset:i=0})=>Math.max(r,i),n=oe(e,r=>r.e\
-ndOffset-t(r)),o=["Compacted up to",\`offset \${S(oe(e,t))}\`];return[...e.l\
-ength===1?[o]:[],["Not compacted yet",xe(n,"record")]]}function od({name:e,i\
-d:t},n){let o=JSON.stringify({...n,logId:t});return[ne(["logs",e,"compaction\
-"]),{method:"POST",body:o}]}function eg({first:e}){let[t,n]=X(!1),o=re("pass\
-es",async(u,f=e)=>{let m=[...f];for(let[h,{log:b,offset:y,isDone:v}]of f.ent\
-ries()){if(v)continue;let P=await u.json(...od(b,{offset:y,waitMs:1e3}));if(\
-m[h]={...P,log:b},!P.isDone)break}return m},{everyMs:200,isPaused:t}),r=o.va\
-lue??e;!t&&r.every(u=>u.isDone)&&n(!0);let i=oe(r,({progress:u})=>u)/r.lengt\
-h,l=Ge(oe(r,({log:u})=>u.bytes)),a=Ge(oe(r,({bytes:u})=>u));return s(R,{chil\
-dren:[s("p",{id:"pass",role:"status",children:t?\`The pass has ended. The si\
-ze went from \${l} to \${a}.\`:"Compacting\\u2026"}),!t&&s("progress",{"aria\
--label":"Compacted",value:i,max:1}),s(me,{of:o,what:"the progress"})]})}var \
-rd=Object.fromEntries(Jc.map(e=>[e,!1])),tg=Object.fromEntries(Kc.map(e=>[e,\
-0]));function sd(){let e={fields:Ri,values:rd},t=async o=>{let r=$r(o,"name"\
-);return await cs(ne(["logs",r]),sr(o,e),\`The log \${r}\`),Ut(Y(["logs",r])\
-),\`Created the log \${r}.\`},n=s(R,{children:[s($s,{title:"Name",name:"name\
-"}),s(rr,{...e})]});return s(Ie,{form:{title:"Create a log",body:n,verb:"Cre\
-ate",submit:t},refusal:It(void 0,"admin"),isPrimary:!0,children:"Create a lo\
-g"})}function Es({topic:e}){let t=nr(e),n=It(e,"admin"),o=t.value?.logs??[],\
-[r]=o;if(r===void 0)return s(me,{of:t,what:"the settings"});let{id:i,retenti\
-onMs:l,retentionBytes:a,keys:u}=r;return s(ue,{id:"settings",title:"Settings\
-",tools:s(R,{children:[s(og,{log:r,partitions:o,refusal:n}),s(rg,{log:r,part\
-itions:o,refusal:n})]}),children:s("div",{class:"card-body",children:[s(id,{\
-log:r,partitions:o}),s(Le,{as:"list",facts:[["Retention by age",l===0?"no li\
-mit":ln(l)],["Retention by size",a===0?"no limit":Ge(a)],["Index by key",u==\
-=!0?ng(o):"off"],...hl(r),...pu(r,o),["Id",i]]})]})})}function ng(e){let t=o\
-e(e,n=>n.endOffset-(n.indexedOffset??n.endOffset));return t>0?\`on; this nod\
-e still has to index \${xe(t,"record")}\`:"on"}function id({log:e,partitions\
-:t}){return t.length===1?null:s("p",{children:["These settings apply to each\
- of the ",S(t.length)," partitions of the topic"," ",L(e.name),"."]})}functi\
-on og({log:e,partitions:t,refusal:n}){let{name:o,id:r}=e,i={...rd,...tg,...V\
-o,...Yc(e)},l={fields:Ri,values:i},a=async f=>{let m=JSON.stringify(sr(f,l))\
-;return m==="{}"?"Nothing was changed.":(await Et(ne(["logs",o,"cursors"],{l\
-ogId:r})).catch(Ci),await ft(ne(["logs",o]),{method:"PUT",body:m}),\`Changed\
- the settings of \${t.length===1?"":\`all \${S(t.length)} partitions of \`}\$\
-{o}.\`)},u=s(R,{children:[s(id,{log:e,partitions:t}),s(rr,{...l}),s("p",{cla\
-ss:"note",children:"A lower retention deletes the older records permanently.\
- So does compaction, with all but the newest record of each key. Records bey\
-ond a local limit stay only in the bucket, if there is one."})]});return s(I\
-e,{form:{title:\`Change the settings of \${L(o)}\`,body:u,verb:"Save",submit\
-:a},refusal:n,label:"Change the settings",children:"Change"})}function rg({l\
-og:{name:e,id:t},partitions:n,refusal:o}){let r=n.length===1?"log":"topic",i\
-=n.length===1?"":\`all \${S(n.length)} partitions with \`,l=oe(n,f=>f.endOff\
-set-f.startOffset),a=async()=>(await ft(ne(["logs",e],{id:t}),{method:"DELET\
-E"}),Ut(Y([]),"replace"),\`Deleted the \${r} \${e}.\`),u=s("p",{children:["T\
-his deletes ",i,is(n),xe(l,"record"),", and the ",r,"'s cursors, queues and \
-schedules. You can't undo it."]});return s(Ie,{change:a,refusal:o??(t===0?"T\
-he default log can't be deleted.":void 0),question:{title:\`Delete the \${r}\
- \${L(e)}?\`,body:u,verb:"Delete",name:e},isDangerous:!0,children:["Delete t\
-he ",r]})}var sg=20,ld={...ou,...Ti};function Vs(e){let t={fields:Ni,values:\
-ld},n=async r=>{let[i,l]=[e.log?.name??$r(r,"log"),$r(r,"name")],a=Ae(r,"fro\
-m"),u=a==="offset"?Number(Ae(r,"offset")):a,f=["logs",i,"queues",l],m={...sr\
-(r,t),from:u,logId:e.log?.id};return await cs(ne(f),m,\`The queue \${l}\`),U\
-t(Y(f)),\`Created the queue \${l}.\`},o=s(R,{children:[s(ig,{...e}),s($s,{ti\
-tle:"Name",name:"name"}),s(lg,{}),s(rr,{...t})]});return s(Ie,{form:{title:"\
-Create a queue",body:o,verb:"Create",submit:n},refusal:It(e.log?.name),isPri\
-mary:e.log===void 0,children:"Create a queue"})}function ig({log:e,logs:t}){\
-let[n,o]=X(""),r=e??t.find(({name:l})=>l===n.trim()),i=t.filter(({name:l})=>\
-l.includes(n)).slice(0,sg);return s(R,{children:[e===void 0&&s("label",{chil\
-dren:["Log",s("input",{name:"log",list:"log-names",required:!0,spellcheck:!1\
-,autocapitalize:"off",onInput:l=>o(l.currentTarget.value)})]}),s("datalist",\
-{id:"log-names",children:i.map(({name:l})=>s("option",{value:l}))}),r?.parti\
-tions!==void 0&&s("p",{class:"notice warn",role:"status",children:["The queu\
-e gets only the records of partition ",Ze(r.name),". The topic"," ",L(Ye(r.n\
-ame))," has ",S(r.partitions)," partitions, and each needs its own queue."]}\
-)]})}function lg(){let[e,t]=X(!1);return s("div",{class:"settings",children:\
-[s("label",{children:["First job",s("select",{name:"from",onChange:n=>t(n.cu\
-rrentTarget.value==="offset"),children:[s("option",{value:"earliest",childre\
-n:"the oldest record"}),s("option",{value:"latest",children:"the next new re\
-cord"}),s("option",{value:"offset",children:"at an offset"})]})]}),e&&s("lab\
-el",{children:["Offset",s("input",{name:"offset",type:"number",min:0,require\
-d:!0})]})]})}function ad(e){let{queue:t}=e,{only:n,activeMax:o,startsMax:r,s\
-tartsPerMs:i}={...Ti,...t},l=\`\${S(r)} in \${dt(i)}\`,a=s(R,{children:[s(ag\
-,{...e}),s(ug,{...e})]});return s(ue,{id:"settings",title:"Settings",tools:a\
-,children:s("div",{class:"card-body",children:s(Le,{as:"list",facts:[["Attem\
-pts",S(t.attempts)],["First backoff",dt(t.backoffMs)],["Longest backoff",dt(\
-t.backoffMsMax)],["Lease",dt(t.leaseMs)],["Dead jobs stay",dt(t.deadMs)],["O\
-rder",t.order==="key"?"by key":"none"],["Jobs of a key",n==="newest"?"only t\
-he newest":"all"],["Most active jobs",o===0?"no limit":S(o)],["Most starts",\
-r===0?"no limit":l],["Id",t.id]]})})})}function ag({queue:e,refusal:t}){let{\
-log:n,name:o,id:r,workers:i,...l}=e,a={fields:Ni,values:{...ld,...l}},u=asyn\
-c m=>{let h=sr(m,a);if(Object.keys(h).length===0)return"Nothing was changed.\
-";let b=JSON.stringify({...h,id:r});return await ft(ne(["logs",n,"queues",o]\
-),{method:"PUT",body:b}),\`Changed the settings of \${o}.\`},f=s(rr,{...a});\
-return s(Ie,{form:{title:\`Change the settings of \${L(o)}\`,body:f,verb:"Sa\
-ve",submit:u},refusal:t,label:"Change the settings",children:"Change"})}func\
-tion ug({queue:e,refusal:t}){let{log:n,name:o,id:r,waiting:i,active:l,delaye\
-d:a,dead:u}=e,f=async()=>(await ft(ne(["logs",n,"queues",o],{id:r}),{method:\
-"DELETE"}),Ut(Y(["logs",n],{tab:"queues"}),"replace"),\`Deleted the queue \$\
-{o}.\`),m=s("p",{children:["The queue has ",xe(i+l+a+u,"unfinished job"),". \
-The records stay in the log ",L(n),". A worker that starts later may create \
-the queue again, and then gets jobs that were already done."]});return s(Ie,\
-{change:f,refusal:t,question:{title:\`Delete the queue \${L(o)}?\`,body:m,ve\
-rb:"Delete",name:o},isDangerous:!0,children:"Delete the queue"})}var cg={ton\
-e:"plain",text:"Still counting"},ud=[["Waiting",({waiting:e})=>e],["Active",\
-({active:e})=>e],["Delayed",({delayed:e})=>e],["Dead",({dead:e})=>e],["Done"\
-,({done:e})=>e],["Workers",({workers:e})=>e.length]];function dg(e){let t=n=\
->Dr(n).concat(e.has(n)?ml:[]);return[{title:"Name",cell:({log:n,name:o})=>s(\
-R,{children:[s("a",{href:Y(["logs",n,"queues",o]),children:L(o)}),s("span",{\
-class:"sub",children:L(n)})]}),rank:({name:n})=>n},{title:"Status",kind:"wid\
-e",cell:n=>s(Kt,{of:t(n).concat(n.counting?cg:[])}),rank:n=>tr(t(n))},...ud.\
-map(([n,o])=>({title:n,kind:"number",cell:r=>S(o(r)),rank:o}))]}function Er(\
-e){let t=e===void 0?["queues"]:["logs",e,"queues"];return re(t.join("/"),asy\
-nc n=>n.list(t))}function yl(e){return ud.map(([t,n])=>{let o=e&&oe(e,n);ret\
-urn[t,_e(o,S),t==="Dead"&&!!o&&"bad"]})}function cd({logs:e}){let t=Er();ret\
-urn s(R,{children:[s(et,{title:"Queues",children:s(Vs,{logs:e})}),s(Le,{as:"\
-tiles",facts:yl(t.value)}),s(bl,{queues:t,logs:e})]})}function bl(e){let{que\
-ues:t,logs:n=[],tools:o}=e,r=new Map(n.map(({name:l,partitions:a})=>[Ye(l),a\
-])),i=Ls(t.value??[],l=>r.get(l)??1);return s(R,{children:[s(me,{of:t,what:"\
-the queues"}),s(Ct,{title:"All queues",columns:dg(new Set(i)),tools:o,rows:t\
-.value,hasFailed:t.problem!==void 0,idOf:({id:l})=>l,textOf:({log:l,name:a})\
-=>\`\${l}/\${a}\`,order:"Status",empty:"There are no queues. Create one, or \
-start a worker."})]})}var fd=({records:e})=>e,dd=({slowest:e})=>e?.lag??-1,f\
-g=[{title:"Name",cell:({name:e,partitions:t})=>s(R,{children:[s("a",{href:Y(\
-[t>1?"topics":"logs",e]),children:L(e)}),t>1&&s("span",{class:"sub",children\
-:xe(t,"partition")})]}),rank:({name:e})=>e},{title:"Status",kind:"wide",cell\
-:({concerns:e,isChecked:t})=>t||e.length>0?s(Kt,{of:e}):"\\u2013",rank:e=>tr\
-(e.concerns)*1e15+(e.concerns.length>0?dd(e):0)},{title:"Records/s",kind:"nu\
-mber",cell:({rate:e})=>_e(e,rn),rank:({rate:e})=>e??0},{title:"Records",kind\
-:"number",cell:e=>ss(e.records,e.hasHoles),rank:fd},{title:"Size",kind:"numb\
-er",cell:({bytes:e})=>Ge(e),rank:({bytes:e})=>e},{title:"Slowest reader",kin\
-d:"long",cell:({slowest:e})=>e?s(mg,{cursor:e}):"\\u2013"},{title:"Lag",kind\
-:"number",cell:({slowest:e})=>_e(e?.lag,S),rank:dd}];function mg({cursor:e})\
-{let{log:t,name:n,group:o}=e,r=o===void 0?Y(["logs",t],{tab:"cursors"}):Y(["\
-groups",o]);return s("a",{href:r,children:L(o??n)})}function md({logs:e}){le\
-t t=re("cursors",async u=>u.list(["cursors"]),{isPaused:e.value===void 0}),n\
-=Er(),o=Sn(()=>e.value&&Uc(e.value.logs,t.value,n.value),[e.value,t.value,n.\
-value]),r=t.value&&o?.filter(({concerns:u})=>u.length>0).length,i=t.value&&o\
-e(t.value,u=>u.lag),l=o?.some(u=>u.hasHoles)===!0,a=n.value&&oe(n.value,u=>u\
-.dead);return s(R,{children:[s(et,{title:"Logs",children:s(sd,{})}),s(me,{of\
-:e,what:"the logs"}),s(me,{of:t,what:"the cursors"}),s(me,{of:n,what:"the qu\
-eues"}),s("div",{class:"summary",children:[s(Le,{as:"tiles",facts:[["Logs",_\
-e(o?.length,S)],[$o(l),_e(o&&oe(o,fd),S)],["Size",_e(o&&oe(o,({bytes:u})=>u)\
-,Ge)],["Need attention",_e(r,S),!!r&&"warn"],["Total lag",_e(i,S)],["Dead jo\
-bs",_e(a,S),!!a&&"bad"]]}),s(_l,{title:"Appends to all logs",of:e.value})]})\
-,s(fu,{}),s(Ct,{title:"All logs",columns:fg,rows:o,hasFailed:e.problem!==voi\
-d 0,idOf:({id:u})=>u,textOf:({name:u,slowest:f})=>\`\${u} \${f?.group??f?.na\
-me??""}\`,order:"Status",empty:"There are no logs that you may read."})]})}f\
-unction _l(e){let t=[["Records/s","blue"]];return s(fo,{title:e.title,lines:\
-t,points:e.of?.points,format:rn})}var pg=1e3,gg=5e3;function pd(e){let{statu\
-s:t}=e,n=kr(t===void 0);if(t===void 0)return s(et,{title:"Cluster"});let{ton\
-e:o,title:r,text:i}=fs(t),l=t.readOnly||t.leader===null;return s(R,{children\
-:[s(et,{title:"Cluster",children:s("span",{class:"note",children:["Id ",s("c\
-ode",{children:t.clusterId??"none yet"})]})}),s("p",{id:"verdict",class:\`no\
-tice \${o}\`,children:[s("strong",{children:[r,"."]})," ",L(i)]}),s(Le,{as:"\
-tiles",facts:[["Leader",L(t.leader?.name??"none")],["Writes",l?"refused":"ac\
-cepted",l&&"bad"],["Term",S(t.term)],["Commit index",S(t.commitIndex)],["App\
-lied index",S(t.appliedIndex)],["End of default",S(t.endOffset)]]}),s(yg,{st\
-atus:t}),s("div",{class:"pair",children:[s(_l,{title:"Appends to all logs",o\
-f:e.logs.value}),s(_g,{status:t})]}),s(mu,{of:n}),s(Sr,{findings:n?.findings\
-??[]})]})}var Fs=({node:e},t)=>t===e.id&&e.name===jo.value;function gd(e){le\
-t t=nu(e.httpAddr,location);return t===void 0?s(R,{children:L(e.name)}):s("a\
-",{href:t,children:L(e.name)})}function wl(e){return e!==null?s(R,{children:\
-S(e)}):s("span",{class:"note",children:"unknown"})}var hg=[{title:"Role",cel\
-l:({role:e,voter:t})=>s(R,{children:[s("span",{class:\`chip \${e}\`,children\
-:e}),s("span",{class:"sub",children:t?"voter":"no vote"})]})},{title:"Health\
-",cell:({alive:e,lastContactMs:t})=>s(R,{children:[s(De,{tone:e?"good":"bad"\
-,children:e?"reachable":"unreachable"}),s("span",{class:"sub",children:t===n\
-ull?"":t===0?"now":\`\${dt(t)} ago\`})]})},{title:"Lag in entries",kind:"num\
-ber",cell:({lag:e})=>(e??0)<pg?wl(e):s("b",{class:"warn",children:wl(e)})},{\
-title:"Match index",kind:"number",cell:({matchIndex:e})=>wl(e)},{title:"gRPC\
- address",cell:({rpcAddr:e})=>s("code",{children:L(e)})}];function yg({statu\
-s:e}){let{members:t,node:n,leader:o,source:r}=e,i=\`As only \${L(n.name)} se\
-es them, because it has no contact with a leader\`,l=r==="leader"?"As the le\
-ader sees them":i,a=Fs(e,o?.id)?"As this node, the leader, sees them":l;retu\
-rn s(ue,{id:"members",title:"Members",tools:s("span",{class:"note",children:\
-a}),children:s(ht,{title:"Members",columns:[{title:"Member",cell:f=>{let m=O\
-bject.entries(f.tags??{}).map(h=>h.join("="));return s(R,{children:[Fs(e,f.i\
-d)?L(f.name):s(gd,{...f}),Fs(e,f.id)&&s("span",{class:"note",children:" this\
- node"}),s("code",{class:"sub",children:L([f.httpAddr,...m].join(" "))})]})}\
-},...hg],rows:t.toSorted((f,m)=>f.name.localeCompare(m.name,"en",{numeric:!0\
-})),idOf:({id:f})=>f,empty:"This node doesn't belong to a cluster yet."})})}\
-function bg(e,t){let n={atMs:Be.wallNow(),histogram:Ga(e)},{samples:o=[],poi\
-nts:r}=t??{},i=o.filter(u=>u.atMs>=n.atMs-gg),l=i[0]??o.at(-1),a=[.5,.99].ma\
-p(u=>Ba(l?.histogram,n.histogram,u)).map(u=>u&&u*1e3);return{samples:[...i,n\
-],points:oo(r,{atMs:n.atMs,values:a})}}function _g({status:e}){let{leader:t}\
-=e,n=Fs(e,t?.id),{value:o,problem:r}=re("metrics",async(l,a)=>bg(await l.tex\
-t("metrics"),a),{hasRates:!0,weight:4,isPaused:!n});return s(fo,{title:"Appe\
-nd latency",lines:[["p50","blue"],["p99","amber"]],points:o?.points,format:d\
-t,children:[n?r?.message??"Appends that this node answered, estimated from b\
-uckets.":"Only the leader measures appends.",!n&&t&&s(R,{children:[" See ",s\
-(gd,{...t}),"."]})]})}var hd=5,wg={stable:"good",rebalancing:"warn",empty:"p\
-lain"};function vl(e=""){return re(e,async t=>t.list(["groups"],{topic:e}))}\
-function xl({state:e}){return s(De,{tone:wg[e],children:e})}function yd({log\
-s:e}){return s(R,{children:[s(et,{title:"Groups"}),s(kl,{groups:vl(),logs:e}\
-)]})}function kl(e){let{groups:t}=e,n=Ns(e.logs);return s(R,{children:[s(me,\
-{of:t,what:"the groups"}),s(Ct,{title:"All groups",columns:[{title:"Name",ce\
-ll:({name:r})=>s("a",{href:Y(["groups",r]),children:L(r)}),rank:({name:r})=>\
-r},{title:"Status",kind:"wide",cell:r=>s(Kt,{of:Ar(r,n)}),rank:r=>tr(Ar(r,n)\
-)},{title:"State",cell:({state:r})=>s(xl,{state:r})},{title:"Members",kind:"\
-number",cell:({memberCount:r})=>S(r),rank:({memberCount:r})=>r},{title:"Lag"\
-,kind:"number",cell:r=>s(Ho,{...r}),rank:({lag:r})=>r},{title:"Topics",kind:\
-"long",cell:({topics:r})=>s(vg,{topics:r})}],rows:t.value,hasFailed:t.proble\
-m!==void 0,idOf:({name:r})=>r,textOf:({name:r,topics:i})=>[r,...i.map(({topi\
-c:l})=>l)].join(" "),order:"Status",empty:"There are no groups. A group appe\
-ars when a Kafka consumer joins it."})]})}function vg({topics:e}){let t=e.le\
-ngth-hd;return s("span",{class:"row",children:[e.slice(0,hd).map(({topic:n})\
-=>s("a",{href:Y(["topics",n]),children:L(n)})),t>0&&s("span",{class:"note",c\
-hildren:["and ",S(t)," more"]}),e.length===0&&"\\u2013"]})}function bd(e){le\
-t t=pl(e.name),n=re(t,async i=>i.json(t)),o=n.problem?.code==="unknown-curso\
-r",r=o?void 0:n.value;return s(R,{children:[s(et,{title:e.name,above:[["Grou\
-ps",Y(["groups"])]],beside:r&&s(Kt,{of:Ar(r,Ns(e.logs))})}),s(me,{of:o?{prob\
-lem:n.problem}:n,what:"this group"}),r&&s(xg,{group:r})]})}function xg({grou\
-p:e}){let{state:t,memberCount:n,topics:o,partitions:r,lag:i,deleted:l=0}=e,a\
-=le.value.query.tab==="members"?"members":"lag";return s(R,{children:[s(Le,{\
-as:"tiles",facts:[["State",s(xl,{state:t})],["Members",S(n)],["Topics",S(o.l\
-ength)],["Partitions",S(r.length)],["Lag",S(i)],["Deleted unread",S(l),l>0&&\
-"bad"]]}),s(Vn,{current:a,tabs:[["lag","Lag"],["members","Members",S(n)]]}),\
-a==="lag"&&s(kg,{group:e}),a==="lag"&&s(Sg,{group:e}),a==="members"&&s(Cg,{g\
-roup:e})]})}function kg({group:e}){let t=It();return s(ue,{id:"topics",title\
-:"Topics",children:s(ht,{title:"Topics",columns:[{title:"Topic",cell:({topic\
-:o})=>s("a",{href:Y(["topics",o]),children:L(o)})},{title:"Lag",kind:"number\
-",cell:({lag:o})=>S(o)},{title:"Actions",kind:"actions",cell:({topic:o})=>s(\
-Mg,{group:e,topic:o,refusal:t})}],rows:e.topics,idOf:({topic:o})=>o,empty:"T\
-he group hasn't read a topic yet."})})}function Sg({group:e}){let t=new Map(\
-e.members.map(o=>[o.id,o]));return s(Ct,{title:"Partitions",columns:[{title:\
-"Name",cell:({topic:o,partition:r,log:i,offset:l})=>s(R,{children:[s("a",{hr\
-ef:Y(["logs",i],{from:l??""}),children:["Partition ",r]}),s("span",{class:"s\
-ub",children:L(o)})]}),rank:({topic:o,partition:r})=>\`\${o} \${r}\`},{title\
-:"Offset",kind:"number",cell:({offset:o})=>_e(o,S)},{title:"End offset",kind\
-:"number",cell:({endOffset:o})=>S(o)},{title:"Lag",kind:"number",cell:o=>s(H\
-o,{...o}),rank:({lag:o})=>o??-1},{title:"Member",kind:"long",cell:({member:o\
-})=>L(t.get(o??"")?.clientId||(o??"\\u2013"),200)},{title:"Last moved",kind:\
-"tight",cell:({movedAt:o})=>o===null?"\\u2013":s(bt,{at:o})}],rows:e.partiti\
-ons,idOf:({log:o})=>o,textOf:({log:o,member:r})=>\`\${o} \${r??""}\`,order:"\
-Name",empty:"The group has no partitions."})}function Cg({group:e}){let t=ne\
-w Map;for(let{member:i,lag:l}of e.partitions)t.set(i,(t.get(i)??0)+(l??0));l\
-et n=({id:i})=>t.get(i)??0;return s(Ct,{title:"Members",columns:[{title:"Nam\
-e",cell:({clientId:i,instanceId:l,id:a})=>s(R,{children:[L(l??i,200)," ",s("\
-span",{class:"sub",children:L(a,300)})]}),rank:({clientId:i,instanceId:l})=>\
-l??i},{title:"Host",kind:"tight",cell:({host:i})=>s("code",{children:L(i,100\
-)})},{title:"Lag",kind:"number",cell:i=>S(n(i)),rank:n},{title:"Partitions",\
-kind:"long",cell:i=>s(Pg,{...i})}],rows:e.members,idOf:({id:i})=>i,textOf:({\
-id:i,clientId:l,instanceId:a,host:u})=>[i,l,a,u].join(" "),order:"Name",empt\
-y:e.memberCount>0?"You may not read all topics of the members, so they aren'\
-t shown.":"The group has no members."})}function Pg({assigned:e}){return s(R\
-,{children:[e.map(({topic:t,partitions:n})=>s("div",{children:[L(t,249),": "\
-,n.join(", ")]})),e.length===0&&"none"]})}function Mg(e){let{group:t,topic:n\
-,refusal:o}=e,r=async a=>{let u=Ae(a,"to"),f=u==="time"?Math.max(0,new Date(\
-Ae(a,"time")).getTime()):u,m=JSON.stringify({topic:n,to:f}),h=await ft(pl(t.\
-name,"reset"),{method:"POST",body:m}),{partitions:b}=Xe(await h.text()),y=S(\
-oe(b,v=>v.lag));return\`Reset \${xe(b.length,"partition")} of \${n}. The lag\
- is \${y} now.\`},i="The group has members. Stop them first.",l=\`Reset the \
-group \${L(t.name)}?\`;return s(Ie,{form:{title:l,body:s(Tg,{topic:n}),verb:\
-"Reset",submit:r},refusal:o??(t.memberCount>0?i:void 0),label:\`Reset in \${\
-L(n)}\`,children:"Reset"})}function Tg({topic:e}){let[t,n]=X(!1);return s(R,\
-{children:[s("p",{children:["This moves the group in all partitions of the t\
-opic ",L(e),". If you move it back, it gets records again. If you move it fo\
-rward, it skips records."]}),s("label",{children:["Move to",s("select",{name\
-:"to",onChange:o=>n(o.currentTarget.value==="time"),children:[s("option",{va\
-lue:"earliest",children:"the oldest record"}),s("option",{value:"latest",chi\
-ldren:"the end"}),s("option",{value:"time",children:"the first record from a\
- time on"})]})]}),t&&s("label",{children:["Time",s("input",{name:"time",type\
-:"datetime-local",step:1,max:"9999-12-31T23:59",required:!0})]})]})}function\
- ir(e){let{name:t,partitions:n}=e.log,o=Ye(t);return n===void 0&&o===t?null:\
-s("p",{class:"notice plain partition",children:[s("strong",{children:["Parti\
-tion ",Ze(t)," ",n!==void 0&&\`of \${S(n)}\`]})," ","of the topic ",s("a",{h\
-ref:Y(["topics",o]),children:L(o)}),". ",e.children]})}var Lg={not_applied:"\
-Nothing was appended.",unknown:"It may have been appended. It's safe to pres\
-s Append again: nothing is appended twice.",applied:"It was appended."},Rg="\
-The log was deleted and created again. To append to it, open this form again\
-.";function _d(e){let[t]=X(e.log),n=e.refusal??(t.id===e.log.id?void 0:Rg),o\
-=Ke(null),r=Ke(void 0),[i,l]=X(void 0),a=f=>o.current?.querySelector(\`[name\
-=\${f}]\`)?.focus();bn(()=>a("message"),[]);let u=async()=>{if(o.current===n\
-ull||n!==void 0||i==="busy")return;let f=Dg(o.current);if(typeof f!="string"\
-){a(f.field),l(s("p",{class:"fault",children:L(f.fault)}));return}l("busy"),\
-r.current?.body!==f&&(r.current={body:f,key:\`dashboard-\${Ra.uuid()}\`});le\
-t{said:m,isAppended:h}=await Ag(t,r.current);h&&(r.current=void 0),l(m),ro()\
-};return s(ue,{id:"append",title:"Append a record",tools:s(ze,{to:ce({append\
-:""}),children:"Close"}),children:s("form",{ref:o,class:"card-body",autocomp\
-lete:"off",onKeyDown:f=>Ng(f,u),onSubmit:f=>{f.preventDefault(),u()},childre\
-n:[s(Og,{}),s("div",{class:"row",children:[s("button",{type:"submit",class:"\
-primary","aria-disabled":n!==void 0||i==="busy",title:n,onClick:f=>gl(f)&&f.\
-preventDefault(),children:"Append"}),s("span",{class:"note",children:n??"or \
-press Ctrl+Enter"})]}),s("div",{role:"status",children:i==="busy"?"Appending\
-\\u2026":i})]})})}function Ng(e,t){if(e.key!=="Enter"||e.isComposing)return;\
-let n=e.ctrlKey||e.metaKey;!n&&e.target instanceof HTMLTextAreaElement||((n|\
-|e.repeat)&&e.preventDefault(),n&&!e.repeat&&t())}function Og(){return s("di\
-v",{class:"fields",children:[s("label",{class:"whole",children:["Value",s("t\
-extarea",{name:"message",rows:4,spellcheck:!1})]}),s("label",{children:["Sto\
-re as",s("select",{name:"form",children:[s("option",{children:"Text"}),s("op\
-tion",{children:"JSON"})]})]}),s("label",{children:["Key (optional)",s("inpu\
-t",{name:"key",type:"text",spellcheck:!1})]}),s("label",{children:["Headers \
-(optional)",s("textarea",{name:"headers",rows:1,spellcheck:!1,placeholder:"n\
-ame: value"})]})]})}function Dg(e){let t=Ae(e,"message"),n=Ae(e,"form")==="J\
-SON";try{n&&Xe(t)}catch(i){return{field:"message",fault:\`This isn't JSON: \$\
-{i.message}\`}}let o=new Map;for(let i of Ae(e,"headers").match(/\\S.*/g)??[\
-]){let[,l,a=""]=/^([^:]+):\\s*(.*)$/.exec(i)??[];if(l===void 0)return{field:\
-"headers",fault:"Write each header as name: value."};if(o.has(l.trim()))retu\
-rn{field:"headers",fault:"Name each header only once."};o.set(l.trim(),a)}le\
-t r=JSON.stringify({json:n,key:Ae(e,"key")||void 0,headers:o.size>0?Object.f\
-romEntries(o):void 0});return\`{"message":\${n?t:JSON.stringify(t)},\${r.sli\
-ce(1)}\`}async function Ag({name:e,id:t},n){let o=t===0?"dashboard/append":n\
-e(["logs",e,"data"],{id:t}),{body:r,key:i}=n,l=Be.now();try{let u=await(awai\
-t Et(o,{method:"POST",headers:{"Idempotency-Key":i},body:r})).text(),{offset\
-:f,duplicate:m}=Xe(u),h=\` in \${dt(Be.now()-l)}, on the disks of a majority\
-\`;return{said:s("p",{class:"notice good",children:[m?"Already appended":"Ap\
-pended"," at offset"," ",s("a",{href:ce({tab:"",record:f}),children:S(f)}),m\
-?"":h,"."]}),isAppended:!0}}catch(a){let{message:u,outcome:f}=sn(a);n.isInDo\
-ubt||=f==="unknown";let m=n.isInDoubt&&f!=="applied"?"unknown":f;return{said\
-:s("p",{class:"notice bad",children:\`\${L(u)} \${Lg[m??""]??""}\`}),isAppen\
-ded:!1}}}function wd(e){let{log:t,cursors:n}=e;return s(R,{children:[s(me,{o\
-f:n,what:"the cursors"}),s(Ct,{title:"Cursors",columns:[{title:"Name",cell:r\
-=>s($g,{...r}),rank:({name:r,group:i})=>i??r},{title:"Status",kind:"wide",ce\
-ll:r=>s(Kt,{of:Rs(r,t.rate)})},{title:"Offset",kind:"number",cell:({offset:r\
-})=>s("a",{href:Y(["logs",t.name],{from:r}),children:S(r)}),rank:({offset:r}\
-)=>r},{title:"Lag",kind:"number",cell:r=>s(Ho,{...r}),rank:({lag:r})=>r},{ti\
-tle:"Holder",cell:({holder:r})=>L(r??"\\u2013")},{title:"Last moved",kind:"t\
-ight",cell:({movedAt:r})=>s(bt,{at:r})},{title:"Actions",kind:"actions",cell\
-:r=>s(Eg,{...e,cursor:r})}],rows:n.value,hasFailed:n.problem!==void 0,idOf:(\
-{id:r})=>r,textOf:({name:r,group:i,holder:l})=>\`\${i??r} \${l??""}\`,order:\
-"Lag",empty:"This log has no cursors. A cursor appears when a reader first s\
-aves its place."})]})}function $g({name:e,group:t}){return t===void 0?s(R,{c\
-hildren:L(e)}):s(R,{children:[s("a",{href:Y(["groups",t]),children:L(t)})," \
-",s("span",{class:"sub",children:"Kafka group"})]})}function Eg({log:e,refus\
-al:t,cursor:n}){let o=L(n.group??n.name),r=async a=>{let u=Number(Ae(a,"offs\
-et")),f=JSON.stringify({offset:u,reset:!0,id:n.id,logId:e.id});return await \
-ft(ne(["logs",e.name,"cursors",n.name]),{method:"PUT",body:f}),\`The cursor \
-\${o} is at offset \${S(u)} now.\`},i=n.holder===null?void 0:"A reader holds\
- this cursor. Stop it first.",l=s(Vg,{log:e,cursor:n});return s(Ie,{refusal:\
-t??i,label:\`Reset \${o}\`,form:{title:\`Reset the cursor \${o}?\`,body:l,ve\
-rb:"Reset",submit:r},children:"Reset"})}function Vg(e){let{startOffset:t}=e.\
-log,{offset:n,lag:o,deleted:r=0}=e.cursor,i=Math.max(e.log.endOffset,n+r+o),\
-[l,a]=X(String(n));return s(R,{children:[s("p",{children:["It is at offset "\
-,S(n),". If you move it back, its reader gets records again. If you move it \
-forward, its reader skips records."]}),s("p",{children:"Stop its readers fir\
-st. A running Kafka consumer would overwrite the new offset."}),s(ir,{log:e.\
-log,children:"The other partitions stay as they are."}),s("label",{children:\
-["New offset",s("input",{name:"offset",type:"number",required:!0,min:t,max:i\
-,value:l,onInput:u=>a(u.currentTarget.value)})]}),s("div",{class:"row",child\
-ren:[s("button",{type:"button",onClick:()=>a(String(t)),children:["Start: ",\
-S(t)]}),s("button",{type:"button",onClick:()=>a(String(i)),children:["End: "\
-,S(i)]})]})]})}var po={row:300,card:2e4},js=4096,vd=200;function go({record:\
-e,max:t=80}){let{key:n,keyBytes:o}=e;return o!==void 0?s(Cl,{base64:o,max:t/\
-4}):n===void 0||n===""?s("span",{class:"note",children:n===""?"empty":"\\u20\
-13"}):s("code",{children:Sl(n,t)})}function Sl(e,t){return L(e,t)+(e.length>\
-t?"\\u2026":"")}function Cl({base64:e,max:t}){return s(R,{children:[s(De,{ch\
-ildren:"bytes"})," ",s("code",{children:Ia(e,t)})]})}function qn({record:e})\
-{let{message:t,form:n}=e;if(e.isRemoved)return s(De,{tone:"warn",children:"r\
-emoved"});if(br(e))return s(De,{tone:"warn",children:"key erased"});if(n==="\
-null")return s(De,{children:"no value"});if(n==="bytes")return s(Cl,{base64:\
-t,max:16});if(t==="")return s("span",{class:"note",children:"empty"});let o=\
-t.length-po.row;return s(R,{children:[s("code",{class:"preview",children:L(t\
-,po.row)}),o>0&&s("span",{class:"note",children:xe(o,"more character")})]})}\
-function Is(e){let{log:t,offset:n}=e,o=xr(t,{offset:n}),r=re(o,async m=>Da(a\
-wait m.text(o)),{everyMs:1/0}),i=re(o,Ya(t,n),{everyMs:1/0,isPaused:!Jt(t)})\
-,[l,a]=i.value??[n-1,n+1],u=Ke(null);ct(()=>{let m=document.activeElement;re\
-turn()=>{m instanceof HTMLElement&&m.focus({preventScroll:!0})}},[]),ct(()=>\
-{u.current?.contains(document.activeElement)||u.current?.focus()},[n]);let f\
-=s(ze,{to:ce({record:"",as:""}),children:"Close"});return s("div",{class:"be\
-side",ref:u,tabIndex:-1,children:s(ue,{id:"record",title:\`Record \${S(n)}\`\
-,tools:f,children:[s(me,{of:r,what:"this record"}),r.value&&s(Fg,{record:r.v\
-alue,path:o}),s("div",{class:"card-foot",children:[s(ze,{to:l>=t.startOffset\
-&&ce({record:l}),children:"Previous"}),s(ze,{to:a<t.endOffset&&ce({record:a}\
-),children:"Next"}),s(ze,{to:t.endOffset>0&&ce({record:t.endOffset-1}),child\
-ren:"Newest"})]})]})})}function Fg({record:e,path:t}){if(e.isRemoved)return \
-s("div",{class:"card-body",children:s("p",{children:[s(qn,{record:e})," Comp\
-action or an erasure has removed this record. No other record ever gets its \
-offset."]})});let{timestamp:n,producedAtMs:o,form:r,message:i,headers:l={}}=\
-e,a=Object.entries(l).map(([h,b])=>({name:h,value:b})),u=e.headerList??a,f=[\
-["Time",s(bt,{at:n})]];o!==void 0&&f.push(["Producer's time",Eo(o)]),f.push(\
-["Key",s(go,{record:e,max:po.card})]);let m=r==="bytes"?Ge(atob(i).length):x\
-e(i.length,"character");return f.push(["Value",r==="null"?s(qn,{record:e}):\`\
-\${r}, \${m}\`]),s("div",{class:"card-body",children:[s(Le,{as:"list",facts:\
-f}),br(e)&&s("p",{class:"note",children:"This is the tombstone of an erasure\
-, which removes the key's earlier records. Later, it is removed too."}),u.le\
-ngth>0&&s("h3",{children:"Headers"}),u.length>0&&s(Le,{as:"list",facts:u.sli\
-ce(0,vd).map(jg)}),r!=="null"&&s(Ig,{record:e,path:t}),s("p",{class:"note",c\
-hildren:[i.length>po.card||u.length>vd?"This is only a part. ":"",s("a",{hre\
-f:t,onClick:ds,children:"Show all as JSON"})]})]})}function jg({name:e,value\
-:t,encoding:n}){let o=Sl(e,1e3);return t===null?[o,s(De,{children:"no value"\
-})]:n==="base64"?[o,s(Cl,{base64:t,max:js})]:[o,s("code",{children:Sl(t,po.c\
-ard)})]}function Ig({record:e,path:t}){let{message:n,form:o}=e,r=Sn(()=>o===\
-"bytes"?void 0:Va(n,po.card),[e]),i=[...r?["JSON"]:[],...o==="bytes"?[]:["Te\
-xt"],"Bytes"],l=i.find(f=>f===le.value.query.as)??i[0],a={Accept:"applicatio\
-n/octet-stream"},u=re(t,async f=>{let m=await f.blob(t,{headers:a}),h=Fa(new\
- Uint8Array(await m.slice(0,js).arrayBuffer()));return m.size>js?\`\${h}
+eues:5,notedJobs:5,bucketNotes:5,losses:5,atomicAppends:5};var Os={retention\
+Bytes:{kind:"sizeLimit",format:wn.logs},retentionMs:{kind:"ageLimit",format:\
+wn.logs},keys:{kind:"switch",format:wn.logs},compact:{kind:"switch",format:w\
+n.holes},compactAfterMs:{kind:"duration",format:wn.holes},tombstoneMs:{kind:\
+"duration",format:wn.holes},localBytes:{kind:"sizeLimit",format:wn.bucket},l\
+ocalMs:{kind:"ageLimit",format:wn.bucket}},Ds=Object.keys(Os),Jc=Ds.filter(e\
+=>Os[e].kind==="switch"),Kc=Ds.filter(e=>Os[e].kind!=="switch"),cb=Ds.filter\
+(e=>Os[e].format>wn.logs);function Yc(e,t=Ds){let n=t.filter(o=>e[o]!==void \
+0);return Object.fromEntries(n.map(o=>[o,e[o]]))}function nr(e){return re(e,\
+async(t,n)=>{let o=await t.json(ne(["logs",e])),i=(await t.list(["logs"],{pr\
+efix:\`\${e}~\`})).filter(({name:l})=>Ye(l)===e);return i.sort((l,a)=>Ze(l.n\
+ame)-Ze(a.name)),qo([o,...i],n)})}function pl(e,...t){return ne(["groups","-\
+",...t],{name:e})}var or=new Qt(void 0),mo=new Qt(void 0);le.listen(()=>{or.\
+set(void 0),mo.set(void 0)});var Zc="The node hasn't said yet what you may d\
+o.",Up={not_applied:"Nothing was changed.",unknown:"The change may have been\
+ made."};function It(e,t="write"){let n=ne(e===void 0?["dashboard","rights"]\
+:["logs",e,"rights"]),{value:o}=re(n,async r=>r.json(n),{everyMs:3e4});retur\
+n o===void 0?Zc:o[t==="write"?"reason":"adminReason"]??void 0}function As({r\
+eason:e}){return e===void 0||e===Zc?null:s("p",{class:"notice plain",childre\
+n:[s("strong",{children:"You can't change anything here."})," ",e]})}functio\
+n gl({detail:e}){return e>1}function Ie(e){let{refusal:t}=e,[n,o]=X(!1),r=as\
+ync()=>{t!==void 0&&mo.set({tone:"bad",text:t}),!(t!==void 0||n)&&(mo.set(vo\
+id 0),"form"in e?or.set(e.form):e.question?or.set({...e.question,change:e.ch\
+ange}):(o(!0),mo.set(await Xc(e.change)),o(!1)))};return s("button",{type:"b\
+utton",class:e.isDangerous?"danger":e.isPrimary?"primary":void 0,"aria-label\
+":e.label,"aria-disabled":t!==void 0||n,title:t,onClick:i=>gl(i)||void r(),o\
+nKeyDown:i=>i.repeat&&i.key==="Enter"&&i.preventDefault(),children:e.childre\
+n})}async function Xc(e){try{return{tone:"good",text:await e()}}catch(t){let\
+{message:n,outcome:o}=sn(t);return{tone:"bad",text:\`\${n} \${Up[o??""]??""}\
+\`}}finally{ro()}}function ed(){let e=to(or),t=to(mo);return s(R,{children:[\
+e&&s(Jp,{shown:e}),s("div",{id:"result",role:"status",children:t&&s("p",{cla\
+ss:\`notice \${t.tone}\`,children:[s("span",{children:L(t.text,500)}),s("but\
+ton",{type:"button",onClick:()=>mo.set(void 0),children:"Dismiss"})]})})]})}\
+function Jp({shown:e}){let t=Ke(null),[n,o]=X(""),[r,i]=X(void 0);bn(()=>t.c\
+urrent?.showModal(),[]);let l="change"in e?e.name:void 0,a=r!=="busy"&&(l===\
+void 0||n.trim()===l),u=()=>{t.current?.close(),or.value===e&&or.set(void 0)\
+},f=async m=>{i("busy"),"change"in e&&u();let h=await Xc("change"in e?e.chan\
+ge:async()=>e.submit(m));if(h.tone==="bad"&&t.current?.open===!0){i(h);retur\
+n}u(),mo.set(h)};return s("dialog",{ref:t,"aria-labelledby":"question",onClo\
+se:u,children:s("form",{autocomplete:"off",onSubmit:m=>{m.preventDefault(),a\
+&&f(m.currentTarget)},children:[s("h2",{id:"question",children:e.title}),e.b\
+ody,l!==void 0&&s(Kp,{name:l,onType:o}),typeof r=="object"&&s("p",{class:"no\
+tice bad",role:"alert",children:L(r.text,500)}),s("div",{class:"row end",chi\
+ldren:[s("button",{type:"button",onClick:u,children:"Cancel"}),s("button",{t\
+ype:"submit",class:"change"in e?"primary danger":"primary","aria-disabled":!\
+a,children:e.verb})]})]})})}function Kp(e){return s("label",{children:[s("sp\
+an",{children:["Type ",s("code",{children:L(e.name)})," to confirm"]}),s("in\
+put",{type:"text",spellcheck:!1,autocapitalize:"off",onInput:t=>e.onType(t.c\
+urrentTarget.value)})]})}function rr({fields:e,values:t}){return s("div",{cl\
+ass:"settings",children:e.map(n=>s(Yp,{field:n,value:t[n.name]}))})}function\
+ Yp(e){let{field:t,value:n}=e,o=rs();return s("div",{children:[s("label",{fo\
+r:o,children:t.title}),"choices"in t?s("select",{id:o,name:t.name,children:t\
+.choices.map(([r,i])=>s("option",{value:String(r),selected:r===n,children:i}\
+))}):s(Zp,{id:o,field:t,value:typeof n=="number"?n:void 0})]})}function Zp(e\
+){let{id:t,field:n,value:o}=e,{name:r,title:i,units:l,hasNoLimit:a=!1}=n,[,u\
+]=Oi(o??0,l);return s(R,{children:[s("div",{class:"quantity",children:[s("in\
+put",{id:t,name:r,type:"number",min:0,step:l?"any":1,required:o!==void 0,pla\
+ceholder:o===void 0?"default":"",defaultValue:o===void 0?"":String(o/u),"ari\
+a-describedby":a?\`\${t}-note\`:void 0}),l&&s("select",{name:\`\${r}-unit\`,\
+"aria-label":\`\${i}: unit\`,children:l.map(([f,m])=>s("option",{value:m,sel\
+ected:m===u,children:f}))})]}),a&&s("span",{class:"note",id:\`\${t}-note\`,c\
+hildren:"0 is no limit"})]})}function td(e){return new Rt({code:"invalid-req\
+uest",detail:e,outcome:null})}function sr(e,{fields:t,values:n}){let o=uu(t,\
+n,r=>Ae(e,r));if(typeof o=="string")throw td(o);return o}function $s(e){retu\
+rn s("label",{children:[e.title,s("input",{name:e.name,type:"text",required:\
+!0,spellcheck:!1,autocapitalize:"off"})]})}function $r(e,t){let n=Ae(e,t).tr\
+im();if(/^\\.{0,2}$/.test(n))throw td("A name can't be empty, or one or two \
+dots.");return n}function hl(e){let{compactAfterMs:t,tombstoneMs:n}={...Vo,.\
+..e};return[["Compaction",e.compact===!0?"on":"off"],["Compact after",t===0?\
+"no delay":ln(t)],["Tombstones stay",ln(n)]]}function nd({log:e,partitions:t\
+,refusal:n}){let[o,r]=X({count:0}),i=async()=>{let f=[];for(let h of t){let \
+b=await Et(...od(h,{waitMs:0}));f.push({...Xe(await b.text()),log:h})}return\
+ r({count:o.count+1,passes:f}),\`Started to compact \${t.length===1?"":\`all\
+ \${S(t.length)} partitions of \`}\${e.name}.\`},l=e.compact===!0,a=s(Ie,{ch\
+ange:i,refusal:n??(l?void 0:"Turn compaction on first."),children:"Compact n\
+ow"}),u=[...hl(e),...l?Xp(t):[]];return s(ue,{id:"compaction",title:"Compact\
+ion",tools:a,children:s("div",{class:"card-body",children:[s("p",{class:"not\
+e",children:["Compaction keeps only the newest record of each key. Offsets d\
+on't change."," ",s("a",{href:ce({tab:"settings"}),children:"Go to the setti\
+ngs"})]}),s(Le,{as:"list",facts:u}),o.passes&&s(eg,{first:o.passes},o.count)\
+]})})}function Xp(e){let t=({startOffset:r,compactedOffset:i=0})=>Math.max(r\
+,i),n=oe(e,r=>r.endOffset-t(r)),o=["Compacted up to",\`offset \${S(oe(e,t))}\
+\`];return[...e.length===1?[o]:[],["Not compacted yet",xe(n,"record")]]}func\
+tion od({name:e,id:t},n){let o=JSON.stringify({...n,logId:t});return[ne(["lo\
+gs",e,"compaction"]),{method:"POST",body:o}]}function eg({first:e}){let[t,n]\
+=X(!1),o=re("passes",async(u,f=e)=>{let m=[...f];for(let[h,{log:b,offset:y,i\
+sDone:v}]of f.entries()){if(v)continue;let P=await u.json(...od(b,{offset:y,\
+waitMs:1e3}));if(m[h]={...P,log:b},!P.isDone)break}return m},{everyMs:200,is\
+Paused:t}),r=o.value??e;!t&&r.every(u=>u.isDone)&&n(!0);let i=oe(r,({progres\
+s:u})=>u)/r.length,l=Ge(oe(r,({log:u})=>u.bytes)),a=Ge(oe(r,({bytes:u})=>u))\
+;return s(R,{children:[s("p",{id:"pass",role:"status",children:t?\`The pass \
+has ended. The size went from \${l} to \${a}.\`:"Compacting\\u2026"}),!t&&s(\
+"progress",{"aria-label":"Compacted",value:i,max:1}),s(me,{of:o,what:"the pr\
+ogress"})]})}var rd=Object.fromEntries(Jc.map(e=>[e,!1])),tg=Object.fromEntr\
+ies(Kc.map(e=>[e,0]));function sd(){let e={fields:Ri,values:rd},t=async o=>{\
+let r=$r(o,"name");return await cs(ne(["logs",r]),sr(o,e),\`The log \${r}\`)\
+,Ut(Y(["logs",r])),\`Created the log \${r}.\`},n=s(R,{children:[s($s,{title:\
+"Name",name:"name"}),s(rr,{...e})]});return s(Ie,{form:{title:"Create a log"\
+,body:n,verb:"Create",submit:t},refusal:It(void 0,"admin"),isPrimary:!0,chil\
+dren:"Create a log"})}function Es({topic:e}){let t=nr(e),n=It(e,"admin"),o=t\
+.value?.logs??[],[r]=o;if(r===void 0)return s(me,{of:t,what:"the settings"})\
+;let{id:i,retentionMs:l,retentionBytes:a,keys:u}=r;return s(ue,{id:"settings\
+",title:"Settings",tools:s(R,{children:[s(og,{log:r,partitions:o,refusal:n})\
+,s(rg,{log:r,partitions:o,refusal:n})]}),children:s("div",{class:"card-body"\
+,children:[s(id,{log:r,partitions:o}),s(Le,{as:"list",facts:[["Retention by \
+age",l===0?"no limit":ln(l)],["Retention by size",a===0?"no limit":Ge(a)],["\
+Index by key",u===!0?ng(o):"off"],...hl(r),...pu(r,o),["Id",i]]})]})})}funct\
+ion ng(e){let t=oe(e,n=>n.endOffset-(n.indexedOffset??n.endOffset));return t\
+>0?\`on; this node still has to index \${xe(t,"record")}\`:"on"}function id(\
+{log:e,partitions:t}){return t.length===1?null:s("p",{children:["These setti\
+ngs apply to each of the ",S(t.length)," partitions of the topic"," ",L(e.na\
+me),"."]})}function og({log:e,partitions:t,refusal:n}){let{name:o,id:r}=e,i=\
+{...rd,...tg,...Vo,...Yc(e)},l={fields:Ri,values:i},a=async f=>{let m=JSON.s\
+tringify(sr(f,l));return m==="{}"?"Nothing was changed.":(await Et(ne(["logs\
+",o,"cursors"],{logId:r})).catch(Ci),await ft(ne(["logs",o]),{method:"PUT",b\
+ody:m}),\`Changed the settings of \${t.length===1?"":\`all \${S(t.length)} p\
+artitions of \`}\${o}.\`)},u=s(R,{children:[s(id,{log:e,partitions:t}),s(rr,\
+{...l}),s("p",{class:"note",children:"A lower retention deletes the older re\
+cords permanently. So does compaction, with all but the newest record of eac\
+h key. Records beyond a local limit stay only in the bucket, if there is one\
+."})]});return s(Ie,{form:{title:\`Change the settings of \${L(o)}\`,body:u,\
+verb:"Save",submit:a},refusal:n,label:"Change the settings",children:"Change\
+"})}function rg({log:{name:e,id:t},partitions:n,refusal:o}){let r=n.length==\
+=1?"log":"topic",i=n.length===1?"":\`all \${S(n.length)} partitions with \`,\
+l=oe(n,f=>f.endOffset-f.startOffset),a=async()=>(await ft(ne(["logs",e],{id:\
+t}),{method:"DELETE"}),Ut(Y([]),"replace"),\`Deleted the \${r} \${e}.\`),u=s\
+("p",{children:["This deletes ",i,is(n),xe(l,"record"),", and the ",r,"'s cu\
+rsors, queues and schedules. You can't undo it."]});return s(Ie,{change:a,re\
+fusal:o??(t===0?"The default log can't be deleted.":void 0),question:{title:\
+\`Delete the \${r} \${L(e)}?\`,body:u,verb:"Delete",name:e},isDangerous:!0,c\
+hildren:["Delete the ",r]})}var sg=20,ld={...ou,...Ti};function Vs(e){let t=\
+{fields:Ni,values:ld},n=async r=>{let[i,l]=[e.log?.name??$r(r,"log"),$r(r,"n\
+ame")],a=Ae(r,"from"),u=a==="offset"?Number(Ae(r,"offset")):a,f=["logs",i,"q\
+ueues",l],m={...sr(r,t),from:u,logId:e.log?.id};return await cs(ne(f),m,\`Th\
+e queue \${l}\`),Ut(Y(f)),\`Created the queue \${l}.\`},o=s(R,{children:[s(i\
+g,{...e}),s($s,{title:"Name",name:"name"}),s(lg,{}),s(rr,{...t})]});return s\
+(Ie,{form:{title:"Create a queue",body:o,verb:"Create",submit:n},refusal:It(\
+e.log?.name),isPrimary:e.log===void 0,children:"Create a queue"})}function i\
+g({log:e,logs:t}){let[n,o]=X(""),r=e??t.find(({name:l})=>l===n.trim()),i=t.f\
+ilter(({name:l})=>l.includes(n)).slice(0,sg);return s(R,{children:[e===void \
+0&&s("label",{children:["Log",s("input",{name:"log",list:"log-names",require\
+d:!0,spellcheck:!1,autocapitalize:"off",onInput:l=>o(l.currentTarget.value)}\
+)]}),s("datalist",{id:"log-names",children:i.map(({name:l})=>s("option",{val\
+ue:l}))}),r?.partitions!==void 0&&s("p",{class:"notice warn",role:"status",c\
+hildren:["The queue gets only the records of partition ",Ze(r.name),". The t\
+opic"," ",L(Ye(r.name))," has ",S(r.partitions)," partitions, and each needs\
+ its own queue."]})]})}function lg(){let[e,t]=X(!1);return s("div",{class:"s\
+ettings",children:[s("label",{children:["First job",s("select",{name:"from",\
+onChange:n=>t(n.currentTarget.value==="offset"),children:[s("option",{value:\
+"earliest",children:"the oldest record"}),s("option",{value:"latest",childre\
+n:"the next new record"}),s("option",{value:"offset",children:"at an offset"\
+})]})]}),e&&s("label",{children:["Offset",s("input",{name:"offset",type:"num\
+ber",min:0,required:!0})]})]})}function ad(e){let{queue:t}=e,{only:n,activeM\
+ax:o,startsMax:r,startsPerMs:i}={...Ti,...t},l=\`\${S(r)} in \${dt(i)}\`,a=s\
+(R,{children:[s(ag,{...e}),s(ug,{...e})]});return s(ue,{id:"settings",title:\
+"Settings",tools:a,children:s("div",{class:"card-body",children:s(Le,{as:"li\
+st",facts:[["Attempts",S(t.attempts)],["First backoff",dt(t.backoffMs)],["Lo\
+ngest backoff",dt(t.backoffMsMax)],["Lease",dt(t.leaseMs)],["Dead jobs stay"\
+,dt(t.deadMs)],["Order",t.order==="key"?"by key":"none"],["Jobs of a key",n=\
+=="newest"?"only the newest":"all"],["Most active jobs",o===0?"no limit":S(o\
+)],["Most starts",r===0?"no limit":l],["Id",t.id]]})})})}function ag({queue:\
+e,refusal:t}){let{log:n,name:o,id:r,workers:i,...l}=e,a={fields:Ni,values:{.\
+..ld,...l}},u=async m=>{let h=sr(m,a);if(Object.keys(h).length===0)return"No\
+thing was changed.";let b=JSON.stringify({...h,id:r});return await ft(ne(["l\
+ogs",n,"queues",o]),{method:"PUT",body:b}),\`Changed the settings of \${o}.\`\
+},f=s(rr,{...a});return s(Ie,{form:{title:\`Change the settings of \${L(o)}\`\
+,body:f,verb:"Save",submit:u},refusal:t,label:"Change the settings",children\
+:"Change"})}function ug({queue:e,refusal:t}){let{log:n,name:o,id:r,waiting:i\
+,active:l,delayed:a,dead:u}=e,f=async()=>(await ft(ne(["logs",n,"queues",o],\
+{id:r}),{method:"DELETE"}),Ut(Y(["logs",n],{tab:"queues"}),"replace"),\`Dele\
+ted the queue \${o}.\`),m=s("p",{children:["The queue has ",xe(i+l+a+u,"unfi\
+nished job"),". The records stay in the log ",L(n),". A worker that starts l\
+ater may create the queue again, and then gets jobs that were already done."\
+]});return s(Ie,{change:f,refusal:t,question:{title:\`Delete the queue \${L(\
+o)}?\`,body:m,verb:"Delete",name:o},isDangerous:!0,children:"Delete the queu\
+e"})}var cg={tone:"plain",text:"Still counting"},ud=[["Waiting",({waiting:e}\
+)=>e],["Active",({active:e})=>e],["Delayed",({delayed:e})=>e],["Dead",({dead\
+:e})=>e],["Done",({done:e})=>e],["Workers",({workers:e})=>e.length]];functio\
+n dg(e){let t=n=>Dr(n).concat(e.has(n)?ml:[]);return[{title:"Name",cell:({lo\
+g:n,name:o})=>s(R,{children:[s("a",{href:Y(["logs",n,"queues",o]),children:L\
+(o)}),s("span",{class:"sub",children:L(n)})]}),rank:({name:n})=>n},{title:"S\
+tatus",kind:"wide",cell:n=>s(Kt,{of:t(n).concat(n.counting?cg:[])}),rank:n=>\
+tr(t(n))},...ud.map(([n,o])=>({title:n,kind:"number",cell:r=>S(o(r)),rank:o}\
+))]}function Er(e){let t=e===void 0?["queues"]:["logs",e,"queues"];return re\
+(t.join("/"),async n=>n.list(t))}function yl(e){return ud.map(([t,n])=>{let \
+o=e&&oe(e,n);return[t,_e(o,S),t==="Dead"&&!!o&&"bad"]})}function cd({logs:e}\
+){let t=Er();return s(R,{children:[s(et,{title:"Queues",children:s(Vs,{logs:\
+e})}),s(Le,{as:"tiles",facts:yl(t.value)}),s(bl,{queues:t,logs:e})]})}functi\
+on bl(e){let{queues:t,logs:n=[],tools:o}=e,r=new Map(n.map(({name:l,partitio\
+ns:a})=>[Ye(l),a])),i=Ls(t.value??[],l=>r.get(l)??1);return s(R,{children:[s\
+(me,{of:t,what:"the queues"}),s(Ct,{title:"All queues",columns:dg(new Set(i)\
+),tools:o,rows:t.value,hasFailed:t.problem!==void 0,idOf:({id:l})=>l,textOf:\
+({log:l,name:a})=>\`\${l}/\${a}\`,order:"Status",empty:"There are no queues.\
+ Create one, or start a worker."})]})}var fd=({records:e})=>e,dd=({slowest:e\
+})=>e?.lag??-1,fg=[{title:"Name",cell:({name:e,partitions:t})=>s(R,{children\
+:[s("a",{href:Y([t>1?"topics":"logs",e]),children:L(e)}),t>1&&s("span",{clas\
+s:"sub",children:xe(t,"partition")})]}),rank:({name:e})=>e},{title:"Status",\
+kind:"wide",cell:({concerns:e,isChecked:t})=>t||e.length>0?s(Kt,{of:e}):"\\u\
+2013",rank:e=>tr(e.concerns)*1e15+(e.concerns.length>0?dd(e):0)},{title:"Rec\
+ords/s",kind:"number",cell:({rate:e})=>_e(e,rn),rank:({rate:e})=>e??0},{titl\
+e:"Records",kind:"number",cell:e=>ss(e.records,e.hasHoles),rank:fd},{title:"\
+Size",kind:"number",cell:({bytes:e})=>Ge(e),rank:({bytes:e})=>e},{title:"Slo\
+west reader",kind:"long",cell:({slowest:e})=>e?s(mg,{cursor:e}):"\\u2013"},{\
+title:"Lag",kind:"number",cell:({slowest:e})=>_e(e?.lag,S),rank:dd}];functio\
+n mg({cursor:e}){let{log:t,name:n,group:o}=e,r=o===void 0?Y(["logs",t],{tab:\
+"cursors"}):Y(["groups",o]);return s("a",{href:r,children:L(o??n)})}function\
+ md({logs:e}){let t=re("cursors",async u=>u.list(["cursors"]),{isPaused:e.va\
+lue===void 0}),n=Er(),o=Sn(()=>e.value&&Uc(e.value.logs,t.value,n.value),[e.\
+value,t.value,n.value]),r=t.value&&o?.filter(({concerns:u})=>u.length>0).len\
+gth,i=t.value&&oe(t.value,u=>u.lag),l=o?.some(u=>u.hasHoles)===!0,a=n.value&\
+&oe(n.value,u=>u.dead);return s(R,{children:[s(et,{title:"Logs",children:s(s\
+d,{})}),s(me,{of:e,what:"the logs"}),s(me,{of:t,what:"the cursors"}),s(me,{o\
+f:n,what:"the queues"}),s("div",{class:"summary",children:[s(Le,{as:"tiles",\
+facts:[["Logs",_e(o?.length,S)],[$o(l),_e(o&&oe(o,fd),S)],["Size",_e(o&&oe(o\
+,({bytes:u})=>u),Ge)],["Need attention",_e(r,S),!!r&&"warn"],["Total lag",_e\
+(i,S)],["Dead jobs",_e(a,S),!!a&&"bad"]]}),s(_l,{title:"Appends to all logs"\
+,of:e.value})]}),s(fu,{}),s(Ct,{title:"All logs",columns:fg,rows:o,hasFailed\
+:e.problem!==void 0,idOf:({id:u})=>u,textOf:({name:u,slowest:f})=>\`\${u} \$\
+{f?.group??f?.name??""}\`,order:"Status",empty:"There are no logs that you m\
+ay read."})]})}function _l(e){let t=[["Records/s","blue"]];return s(fo,{titl\
+e:e.title,lines:t,points:e.of?.points,format:rn})}var pg=1e3,gg=5e3;function\
+ pd(e){let{status:t}=e,n=kr(t===void 0);if(t===void 0)return s(et,{title:"Cl\
+uster"});let{tone:o,title:r,text:i}=fs(t),l=t.readOnly||t.leader===null;retu\
+rn s(R,{children:[s(et,{title:"Cluster",children:s("span",{class:"note",chil\
+dren:["Id ",s("code",{children:t.clusterId??"none yet"})]})}),s("p",{id:"ver\
+dict",class:\`notice \${o}\`,children:[s("strong",{children:[r,"."]})," ",L(\
+i)]}),s(Le,{as:"tiles",facts:[["Leader",L(t.leader?.name??"none")],["Writes"\
+,l?"refused":"accepted",l&&"bad"],["Term",S(t.term)],["Commit index",S(t.com\
+mitIndex)],["Applied index",S(t.appliedIndex)],["End of default",S(t.endOffs\
+et)]]}),s(yg,{status:t}),s("div",{class:"pair",children:[s(_l,{title:"Append\
+s to all logs",of:e.logs.value}),s(_g,{status:t})]}),s(mu,{of:n}),s(Sr,{find\
+ings:n?.findings??[]})]})}var Fs=({node:e},t)=>t===e.id&&e.name===jo.value;f\
+unction gd(e){let t=nu(e.httpAddr,location);return t===void 0?s(R,{children:\
+L(e.name)}):s("a",{href:t,children:L(e.name)})}function wl(e){return e!==nul\
+l?s(R,{children:S(e)}):s("span",{class:"note",children:"unknown"})}var hg=[{\
+title:"Role",cell:({role:e,voter:t})=>s(R,{children:[s("span",{class:\`chip \
+\${e}\`,children:e}),s("span",{class:"sub",children:t?"voter":"no vote"})]})\
+},{title:"Health",cell:({alive:e,lastContactMs:t})=>s(R,{children:[s(De,{ton\
+e:e?"good":"bad",children:e?"reachable":"unreachable"}),s("span",{class:"sub\
+",children:t===null?"":t===0?"now":\`\${dt(t)} ago\`})]})},{title:"Lag in en\
+tries",kind:"number",cell:({lag:e})=>(e??0)<pg?wl(e):s("b",{class:"warn",chi\
+ldren:wl(e)})},{title:"Match index",kind:"number",cell:({matchIndex:e})=>wl(\
+e)},{title:"gRPC address",cell:({rpcAddr:e})=>s("code",{children:L(e)})}];fu\
+nction yg({status:e}){let{members:t,node:n,leader:o,source:r}=e,i=\`As only \
+\${L(n.name)} sees them, because it has no contact with a leader\`,l=r==="le\
+ader"?"As the leader sees them":i,a=Fs(e,o?.id)?"As this node, the leader, s\
+ees them":l;return s(ue,{id:"members",title:"Members",tools:s("span",{class:\
+"note",children:a}),children:s(ht,{title:"Members",columns:[{title:"Member",\
+cell:f=>{let m=Object.entries(f.tags??{}).map(h=>h.join("="));return s(R,{ch\
+ildren:[Fs(e,f.id)?L(f.name):s(gd,{...f}),Fs(e,f.id)&&s("span",{class:"note"\
+,children:" this node"}),s("code",{class:"sub",children:L([f.httpAddr,...m].\
+join(" "))})]})}},...hg],rows:t.toSorted((f,m)=>f.name.localeCompare(m.name,\
+"en",{numeric:!0})),idOf:({id:f})=>f,empty:"This node doesn't belong to a cl\
+uster yet."})})}function bg(e,t){let n={atMs:Be.wallNow(),histogram:Ga(e)},{\
+samples:o=[],points:r}=t??{},i=o.filter(u=>u.atMs>=n.atMs-gg),l=i[0]??o.at(-\
+1),a=[.5,.99].map(u=>Ba(l?.histogram,n.histogram,u)).map(u=>u&&u*1e3);return\
+{samples:[...i,n],points:oo(r,{atMs:n.atMs,values:a})}}function _g({status:e\
+}){let{leader:t}=e,n=Fs(e,t?.id),{value:o,problem:r}=re("metrics",async(l,a)\
+=>bg(await l.text("metrics"),a),{hasRates:!0,weight:4,isPaused:!n});return s\
+(fo,{title:"Append latency",lines:[["p50","blue"],["p99","amber"]],points:o?\
+.points,format:dt,children:[n?r?.message??"Appends that this node answered, \
+estimated from buckets.":"Only the leader measures appends.",!n&&t&&s(R,{chi\
+ldren:[" See ",s(gd,{...t}),"."]})]})}var hd=5,wg={stable:"good",rebalancing\
+:"warn",empty:"plain"};function vl(e=""){return re(e,async t=>t.list(["group\
+s"],{topic:e}))}function xl({state:e}){return s(De,{tone:wg[e],children:e})}\
+function yd({logs:e}){return s(R,{children:[s(et,{title:"Groups"}),s(kl,{gro\
+ups:vl(),logs:e})]})}function kl(e){let{groups:t}=e,n=Ns(e.logs);return s(R,\
+{children:[s(me,{of:t,what:"the groups"}),s(Ct,{title:"All groups",columns:[\
+{title:"Name",cell:({name:r})=>s("a",{href:Y(["groups",r]),children:L(r)}),r\
+ank:({name:r})=>r},{title:"Status",kind:"wide",cell:r=>s(Kt,{of:Ar(r,n)}),ra\
+nk:r=>tr(Ar(r,n))},{title:"State",cell:({state:r})=>s(xl,{state:r})},{title:\
+"Members",kind:"number",cell:({memberCount:r})=>S(r),rank:({memberCount:r})=\
+>r},{title:"Lag",kind:"number",cell:r=>s(Ho,{...r}),rank:({lag:r})=>r},{titl\
+e:"Topics",kind:"long",cell:({topics:r})=>s(vg,{topics:r})}],rows:t.value,ha\
+sFailed:t.problem!==void 0,idOf:({name:r})=>r,textOf:({name:r,topics:i})=>[r\
+,...i.map(({topic:l})=>l)].join(" "),order:"Status",empty:"There are no grou\
+ps. A group appears when a Kafka consumer joins it."})]})}function vg({topic\
+s:e}){let t=e.length-hd;return s("span",{class:"row",children:[e.slice(0,hd)\
+.map(({topic:n})=>s("a",{href:Y(["topics",n]),children:L(n)})),t>0&&s("span"\
+,{class:"note",children:["and ",S(t)," more"]}),e.length===0&&"\\u2013"]})}f\
+unction bd(e){let t=pl(e.name),n=re(t,async i=>i.json(t)),o=n.problem?.code=\
+=="unknown-cursor",r=o?void 0:n.value;return s(R,{children:[s(et,{title:e.na\
+me,above:[["Groups",Y(["groups"])]],beside:r&&s(Kt,{of:Ar(r,Ns(e.logs))})}),\
+s(me,{of:o?{problem:n.problem}:n,what:"this group"}),r&&s(xg,{group:r})]})}f\
+unction xg({group:e}){let{state:t,memberCount:n,topics:o,partitions:r,lag:i,\
+deleted:l=0}=e,a=le.value.query.tab==="members"?"members":"lag";return s(R,{\
+children:[s(Le,{as:"tiles",facts:[["State",s(xl,{state:t})],["Members",S(n)]\
+,["Topics",S(o.length)],["Partitions",S(r.length)],["Lag",S(i)],["Deleted un\
+read",S(l),l>0&&"bad"]]}),s(Vn,{current:a,tabs:[["lag","Lag"],["members","Me\
+mbers",S(n)]]}),a==="lag"&&s(kg,{group:e}),a==="lag"&&s(Sg,{group:e}),a==="m\
+embers"&&s(Cg,{group:e})]})}function kg({group:e}){let t=It();return s(ue,{i\
+d:"topics",title:"Topics",children:s(ht,{title:"Topics",columns:[{title:"Top\
+ic",cell:({topic:o})=>s("a",{href:Y(["topics",o]),children:L(o)})},{title:"L\
+ag",kind:"number",cell:({lag:o})=>S(o)},{title:"Actions",kind:"actions",cell\
+:({topic:o})=>s(Mg,{group:e,topic:o,refusal:t})}],rows:e.topics,idOf:({topic\
+:o})=>o,empty:"The group hasn't read a topic yet."})})}function Sg({group:e}\
+){let t=new Map(e.members.map(o=>[o.id,o]));return s(Ct,{title:"Partitions",\
+columns:[{title:"Name",cell:({topic:o,partition:r,log:i,offset:l})=>s(R,{chi\
+ldren:[s("a",{href:Y(["logs",i],{from:l??""}),children:["Partition ",r]}),s(\
+"span",{class:"sub",children:L(o)})]}),rank:({topic:o,partition:r})=>\`\${o}\
+ \${r}\`},{title:"Offset",kind:"number",cell:({offset:o})=>_e(o,S)},{title:"\
+End offset",kind:"number",cell:({endOffset:o})=>S(o)},{title:"Lag",kind:"num\
+ber",cell:o=>s(Ho,{...o}),rank:({lag:o})=>o??-1},{title:"Member",kind:"long"\
+,cell:({member:o})=>L(t.get(o??"")?.clientId||(o??"\\u2013"),200)},{title:"L\
+ast moved",kind:"tight",cell:({movedAt:o})=>o===null?"\\u2013":s(bt,{at:o})}\
+],rows:e.partitions,idOf:({log:o})=>o,textOf:({log:o,member:r})=>\`\${o} \${\
+r??""}\`,order:"Name",empty:"The group has no partitions."})}function Cg({gr\
+oup:e}){let t=new Map;for(let{member:i,lag:l}of e.partitions)t.set(i,(t.get(\
+i)??0)+(l??0));let n=({id:i})=>t.get(i)??0;return s(Ct,{title:"Members",colu\
+mns:[{title:"Name",cell:({clientId:i,instanceId:l,id:a})=>s(R,{children:[L(l\
+??i,200)," ",s("span",{class:"sub",children:L(a,300)})]}),rank:({clientId:i,\
+instanceId:l})=>l??i},{title:"Host",kind:"tight",cell:({host:i})=>s("code",{\
+children:L(i,100)})},{title:"Lag",kind:"number",cell:i=>S(n(i)),rank:n},{tit\
+le:"Partitions",kind:"long",cell:i=>s(Pg,{...i})}],rows:e.members,idOf:({id:\
+i})=>i,textOf:({id:i,clientId:l,instanceId:a,host:u})=>[i,l,a,u].join(" "),o\
+rder:"Name",empty:e.memberCount>0?"You may not read all topics of the member\
+s, so they aren't shown.":"The group has no members."})}function Pg({assigne\
+d:e}){return s(R,{children:[e.map(({topic:t,partitions:n})=>s("div",{childre\
+n:[L(t,249),": ",n.join(", ")]})),e.length===0&&"none"]})}function Mg(e){let\
+{group:t,topic:n,refusal:o}=e,r=async a=>{let u=Ae(a,"to"),f=u==="time"?Math\
+.max(0,new Date(Ae(a,"time")).getTime()):u,m=JSON.stringify({topic:n,to:f}),\
+h=await ft(pl(t.name,"reset"),{method:"POST",body:m}),{partitions:b}=Xe(awai\
+t h.text()),y=S(oe(b,v=>v.lag));return\`Reset \${xe(b.length,"partition")} o\
+f \${n}. The lag is \${y} now.\`},i="The group has members. Stop them first.\
+",l=\`Reset the group \${L(t.name)}?\`;return s(Ie,{form:{title:l,body:s(Tg,\
+{topic:n}),verb:"Reset",submit:r},refusal:o??(t.memberCount>0?i:void 0),labe\
+l:\`Reset in \${L(n)}\`,children:"Reset"})}function Tg({topic:e}){let[t,n]=X\
+(!1);return s(R,{children:[s("p",{children:["This moves the group in all par\
+titions of the topic ",L(e),". If you move it back, it gets records again. I\
+f you move it forward, it skips records."]}),s("label",{children:["Move to",\
+s("select",{name:"to",onChange:o=>n(o.currentTarget.value==="time"),children\
+:[s("option",{value:"earliest",children:"the oldest record"}),s("option",{va\
+lue:"latest",children:"the end"}),s("option",{value:"time",children:"the fir\
+st record from a time on"})]})]}),t&&s("label",{children:["Time",s("input",{\
+name:"time",type:"datetime-local",step:1,max:"9999-12-31T23:59",required:!0}\
+)]})]})}function ir(e){let{name:t,partitions:n}=e.log,o=Ye(t);return n===voi\
+d 0&&o===t?null:s("p",{class:"notice plain partition",children:[s("strong",{\
+children:["Partition ",Ze(t)," ",n!==void 0&&\`of \${S(n)}\`]})," ","of the \
+topic ",s("a",{href:Y(["topics",o]),children:L(o)}),". ",e.children]})}var L\
+g={not_applied:"Nothing was appended.",unknown:"It may have been appended. I\
+t's safe to press Append again: nothing is appended twice.",applied:"It was \
+appended."},Rg="The log was deleted and created again. To append to it, open\
+ this form again.";function _d(e){let[t]=X(e.log),n=e.refusal??(t.id===e.log\
+.id?void 0:Rg),o=Ke(null),r=Ke(void 0),[i,l]=X(void 0),a=f=>o.current?.query\
+Selector(\`[name=\${f}]\`)?.focus();bn(()=>a("message"),[]);let u=async()=>{\
+if(o.current===null||n!==void 0||i==="busy")return;let f=Dg(o.current);if(ty\
+peof f!="string"){a(f.field),l(s("p",{class:"fault",children:L(f.fault)}));r\
+eturn}l("busy"),r.current?.body!==f&&(r.current={body:f,key:\`dashboard-\${R\
+a.uuid()}\`});let{said:m,isAppended:h}=await Ag(t,r.current);h&&(r.current=v\
+oid 0),l(m),ro()};return s(ue,{id:"append",title:"Append a record",tools:s(z\
+e,{to:ce({append:""}),children:"Close"}),children:s("form",{ref:o,class:"car\
+d-body",autocomplete:"off",onKeyDown:f=>Ng(f,u),onSubmit:f=>{f.preventDefaul\
+t(),u()},children:[s(Og,{}),s("div",{class:"row",children:[s("button",{type:\
+"submit",class:"primary","aria-disabled":n!==void 0||i==="busy",title:n,onCl\
+ick:f=>gl(f)&&f.preventDefault(),children:"Append"}),s("span",{class:"note",\
+children:n??"or press Ctrl+Enter"})]}),s("div",{role:"status",children:i==="\
+busy"?"Appending\\u2026":i})]})})}function Ng(e,t){if(e.key!=="Enter"||e.isC\
+omposing)return;let n=e.ctrlKey||e.metaKey;!n&&e.target instanceof HTMLTextA\
+reaElement||((n||e.repeat)&&e.preventDefault(),n&&!e.repeat&&t())}function O\
+g(){return s("div",{class:"fields",children:[s("label",{class:"whole",childr\
+en:["Value",s("textarea",{name:"message",rows:4,spellcheck:!1})]}),s("label"\
+,{children:["Store as",s("select",{name:"form",children:[s("option",{childre\
+n:"Text"}),s("option",{children:"JSON"})]})]}),s("label",{children:["Key (op\
+tional)",s("input",{name:"key",type:"text",spellcheck:!1})]}),s("label",{chi\
+ldren:["Headers (optional)",s("textarea",{name:"headers",rows:1,spellcheck:!\
+1,placeholder:"name: value"})]})]})}function Dg(e){let t=Ae(e,"message"),n=A\
+e(e,"form")==="JSON";try{n&&Xe(t)}catch(i){return{field:"message",fault:\`Th\
+is isn't JSON: \${i.message}\`}}let o=new Map;for(let i of Ae(e,"headers").m\
+atch(/\\S.*/g)??[]){let[,l,a=""]=/^([^:]+):\\s*(.*)$/.exec(i)??[];if(l===voi\
+d 0)return{field:"headers",fault:"Write each header as name: value."};if(o.h\
+as(l.trim()))return{field:"headers",fault:"Name each header only once."};o.s\
+et(l.trim(),a)}let r=JSON.stringify({json:n,key:Ae(e,"key")||void 0,headers:\
+o.size>0?Object.fromEntries(o):void 0});return\`{"message":\${n?t:JSON.strin\
+gify(t)},\${r.slice(1)}\`}async function Ag({name:e,id:t},n){let o=t===0?"da\
+shboard/append":ne(["logs",e,"data"],{id:t}),{body:r,key:i}=n,l=Be.now();try\
+{let u=await(await Et(o,{method:"POST",headers:{"Idempotency-Key":i},body:r}\
+)).text(),{offset:f,duplicate:m}=Xe(u),h=\` in \${dt(Be.now()-l)}, on the di\
+sks of a majority\`;return{said:s("p",{class:"notice good",children:[m?"Alre\
+ady appended":"Appended"," at offset"," ",s("a",{href:ce({tab:"",record:f}),\
+children:S(f)}),m?"":h,"."]}),isAppended:!0}}catch(a){let{message:u,outcome:\
+f}=sn(a);n.isInDoubt||=f==="unknown";let m=n.isInDoubt&&f!=="applied"?"unkno\
+wn":f;return{said:s("p",{class:"notice bad",children:\`\${L(u)} \${Lg[m??""]\
+??""}\`}),isAppended:!1}}}function wd(e){let{log:t,cursors:n}=e;return s(R,{\
+children:[s(me,{of:n,what:"the cursors"}),s(Ct,{title:"Cursors",columns:[{ti\
+tle:"Name",cell:r=>s($g,{...r}),rank:({name:r,group:i})=>i??r},{title:"Statu\
+s",kind:"wide",cell:r=>s(Kt,{of:Rs(r,t.rate)})},{title:"Offset",kind:"number\
+",cell:({offset:r})=>s("a",{href:Y(["logs",t.name],{from:r}),children:S(r)})\
+,rank:({offset:r})=>r},{title:"Lag",kind:"number",cell:r=>s(Ho,{...r}),rank:\
+({lag:r})=>r},{title:"Holder",cell:({holder:r})=>L(r??"\\u2013")},{title:"La\
+st moved",kind:"tight",cell:({movedAt:r})=>s(bt,{at:r})},{title:"Actions",ki\
+nd:"actions",cell:r=>s(Eg,{...e,cursor:r})}],rows:n.value,hasFailed:n.proble\
+m!==void 0,idOf:({id:r})=>r,textOf:({name:r,group:i,holder:l})=>\`\${i??r} \$\
+{l??""}\`,order:"Lag",empty:"This log has no cursors. A cursor appears when \
+a reader first saves its place."})]})}function $g({name:e,group:t}){return t\
+===void 0?s(R,{children:L(e)}):s(R,{children:[s("a",{href:Y(["groups",t]),ch\
+ildren:L(t)})," ",s("span",{class:"sub",children:"Kafka group"})]})}function\
+ Eg({log:e,refusal:t,cursor:n}){let o=L(n.group??n.name),r=async a=>{let u=N\
+umber(Ae(a,"offset")),f=JSON.stringify({offset:u,reset:!0,id:n.id,logId:e.id\
+});return await ft(ne(["logs",e.name,"cursors",n.name]),{method:"PUT",body:f\
+}),\`The cursor \${o} is at offset \${S(u)} now.\`},i=n.holder===null?void 0\
+:"A reader holds this cursor. Stop it first.",l=s(Vg,{log:e,cursor:n});retur\
+n s(Ie,{refusal:t??i,label:\`Reset \${o}\`,form:{title:\`Reset the cursor \$\
+{o}?\`,body:l,verb:"Reset",submit:r},children:"Reset"})}function Vg(e){let{s\
+tartOffset:t}=e.log,{offset:n,lag:o,deleted:r=0}=e.cursor,i=Math.max(e.log.e\
+ndOffset,n+r+o),[l,a]=X(String(n));return s(R,{children:[s("p",{children:["I\
+t is at offset ",S(n),". If you move it back, its reader gets records again.\
+ If you move it forward, its reader skips records."]}),s("p",{children:"Stop\
+ its readers first. A running Kafka consumer would overwrite the new offset.\
+"}),s(ir,{log:e.log,children:"The other partitions stay as they are."}),s("l\
+abel",{children:["New offset",s("input",{name:"offset",type:"number",require\
+d:!0,min:t,max:i,value:l,onInput:u=>a(u.currentTarget.value)})]}),s("div",{c\
+lass:"row",children:[s("button",{type:"button",onClick:()=>a(String(t)),chil\
+dren:["Start: ",S(t)]}),s("button",{type:"button",onClick:()=>a(String(i)),c\
+hildren:["End: ",S(i)]})]})]})}var po={row:300,card:2e4},js=4096,vd=200;func\
+tion go({record:e,max:t=80}){let{key:n,keyBytes:o}=e;return o!==void 0?s(Cl,\
+{base64:o,max:t/4}):n===void 0||n===""?s("span",{class:"note",children:n==="\
+"?"empty":"\\u2013"}):s("code",{children:Sl(n,t)})}function Sl(e,t){return L\
+(e,t)+(e.length>t?"\\u2026":"")}function Cl({base64:e,max:t}){return s(R,{ch\
+ildren:[s(De,{children:"bytes"})," ",s("code",{children:Ia(e,t)})]})}functio\
+n qn({record:e}){let{message:t,form:n}=e;if(e.isRemoved)return s(De,{tone:"w\
+arn",children:"removed"});if(br(e))return s(De,{tone:"warn",children:"key er\
+ased"});if(n==="null")return s(De,{children:"no value"});if(n==="bytes")retu\
+rn s(Cl,{base64:t,max:16});if(t==="")return s("span",{class:"note",children:\
+"empty"});let o=t.length-po.row;return s(R,{children:[s("code",{class:"previ\
+ew",children:L(t,po.row)}),o>0&&s("span",{class:"note",children:xe(o,"more c\
+haracter")})]})}function Is(e){let{log:t,offset:n}=e,o=xr(t,{offset:n}),r=re\
+(o,async m=>Da(await m.text(o)),{everyMs:1/0}),i=re(o,Ya(t,n),{everyMs:1/0,i\
+sPaused:!Jt(t)}),[l,a]=i.value??[n-1,n+1],u=Ke(null);ct(()=>{let m=document.\
+activeElement;return()=>{m instanceof HTMLElement&&m.focus({preventScroll:!0\
+})}},[]),ct(()=>{u.current?.contains(document.activeElement)||u.current?.foc\
+us()},[n]);let f=s(ze,{to:ce({record:"",as:""}),children:"Close"});return s(\
+"div",{class:"beside",ref:u,tabIndex:-1,children:s(ue,{id:"record",title:\`R\
+ecord \${S(n)}\`,tools:f,children:[s(me,{of:r,what:"this record"}),r.value&&\
+s(Fg,{record:r.value,path:o}),s("div",{class:"card-foot",children:[s(ze,{to:\
+l>=t.startOffset&&ce({record:l}),children:"Previous"}),s(ze,{to:a<t.endOffse\
+t&&ce({record:a}),children:"Next"}),s(ze,{to:t.endOffset>0&&ce({record:t.end\
+Offset-1}),children:"Newest"})]})]})})}function Fg({record:e,path:t}){if(e.i\
+sRemoved)return s("div",{class:"card-body",children:s("p",{children:[s(qn,{r\
+ecord:e})," Compaction or an erasure has removed this record. No other recor\
+d ever gets its offset."]})});let{timestamp:n,producedAtMs:o,form:r,message:\
+i,headers:l={}}=e,a=Object.entries(l).map(([h,b])=>({name:h,value:b})),u=e.h\
+eaderList??a,f=[["Time",s(bt,{at:n})]];o!==void 0&&f.push(["Producer's time"\
+,Eo(o)]),f.push(["Key",s(go,{record:e,max:po.card})]);let m=r==="bytes"?Ge(a\
+tob(i).length):xe(i.length,"character");return f.push(["Value",r==="null"?s(\
+qn,{record:e}):\`\${r}, \${m}\`]),s("div",{class:"card-body",children:[s(Le,\
+{as:"list",facts:f}),br(e)&&s("p",{class:"note",children:"This is the tombst\
+one of an erasure, which removes the key's earlier records. Later, it is rem\
+oved too."}),u.length>0&&s("h3",{children:"Headers"}),u.length>0&&s(Le,{as:"\
+list",facts:u.slice(0,vd).map(jg)}),r!=="null"&&s(Ig,{record:e,path:t}),s("p\
+",{class:"note",children:[i.length>po.card||u.length>vd?"This is only a part\
+. ":"",s("a",{href:t,onClick:ds,children:"Show all as JSON"})]})]})}function\
+ jg({name:e,value:t,encoding:n}){let o=Sl(e,1e3);return t===null?[o,s(De,{ch\
+ildren:"no value"})]:n==="base64"?[o,s(Cl,{base64:t,max:js})]:[o,s("code",{c\
+hildren:Sl(t,po.card)})]}function Ig({record:e,path:t}){let{message:n,form:o\
+}=e,r=Sn(()=>o==="bytes"?void 0:Va(n,po.card),[e]),i=[...r?["JSON"]:[],...o=\
+=="bytes"?[]:["Text"],"Bytes"],l=i.find(f=>f===le.value.query.as)??i[0],a={A\
+ccept:"application/octet-stream"},u=re(t,async f=>{let m=await f.blob(t,{hea\
+ders:a}),h=Fa(new Uint8Array(await m.slice(0,js).arrayBuffer()));return m.si\
+ze>js?\`\${h}
 \${xe(m.size-js,"more byte")}\`:h},{everyMs:1/0,isPaused:l!=="Bytes"});retur\
 n s(R,{children:[s("nav",{class:"switch","aria-label":"Show the value as",ch\
 ildren:i.map(f=>s("a",{href:ce({as:f}),"aria-current":f===l?"true":void 0,ch\

@@ -89,13 +89,16 @@ export async function openReplica(parts: OpenReplicaParts): Promise<Replica> {
     return openReplica(rest);
   }
   let configurationNow = (): Configuration => configurationIn(checkpoint);
+  const hasOthers = (): boolean => {
+    const { voters, learners } = configurationNow();
+    return voters.length + learners.length > 1;
+  };
   const commitLogOptions = {
     ...parts.commitLogOptions,
+    keepsRemains: () => parts.acceptsDamageAlone === true && !hasOthers(),
     /** Other nodes may join after the start, and can then repair this node's logs. */
     get isRepairable(): boolean {
-      const { voters, learners } = configurationNow();
-      const hasOthers = voters.length + learners.length > 1;
-      return parts.acceptsDamage && (hasOthers || parts.acceptsDamageAlone === true);
+      return parts.acceptsDamage && (hasOthers() || parts.acceptsDamageAlone === true);
     },
   };
   const logs = await CommitLogs.open(disk, clock, checkpoint, commitLogOptions, onFailed);

@@ -91,7 +91,7 @@ interface Shapes {
     PutLog,
   ];
   deleteLog: [InLog & Ticketed, undefined];
-  acceptDamage: [AcceptDamageRequest, DamageReport];
+  acceptDamage: [AcceptDamageRequest & Ticketed, DamageReport];
   compactLog: [removal.CompactRequest, removal.Compaction];
   erase: [removal.EraseRequest & Ticketed, removal.Erasure];
   listErasures: [removal.ErasuresRequest, removal.ErasuresPage];
@@ -203,7 +203,7 @@ export const operations: { readonly [N in Name]: Operation<N> } = {
   listLogs: read,
   putLog: { ...admin, repeat: "safe", isSlow: true, subject: theLog, isNewer: setsNewer },
   deleteLog: { ...admin, subject: theLog },
-  acceptDamage: { ...admin, repeat: "safe", isSlow: true, isNewer: true },
+  acceptDamage: { ...admin, repeat: "safe", isSlow: true, isNewer: true, subject: theSearch },
   compactLog: { ...admin, repeat: "safe", isSlow: true, isNewer: true, waitMs: askedWaitMs },
   erase: { ...admin, repeat: "safe", isSlow: true, isNewer: true, subject: theKey },
   listErasures: { ...leaderRead, right: "admin", isNewer: true, waitMs: askedWaitMs },
@@ -272,6 +272,11 @@ export const operations: { readonly [N in Name]: Operation<N> } = {
 
 function theLog({ log }: InLog): string {
   return `log ${log}`;
+}
+
+/** A repeat only asks how far the search has come. */
+function theSearch(request: AcceptDamageRequest): string | undefined {
+  return request.run === undefined ? theLog(request) : undefined;
 }
 
 function setsNewer({ settings }: In<"putLog">): boolean {

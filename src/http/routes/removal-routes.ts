@@ -137,6 +137,7 @@ const acceptDamage = jsonRoute({
   operationId: "acceptDamage",
   summary: "Give up the records of which no member and no object has a good copy",
   description: "Repeat the request with `run` until `isDone`. A pause of 15 seconds stops it.",
+  parameters: [ticketParameter],
   body: {
     properties: {
       dryRun: { type: "boolean", description: "Only list what would be given up" },

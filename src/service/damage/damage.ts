@@ -12,6 +12,7 @@ import { RateLimit } from "../../replica/rate-limit.js";
 import { noLeaderError, notApplied } from "../leader.js";
 import type { ReplicatedLogs } from "../logs/replicated-logs.js";
 import { waitFor } from "../waiting.js";
+import { healFromKeptFiles } from "./kept-files.js";
 import { DamageSearch } from "./search.js";
 import type { SearchOrder, SearchParts } from "./search.js";
 
@@ -44,6 +45,7 @@ export class Damage {
     this.#parts = parts;
     parts.replica.whileLeading((_, signal) => {
       signal.addEventListener("abort", () => this.#runs.forEach((run) => this.#forget(run)));
+      healFromKeptFiles(this.#searchParts(signal));
     });
   }
 
@@ -82,12 +84,16 @@ export class Damage {
     }
     for (const old of runs.slice(0, -runsMax)) this.#forget(old);
     const stop = new AbortController();
-    const rateLimit = new RateLimit({ ...this.#parts, creditMsMax: 50 });
-    const search = new DamageSearch({ ...this.#parts, rateLimit, signal: stop.signal }, order);
+    const search = new DamageSearch(this.#searchParts(stop.signal), order);
     this.#startedCount += 1;
     const run = { id: `${replica.term}-${this.#startedCount}`, search, stop };
     this.#runs.set(run.id, run);
     return run;
+  }
+
+  #searchParts(signal: AbortSignal): SearchParts {
+    const rateLimit = new RateLimit({ ...this.#parts, creditMsMax: 50 });
+    return { ...this.#parts, rateLimit, signal };
   }
 
   #forget({ id, stop, timer }: Run): void {

@@ -51,8 +51,17 @@ export async function remainsOf(parts: CopiesParts, ref: SegmentRef): Promise<Re
     gaps = await lane.run(gapsIn(ref, plain, gaps));
   };
   for (const member of members()) await fill(copies.file(member));
-  for (const name of copies.objectNames())
-    if (gaps.length > 0) await fill(await copies.object(name));
+  for (const name of copies.objectNames()) {
+    if (gaps.length === 0) break;
+    const read = await copies.object(name);
+    // What a failed rewrite has left has its frames elsewhere, so a whole object comes first.
+    const whole = Buffer.alloc(ref.bytes);
+    await readInto(whole, read, wholeOf(ref));
+    if ((await lane.run(checksumOf(whole))) === ref.checksum) {
+      whole.copy(plain);
+      gaps = [];
+    } else await fill(read);
+  }
   if (gaps.length === 0 && (await lane.run(checksumOf(plain))) !== ref.checksum) {
     throw new Error(`The frames of ${segmentName(ref)} are valid, but its checksum is wrong.`);
   }

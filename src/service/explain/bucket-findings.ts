@@ -178,8 +178,8 @@ function explainObjects({ isForked, missingCount, isCopying, checks }: BucketFac
       action:
         "Put the objects back, such as from a versioned bucket. The leader checks again within " +
         "an hour. Turn off any rule of the bucket that expires objects, and check " +
-        "--bucket-endpoint on every node. A member may have kept the files: then " +
-        `proglog logs accept-damage uploads them again. ${lossAdvice}`,
+        "--bucket-endpoint on every node. If a member has kept the files, " +
+        `the leader uploads them again. ${lossAdvice}`,
     });
   }
   if (isCopying) {

@@ -78,6 +78,8 @@ export interface CommitLogOptions extends WriteBehindOptions {
   readonly openFilesMax: number;
   /** If true, the log opens even with damaged or missing segments, because peers have copies. */
   readonly isRepairable: boolean;
+  /** True if the node goes on with damage although it has no peers. */
+  readonly keepsRemains?: () => boolean;
   /** For the rewrites of compressed segments. Without it, they become plain. */
   readonly compress?: CompressBlock | undefined;
   /** Where evicted segments are read. */

@@ -119,9 +119,14 @@ export async function* salvagedBatches(
   segment: Segment,
   loss: Loss,
 ): AsyncGenerator<Iterable<RecordBatch>, void, undefined> {
+  yield batchesAround(segment.ref, await readableOf(segment), loss);
+}
+
+/** The plain bytes of a segment, with zeros for those that can't be read. @throws DiskError */
+export async function readableOf(segment: Segment): Promise<Buffer> {
   const { ref } = segment;
   const plain = Buffer.alloc(ref.bytes);
   const read: ReadCopy = async (...range) => segment.readRaw(...range).catch(unlessDamage);
   await readInto(plain, read, wholeOf(ref));
-  yield batchesAround(ref, plain, loss);
+  return plain;
 }

@@ -6,17 +6,19 @@
  * entry is applied again, and the old segments are still there.
  *
  * If an old segment is damaged, the new one counts as damaged, and is fetched from other members. A
- * full disk only causes a delay. Any other fault is final.
+ * single node keeps the intact records in it. A full disk only causes a delay. Any other fault
+ * is final.
  */
 import { sleep } from "../../common/clock.js";
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import { DamageError } from "../damage.js";
-import { DiskError, removeIfThere, syncFile, writeAll } from "../disk/disk.js";
+import { DiskError, removeIfThere, replaceFile, syncFile, writeAll } from "../disk/disk.js";
 import type { Disk, DiskFile } from "../disk/disk.js";
 import { EntryError } from "../entry-error.js";
 import { writeCompressed } from "./compressed-file.js";
 import type { CompressBlock, CompressedSource } from "./compressed-file.js";
+import { remainsOfRewrite } from "./failed-rewrite.js";
 import { salvagedBatches } from "./salvage.js";
 import type { StoredSegment } from "./segment-ref.js";
 import { batchesOfSegment } from "./segment-reader.js";
@@ -51,6 +53,7 @@ export interface SegmentRewritesParts {
   readonly clock: Clock;
   readonly options: Pick<WriteBehindOptions, "directory" | "syncBytes" | "fullRetryMs"> & {
     readonly compress?: CompressBlock | undefined;
+    readonly keepsRemains?: () => boolean;
   };
   readonly load: WriteLoad;
   /** Resolves when the old segments are in their files. */
@@ -153,6 +156,7 @@ export class SegmentRewrites {
       if (this.#closing.signal.aborted && !(error instanceof DamageError)) throw error;
       if (!(error instanceof DamageError)) throw withEntry(job, error);
       damage = error;
+      if (options.keepsRemains?.() === true) await this.#writeRemains(job, damage);
     }
     output.settle();
     try {
@@ -160,6 +164,14 @@ export class SegmentRewrites {
     } catch (error) {
       throw withEntry(job, error);
     }
+  }
+
+  async #writeRemains(job: Job, damage: DamageError): Promise<void> {
+    const { inputs, output, runs } = job;
+    const remains = await remainsOfRewrite(inputs, output.ref, runs);
+    // The old segments are intact, so the node must stop before it deletes them.
+    if (remains === undefined) throw withEntry(job, damage);
+    await replaceFile(this.#parts.disk, output.path, remains);
   }
 
   async #writeFile(job: Job): Promise<SparseIndex> {

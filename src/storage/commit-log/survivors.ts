@@ -176,6 +176,12 @@ export class SurvivorFrames {
     this.#endOffset = batch.offset + batch.count;
   }
 
+  /** Leaves the offsets before this one without a frame, which readers report as damage. */
+  skipTo(offset: number): void {
+    if (offset > this.#endOffset) this.finish();
+    this.#endOffset = offset;
+  }
+
   /** Ends the last frame. */
   finish(): void {
     this.#close(this.#endOffset);

@@ -248,6 +248,43 @@ test("offloaded records move or are downloaded, even if the store's files are da
   expect((await inspectDirectory(join(cluster.directory, "local"))).faults).toEqual([]);
 }, 300_000);
 
+test("a cluster moves to another store, and needs nothing of the old one", async (context) => {
+  skipWithout(context, "garage", whyNoS3Server);
+  const site = async () => {
+    const [server, cluster] = [await S3Server.start(), new TestCluster()];
+    onTestFinished(async () => server.close());
+    onTestFinished(async () => cluster.close());
+    const flags = [...small, ...quick, ...calmFlags, ...server.flags("shop")];
+    await cluster.prepare(flags, { launch: { env: s3Environment } });
+    const place = [server.address("shop"), "--bucket-endpoint", server.endpoint];
+    return { cluster, node: cluster.node(0), place };
+  };
+  const [old, next] = [await site(), await site()];
+  const texts = large.slice(0, 13);
+  old.node.start();
+  const client = clientOf([old.node]);
+  await client.createLog("large", { localBytes: 1 });
+  await untilUploaded(old.cluster);
+  for (const text of texts) await client.log("large").produce(text);
+  await until("evictions", async () => indexesOf(old.cluster, "segment-evicted")[1]);
+  const { clusterId } = await old.node.status();
+  await old.node.terminate();
+
+  const done = { code: 0 };
+  expect(
+    await proglog("restore", ...old.place, "--data-dir", next.node.dataDir, "--local"),
+  ).toMatchObject(done);
+  next.node.start();
+  await until("evictions", async () => indexesOf(next.cluster, "segment-evicted")[1]);
+  const { commitIndex } = await next.node.status();
+  await untilUploaded(next.cluster);
+  expect(
+    await proglog("bucket", "check", ...next.place, "--to-entry", `${commitIndex}`),
+  ).toMatchObject(done);
+  expect(await proglog("bucket", "forget", clusterId, ...old.place, "--yes")).toMatchObject(done);
+  expect(await textsOf(clientOf([next.node]), "large")).toEqual(texts);
+}, 300_000);
+
 /** Changes one bit of the last object whose key starts like this. @returns Its key. */
 async function flipLast(place: Parameters<typeof openBucket>[0], prefix: string): Promise<string> {
   const bucket = await openBucket(place);

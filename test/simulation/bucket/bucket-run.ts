@@ -43,6 +43,7 @@ export class BucketRun {
   /** In runs with decay, each with the bucket at its end. */
   readonly readBacks: (ReadBack & { readonly source: StillSource })[] = [];
   readonly #world: World;
+  readonly #ledger: Ledger;
   readonly #plan: BucketPlan;
   readonly #random: SeededRandom;
   readonly #clock: SimulatedProcess;
@@ -56,6 +57,7 @@ export class BucketRun {
 
   constructor(world: World, plan: BucketPlan, ledger: Ledger) {
     this.#world = world;
+    this.#ledger = ledger;
     this.#plan = plan;
     this.#random = new SeededRandom(world.plan.seed, "bucket run");
     this.#clock = new SimulatedProcess(world.simulation);
@@ -148,7 +150,7 @@ export class BucketRun {
   /** Call this after all other checks, because records may be lost. */
   async suffer(mishap: Mishap): Promise<void> {
     this.awaited = `the ${mishap} doesn't end`;
-    if (mishap === "decay") return decay(this.#world, this, this.#restores);
+    if (mishap === "decay") return decay(this.#world, this, this.#restores, this.#ledger);
     this.#copy = new Copy(this.#world, this, this.#restores);
     await this.#copy.run();
   }

@@ -4,16 +4,23 @@
  *
  * - If a read-back began after the last damage and has found the backup whole, a restore succeeds,
  *   and equals the model at the last uploaded entry. The same holds if `bucket check` passes.
- * - The backup stays broken only if an evicted segment has lost its object.
+ * - The backup stays broken only if an evicted segment has lost its object, and only until an
+ *   operator gives up its records (giving-up.ts).
  */
-import { allSegments } from "../../../src/storage/checkpoint/checkpoint.js";
 import { SeededRandom } from "../../../src/testing/seeded-random.js";
+import type { Ledger } from "../model/ledger.js";
 import type { World } from "../world.js";
 import type { BucketRun } from "./bucket-run.js";
+import { giveUp, lostSegments } from "./giving-up.js";
 import type { Restores } from "./restores.js";
 import { Scribe } from "./scribe.js";
 
-export async function decay(world: World, run: BucketRun, restores: Restores): Promise<void> {
+export async function decay(
+  world: World,
+  run: BucketRun,
+  restores: Restores,
+  ledger: Ledger,
+): Promise<void> {
   const random = new SeededRandom(world.plan.seed, "decay");
   const scribe = new Scribe(world, world.network, "scribe");
   const { site, objects } = run;
@@ -39,24 +46,42 @@ export async function decay(world: World, run: BucketRun, restores: Restores): P
   }
   if (site.capacityBytes < Infinity) await scribe.pause(random.exponential(2000));
   site.capacityBytes = Infinity;
-  run.awaited = "no read-back ends after the last damage";
-  const first = (): (typeof run.readBacks)[number] | undefined =>
-    run.readBacks.find(({ index }) => index > damageIndex);
-  let readBack = first();
-  for (; readBack === undefined; readBack = first()) {
-    if (objects.state.bucket?.notes?.reading && random.chance(0.03)) killLeader(world);
-    await scribe.pause(100);
-  }
-  const { isWhole, source } = readBack;
-  run.awaited = "a restore after a read-back doesn't end";
-  const isLost = allSegments(source.state).some(
-    ({ isEvicted, stored }) =>
-      isEvicted === true && site.spoiled.has(`${objects.clusterId}/${stored?.name ?? ""}`),
-  );
+  const { isWhole, source } = await readBackAfter(damageIndex, { world, run, random, scribe });
+  const isLost = lostSegments(source).length > 0;
   if (isWhole) await restores.prove(source, "a read-back");
   else if (isLost) world.count("read-backs that found a loss");
   else world.violate("backup", "a read-back leaves a finding, but no evicted segment is lost");
   await restores.checkAndProve(source);
+  if (!isLost && random.chance(0.8)) return;
+  const disturb = async (): Promise<void> => {
+    await scribe.pause(random.exponential(100));
+    if (random.chance(0.2)) killLeader(world);
+  };
+  await giveUp({ world, run, ledger, scribe, disturb });
+  const last = await readBackAfter(objects.state.appliedIndex, { world, run, random, scribe });
+  if (!last.isWhole) world.violate("backup", "a read-back leaves a finding after accept-damage");
+  await restores.prove(last.source, "a read-back");
+}
+
+async function readBackAfter(
+  index: number,
+  {
+    world,
+    run,
+    random,
+    scribe,
+  }: { world: World; run: BucketRun; random: SeededRandom; scribe: Scribe },
+): Promise<BucketRun["readBacks"][number]> {
+  run.awaited = `no read-back ends that began after entry ${index}`;
+  for (;;) {
+    const readBack = run.readBacks.find((one) => one.index > index);
+    if (readBack !== undefined) {
+      run.awaited = "a restore after a read-back doesn't end";
+      return readBack;
+    }
+    if (run.objects.state.bucket?.notes?.reading && random.chance(0.03)) killLeader(world);
+    await scribe.pause(100);
+  }
 }
 
 /** The run's operator starts it again. */

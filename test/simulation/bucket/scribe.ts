@@ -1,7 +1,9 @@
 /** A program that keeps a cluster uploading, after the programs of the model have ended. */
 import { PartedClient } from "../../../src/client/client.js";
 import type { Client } from "../../../src/client/client.js";
+import type { AcceptDamageOptions } from "../../../src/client/core/keys/damage.js";
 import { Hold } from "../../../src/client/core/open-calls.js";
+import type { DamageReport } from "../../../src/common/api/damage.js";
 import { sleep } from "../../../src/common/clock.js";
 import { ProglogError } from "../../../src/common/errors.js";
 import { SeededRandom } from "../../../src/testing/seeded-random.js";
@@ -54,12 +56,18 @@ export class Scribe {
     }
   }
 
+  /** @returns undefined if the call has failed. */
+  async acceptDamage(log: string, options: AcceptDamageOptions): Promise<DamageReport | undefined> {
+    return this.#client.cluster.acceptDamage(log, options).catch(passOver);
+  }
+
   async pause(ms: number): Promise<void> {
     await sleep(this.#clock, ms);
   }
 }
 
 /** The ledger knows what became of a call that has failed. */
-function passOver(error: unknown): void {
+function passOver(error: unknown): undefined {
   if (!(error instanceof ProglogError) || error.code === "internal") throw error;
+  return undefined;
 }

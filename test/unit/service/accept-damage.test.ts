@@ -1,7 +1,7 @@
 /** Giving up lost records, in simulated clusters. Three records fill a segment. */
 import { PassThrough } from "node:stream";
 
-import { describe, expect, test } from "vitest";
+import { describe, expect, test, vi } from "vitest";
 
 import { runProglog } from "../../../src/cli/proglog/command-line.js";
 import type { LogSettings } from "../../../src/common/api/log-description.js";
@@ -124,6 +124,31 @@ describe("a single node", () => {
     await world.log.stream("k4").append("again", { lastOffset: null });
   });
 
+  test.each([4, 5])("loses only offset %i if that is damaged during a rewrite", async (offset) => {
+    const world = await start(alone);
+    world.flip("n1", 3);
+    const { replica } = world.core();
+    const change = replica.change.bind(replica);
+    vi.spyOn(replica, "change").mockImplementation(async (table, wanted, weight) => {
+      if ("lost" in wanted) world.flip("n1", offset);
+      return change(table, wanted, weight);
+    });
+    await world.accept();
+    await world.restart();
+    await expect(world.read()).rejects.toMatchObject({ code: "data-damaged" });
+    expect(await world.accept()).toMatchObject({ code: 0 });
+    await world.expectWithout(3, offset);
+  });
+
+  test("refuses a request that a later dry run has overtaken", async () => {
+    const world = await start(alone);
+    world.flip("n1", 4);
+    const { ticket } = await world.call("takeTicket", {});
+    await world.accept("--dry-run");
+    const late = world.call("acceptDamage", { log: "users", force: true, ticket });
+    await expect(late).rejects.toMatchObject({ code: "ticket-outdated" });
+  });
+
   test("names an erasure whose key is lost", async () => {
     const world = await start(alone);
     world.flip("n1", 4);
@@ -239,15 +264,18 @@ describe("with a bucket", () => {
     const objects = store.keys().map((key) => [key, store.read(key)] as const);
     for (const [key] of objects) store.lose(key);
     store.faults.clear();
+    await world.restart();
+    await cluster.advance(10_000);
+    const { findings } = await cluster.client().cluster.explain();
+    expect(findings.map(({ action }) => action).join()).toContain("uploads them again");
+    expect(world.names("segments/")).toEqual([]);
     expect(await world.accept()).toMatchObject({
       code: 1,
       printed: "users: can't read offsets 0 to 8",
     });
     for (const [key, bytes] of objects) if (key !== world.objectAt(3)) store.plant(key, bytes);
-    await cluster.advance(10_000);
-    const { findings } = await cluster.client().cluster.explain();
-    expect(findings.map(({ action }) => action).join()).toContain("uploads them again");
-    expect((await world.accept()).printed).toContain("repaired 1 of its segments");
+    await cluster.advance(15_000);
+    expect(world.facts().missingCount).toBe(0);
     await world.expectWithout();
   });
 

@@ -1283,7 +1283,11 @@ export interface AcceptDamageRequest {
     | boolean
     | undefined;
   /** The run of the first answer. Repeat the call with it until the answer has is_done. */
-  run?: string | undefined;
+  run?:
+    | string
+    | undefined;
+  /** From TakeTicket. */
+  ticket?: string | undefined;
 }
 
 export interface LostRange {
@@ -9619,7 +9623,7 @@ export const DeleteScheduleResponse: MessageFns<DeleteScheduleResponse> = {
 };
 
 function createBaseAcceptDamageRequest(): AcceptDamageRequest {
-  return { log: "", dryRun: undefined, force: undefined, run: undefined };
+  return { log: "", dryRun: undefined, force: undefined, run: undefined, ticket: undefined };
 }
 
 export const AcceptDamageRequest: MessageFns<AcceptDamageRequest> = {
@@ -9635,6 +9639,9 @@ export const AcceptDamageRequest: MessageFns<AcceptDamageRequest> = {
     }
     if (message.run !== undefined) {
       writer.uint32(34).string(message.run);
+    }
+    if (message.ticket !== undefined) {
+      writer.uint32(122).string(message.ticket);
     }
     return writer;
   },
@@ -9682,6 +9689,14 @@ export const AcceptDamageRequest: MessageFns<AcceptDamageRequest> = {
             }
 
             message.run = reader.string();
+            continue;
+          }
+          case 15: {
+            if (tag !== 122) {
+              break;
+            }
+
+            message.ticket = reader.string();
             continue;
           }
         }

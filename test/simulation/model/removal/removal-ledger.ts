@@ -11,6 +11,7 @@ import type { QueueLedgerParts } from "../queues/queue-ledger.js";
 export class RemovalLedger {
   /** How many records have been removed. */
   count = 0;
+  readonly givenUp: TrueRecord[] = [];
   /** Called with the records that an entry has removed. It must not throw. */
   onRemoved: (records: readonly TrueRecord[]) => void = () => undefined;
   /** Called if an entry says that the disks or the bucket are clean. It must not throw. */
@@ -43,7 +44,7 @@ export class RemovalLedger {
     return () => void (logs.rewrite = rewrite);
   }
 
-  #noteRewrite(log: number, { inputs, runs, result }: Rewrite): void {
+  #noteRewrite(log: number, { inputs, runs, result, lost }: Rewrite): void {
     const moment = this.#parts.moment();
     if (moment === undefined) return;
     this.#indexes.set(`${log} ${result.generation}`, moment.index);
@@ -56,7 +57,9 @@ export class RemovalLedger {
       if (nth % 2 === 0) continue;
       for (const record of run.filter(({ removed }) => removed === undefined)) {
         record.removed = moment;
-        this.#removed.push(record);
+        // bucket/giving-up.ts checks the records that an operator gives up.
+        if (lost === undefined) this.#removed.push(record);
+        else this.givenUp.push(record);
       }
     }
   }

@@ -1,0 +1,54 @@
+/**
+ * Uploads an evicted segment again if its object is lost, and a member has kept the file. It tries
+ * after each sweep, and those come every hour while an object is lost.
+ *
+ * It never gives up a record. It uploads only to a store that shows that it had the object, because
+ * a leader with a wrong endpoint would otherwise replace good objects (remains.ts).
+ */
+import type { SegmentRef } from "../../storage/commit-log/segment.js";
+import { storedSegments } from "../bucket/survey.js";
+import { Copies } from "./copies.js";
+import { remainsOf } from "./remains.js";
+import { replaceWith } from "./replacing.js";
+import type { SearchParts } from "./search.js";
+
+/** Works until the signal aborts. Only format 5 has the notes, and the rewrite that this needs. */
+export function healFromKeptFiles(parts: SearchParts): void {
+  const { replica, signal } = parts;
+  let triedMs = replica.bucket.state?.sweptMs;
+  let isBusy = false;
+  const unsubscribe = replica.onApplied(() => {
+    const sweptMs = replica.bucket.state?.sweptMs;
+    if (isBusy || sweptMs === triedMs) return;
+    triedMs = sweptMs;
+    isBusy = true;
+    void healAll(parts).then(() => (isBusy = false));
+  });
+  signal.addEventListener("abort", unsubscribe);
+}
+
+/** Never rejects. */
+async function healAll(parts: SearchParts): Promise<void> {
+  const { replica, logger, signal } = parts;
+  const { missing = [], damaged = [] } = replica.bucket.state?.notes ?? {};
+  const lost = new Set([...missing, ...damaged]);
+  if (lost.size === 0) return;
+  for (const [object, ref] of storedSegments(replica.logs)) {
+    try {
+      if (lost.has(object) && (await heal(parts, ref)))
+        logger.warn({ object }, "bucket-object-lost");
+    } catch (error) {
+      if (signal.aborted) return;
+      logger.warn({ error: (error as Error).message }, "bucket-work-failed");
+    }
+  }
+}
+
+async function heal(parts: SearchParts, ref: SegmentRef): Promise<boolean> {
+  const copies = new Copies(parts, ref);
+  const starts = [undefined, ...parts.members()].map(async (member) => copies.file(member)(0, 1));
+  if ((await Promise.all(starts)).every((start) => start === undefined)) return false;
+  const remains = await remainsOf(parts, ref);
+  if (remains === undefined || remains.gaps.length + remains.doubts.length > 0) return false;
+  return parts.replica.logs.holds(ref) && replaceWith(parts, remains);
+}
