@@ -204,16 +204,14 @@ export class LogBase<
    *   `cursor-taken` or `cursor-moved` once another reader has taken over; the signal's reason.
    */
   consume(
-    options: ConsumeOptions & { readonly cursor: string },
-  ): AsyncGenerator<CursorItem, void, undefined>;
-  // If these were merged with the other two, a union of both clients' logs couldn't be called.
-  /* eslint-disable @typescript-eslint/unified-signatures */
-  consume(
     options: ConsumeOptions & InvalidOptions<CursorItem> & { readonly cursor: string },
   ): Loop<CursorItem>;
+  // Without the forms that lack `onInvalid`, a union of both clients' logs couldn't be called.
+  consume(
+    options: ConsumeOptions & { readonly cursor: string },
+  ): AsyncGenerator<CursorItem, void, undefined>;
   consume(options: ConsumeOptions & InvalidOptions<Item>): Loop<Item>;
   consume(options?: ConsumeOptions): AsyncGenerator<Item, void, undefined>;
-  /* eslint-enable @typescript-eslint/unified-signatures */
   consume(options: ConsumeOptions = {}): Loop<Item> {
     warnOfUndefined(this.#calls, "loop", options);
     return this.#loop(options);

@@ -87,8 +87,8 @@ test("the first append creates a log that was opened with create", async () => {
   const client = clientOf();
   const missing = { code: "unknown-log", outcome: "not_applied" };
   await expect(client.log("made").produce("a")).rejects.toMatchObject(missing);
+  await expect(client.log("made").read(0)).rejects.toMatchObject(missing);
   const log = client.log("made", { create: true });
-  await expect(log.read(0)).rejects.toMatchObject(missing);
   expect(await log.produce("a")).toMatchObject({ offset: 0 });
   expect(await log.read(0)).toMatchObject({ message: "a" });
 });
@@ -237,6 +237,7 @@ test("a log that doesn't exist yet keeps its object and its option create", asyn
   };
   watch(log.read(0));
   await missTwice();
+  await (await next()).refuse("permission-denied");
   expect(client.log("orders")).toBe(log);
   watch(log.produce("x"));
   await missTwice();
