@@ -5,7 +5,7 @@ import { withBucket, withMishap } from "./bucket/plan.js";
 import { withKafka } from "./model/kafka/plan.js";
 import { withPipelines } from "./model/pipelines.js";
 import { modelPlan } from "./model/plan.js";
-import { withControls, withQueues } from "./model/queues/plan.js";
+import { withControls, withCrashes, withQueues } from "./model/queues/plan.js";
 import { withRemoval } from "./model/removal/plan.js";
 import { withSchedules } from "./model/schedules/plan.js";
 import { basePlan, departureClasses, spoilingClasses } from "./plan.js";
@@ -42,6 +42,7 @@ const families = {
   slow: ofModel(20_000_000, withSlowness, 10_000),
   model: ofModel(3_000_000, seldomDamaged(unchanged)),
   queues: ofModel(4_000_000, seldomDamaged(withQueues)),
+  crashes: { salt: 4_500_000, steps: 7000, extend: crashPlan },
   kafka: ofModel(5_000_000, seldomDamaged(withKafka)),
   "bad-day": ofModel(6_000_000, seldomDamaged(badQueues)),
   "bad-kafka": ofModel(7_000_000, seldomDamaged(badKafka)),
@@ -89,6 +90,11 @@ function withQuickWrites(plan: Plan): Plan {
   if (plan.seed % 8 === 0 && plan.limits.commitLog?.unwrittenBytesMax === undefined) return plan;
   const commitLog = { ...plan.limits.commitLog, writeDelayMs: 10 };
   return { ...plan, limits: { ...plan.limits, commitLog } };
+}
+
+/** Most of these clusters have one node, as a program with an embedded node has. */
+function crashPlan(plan: Plan, random: SeededRandom, nodeCount = random.pick([1, 1, 1, 3])): Plan {
+  return withCrashes(withControls(withQueues(modelPlan(plan, nodeCount))));
 }
 
 /** Between them, these seeds have rows in every table. */

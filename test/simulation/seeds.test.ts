@@ -51,6 +51,7 @@ test("seeds with all faults, features and tiny limits pass", async () => {
     ...diverse(first(30, "logs"), 8),
     ...first(15, "model"),
     ...first(10, "queues"),
+    ...first(4, "crashes"),
     ...first(8, "kafka"),
     ...first(8, "bad-day"),
     ...first(2, "bad-kafka"),

@@ -15,7 +15,7 @@ import { kafkaMutants } from "./kafka-mutants.js";
 import { modelMutants } from "./model-mutants.js";
 import type { Mutant } from "./mutant.js";
 import { pipelineMutants } from "./pipeline-mutants.js";
-import { queueMutants } from "./queue-mutants.js";
+import { crashMutants, queueMutants } from "./queue-mutants.js";
 import { removalMutants } from "./removal-mutants.js";
 import { restoreMutants } from "./restore-mutants.js";
 import { retentionMutants } from "./retention-mutants.js";
@@ -35,6 +35,7 @@ export const mutants: readonly Mutant[] = [
   ...inFamily("model", modelMutants),
   ...inFamily("pipelines", pipelineMutants),
   ...inFamily("queues", queueMutants),
+  ...inFamily("crashes", crashMutants),
   ...inFamily("kafka", kafkaMutants),
   ...inFamily("bad-day", badDayMutants),
   ...inFamily("schedules", scheduleMutants),

@@ -83,3 +83,48 @@ export const queueMutants: readonly Mutant[] = [
     replace: "[]",
   },
 ];
+
+export const crashMutants: readonly Mutant[] = [
+  {
+    name: "queue-crash-not-counted",
+    rule: "R-L6",
+    why: "a job that crashes its leader runs again forever",
+    file: "src/service/queues/holders.ts",
+    find: "Object.assign(this.#begin(worker, name), { untilMs, isLost: true });",
+    replace:
+      "if (!queue.jobs.parked(offset)) " +
+      "Object.assign(this.#begin(worker, name), { untilMs, isLost: true });",
+  },
+  {
+    name: "queue-crash-kills-bystanders",
+    rule: "R-L6",
+    why: "a job is dead because it ran beside one that crashed",
+    file: "src/service/queues/dispatcher.ts",
+    find: "isLast && failure === crash &&",
+    replace: "false &&",
+  },
+  {
+    name: "queue-crash-suspect-not-alone",
+    rule: "R-L6",
+    why: "another job's crash can cost a suspect its last attempt",
+    file: "src/service/queues/dispatcher.ts",
+    find: "const isAlone = isLast &&",
+    replace: "const isAlone = false &&",
+  },
+  {
+    name: "queue-outcome-forgotten",
+    rule: "R-L6",
+    why: "a cancelled job counts as done",
+    file: "src/machine/queues/queue-table.ts",
+    find: "this.#outcomes.get(queue, offset) ?? unlisted",
+    replace: "unlisted",
+  },
+  {
+    name: "queue-late-options-drop-jobs",
+    rule: "R-L6",
+    why: "latest drops the jobs that came after the first look",
+    file: "src/machine/queues/queue-table.ts",
+    find: "? queue.provisionalEnd : from",
+    replace: "? (this.#boundsOf(queue.log)?.endOffset ?? 0) : from",
+  },
+];

@@ -36,13 +36,22 @@ export class Answers {
   }
 
   /** The job must have been in this state at some moment of the call. */
-  checkState(asked: Asked<Pick<JobStatus, "state">>, offset: number): void {
+  checkState(asked: Asked<Pick<JobStatus, "state" | "outcome">>, offset: number): void {
     const { ledger, world } = this.#scene;
     const { answer, beganAt } = asked.call;
     const queue = this.#queueOf(asked);
     if (answer === undefined || queue === undefined) return;
-    const { state } = answer.value;
+    const { state, outcome } = answer.value;
     const events = queue.eventsOf(offset);
+    // job-history.ts checks the outcome that the table had. A trim may have passed the job since.
+    const stored = offset < queue.from ? "skipped" : events.at(-1)?.outcome;
+    const isKnown = offset >= (queue.row.knownFrom ?? Infinity);
+    const isWrong = isKnown ? outcome !== stored : outcome === "done" && stored !== "done";
+    if (state === "finished" && isWrong)
+      world.violate(
+        "job-outcome",
+        `job ${offset} of ${String(queue)} shows ${outcome}, not ${stored}`,
+      );
     const truths = [
       events.findLast(({ at }) => at < beganAt),
       ...events.filter(({ at }) => at >= beganAt),

@@ -4,6 +4,7 @@
  */
 import { newerQueueDefaults } from "../../../../src/common/api/queues.js";
 import type { Taken } from "../../../../src/common/api/queues.js";
+import { crashError } from "../../../../src/service/queues/crashes.js";
 import { Dispatcher } from "../../../../src/service/queues/dispatcher.js";
 import { Holders } from "../../../../src/service/queues/holders.js";
 import type { Lease } from "../../../../src/service/queues/leases.js";
@@ -22,6 +23,8 @@ export interface Grant extends Pick<Lease, "queue" | "offset" | "term"> {
   readonly limits: typeof newerQueueDefaults;
   /** The queue's leases at its leader, including this one. */
   readonly leaseCount: number;
+  /** True if this leader has given one of them for the last attempt of a suspect of a crash. */
+  readonly hasSuspect: boolean;
   /** The step at which the leader answered with it; Infinity if it never did. */
   answeredAt: number;
 }
@@ -80,6 +83,12 @@ export class GrantLedger {
       trueMs: this.#simulation.nowMs,
       limits: { ...newerQueueDefaults, ...queue.settings },
       leaseCount: holders.leases.size,
+      hasSuspect: [...holders.leases.values()].some(
+        (one) =>
+          one.term === term &&
+          one.attempt >= queue.settings.attempts &&
+          queue.jobs.parked(one.offset)?.error === crashError,
+      ),
       answeredAt: Infinity,
     });
   }

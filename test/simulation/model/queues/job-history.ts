@@ -3,6 +3,7 @@
  * has ended, a call of an operator, a newer job of its key, an erasure, or retention by size. So
  * no job is lost or done twice.
  */
+import { crashError } from "../../../../src/service/queues/crashes.js";
 import { mayActAt } from "../call.js";
 import type { Call } from "../call.js";
 import type { Scene } from "../feature.js";
@@ -69,6 +70,11 @@ export class JobHistory {
 
   #judgeQueue(queue: TrueQueue): void {
     const { world } = this.#scene;
+    // All workers and operators of the model have options. Before format 5, a look decides.
+    const uses = queue.uses.join(" ");
+    if (!/^(look|(look adopt|create)( set| join)*)$/.test(uses))
+      world.violate("first-options", `${String(queue)} has had these changes: ${uses}`);
+    if (queue.uses.includes("adopt")) world.count("queues-adopted");
     const { done, skipped, jobs } = queue.row;
     const counted = [done, skipped, jobs.parkedCount, jobs.deadCount].join();
     const parked = queue.parked();
@@ -106,12 +112,29 @@ export class JobHistory {
           `has a change that nothing explains: ${JSON.stringify([before, event])}`,
         );
       }
+      if (!this.#hasTrueOutcome({ queue, record, before, event, runs }))
+        violate("job-outcome", `has a wrong outcome: ${JSON.stringify([before, event])}`);
       const isWorked = ["done", "result", "fail"].includes(event.cause);
       const overtaken = isWorked ? this.#runs.overtaken(queue, record, event.at) : undefined;
       if (overtaken !== undefined) violate("job-order", `was settled before job ${overtaken}`);
     }
     if (all.filter((run) => this.#runs.hasResult(run)).length > 1)
       violate("exactly-once", "has two results");
+  }
+
+  #hasTrueOutcome(change: Change): boolean {
+    const { queue, record, before, event } = change;
+    const { cause, outcome } = event;
+    if (outcome === undefined) return true;
+    // A queue of an older format has no `first`, and a trim leaves no outcomes.
+    const isTrim = cause === "skip" && record.removed?.index !== event.index;
+    if (outcome === "unknown") return isTrim || queue.row.first === undefined;
+    if (cause === "done" || cause === "result") return outcome === "done";
+    if (isEnd(before) && cause !== "pass") return outcome === "failed";
+    if (cause !== "cancel") return outcome === (cause === "drop" ? "cancelled" : "skipped");
+    if (isNoJob(record, event.at)) return outcome !== "done";
+    if (outcome === "replaced") return this.#isReplaced(change);
+    return outcome === "cancelled" && this.#isCancelled(change);
   }
 
   #isExplained(change: Change): boolean {
@@ -141,6 +164,8 @@ export class JobHistory {
       }
       case "cancel":
         return isNoJob(record, event.at) || this.#isCancelled(change) || this.#isReplaced(change);
+      case "pass":
+        return record.at <= queue.createdAt;
       case "skip":
         return queue.log.hasHadSizeLimit || record.removed?.index === event.index;
     }
@@ -174,6 +199,14 @@ export class JobHistory {
     if (haveRightSpeed && runs.some((run) => this.#holds(run, at))) return false;
     const attempt = (before?.parked?.attempts ?? 0) + 1;
     const tries = runs.filter((run) => run.attempt === attempt);
+    const { attempts, backoffMs, backoffMsMax } = queue.settingsAt(at);
+    const isLast = attempt >= attempts;
+    if (parked.error === crashError) {
+      this.#scene.world.count(`jobs-crashed-${parked.state}`);
+      // Only a suspect has run alone. Any other job keeps its last attempt.
+      if (isLast && before?.parked?.error !== crashError)
+        return parked.state === "retry" && parked.attempts === attempt - 1;
+    }
     if (parked.attempts === attempt - 1) {
       return tries.some(
         ({ ending }) =>
@@ -182,8 +215,6 @@ export class JobHistory {
       );
     }
     if (parked.attempts !== attempt) return false;
-    const { attempts, backoffMs, backoffMsMax } = queue.settingsAt(at);
-    const isLast = attempt >= attempts;
     if (parked.state === "dead") {
       const mayDie = isLast || tries.some(({ ending }) => ending?.type === "give-up");
       return mayDie && this.#isBetween(parked.atMs, record.wallMs, wallMs);

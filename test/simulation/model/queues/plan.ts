@@ -20,6 +20,8 @@ export interface QueuePlan {
    * look up jobs, and cancel them in any state.
    */
   readonly controls?: readonly Partial<QueueSettings>[];
+  /** Whether workers die with their leader, and programs look at queues without options. */
+  readonly hasCrashes?: boolean;
 }
 
 /** Adds queues to a plan of the model. */
@@ -74,4 +76,22 @@ export function withControls(plan: Plan): Plan {
     any(),
   );
   return { ...plan, model: { ...model, queues: { ...model.queues, settings, controls } } };
+}
+
+/** Adds workers that die with their leader. A term must outlast a lease for anybody to notice. */
+export function withCrashes(plan: Plan): Plan {
+  const { model } = plan;
+  if (model?.queues === undefined) return plan;
+  const attempts = new SeededRandom(plan.seed, "crashes").pick([1, 2, 2, 3]);
+  const quick = { attempts, leaseMs: 300, backoffMs: 30, startsMax: 0, only: "all" } as const;
+  const settings = { ...model.queues.settings, ...quick };
+  // With few calls, a run lasts for many terms.
+  const few = { programs: ["p1"], logNames: ["a"], waveMs: 300, waveActionsMax: 4 };
+  const queues = { ...model.queues, names: ["q", "r"], settings, hasCrashes: true };
+  return {
+    ...plan,
+    faults: new Set(plan.nodeCount === 1 ? ["kills"] : ["kills", "transfers"]),
+    faultMeanMs: 1000,
+    model: { ...model, ...few, queues },
+  };
 }

@@ -2,6 +2,7 @@
  * Checks that a free worker gets a job that may start, and not much later than it is due. It
  * watches a queue while a quorum is healthy and a worker with enough slots is there.
  */
+import { crashError } from "../../../../src/service/queues/crashes.js";
 import type { Scene } from "../feature.js";
 import type { TrueRecord } from "../ledger.js";
 import type { TrueQueue } from "./queue-ledger.js";
@@ -90,11 +91,16 @@ export class Progress {
     return dueMs <= ledger.wallMs;
   }
 
-  /** A queue may stand still in a pause, and at the cluster's limit of parked jobs. */
+  /** A queue may stand still in a pause, at the limit of parked jobs, and for a job to run alone. */
   #mayRest(): boolean {
     const { ledger, world } = this.#scene;
     return (
       this.#queue.settings.at(-1)?.paused === true ||
+      ledger.queues
+        .live()
+        .some((queue) =>
+          queue.parked().some(({ state, error }) => state === "retry" && error === crashError),
+        ) ||
       ledger.queues.parkedCount >= (world.plan.limits.queues?.parkedMax ?? Infinity)
     );
   }

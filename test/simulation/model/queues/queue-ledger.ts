@@ -2,17 +2,20 @@
  * The ledger's part for queues: every queue that ever existed, and each change of its jobs. One
  * entry can change a job several times, so this watches the single changes.
  */
-import type { QueueSettings } from "../../../../src/common/api/queues.js";
+import type { JobOutcome, QueueSettings } from "../../../../src/common/api/queues.js";
 import { QueueTable } from "../../../../src/machine/queues/queue-table.js";
 import type { Queue, QueueChange } from "../../../../src/machine/queues/queue-table.js";
 import type { ParkedJob } from "../../../../src/storage/checkpoint/rows.js";
 import type { Moment, TrueLog, TrueRecord } from "../ledger.js";
 
-/** `result` is an append with `after`, and `skip` is a trim or an erasure. */
-export type Cause = "done" | "result" | "park" | "fail" | "run" | "drop" | "cancel" | "skip";
+/** `result` is an append with `after`, `skip` a trim or an erasure, and `pass` a late `from`. */
+export type Cause =
+  "done" | "result" | "park" | "fail" | "run" | "drop" | "cancel" | "skip" | "pass";
 
 export interface JobEvent extends Moment {
   readonly cause: Cause;
+  /** What the table says about a job that is gone. */
+  readonly outcome?: JobOutcome | undefined;
   /** What the job is afterwards; undefined if it is gone. */
   readonly parked: ParkedJob | undefined;
   /** By a wall clock that is right. */
@@ -29,6 +32,8 @@ export class TrueQueue {
   readonly settings: (QueueSettings & { readonly at: number })[] = [];
   /** The changes of each job, by offset. */
   readonly events = new Map<number, JobEvent[]>();
+  /** The changes that decide whose options count. A `look` creates a queue without any. */
+  readonly uses: string[] = [];
   deletedAt = Infinity;
   /** The state machine's own view, after the newest change. */
   row: Queue;
@@ -99,6 +104,8 @@ export class QueueLedger {
   /** By id. */
   readonly all = new Map<number, TrueQueue>();
   readonly #parts: QueueLedgerParts;
+  /** The table that is being changed. */
+  #table: QueueTable | undefined;
 
   constructor(parts: QueueLedgerParts) {
     this.#parts = parts;
@@ -124,21 +131,23 @@ export class QueueLedger {
     const noteChange = this.#noteChange.bind(this);
     const noteJobs = this.#noteJobs.bind(this);
     const noteTrim = this.#noteTrim.bind(this);
+    const use = (table: QueueTable): QueueTable => (this.#table = table);
     tables.apply = function (change, timestampMs) {
-      const answer = apply.call(this, change, timestampMs);
+      const answer = apply.call(use(this), change, timestampMs);
+      if (answer.count === 0 && ["create", "adopt"].includes(change.type)) return answer;
       if (answer.queue !== undefined) noteChange(answer.queue, this.get(answer.queue), change);
       return answer;
     };
     tables.step = function (job) {
-      step.call(this, job);
+      step.call(use(this), job);
       noteJobs(this.get(job.queue), "result", [job.offset]);
     };
     tables.trimmed = function (log, startOffset) {
-      trimmed.call(this, log, startOffset);
+      trimmed.call(use(this), log, startOffset);
       for (const row of this.all()) if (row.log === log) noteTrim(row, startOffset);
     };
     tables.removed = function (log, removal) {
-      removed.call(this, log, removal);
+      removed.call(use(this), log, removal);
       for (const row of this.all()) if (row.log === log) noteRemoval(row);
     };
     return () => void Object.assign(tables, { apply, step, trimmed, removed });
@@ -153,6 +162,13 @@ export class QueueLedger {
     if (row === undefined) queue.deletedAt = moment.at;
     else if (change.type === "set" || queue.settings.length === 0) {
       queue.settings.push({ ...row.settings, at: moment.at });
+    }
+    if (["create", "adopt", "set", "join"].includes(change.type))
+      queue.uses.push("isProvisional" in change ? "look" : change.type);
+    if (change.type === "adopt" && row !== undefined) {
+      // No job has run yet, so the queue might as well have had these settings from the start.
+      queue.settings[0] = { ...row.settings, at: queue.createdAt };
+      this.#noteJobs(row, "pass", [...queue.log.records.keys()].slice(queue.from));
     }
     if ("offsets" in change) this.#noteJobs(row, change.type, change.offsets);
     else if ("jobs" in change) {
@@ -187,7 +203,8 @@ export class QueueLedger {
         events.length === 0
           ? row.jobs.isOpen(offset)
           : JSON.stringify(parked) === JSON.stringify(events.at(-1)?.parked);
-      if (!isSame) queue.events.set(offset, [...events, { ...moment, cause, parked }]);
+      const outcome = parked === undefined ? this.#table?.outcomeOf(row, offset) : undefined;
+      if (!isSame) queue.events.set(offset, [...events, { ...moment, cause, parked, outcome }]);
     }
   }
 }

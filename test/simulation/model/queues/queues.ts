@@ -33,6 +33,7 @@ export function queues(scene: Scene): Feature {
   if (plan === undefined) return { actions: {} };
   const office = new Office(scene, plan);
   const work = async (program: Program): Promise<void> => office.work(program);
+  const crash = async (program: Program): Promise<void> => office.crashWithLeaders(program);
   return {
     actions: {
       add: { weight: 45, run: async (program) => office.add(program) },
@@ -51,6 +52,12 @@ export function queues(scene: Scene): Feature {
         control: { weight: 3, run: async (program) => office.control(program) },
         cancel: { weight: 10, run: async (program) => office.cancel(program) },
         lookUp: { weight: 14, run: async (program) => office.lookUp(program) },
+      }),
+      ...(plan.hasCrashes === true && {
+        work: { weight: 40, isLong: true, isEssential: true, run: crash },
+        workToo: { weight: 20, isLong: true, run: crash },
+        die: { weight: 1, isLong: true, run: async (program) => office.workAndDie(program) },
+        look: { weight: 50, run: async (program) => office.look(program) },
       }),
       delete: {
         weight: 0.8,
@@ -163,6 +170,27 @@ class Office {
     const worker = this.#start(program, this.any(program));
     await parent.pause(parent.random.between(100, 2000));
     worker.die();
+  }
+
+  /** A worker in the leader's process, which is restarted. Its jobs of one key never end. */
+  async crashWithLeaders(parent: Program): Promise<void> {
+    const { world } = this.#scene;
+    const { handle, queue } = this.any(parent);
+    for (let life = 0; life < 6 && !parent.isStopped; life += 1) {
+      const program = parent.spawn();
+      const place = this.#place(program.handle(handle.name), queue.name);
+      const worker = this.#start(program, place, true, "a1");
+      let leader = world.leader();
+      while (!parent.isStopped && (leader ??= world.leader()) === world.leader())
+        await parent.pause(25);
+      worker.die();
+    }
+  }
+
+  /** Asks for the status without options, which may create the queue. */
+  async look(program: Program): Promise<void> {
+    const { handle, queue } = this.any(program);
+    await this.status(program, { handle, queue: handle.api.queue(queue.name) });
   }
 
   async set(program: Program): Promise<void> {
@@ -290,8 +318,8 @@ class Office {
       [skipped, queue.count(["skip"], beganAt), queue.count(["skip"])],
       [
         waiting + active + delayed + dead + done + skipped,
-        oldCount - queue.count(["drop", "cancel"]),
-        records.length - queue.count(["drop", "cancel"], beganAt),
+        oldCount - queue.count(["drop", "cancel", "pass"]),
+        records.length - queue.count(["drop", "cancel", "pass"], beganAt),
       ],
       [Math.min(waiting, active, delayed, dead), 0, Infinity],
     ] as const;

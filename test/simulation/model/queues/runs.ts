@@ -2,6 +2,7 @@
  * Each call of a handler, and the checks at its start: the job is due and unfinished, it is the
  * next of its key, and no other handler holds it or its key. The queue has room for it.
  */
+import { crashError } from "../../../../src/service/queues/crashes.js";
 import type { Scene } from "../feature.js";
 import type { TrueRecord } from "../ledger.js";
 import type { Write } from "../writes.js";
@@ -22,6 +23,8 @@ export interface Run {
   readonly beganAt: number;
   /** The step at which the handler ended, its signal aborted, or its process died. */
   heldUntil: number;
+  /** True if its process has died while it held the job. */
+  hasCrashed?: boolean;
   ending?: Ending;
   /** Its append with `after`. */
   result?: Write;
@@ -108,6 +111,15 @@ export class Runs {
     if (isEnd(last)) this.#violate("job-state", run, `although it ended at step ${last?.at ?? 0}`);
     const failures = last?.parked?.attempts ?? 0;
     if (attempt !== failures + 1) this.#violate("job-state", run, `after ${failures} failures`);
+    // A worker whose lease is shortened gets a new row, without notes.
+    if (
+      last?.parked?.error !== crashError ||
+      new Set(queue.settings.map(({ leaseMs }) => leaseMs)).size > 1
+    )
+      return;
+    const before = this.all.findLast((each) => each.queue === queue && each.record === record);
+    if (before?.hasCrashed !== true || before.grant.clusterId !== run.grant.clusterId) return;
+    if (before.grant.at > last.at) this.#violate("job-crash", run, "but its crash wasn't counted");
   }
 
   #checkDue(run: Run): void {

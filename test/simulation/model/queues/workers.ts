@@ -23,7 +23,7 @@ export interface WorkerParts {
   readonly queue: ReturnType<Handle["api"]["queue"]>;
   /** True: every job is done at once. */
   readonly isDiligent: boolean;
-  /** A diligent worker holds on to a job with this key, until `goOn` is called. */
+  /** The worker holds on to a job with this key, until `goOn` is called. */
   readonly slowKey?: string | undefined;
 }
 
@@ -75,7 +75,7 @@ export class Worker {
     this.#note("dies");
     this.isDead = true;
     this.#parts.program.die();
-    for (const run of this.#running) this.#letGo(run);
+    for (const run of this.#running) this.#letGo(Object.assign(run, { hasCrashed: true }));
   }
 
   #note(text: string): void {
