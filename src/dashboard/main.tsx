@@ -12,7 +12,7 @@ import type { ClusterStatus } from "../common/api/cluster-status.js";
 import { topicOf } from "../common/api/log-description.js";
 import type { LogDescription } from "../common/api/log-description.js";
 import { address, linkTo } from "./data/address.js";
-import { clockTime } from "./data/format.js";
+import { zonedTime, zoneName } from "./data/format.js";
 import { rated } from "./data/logs.js";
 import type { RatedLogs } from "./data/logs.js";
 import { refresh, usePoll } from "./data/poll.js";
@@ -92,6 +92,7 @@ function Frame(props: { readonly server: string; readonly hasToken: boolean }): 
             /{target.replace("?verbose", "")}
           </a>
         ))}
+        <span class="note">Times are in {zoneName}</span>
       </footer>
       <Dialogs />
       <Spoken text={verdict && !isLost ? `${verdict.title}. ${verdict.text}` : ""} everyMs={4000} />
@@ -135,7 +136,7 @@ function Side(props: {
   const { path } = address.value;
   const { problem, atMs } = props.cluster;
   const current = path[2] ?? (path[0] === "logs" || path[0] === "topics" ? undefined : path[0]);
-  const old = atMs === undefined ? "No answer" : `As of ${clockTime(atMs)}`;
+  const old = atMs === undefined ? "No answer" : `As of ${zonedTime(atMs)}`;
   return (
     <header>
       <a class="brand" href={linkTo([])}>
@@ -178,7 +179,7 @@ function Banner({ cluster: { atMs, problem } }: { readonly cluster: Polled<unkno
       <p>
         <strong>{atMs === undefined ? "No answer." : "Connection lost."}</strong>{" "}
         {visible(problem?.message ?? "", 500)} The page keeps asking.{" "}
-        {atMs !== undefined && `It shows data from ${clockTime(atMs)}.`}
+        {atMs !== undefined && `It shows data from ${zonedTime(atMs)}.`}
       </p>
       <button type="button" onClick={refresh}>
         Retry now

@@ -16,17 +16,21 @@ export function putFromWire(wire: gen.PutScheduleRequest): api.PutScheduleReques
   return { ...wire, everyMs: longFromWire(wire.everyMs, "every_ms") };
 }
 
-export function scheduleToWire(schedule: api.Schedule): gen.Schedule {
+export function scheduleToWire({ content: given, ...schedule }: api.ListedSchedule): gen.Schedule {
   const { everyMs, lastMs, lastOffset } = schedule;
   const last = { lastMs: longToWire(lastMs), lastOffset: longToWire(lastOffset) };
-  return { ...schedule, everyMs: longToWire(everyMs), ...last };
+  const content = given && { ...given, value: Buffer.from(given.message, "base64") };
+  return { ...schedule, everyMs: longToWire(everyMs), ...last, content };
 }
 
-export function scheduleFromWire(wire: gen.Schedule | undefined): api.Schedule {
+export function scheduleFromWire(wire: gen.Schedule | undefined): api.ListedSchedule {
   if (wire === undefined) throw new ProglogError("invalid-request", "schedule is missing.");
   const { log, name, cron, timeZone, everyMs, key, nextMs } = wire;
   const rule = cron === undefined ? { everyMs: Number(everyMs) } : { cron, timeZone };
   const lastMs = longFromWire(wire.lastMs, "last_ms") ?? null;
   const lastOffset = longFromWire(wire.lastOffset, "last_offset") ?? null;
-  return { log, name, ...rule, key, nextMs, lastMs, lastOffset };
+  const schedule = { log, name, ...rule, key, nextMs, lastMs, lastOffset };
+  if (wire.content === undefined) return schedule;
+  const { value, json, headers } = wire.content;
+  return { ...schedule, content: { message: value.toString("base64"), json, headers } };
 }

@@ -59,11 +59,26 @@ export interface SchedulesRequest extends Omit<InSchedule, "name"> {
   readonly after?: string | undefined;
   /** From 1 to 1000, the default. */
   readonly limit?: number | undefined;
+  /** Only the schedule with this name, with its `content`. Release 0.4.0 doesn't know this. */
+  readonly name?: string | undefined;
+}
+
+/** What a schedule appends, besides its key. */
+export interface ScheduleContent {
+  /** The value, in base64. */
+  readonly message: string;
+  readonly json: boolean;
+  readonly headers: Readonly<Record<string, string>>;
+}
+
+export interface ListedSchedule extends Schedule {
+  /** Only if the request has named this schedule. */
+  readonly content?: ScheduleContent;
 }
 
 export interface SchedulesPage {
   /** By name. */
-  readonly schedules: readonly Schedule[];
+  readonly schedules: readonly ListedSchedule[];
   /** null on the last page. */
   readonly next: string | null;
 }

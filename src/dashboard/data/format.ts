@@ -70,8 +70,26 @@ export function fullTime(timeMs: number): string {
   const date = new Date(timeMs);
   if (Number.isNaN(date.getTime())) return `${timeMs} ms since 1970`;
   const day = [date.getFullYear(), date.getMonth() + 1, date.getDate()].map(two).join("-");
-  return `${day} ${clockTime(timeMs)}.${String(date.getMilliseconds()).padStart(3, "0")}`;
+  const milliseconds = String(date.getMilliseconds()).padStart(3, "0");
+  return `${day} ${clockTime(timeMs)}.${milliseconds} ${zoneAt(timeMs)}`;
 }
+
+/** The time of day with its zone. */
+export function zonedTime(timeMs: number): string {
+  return `${clockTime(timeMs)} ${zoneAt(timeMs)}`;
+}
+
+/** The user's offset at a time, such as UTC+5:30. It changes with daylight saving time. */
+function zoneAt(timeMs: number): string {
+  const behind = Math.round(new Date(timeMs).getTimezoneOffset());
+  if (behind === 0) return "UTC";
+  const minutes = Math.abs(behind);
+  const rest = minutes % 60 === 0 ? "" : `:${two(minutes % 60)}`;
+  return `UTC${behind < 0 ? "+" : "-"}${Math.floor(minutes / 60)}${rest}`;
+}
+
+/** The name of the user's time zone, such as Europe/Berlin. */
+export const zoneName = new Intl.DateTimeFormat().resolvedOptions().timeZone;
 
 /** Reads an offset that the user has typed or copied from the page; undefined if it isn't one. */
 export function offsetOf(typed: string): number | undefined {

@@ -3,6 +3,7 @@
  * It doesn't touch the page.
  */
 import { queueRanges } from "../../common/api/queues.js";
+import { everyMsRange } from "../../common/api/schedules.js";
 import { count } from "./format.js";
 
 /** The units of a quantity with their sizes, largest first. */
@@ -100,6 +101,11 @@ export const queueFields: readonly Field[] = [
       ["newest", "only the newest"],
     ],
   },
+];
+
+/** The interval of a schedule. */
+export const intervalFields: readonly Field[] = [
+  { name: "everyMs", title: "Every", range: everyMsRange, units: timeUnits },
 ];
 
 /** The largest unit that leaves no fraction. */

@@ -15,7 +15,7 @@ import { parseJson } from "../../common/text/parse-json.js";
 import { address, linkTo } from "../data/address.js";
 import { groupConcerns, topicRates } from "../data/attention.js";
 import type { RatedLog } from "../data/attention.js";
-import { count, counted, known } from "../data/format.js";
+import { count, counted, known, zoneName } from "../data/format.js";
 import { usePoll } from "../data/poll.js";
 import { visible } from "../data/record-text.js";
 import { requestChange } from "../data/requests.js";
@@ -250,7 +250,7 @@ function Target({ topic }: { readonly topic: string }): VNode {
       </label>
       {isTime && (
         <label>
-          Time
+          Time ({zoneName})
           <input name="time" type="datetime-local" step={1} max="9999-12-31T23:59" required />
         </label>
       )}

@@ -8,14 +8,14 @@ import { useEffect, useState } from "preact/hooks";
 import { errorSummary, jobErrorOf } from "../../common/api/job-error.js";
 import type { QueueStatus } from "../../common/api/queues.js";
 import { parseJson } from "../../common/text/parse-json.js";
-import { address, linkTo, linkWith, pathOf } from "../data/address.js";
+import { address, go, linkTo, linkWith, pathOf } from "../data/address.js";
 import { count, counted } from "../data/format.js";
 import { usePoll } from "../data/poll.js";
 import { pageOf, visible } from "../data/record-text.js";
 import type { ShownRecord } from "../data/record-text.js";
 import { requestChange } from "../data/requests.js";
 import { Action } from "../parts/actions.js";
-import { Card, Step, Time, Trouble } from "../parts/basics.js";
+import { Card, fieldOf, Step, Time, Trouble } from "../parts/basics.js";
 import { Key, Preview } from "../parts/record.js";
 import { Table } from "../parts/table.js";
 import type { Column } from "../parts/table.js";
@@ -78,6 +78,42 @@ export function DelayedJobs(props: InQueue): VNode {
   );
 }
 
+/** Limits the lists, and their buttons for all jobs, to one key. */
+export function KeyFilter(): VNode {
+  const { key = "" } = address.value.query;
+  const linkOf = (wanted: string): string => linkWith({ key: wanted, from: "", retriesFrom: "" });
+  return (
+    <form
+      class="row"
+      role="search"
+      autocomplete="off"
+      onSubmit={(event) => {
+        event.preventDefault();
+        go(linkOf(fieldOf(event.currentTarget, "key")));
+      }}
+    >
+      <input
+        key={key}
+        name="key"
+        type="text"
+        aria-label="Only jobs with this key"
+        placeholder="Key"
+        defaultValue={key}
+        spellcheck={false}
+        autocapitalize="off"
+      />
+      <button type="submit">Filter</button>
+      {key !== "" && <Step to={linkOf("")}>All keys</Step>}
+    </form>
+  );
+}
+
+/** Names the jobs of a list, with the filter. */
+function selected(title: string): string {
+  const { key } = address.value.query;
+  return title.toLowerCase() + (key ? ` with the key ${visible(key, 80)}` : "");
+}
+
 /** The table of jobs. */
 export function Jobs(props: JobsProps & { readonly onOlder?: () => void }): VNode {
   const { queue, list } = props;
@@ -85,15 +121,15 @@ export function Jobs(props: JobsProps & { readonly onOlder?: () => void }): VNod
   // The retries share their page with the planned jobs.
   const [id, place] =
     list === "retries" ? [list, "retriesFrom" as const] : ["jobs", "from" as const];
-  const from = address.value.query[place];
-  const parameters = { id: queue.id, from, hasFailed: part?.hasFailed, limit: pageJobs };
+  const { [place]: from, key } = address.value.query;
+  const parameters = { id: queue.id, from, key, hasFailed: part?.hasFailed, limit: pageJobs };
   const path = pathOf(["logs", queue.log, "queues", queue.name, state], parameters);
   const polled = usePoll(path, async (round) => pageOf(await round.text(path)));
   useEffect(() => {
     if (polled.problem?.code === "unsafe-change") props.onOlder?.();
   });
   const next = polled.value?.next ?? undefined;
-  const hasJobs = part ? from !== undefined || polled.value?.records[0] : queue[state] > 0;
+  const hasJobs = part || key ? from !== undefined || polled.value?.records[0] : queue[state] > 0;
   return (
     <Card id={id} title={title} tools={hasJobs && <Buttons {...props} />}>
       <Trouble of={polled} what="the jobs" />
@@ -103,7 +139,7 @@ export function Jobs(props: JobsProps & { readonly onOlder?: () => void }): VNod
         rows={polled.value?.records}
         hasFailed={polled.problem !== undefined}
         idOf={({ offset }) => offset}
-        empty={`There are no ${from === undefined ? "" : "more "}${title.toLowerCase()}.`}
+        empty={`There are no ${from === undefined ? "" : "more "}${selected(title)}.`}
       />
       {(from !== undefined || next !== undefined) && (
         <div class="card-foot">
@@ -153,8 +189,9 @@ function Buttons(props: JobsProps & { readonly offset?: number }): VNode {
   const { queue, refusal, offset } = props;
   const { state, title, part, run: [run, route] = [] } = lists[props.list];
   const isAll = offset === undefined;
-  const which = isAll ? `all ${title.toLowerCase()}` : `job ${offset}`;
-  const selection = { id: queue.id, offsets: offset, hasFailed: part?.hasFailed };
+  const which = isAll ? `all ${selected(title)}` : `job ${offset}`;
+  const { key } = address.value.query;
+  const selection = { id: queue.id, key, offsets: offset, hasFailed: part?.hasFailed };
   const path = ["logs", queue.log, "queues", queue.name, state];
   const send = async (method: "POST" | "DELETE", segments: string[]): Promise<string> => {
     const answer = await requestChange(pathOf(segments, selection), {
@@ -162,7 +199,8 @@ function Buttons(props: JobsProps & { readonly offset?: number }): VNode {
     });
     return counted((parseJson(await answer.text()) as { count: number }).count, "job");
   };
-  const covered = part?.others ?? `The queue has ${counted(queue[state], `${state} job`)}.`;
+  const total = `The queue has ${counted(queue[state], `${state} job`)}.`;
+  const covered = part?.others ?? (key ? "Jobs with other keys stay as they are." : total);
   const there = isAll ? `${covered} ` : "";
   const runs = <p>{there}Workers get them as soon as they are free.</p>;
   const stops = state === "active" && "The worker is told to stop, but may have done the work. ";

@@ -21,7 +21,7 @@ import { Card, Concerns, Facts, Heading, Tabs, Trouble } from "../parts/basics.j
 import { PartitionNotice } from "../parts/partition.js";
 import { Plot } from "../parts/plot.js";
 import { Table } from "../parts/table.js";
-import { DelayedJobs, Jobs, listedStates } from "./jobs.js";
+import { DelayedJobs, Jobs, KeyFilter, listedStates } from "./jobs.js";
 import { QueueSettings } from "./queue-settings.js";
 import { countsOf } from "./queues.js";
 import { Schedules } from "./schedules.js";
@@ -123,6 +123,7 @@ function Parts(
       </div>
       <Tabs
         current={tab}
+        kept={{ key: address.value.query.key }}
         tabs={[
           ["dead", "Dead", count(queue.dead)],
           ["delayed", "Delayed", count(queue.delayed)],
@@ -133,6 +134,7 @@ function Parts(
           ["settings", "Settings"],
         ]}
       />
+      {state && <KeyFilter />}
       {state === "delayed" && <DelayedJobs queue={queue} refusal={refusal} />}
       {state && state !== "delayed" && <Jobs queue={queue} list={state} refusal={refusal} />}
       {tab === "workers" && (

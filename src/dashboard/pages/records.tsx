@@ -8,7 +8,7 @@ import { useLayoutEffect, useState } from "preact/hooks";
 import type { LogDescription } from "../../common/api/log-description.js";
 import { atMost } from "../../common/api/record-count.js";
 import { address, go, linkTo, linkWith } from "../data/address.js";
-import { count, counted, offsetOf } from "../data/format.js";
+import { count, counted, offsetOf, zoneName } from "../data/format.js";
 import { newestRecords, pageFrom } from "../data/logs.js";
 import { usePoll } from "../data/poll.js";
 import type { RecordPage, ShownRecord } from "../data/record-text.js";
@@ -162,6 +162,7 @@ function Jump(): VNode {
       ) : (
         <input key={kind} {...field} type="text" placeholder={kind === "Key" ? "order-7" : "0"} />
       )}
+      {kind === "Time" && <span class="note">{zoneName}</span>}
       <button type="submit">Go</button>
       {isWrong && (
         <p class="fault" role="alert">

@@ -4,7 +4,6 @@
  */
 import type { VNode } from "preact";
 
-import type { LogDescription } from "../../common/api/log-description.js";
 import type { Schedule, SchedulesPage } from "../../common/api/schedules.js";
 import { address, linkTo, linkWith, pathOf } from "../data/address.js";
 import { count } from "../data/format.js";
@@ -16,14 +15,11 @@ import { Action } from "../parts/actions.js";
 import { Card, Step, Time, Trouble } from "../parts/basics.js";
 import { Table } from "../parts/table.js";
 import type { Column } from "../parts/table.js";
+import { ChangeSchedule, CreateSchedule } from "./schedule-form.js";
+import type { InLog } from "./schedule-form.js";
 
 const pageSchedules = 50;
 const keyLengthMax = 30;
-
-interface InLog {
-  readonly log: LogDescription;
-  readonly refusal: string | undefined;
-}
 
 /** The table of schedules. */
 export function Schedules(props: InLog): VNode {
@@ -47,11 +43,20 @@ export function Schedules(props: InLog): VNode {
           <a href={linkTo(["logs", log.name], { from: at, record: at })}>{count(at)}</a>
         ),
     },
-    { title: "Actions", kind: "actions", cell: ({ name }) => <Delete {...props} name={name} /> },
+    {
+      title: "Actions",
+      kind: "actions",
+      cell: (schedule) => (
+        <>
+          <ChangeSchedule {...props} schedule={schedule} />
+          <Delete {...props} name={schedule.name} />
+        </>
+      ),
+    },
   ];
   const next = polled.value?.next ?? undefined;
   return (
-    <Card id="schedules" title="Schedules">
+    <Card id="schedules" title="Schedules" tools={<CreateSchedule {...props} />}>
       <Trouble of={polled} what="the schedules" />
       <Table
         title="Schedules"

@@ -9,7 +9,7 @@ import { webClock } from "../../client/core/web-system.js";
 import { partitionOf } from "../../common/api/log-description.js";
 import type { LogDescription } from "../../common/api/log-description.js";
 import { address, go, linkTo, linkWith } from "../data/address.js";
-import { count, counted, fullTime, offsetOf } from "../data/format.js";
+import { count, counted, fullTime, offsetOf, zoneName } from "../data/format.js";
 import { recordsPath } from "../data/logs.js";
 import { visible } from "../data/record-text.js";
 import { problemOf, request } from "../data/requests.js";
@@ -87,11 +87,11 @@ function Form(props: {
           <input key={key} name="key" {...text} defaultValue={key} />
         </label>
         <label>
-          Appended from
+          Appended from ({zoneName})
           <input key={since} name="since" {...time} defaultValue={local(since)} />
         </label>
         <label>
-          Appended before
+          Appended before ({zoneName})
           <input key={until} name="until" {...time} defaultValue={local(until)} />
         </label>
       </div>

@@ -7,6 +7,7 @@ import { useEffect, useId, useRef, useState } from "preact/hooks";
 
 import { webClock } from "../../client/core/web-system.js";
 import { address, linkTo } from "../data/address.js";
+import type { Parameters } from "../data/address.js";
 import type { Concern } from "../data/attention.js";
 import { count, fullTime, known } from "../data/format.js";
 import type { Polled } from "../data/poll.js";
@@ -118,6 +119,8 @@ export function Lag(props: { readonly lag: number | null; readonly deleted?: num
 /** Links to the parts of a page. The first is the default. */
 export function Tabs(props: {
   readonly current: string;
+  /** The parameters that stay when the tab changes. */
+  readonly kept?: Parameters;
   readonly tabs: readonly (readonly [name: string, text: string, count?: string])[];
 }): VNode {
   const { path, query } = address.value;
@@ -125,7 +128,7 @@ export function Tabs(props: {
     <nav class="tabs" aria-label="Parts of this page">
       {props.tabs.map(([name, text, number], at) => (
         <a
-          href={linkTo(path, { tab: at === 0 ? "" : name, append: query.append })}
+          href={linkTo(path, { ...props.kept, tab: at === 0 ? "" : name, append: query.append })}
           aria-current={name === props.current ? "page" : undefined}
         >
           {text} {number !== undefined && <span class="count">{number}</span>}

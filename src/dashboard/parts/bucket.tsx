@@ -7,7 +7,7 @@ import { useEffect, useState } from "preact/hooks";
 
 import type { Explanation, Finding } from "../../common/api/cluster-status.js";
 import type { LogDescription } from "../../common/api/log-description.js";
-import { count, duration, known, size } from "../data/format.js";
+import { count, duration, fullTime, known, size } from "../data/format.js";
 import { visible } from "../data/record-text.js";
 import { sumOf } from "../data/samples.js";
 import { exactDuration } from "../data/settings.js";
@@ -50,7 +50,7 @@ export function BucketCard({ of }: { readonly of: Explanation | undefined }): VN
             ["Address", <code>{visible(address)}</code>],
             ["Backup", backupLagMs === null ? "the leader reports none" : lag, isBehind && "warn"],
             ["Segments to upload", known(pendingBytes, size)],
-            ["Last found whole", verifiedAt ? new Date(verifiedAt).toLocaleString() : "not yet"],
+            ["Last found whole", verifiedAt ? fullTime(Date.parse(verifiedAt)) : "not yet"],
           ]}
         />
       </div>

@@ -6,7 +6,7 @@ import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import uPlot from "uplot";
 
-import { clockTime, known } from "../data/format.js";
+import { clockTime, known, zonedTime, zoneName } from "../data/format.js";
 import { niceAbove, stepsOf } from "../data/samples.js";
 import type { Point } from "../data/samples.js";
 import { Card } from "./basics.js";
@@ -57,7 +57,7 @@ export function Plot(props: PlotProps): VNode {
       {name} <b>{known(shown?.values[line], format)}</b>
     </span>
   ));
-  const time = pointed !== undefined && shown && <span class="note">{clockTime(shown.atMs)}</span>;
+  const time = pointed !== undefined && shown && <span class="note">{zonedTime(shown.atMs)}</span>;
   const isEmpty = points.every(({ values }) => values.every((value) => value === null));
   return (
     <Card title={title} tools={[time, ...legend]}>
@@ -74,7 +74,7 @@ export function Plot(props: PlotProps): VNode {
 function Values({ title, lines, points = [], format }: PlotProps): VNode {
   const [isOpen, setOpen] = useState(false);
   const columns: Column<Point>[] = [
-    { title: "Time", cell: ({ atMs }) => clockTime(atMs) },
+    { title: `Time (${zoneName})`, cell: ({ atMs }) => clockTime(atMs) },
     ...lines.map(([name], line): Column<Point> => {
       return { title: name, kind: "number", cell: ({ values }) => known(values[line], format) };
     }),

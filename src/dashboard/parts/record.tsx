@@ -17,6 +17,7 @@ import type { Header, ShownRecord } from "../data/record-text.js";
 import { followWithToken } from "../data/requests.js";
 import { Card, Chip, Facts, Step, Time, Trouble } from "./basics.js";
 import type { Fact } from "./basics.js";
+import { RecordJobs } from "./record-jobs.js";
 
 /** Characters of a value in a row, and in the card. A link leads to the whole record. */
 const lengthMax = { row: 300, card: 20_000 };
@@ -97,6 +98,7 @@ export function RecordCard(props: {
       <Card id="record" title={`Record ${count(offset)}`} tools={close}>
         <Trouble of={read} what="this record" />
         {read.value && <Whole record={read.value} path={path} />}
+        {read.value && <RecordJobs log={log} offset={offset} />}
         <div class="card-foot">
           <Step to={previous >= log.startOffset && linkWith({ record: previous })}>Previous</Step>
           <Step to={next < log.endOffset && linkWith({ record: next })}>Next</Step>

@@ -382,6 +382,11 @@ export const schemas = {
       nextMs: { ...integer, description: "The next planned time, in milliseconds since 1970" },
       lastMs: { type: ["integer", "null"], description: "The planned time of the last record" },
       lastOffset: { type: ["integer", "null"] },
+      content: objectOf({
+        message: { ...text, description: "The value of its records, in base64" },
+        json: { type: "boolean" },
+        headers: { type: "object", additionalProperties: text },
+      }),
     },
   },
   Logs: {

@@ -26,11 +26,15 @@ const list = jsonRoute({
   operation: "listSchedules",
   operationId: "listSchedules",
   summary: "List the schedules of a log",
-  parameters: [...listing, logIdParameter],
+  parameters: [
+    ...listing,
+    logIdParameter,
+    query("schedule", "Only this one, with its content", text),
+  ],
   responses: pageOf("schedules", "Schedule"),
   problems,
-  async answer(exchange, page, log = "") {
-    return [200, await exchange.call("listSchedules", { ...page, log })];
+  async answer(exchange, { schedule: name, ...page }, log = "") {
+    return [200, await exchange.call("listSchedules", { ...page, log, name })];
   },
 });
 

@@ -153,6 +153,11 @@ export class Schedules {
     // Without a leader, nothing runs, and operators still want to see the schedules.
     if (leaderHint(replica) !== undefined) await logs.confirm();
     const { id: log } = await logs.find(request.log, request.logId);
+    if (request.name !== undefined) {
+      const row = replica.schedules.find(log, request.name);
+      const schedules = row ? [{ ...describe(request.log, row), content: contentOf(row) }] : [];
+      return { schedules, next: null };
+    }
     await replica.budget.lane("schedules").take(Math.min(limit, replica.schedules.size) / 2);
     const names = replica.schedules.namesOf(log);
     const first = names.findLastIndex((name) => name <= after) + 1;
@@ -185,6 +190,11 @@ function describe(log: string, { name, rule, record, nextMs, last }: ScheduleRow
     lastMs: last?.atMs ?? null,
     lastOffset: last?.offset ?? null,
   };
+}
+
+function contentOf({ record }: ScheduleRow): api.ScheduleContent {
+  const { value, json = false, headers = {} } = decodeRecord(Buffer.from(record, "base64"), 0);
+  return { message: value.toString("base64"), json, headers };
 }
 
 function noRoom(): ProglogError {

@@ -361,7 +361,7 @@ describe("topics and groups", () => {
     for (const [to, lag] of Object.entries({ latest: 0, time: 1, earliest: 721 })) {
       await stage.press(stage.button("Reset in clicks"));
       await page.locator("[name=to]").selectOption(to);
-      if (to === "time") await field("Time").fill(time);
+      if (to === "time") await page.getByLabel(/^Time \(/).fill(time);
       if (to === "time") await expectSound();
       await submit();
       await stage.shows("#result", new RegExp(`^Reset 6 partitions of clicks. The lag is ${lag} `));

@@ -1208,7 +1208,23 @@ export interface Schedule {
   key: string;
   nextMs: number;
   lastMs?: bigint | undefined;
-  lastOffset?: bigint | undefined;
+  lastOffset?:
+    | bigint
+    | undefined;
+  /** Only if ListSchedules has named this schedule. */
+  content: ScheduleContent | undefined;
+}
+
+/** As in PutScheduleRequest. */
+export interface ScheduleContent {
+  value: Buffer;
+  json: boolean;
+  headers: { [key: string]: string };
+}
+
+export interface ScheduleContent_HeadersEntry {
+  key: string;
+  value: string;
 }
 
 export interface PutScheduleRequest {
@@ -1251,7 +1267,11 @@ export interface ListSchedulesRequest {
     | string
     | undefined;
   /** 1 to 1000, the default. */
-  limit?: number | undefined;
+  limit?:
+    | number
+    | undefined;
+  /** Only the schedule with this name, with its content. */
+  name?: string | undefined;
 }
 
 export interface ListSchedulesResponse {
@@ -8939,6 +8959,7 @@ function createBaseSchedule(): Schedule {
     nextMs: 0,
     lastMs: undefined,
     lastOffset: undefined,
+    content: undefined,
   };
 }
 
@@ -8982,6 +9003,9 @@ export const Schedule: MessageFns<Schedule> = {
         throw new globalThis.Error("value provided for field message.lastOffset of type uint64 too large");
       }
       writer.uint32(72).uint64(message.lastOffset);
+    }
+    if (message.content !== undefined) {
+      ScheduleContent.encode(message.content, writer.uint32(82).fork()).join();
     }
     return writer;
   },
@@ -9069,6 +9093,142 @@ export const Schedule: MessageFns<Schedule> = {
             }
 
             message.lastOffset = reader.uint64() as bigint;
+            continue;
+          }
+          case 10: {
+            if (tag !== 82) {
+              break;
+            }
+
+            message.content = ScheduleContent.decode(reader, reader.uint32());
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseScheduleContent(): ScheduleContent {
+  return { value: Buffer.alloc(0), json: false, headers: {} };
+}
+
+export const ScheduleContent: MessageFns<ScheduleContent> = {
+  encode(message: ScheduleContent, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.value.length !== 0) {
+      writer.uint32(10).bytes(message.value);
+    }
+    if (message.json !== false) {
+      writer.uint32(16).bool(message.json);
+    }
+    globalThis.Object.entries(message.headers).forEach(([key, value]: [string, string]) => {
+      ScheduleContent_HeadersEntry.encode({ key: key as any, value }, writer.uint32(26).fork()).join();
+    });
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): ScheduleContent {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseScheduleContent();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.value = Buffer.from(reader.bytes());
+            continue;
+          }
+          case 2: {
+            if (tag !== 16) {
+              break;
+            }
+
+            message.json = reader.bool();
+            continue;
+          }
+          case 3: {
+            if (tag !== 26) {
+              break;
+            }
+
+            const entry3 = ScheduleContent_HeadersEntry.decode(reader, reader.uint32());
+            if (entry3.value !== undefined) {
+              message.headers[entry3.key] = entry3.value;
+            }
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseScheduleContent_HeadersEntry(): ScheduleContent_HeadersEntry {
+  return { key: "", value: "" };
+}
+
+export const ScheduleContent_HeadersEntry: MessageFns<ScheduleContent_HeadersEntry> = {
+  encode(message: ScheduleContent_HeadersEntry, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.key !== "") {
+      writer.uint32(10).string(message.key);
+    }
+    if (message.value !== "") {
+      writer.uint32(18).string(message.value);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): ScheduleContent_HeadersEntry {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseScheduleContent_HeadersEntry();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.key = reader.string();
+            continue;
+          }
+          case 2: {
+            if (tag !== 18) {
+              break;
+            }
+
+            message.value = reader.string();
             continue;
           }
         }
@@ -9373,7 +9533,7 @@ export const PutScheduleResponse: MessageFns<PutScheduleResponse> = {
 };
 
 function createBaseListSchedulesRequest(): ListSchedulesRequest {
-  return { log: "", logId: undefined, after: undefined, limit: undefined };
+  return { log: "", logId: undefined, after: undefined, limit: undefined, name: undefined };
 }
 
 export const ListSchedulesRequest: MessageFns<ListSchedulesRequest> = {
@@ -9389,6 +9549,9 @@ export const ListSchedulesRequest: MessageFns<ListSchedulesRequest> = {
     }
     if (message.limit !== undefined) {
       writer.uint32(32).uint32(message.limit);
+    }
+    if (message.name !== undefined) {
+      writer.uint32(42).string(message.name);
     }
     return writer;
   },
@@ -9436,6 +9599,14 @@ export const ListSchedulesRequest: MessageFns<ListSchedulesRequest> = {
             }
 
             message.limit = reader.uint32();
+            continue;
+          }
+          case 5: {
+            if (tag !== 42) {
+              break;
+            }
+
+            message.name = reader.string();
             continue;
           }
         }

@@ -1,0 +1,124 @@
+/** The dashboard in a real browser: the jobs of a record or a key, schedules, and time zones. */
+import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
+
+import { openBrowser, whyNoBrowser } from "../../support/browser.js";
+import { TestCluster } from "../../support/cluster/harness.js";
+import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
+import { skipWithout } from "../../support/needs.js";
+import { contrastFaults } from "./contrast.js";
+import { hostile, hostileShown, Stage } from "./stage.js";
+
+let cluster: TestCluster;
+let stage: Stage;
+showLogsOnFailure(() => cluster);
+
+beforeAll(async () => {
+  if (whyNoBrowser !== undefined) return;
+  cluster = new TestCluster();
+  const node = await cluster.prepare([]);
+  node.start();
+  stage = new Stage(await openBrowser(), node.httpUrl);
+  await stage.page.emulateMedia({ reducedMotion: "reduce" });
+  const session = await stage.page.context().newCDPSession(stage.page);
+  await session.send("Emulation.setTimezoneOverride", { timezoneId: "America/St_Johns" });
+});
+
+beforeEach((context) => skipWithout(context, "browser", whyNoBrowser));
+
+afterAll(async () => {
+  await stage?.browser.close();
+  await cluster?.close();
+});
+
+async function expectSound(): Promise<void> {
+  await stage.expectFit(320);
+  for (const colorScheme of ["dark", "light"] as const) {
+    await stage.page.emulateMedia({ colorScheme });
+    expect(await stage.page.evaluate(contrastFaults), colorScheme).toEqual([]);
+  }
+  stage.expectQuiet();
+}
+
+const field = (name: string) => stage.page.locator(`[name=${name}]`);
+const submit = async () => stage.press(stage.page.locator("dialog [type=submit]"));
+
+test("a record shows the state of its job in each queue, and its time's zone", async () => {
+  await stage.makeQueue("mails", { error: hostile });
+  await stage.send("PUT", "logs/mails/queues/archive", {});
+  await stage.open("logs/mails?record=1");
+  await stage.shows("#record-jobs", /archive\s+waiting\s+senders\s+dead\s+1 attempt/);
+  await stage.shows("#record-jobs", hostileShown);
+  await stage.shows("#record time", / UTC-[23]:30$/);
+  await expectSound();
+  for (const name of ["archive", "senders"])
+    await stage.send("DELETE", `logs/mails/queues/${name}/jobs?offsets=1`);
+  await stage.shows("#record-jobs", /archive\s+cancelled\s+senders\s+failed/);
+});
+
+test("a filter by key limits the lists and the buttons for all jobs", async () => {
+  const queue = "logs/keyed/queues/q";
+  await stage.makeLog("keyed");
+  const each = ["ann", "b&b", "ann", "b&b"].map((key) => ({ key }));
+  await stage.send("POST", "logs/keyed/data", { messages: [0, 1, 2, 3], each });
+  await stage.send("PUT", queue, {});
+  await stage.open(queue);
+  await field("key").fill("b&b");
+  await stage.press(stage.button("Filter"));
+  await stage.shows("#jobs", /no dead jobs with the key b&b/);
+  await stage.press(stage.link("Waiting 4"));
+  await stage.shows("#jobs tbody tr:nth-child(2)", /^3\s+b&b/);
+  await expectSound();
+  await stage.agree("Drop all waiting jobs with the key b&b");
+  await stage.shows("#result", /^Dropped 2 jobs/);
+  await stage.press(stage.link("All keys"));
+  await stage.shows("#jobs tbody tr:nth-child(2)", /^2\s+ann/);
+});
+
+test("schedules are created and changed, and keep what wasn't edited", async () => {
+  const path = "logs/plans/schedules";
+  const stored = async (name: string) =>
+    (await stage.send("GET", `${path}?schedule=${name}`)).schedules[0];
+  const content = { message: "/wA=", json: false, headers: { by: "ann" } };
+  await stage.makeLog("plans");
+  await stage.send("PUT", `${path}/bytes`, {
+    ...content,
+    encoding: "base64",
+    key: "a\nb",
+    cron: "@yearly",
+  });
+  await stage.open("logs/plans?tab=schedules");
+  await stage.press(stage.button("Create a schedule"));
+  await field("name").fill("bytes");
+  await field("cron").fill("0 9 1 7 *");
+  await field("value").fill("no JSON");
+  await submit();
+  await stage.shows("dialog [role=alert]", /already exists/);
+  await field("name").fill("report");
+  await submit();
+  await stage.shows("dialog [role=alert]", /isn't JSON/);
+  await field("value").fill('{"for":"Zoë"}');
+  await submit();
+  await stage.shows("#result", /^Created.*-07-01 09:00:00.000 UTC-2:30/);
+
+  await stage.press(stage.button("Change report"));
+  expect(await field("value").inputValue()).toBe('{"for":"Zoë"}');
+  await expectSound();
+  await field("value").fill("[1]");
+  await submit();
+  await stage.shows("#result", /^Changed the schedule report/);
+  expect(await stored("report")).toMatchObject({
+    timeZone: "America/St_Johns",
+    key: "report",
+    content: { message: btoa("[1]"), json: true },
+  });
+
+  await stage.press(stage.button("Change bytes"));
+  await field("value").waitFor();
+  await field("kind").selectOption("interval");
+  await field("everyMs").fill("2");
+  await submit();
+  await stage.shows("#schedules tbody tr", /every 2 h/);
+  expect(await stored("bytes")).toMatchObject({ everyMs: 7_200_000, key: "a\nb", content });
+  await stage.expectFit(800);
+  await expectSound();
+});
