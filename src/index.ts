@@ -11,6 +11,7 @@ import { hostname } from "node:os";
 
 import { readAccess } from "./agent/options/access-file.js";
 import type { NodeOptions as AllOptions } from "./agent/options/options.js";
+import { containerMemoryBytes } from "./agent/options/memory.js";
 import { nodeOptions } from "./agent/options/options.js";
 import type { RunningNode } from "./agent/running-node.js";
 import { UsageError } from "./common/usage-error.js";
@@ -223,7 +224,8 @@ export async function startNode(
   logger: Logger = silentLogger,
 ): Promise<EmbeddedNode> {
   if (Object(given) !== given) throw new UsageError("The options must be an object.");
-  const options = nodeOptions(given, hostname());
+  const { memoryBytes = containerMemoryBytes() } = given;
+  const options = nodeOptions({ ...given, memoryBytes }, hostname());
   const { accessFile, tls, tlsCa, tlsCert, tlsKey } = options;
   const token = readAccess(accessFile, { requiresTls: tls === "require" })?.nodeToken;
   const secrets = tls === "off" ? { token } : { token, tlsCa, tlsCert, tlsKey };

@@ -49,6 +49,7 @@ import { isOutOfFiles, outOfFilesText, shareOpenFiles } from "./open-files.js";
 import type { FileShares } from "./open-files.js";
 import { advertised, bindable, listenAt, resolveAll } from "./options/addressing.js";
 import { httpOptions } from "./options/gateway-options.js";
+import { memoryFor, rpcMemoryOf } from "./options/memory.js";
 import type { NodeOptions } from "./options/options.js";
 import { replaceDamaged } from "./replacement.js";
 import type { RunningNode } from "./running-node.js";
@@ -475,6 +476,7 @@ class Node implements RunningNode {
         messageBytesMax: peerMessageBytesMax,
         streamsMax: options.streamsMax,
         connectionsMax: this.#files.rpc,
+        ...rpcMemoryOf(options, peerMessageBytesMax),
       },
       addServices: (server) => {
         const handler = snapshotHandler(
@@ -526,6 +528,7 @@ class Node implements RunningNode {
       tls: this.#security.tls,
       limits: { recordBytesMax: options.maxRecordBytes, appendBytesMax: appendBytesMax(options) },
       connectionsMax: this.#files.kafka,
+      sharedBytes: memoryFor("kafka", options),
       isInTouch: () => isLeader() || core.cluster.readiness().ready,
       isOutvoted: () => replica.isOutvoted,
       electionTimeoutMs: options.electionTimeoutMs,

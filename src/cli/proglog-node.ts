@@ -11,6 +11,7 @@ import { createInterface } from "node:readline/promises";
 import { isatty } from "node:tty";
 import { fileURLToPath } from "node:url";
 
+import { containerMemoryBytes } from "../agent/options/memory.js";
 import { systemClock } from "../common/system.js";
 import { parseJson } from "../common/text/parse-json.js";
 import { runCommandLine } from "./command-line.js";
@@ -66,6 +67,7 @@ function exit(code: number): void {
 const surroundings: Surroundings = {
   env: process.env,
   hostname: hostname(),
+  memoryBytes: containerMemoryBytes(),
   version: version(),
   clock: systemClock,
   get logTarget() {

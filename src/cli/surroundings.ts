@@ -14,6 +14,8 @@ import type { StopRequest } from "./proglog-node/stop-request.js";
 export interface Surroundings {
   readonly env: Readonly<Record<string, string | undefined>>;
   readonly hostname: string;
+  /** The limit of the process's container, if it has one. */
+  readonly memoryBytes?: number;
   readonly version: string;
   readonly clock: Clock;
   /** Where the log of a node or a gateway goes. */

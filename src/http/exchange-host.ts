@@ -11,6 +11,7 @@ import type { Tracer } from "../observability/tracing.js";
 import type { Guard } from "../security/visit.js";
 import type { ClusterService, LogsService } from "../service/api.js";
 import type { Context } from "../service/handlers.js";
+import { ReaderMemory } from "../service/readers/reader-memory.js";
 import { ColdPlaces } from "../service/records/read-places.js";
 import { Tails } from "../service/records/tails.js";
 import type { HttpOptions } from "./options.js";
@@ -88,6 +89,7 @@ export function createHost(services: HttpServices, options: HttpOptions, isClosi
     coldReads: new ColdPlaces(services.clock, reads),
     /** Operations that wait on purpose. They leave half of the connections to other requests. */
     waitingCalls: new Budget(Math.ceil(options.connectionsMax / 2)),
+    readerMemory: new ReaderMemory(services.clock, options.readerMemoryBytes),
     tails: new Tails(services.clock),
     /** Open streams; aborting one ends it. */
     streams: new Set<AbortController>(),

@@ -28,6 +28,8 @@ export interface HttpOptions {
   readonly batchCountMax: number;
   /** Maximum number of open streams, as NDJSON or server-sent events. */
   readonly streamsMax: number;
+  /** Maximum memory for the records that wait for streams. By default, `streamsMax` limits it. */
+  readonly readerMemoryBytes?: number;
   /** Maximum number of open connections. Further ones are closed at once. */
   readonly connectionsMax: number;
   /** How long a request's headers may take to arrive. */

@@ -35,6 +35,8 @@ export interface KafkaListenerParts extends AbsenceSources, Guard {
   readonly tls: TlsFiles | undefined;
   readonly limits: KafkaLimits;
   readonly connectionsMax: number;
+  /** The shared memory for requests other than Produce, and as much for answers. */
+  readonly sharedBytes: number;
   readonly clock: Clock;
   readonly budget: WorkBudget;
   readonly random: Random;
@@ -45,8 +47,6 @@ export interface KafkaListenerParts extends AbsenceSources, Guard {
 }
 
 const mebibyte = 1024 * 1024;
-/** The shared memory for requests other than Produce, and as much for answers. */
-const sharedBytes = 64 * mebibyte;
 /** Kafka's limit for a request. Some clients fill their Produce requests up to it. */
 const produceBytesMax = 100 * mebibyte;
 const checkEveryMs = 1000;
@@ -64,7 +64,7 @@ export class KafkaListener {
   #timer: Timer | undefined;
 
   constructor(parts: KafkaListenerParts) {
-    const { clock, limits, tls, onRequest } = parts;
+    const { clock, limits, tls, onRequest, sharedBytes } = parts;
     this.#parts = parts;
     this.#throttle = new LogThrottle(clock);
     this.#absence = new Absence(parts, clock);
@@ -73,7 +73,7 @@ export class KafkaListener {
       apis: offeredApis({ ...parts, brokers, stopping: this.#stopping.signal }),
       requestMemory: {
         produce: new SharedMemory(sharedBytes / 2),
-        hugeProduce: new SharedMemory(produceBytesMax),
+        hugeProduce: new SharedMemory(Math.min(produceBytesMax, 2 * sharedBytes)),
         other: new SharedMemory(sharedBytes),
       },
       answerMemory: new SharedMemory(sharedBytes),

@@ -49,10 +49,12 @@ export interface RpcOptions {
    * `overloaded`.
    */
   readonly appendBytesInFlightMax: number;
-  /** Maximum bytes of incomplete messages, over all calls. */
+  /** Maximum bytes of incomplete messages over all calls, and as many of large unary requests. */
   readonly partialBytesMax: number;
   /** Maximum bytes that may be buffered for one reader, until its connection takes them. */
   readonly readerBytesMax: number;
+  /** Maximum memory for the records that wait for streams. By default, `streamsMax` limits it. */
+  readonly readerMemoryBytes?: number;
   /** How long `close()` waits for the calls that are under way. */
   readonly closeTimeoutMs: number;
 }

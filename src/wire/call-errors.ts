@@ -53,6 +53,10 @@ export function fromServiceError(thrown: unknown, call: "read" | "write" = "writ
   if (code === status.RESOURCE_EXHAUSTED && details.includes("larger than")) {
     return new ProglogError("record-too-large", details, { cause: thrown });
   }
+  if (code === status.RESOURCE_EXHAUSTED && call === "read") {
+    const detail = "The node has ended the call, because others need its memory.";
+    return new ProglogError("overloaded", detail, { outcome: null, cause: thrown });
+  }
   const final = finalStatuses[code];
   if (final !== undefined) return new ProglogError(final, details, { cause: thrown });
   const detail = noAnswerText(details);

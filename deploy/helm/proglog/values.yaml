@@ -89,6 +89,7 @@ persistence:
     whenDeleted: Retain
     whenScaled: Retain
 
+# Nodes and gateways size their buffers for their limit of memory (--memory-bytes).
 resources:
   requests:
     cpu: 250m

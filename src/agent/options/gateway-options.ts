@@ -4,6 +4,7 @@
  * image or file can serve nodes and gateways.
  */
 import type { GivenHttpOptions } from "../../http/options.js";
+import { memoryFor, readerMemoryOf } from "./memory.js";
 import { kibibyte, mebibyte } from "./option-kinds.js";
 import type { ResolvedOptions } from "./option-sources.js";
 import { optionTable } from "./option-table.js";
@@ -34,11 +35,24 @@ export function gatewayOptions({ values }: ResolvedOptions): GatewayOptions {
 export function httpOptions(options: GatewayOptions): GivenHttpOptions {
   // A larger record gets more time, so that it needs no faster link.
   const transferMs = 30_000 * Math.ceil(options.maxRecordBytes / (4 * mebibyte));
+  const bodyBytesMax = Math.max(4 * mebibyte, options.maxRecordBytes) + 64 * kibibyte;
+  // JSON can have six bytes for each byte of a record.
+  const answerBytes = Math.max(
+    memoryFor("httpAnswers", options),
+    6 * (bodyBytesMax + options.maxRecordBytes),
+  );
   return {
     requestTimeoutMs: transferMs,
     stallTimeoutMs: 2 * transferMs,
     recordBytesMax: options.maxRecordBytes,
-    bodyBytesMax: Math.max(4 * mebibyte, options.maxRecordBytes) + 64 * kibibyte,
+    bodyBytesMax,
+    bodyBytesInFlightMax: Math.max(memoryFor("httpBodies", options), bodyBytesMax),
+    answerBytesInFlightMax: answerBytes,
+    largeReadsInFlightMax: Math.min(
+      16,
+      Math.ceil(memoryFor("httpAnswers", options) / (8 * mebibyte)),
+    ),
+    ...readerMemoryOf(options),
     connectionsMax: options.httpConnectionsMax,
     streamsMax: options.streamsMax,
     allowedOrigins: options.allowOrigin,

@@ -59,6 +59,8 @@ export interface DefaultInputs {
   readonly join?: readonly string[] | undefined;
   readonly bootstrap?: boolean | undefined;
   readonly accessFile?: string | undefined;
+  readonly memoryBytes?: number | undefined;
+  readonly maxRecordBytes?: number | undefined;
   readonly tlsCert?: string | undefined;
 }
 

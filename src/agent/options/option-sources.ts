@@ -35,6 +35,8 @@ export interface OptionInputs {
   /** Returns the text of a file, or throws. */
   readonly readFile: (path: string) => string;
   readonly hostname: string;
+  /** The default of `--memory-bytes`. */
+  readonly memoryBytes?: number | undefined;
 }
 
 export interface ResolvedOptions {
@@ -67,7 +69,8 @@ const serviceLinks = [
  *
  * @throws UsageError that names the option and says what is allowed.
  */
-export function resolveOptions({ argv, env, hostname, readFile }: OptionInputs): ResolvedOptions {
+export function resolveOptions(inputs: OptionInputs): ResolvedOptions {
+  const { argv, env, hostname, readFile, memoryBytes = 0 } = inputs;
   const given: Partial<Record<OptionKey, unknown>> = {};
   const sources: Partial<Record<OptionKey, OptionSource>> = {};
   const take = (key: OptionKey, value: unknown, source: OptionSource, name: string): void => {
@@ -105,7 +108,7 @@ export function resolveOptions({ argv, env, hostname, readFile }: OptionInputs):
   if (listedIn(env[exporterName]).includes("otlp")) {
     take("otlpEndpoint", otlpDefault, { kind: "environment", name: exporterName }, exporterName);
   }
-  const values = completeOptions(given as Partial<OptionValues>, hostname);
+  const values = completeOptions({ memoryBytes, ...given } as Partial<OptionValues>, hostname);
   const all = optionKeys.map((key) => [key, sources[key] ?? { kind: "default" }] as const);
   const complete = Object.fromEntries(all) as Record<OptionKey, OptionSource>;
   return { values, sources: complete, warnings };

@@ -7,6 +7,7 @@
  * schema of the Helm chart come from the rows, so run `npm run gen` after a change.
  */
 import { logLevels } from "../../observability/logger.js";
+import { memoryBytesMin, memoryFor } from "./memory.js";
 import { gibibyte, kibibyte, mebibyte } from "./option-kinds.js";
 import type { OptionRows } from "./option-kinds.js";
 
@@ -208,16 +209,27 @@ const limits = {
     default: 32 * mebibyte,
     range: [mebibyte, 16 * gibibyte],
   },
+  memoryBytes: {
+    kind: "bytes",
+    help: "Memory to size buffers, caches and the heap's growth for; 0 assumes plenty.",
+    default: ({ memoryBytes = 0 }) => memoryBytes,
+    defaultText: "the container's limit, or `0`",
+    range: [memoryBytesMin, 64 * 1024 * gibibyte],
+    orZero: true,
+    isForGateways: true,
+  },
   tailCacheBytes: {
     kind: "bytes",
     help: "Bytes of the newest records to keep in memory.",
-    default: 8 * mebibyte,
+    default: (sizes) => memoryFor("tailCache", sizes),
+    defaultText: "`8MiB`, or less with `--memory-bytes`",
     range: [0, 4 * gibibyte],
   },
   pendingBytesMax: {
     kind: "bytes",
     help: "Maximum bytes of appends under way. Further ones fail with `overloaded`.",
-    default: 64 * mebibyte,
+    default: (sizes) => memoryFor("pendingAppends", sizes),
+    defaultText: "`64MiB`, or less with `--memory-bytes`",
     range: [mebibyte, 4 * gibibyte],
   },
   diskFreeBytesMin: {
@@ -266,7 +278,8 @@ const limits = {
   compactionMemoryBytes: {
     kind: "bytes",
     help: "Memory for the keys of compaction. With too little, it reads a log several times.",
-    default: 64 * mebibyte,
+    default: (sizes) => memoryFor("compaction", sizes),
+    defaultText: "`64MiB`, or less with `--memory-bytes`",
     range: [mebibyte, 4 * gibibyte],
   },
   scrubBytesPerSecond: {
@@ -351,7 +364,8 @@ const bucket = {
   bucketCacheBytes: {
     kind: "bytes",
     help: "Memory for what is read from the bucket.",
-    default: 64 * mebibyte,
+    default: (sizes) => memoryFor("bucketCache", sizes),
+    defaultText: "`64MiB`, or less with `--memory-bytes`",
     range: [4 * mebibyte, 16 * gibibyte],
   },
   bucketBytesPerSecond: {

@@ -13,12 +13,13 @@ export async function runGateway(
   warnings: readonly string[],
   surroundings: Surroundings,
 ): Promise<number> {
-  const { nodeName, join, logLevel, shutdownTimeoutMs } = options;
+  const { nodeName, join, logLevel, memoryBytes, shutdownTimeoutMs } = options;
   return runService(
     {
       what: "gateway",
       name: nodeName,
       logLevel,
+      memoryBytes,
       shutdownTimeoutMs,
       warnings,
       start: async (logger) => {

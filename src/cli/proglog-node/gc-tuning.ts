@@ -8,11 +8,24 @@
  * between two collections, which costs about 50 MB of memory. The setting affects the whole
  * process, so an embedded node doesn't use it.
  */
-import { setFlagsFromString } from "node:v8";
+import { getHeapStatistics, setFlagsFromString } from "node:v8";
 
-const growthPercent = 300;
+import type { Clock } from "../../common/clock.js";
 
-/** Call this once, before the node starts. */
-export function settleCollector(): void {
-  setFlagsFromString(`--heap-growing-percent=${String(growthPercent)}`);
+const growthPercent = { least: 25, most: 300 };
+/** How much of `--memory-bytes` the heap may grow by. */
+const growthShare = 1 / 8;
+const fitMs = 1000;
+
+/** Call this before the node starts. */
+export function settleCollector(percent = growthPercent.most): void {
+  setFlagsFromString(`--heap-growing-percent=${percent}`);
+}
+
+/** Lets the heap grow less as it gets larger, for as long as the process runs. */
+export function fitCollector(memoryBytes: number, clock: Clock): void {
+  const { least, most } = growthPercent;
+  const percent = (100 * growthShare * memoryBytes) / getHeapStatistics().used_heap_size;
+  settleCollector(Math.round(Math.max(least, Math.min(most, percent))));
+  clock.setTimer(fitMs, () => fitCollector(memoryBytes, clock));
 }

@@ -58,7 +58,7 @@ export function readFlags<Rows extends OptionRows>(
 
 /** Decides the options of a node from its flags and surroundings. @throws UsageError */
 export function optionsFrom(split: SplitArguments, surroundings: Surroundings): ResolvedOptions {
-  const { env, hostname, readFile } = surroundings;
+  const { env, hostname, readFile, memoryBytes } = surroundings;
   const argv = Object.fromEntries(optionKeys.map(flagOf).map((flag) => [flag, split[flag]]));
-  return resolveOptions({ argv, env, hostname, readFile });
+  return resolveOptions({ argv, env, hostname, readFile, memoryBytes });
 }

@@ -11,7 +11,7 @@ import { createLogger, readableFormat } from "../../observability/process-logger
 import { exitCodes } from "../surroundings.js";
 import type { Surroundings } from "../surroundings.js";
 import { messageOf } from "../usage.js";
-import { settleCollector } from "./gc-tuning.js";
+import { fitCollector, settleCollector } from "./gc-tuning.js";
 import { LogOutput } from "./log-output.js";
 import type { StopRequest } from "./stop-request.js";
 
@@ -23,6 +23,7 @@ export interface Service {
   readonly what: "node" | "gateway";
   readonly name: string;
   readonly logLevel: LogLevel;
+  readonly memoryBytes: number;
   readonly shutdownTimeoutMs: number;
   /** Options that were ignored, in sentences for the operator. */
   readonly warnings: readonly string[];
@@ -65,6 +66,7 @@ export async function runService(service: Service, surroundings: Surroundings): 
     surroundings.exit(exitCodes.couldNotRun);
   });
   settleCollector();
+  if (service.memoryBytes > 0) fitCollector(service.memoryBytes, surroundings.clock);
   const stop = surroundings.listenForStop();
   const ending = new Ending(service, logger, surroundings, stop);
   const code = await ending.run();

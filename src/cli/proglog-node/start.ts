@@ -13,12 +13,13 @@ export async function start(
   surroundings: Surroundings,
 ): Promise<number> {
   const { values, warnings } = resolved;
-  const { nodeName, logLevel, shutdownTimeoutMs } = values;
+  const { nodeName, logLevel, memoryBytes, shutdownTimeoutMs } = values;
   return runService(
     {
       what: "node",
       name: nodeName,
       logLevel,
+      memoryBytes,
       shutdownTimeoutMs,
       warnings,
       start: async (logger, signal) => {

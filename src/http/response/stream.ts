@@ -140,9 +140,13 @@ function planOf(exchange: Exchange, type: StreamType): StreamPlan {
         log,
         from: resumed ?? (await rangeStart(exchange, given)),
         stream: (request) =>
-          end === undefined
-            ? host.tails.stream({ log: logId, logName }, log, request)
-            : streamTo(log, request, end),
+          host.readerMemory.stream(
+            { log, signal: request.signal ?? signal, cut: () => exchange.cut() },
+            request,
+            end === undefined
+              ? host.tails.stream({ log: logId, logName }, log, request)
+              : streamTo(log, request, end),
+          ),
       };
     },
     isEventSource: isEvents && follow,

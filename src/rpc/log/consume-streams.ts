@@ -31,6 +31,7 @@ import type { Span } from "../../observability/tracing.js";
 import type { LogScope } from "../../security/log-scope.js";
 import type { LogService, StreamRequest } from "../../service/api.js";
 import type { LogFields } from "../../service/log-sources.js";
+import type { ReaderMemory } from "../../service/readers/reader-memory.js";
 import { batchesOf, Round } from "../../service/records/tails.js";
 import type { Delivery, Encoder, Tails } from "../../service/records/tails.js";
 import { encodeConsumedBatch } from "../../wire/log-codec.js";
@@ -61,6 +62,7 @@ export interface ConsumeParts {
   /** Shared by all streams of the node. */
   readonly lane: Lane;
   readonly tails: Tails;
+  readonly memory: ReaderMemory;
   /** Maximum bytes that may be buffered for one reader. */
   readonly readerBytesMax: number;
 }
@@ -237,6 +239,7 @@ interface FromOffset {
   readonly match?: RecordMatch | undefined;
   readonly purgeCount?: number | undefined;
   readonly signal: AbortSignal;
+  readonly cut: () => void;
   readonly span: Span | undefined;
 }
 
@@ -246,12 +249,14 @@ async function* batchesFrom(
   request: FromOffset,
   follow: boolean,
 ): AsyncGenerator<Delivery, void, undefined> {
-  const { which, log, offset, ...terms } = request;
+  const { which, log, offset, cut, ...terms } = request;
   const turn = parts.lane.take(openWork);
   if (turn !== undefined) await turn;
   if (follow && offset > log.bounds().endOffset) await waitForRecord(parts, request);
   const from = { kind: "offset", offset } as const;
-  yield* parts.tails.stream(which, log, { from, follow, ...terms });
+  const range = { from, follow, ...terms };
+  const reader = { log, signal: terms.signal, cut };
+  yield* parts.memory.stream(reader, range, parts.tails.stream(which, log, range));
 }
 
 /**
@@ -261,14 +266,14 @@ async function* batchesFrom(
 export function consumeStream(parts: ConsumeParts) {
   return async (
     call: ServerWritableStream<Decoded<ConsumeRequest>, ConsumeResponse | Framed>,
-    { signal, scope, span }: CallContext,
+    { signal, scope, span, cut }: CallContext,
   ): Promise<void> => {
     const request = requireDecoded(call.request);
     const offset = offsetFrom(request.offset, "offset");
     const consistency = consistencyFrom(request.consistency);
     const reader = new Reader<ConsumeResponse>(call, signal, parts);
     const log = parts.recordsIn(request, scope);
-    const from = { which: request, log, offset, consistency, signal, span };
+    const from = { which: request, log, offset, consistency, signal, span, cut };
     try {
       for await (const delivery of batchesFrom(parts, from, true)) {
         const batches = await reader.writeShared(delivery, asRecords);
@@ -316,7 +321,7 @@ function keysFrom({ key, keyPrefix, last }: ConsumeBatchesRequest): KeyMatch | u
 export function consumeBatches(parts: ConsumeParts) {
   return async (
     call: ServerWritableStream<Decoded<ConsumeBatchesRequest>, RecordBatch | Framed>,
-    { signal, scope, span }: CallContext,
+    { signal, scope, span, cut }: CallContext,
   ): Promise<void> => {
     const request = requireDecoded(call.request);
     const offset = offsetFrom(request.offset, "offset");
@@ -325,7 +330,7 @@ export function consumeBatches(parts: ConsumeParts) {
     const log = parts.recordsIn(request, scope);
     const match = matchFrom(request);
     const purgeCount = optionalFrom(request.purgeCount, "purge_count");
-    const from = { which: request, log, offset, consistency, match, purgeCount, signal, span };
+    const from = { which: request, log, offset, consistency, match, purgeCount, signal, span, cut };
     try {
       await sendBatches(parts, reader, from, request);
     } finally {

@@ -7,6 +7,7 @@
  */
 import type { Server, ServiceDefinition } from "@grpc/grpc-js";
 
+import { linkedAbort } from "../../common/abort.js";
 import type { WorkBudget } from "../../common/work-budget.js";
 import { LogService as logDefinition } from "../../gen/log/v1/log.js";
 import type {
@@ -21,6 +22,7 @@ import { isPatient } from "../../service/api.js";
 import type { ClusterService, LogService } from "../../service/api.js";
 import { recordsOf } from "../../service/log-sources.js";
 import type { LogFields } from "../../service/log-sources.js";
+import { ReaderMemory } from "../../service/readers/reader-memory.js";
 import { Tails } from "../../service/records/tails.js";
 import {
   decodeProduceRequest,
@@ -82,16 +84,18 @@ async function produce(
   const append = singleAppendFrom(request, options.recordBytesMax);
   const patient = isPatient(append.writeConcern);
   gate.enter(append.bytes, patient);
+  // If the node stops, the append stops waiting for more copies, so its client gets an answer.
+  // On Node.js 20, `AbortSignal.any` would leave a reference in `closing` for each call.
+  const gone = patient ? linkedAbort(signal, gate.closing) : undefined;
   try {
     const appendRequest = { ...appendRequestFrom([append], isForwarded), span };
-    // If the node stops, the append stops waiting for more copies, so its client gets an answer.
-    const gone = patient ? AbortSignal.any([signal, gate.closing]) : undefined;
-    const terms = { relay: !isForwarded, signal: gone };
+    const terms = { relay: !isForwarded, signal: gone?.signal };
     const log = recordsOf(parts, request, scope);
     return produceResponseFrom(await log.produce(appendRequest, terms));
   } catch (error) {
     return tooFewCopiesFrom(error);
   } finally {
+    gone?.end();
     gate.leave(append.bytes, patient);
   }
 }
@@ -99,7 +103,8 @@ async function produce(
 async function consume(
   log: LogService,
   request: ConsumeRequest,
-  { signal, span }: CallContext,
+  { signal, span, cut }: CallContext,
+  memory: ReaderMemory,
 ): Promise<ConsumeResponse> {
   const offset = offsetFrom(request.offset, "offset");
   const consistency = consistencyFrom(request.consistency);
@@ -109,7 +114,8 @@ async function consume(
     const [record] = (await log.list({ from, limit: 1, bytesMax: 1, ...terms })).records;
     if (record !== undefined) return { record: recordToWire(record) };
   }
-  return { record: recordToWire(await log.read(offset, terms)) };
+  const record = await memory.record({ log, signal, cut }, offset, () => log.read(offset, terms));
+  return { record: recordToWire(record) };
 }
 
 /** Adds `log.v1.Log` to a server. */
@@ -119,13 +125,14 @@ export function addLogService(server: Server, parts: LogServiceParts): void {
   const recordsIn = (log: LogFields, scope: LogScope): LogService => recordsOf(parts, log, scope);
   const lane = parts.budget.lane("grpc-reads");
   const tails = new Tails(clock);
-  const consumeParts: ConsumeParts = { recordsIn, clock, lane, tails, readerBytesMax };
+  const memory = new ReaderMemory(clock, options.readerMemoryBytes);
+  const consumeParts: ConsumeParts = { recordsIn, clock, lane, tails, memory, readerBytesMax };
   addMethods(server, serverDefinition, {
     produce: gate.unary("Produce", (request: ProduceRequest, context) =>
       produce(parts, request, context),
     ),
     consume: gate.unary("Consume", (request: ConsumeRequest, context) =>
-      consume(recordsOf(parts, request, context.scope), request, context),
+      consume(recordsOf(parts, request, context.scope), request, context, memory),
     ),
     getServers: gate.unary("GetServers", async (): Promise<GetServersResponse> => ({
       servers: serversFrom(await cluster.status()),

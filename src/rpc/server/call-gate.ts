@@ -35,6 +35,7 @@ import type { Admission } from "./access-check.js";
 import { endCall, traceCall, traceIdOf } from "./call-span.js";
 import { checkCluster } from "./cluster-check.js";
 import { isUnexpected, statusFrom } from "./grpc-errors.js";
+import { cutCall } from "./grpc-internals.js";
 
 /** Replaces a message that can't be decoded, so that the handler can answer with a reason. */
 const undecodable: unique symbol = Symbol("undecodable");
@@ -72,6 +73,8 @@ export interface CallContext extends Admission {
    * loses its right. The reason is a ProglogError.
    */
   readonly signal: AbortSignal;
+  /** Ends the call at once, and drops the answers that its client hasn't taken. */
+  readonly cut: () => void;
   /** True if another node relayed the call. */
   readonly isForwarded: boolean;
   /** True if the node must answer from its own state, without asking the leader. */
@@ -360,6 +363,7 @@ export class CallGate {
     const { scope, visit } = this.#admissions.of(call);
     return {
       signal,
+      cut: () => cutCall(call),
       isForwarded: metadata.get(forwardedKey).length > 0,
       isLocal: metadata.get(localKey).length > 0,
       scope,

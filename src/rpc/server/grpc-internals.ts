@@ -2,6 +2,7 @@
  * Every use of a private field of grpc-js. Check this file when you upgrade grpc-js. If a later
  * version lacks a field, the server still works, but without the tuning or the limit.
  */
+import { constants } from "node:http2";
 import type { ServerHttp2Stream } from "node:http2";
 import { Server as NetServer } from "node:net";
 
@@ -59,8 +60,7 @@ export class Framed {
  * @returns False if that isn't possible.
  */
 export function allowFramed(stream: object): boolean {
-  let call = Object(Reflect.get(stream, "call")) as object;
-  while ("nextCall" in call) call = Object(call.nextCall) as object;
+  const call = innermost(stream);
   const serialize: unknown = Reflect.get(call, "serializeMessage");
   if (typeof serialize !== "function") return false;
   return Reflect.set(call, "serializeMessage", (message: unknown): unknown =>
@@ -68,6 +68,18 @@ export function allowFramed(stream: object): boolean {
       ? message.bytes
       : (Reflect.apply(serialize, call, [message]) as unknown),
   );
+}
+
+function innermost(handled: object): object {
+  let call = Object(Reflect.get(handled, "call")) as object;
+  while ("nextCall" in call) call = Object(call.nextCall) as object;
+  return call;
+}
+
+/** Ends a handler's call as `RESOURCE_EXHAUSTED`. A status would wait behind unread answers. */
+export function cutCall(handled: object): void {
+  const { stream } = partsOf(innermost(handled) as Call);
+  stream?.close(constants.NGHTTP2_ENHANCE_YOUR_CALM);
 }
 
 /** Adds options for the HTTP/2 servers of Node.js. Call it before `bindAsync`. */

@@ -7,14 +7,17 @@
  * have these fields, incomplete messages aren't counted.
  *
  * Invariant: if the limit is exceeded, the call with the oldest incomplete message is ended. This
- * doesn't affect nodes and honest clients, because their messages are soon complete.
+ * rarely affects honest clients, because their messages are soon complete.
  */
 import { constants } from "node:http2";
 import type { ServerHttp2Stream } from "node:http2";
 
 import type { ServerInterceptingCall, ServerInterceptor } from "@grpc/grpc-js";
 
+import type { Clock } from "../../common/clock.js";
+import { RaftService } from "../../gen/raft/v1/raft.js";
 import { liftDeadlineAtAnswer, partsOf } from "./grpc-internals.js";
+import { LargeRequests } from "./large-requests.js";
 
 /** The memory that a part uses in addition to its bytes. A client may send single bytes. */
 const partOverheadBytes = 256;
@@ -46,12 +49,18 @@ class PartialMessages {
 }
 
 /** Must be the first interceptor, because only that one gets the original call of grpc-js. */
-export function partialMessageInterceptor(bytesMax: number): ServerInterceptor {
+export function partialMessageInterceptor(bytesMax: number, clock: Clock): ServerInterceptor {
   const partials = new PartialMessages(bytesMax);
+  const requests = new LargeRequests(bytesMax, clock);
   return (method, call) => {
     if (!method.responseStream) liftDeadlineAtAnswer(call);
     const { stream, decoder } = partsOf(call);
-    if (stream !== undefined && decoder !== undefined) {
+    // Clients must not crowd out a leader's entries. The transport limits the number of its lanes.
+    if (
+      method.path !== RaftService.exchange.path &&
+      stream !== undefined &&
+      decoder !== undefined
+    ) {
       const write = decoder.write.bind(decoder);
       let bytes = 0;
       decoder.write = (part) => {
@@ -65,6 +74,7 @@ export function partialMessageInterceptor(bytesMax: number): ServerInterceptor {
       };
       stream.once("close", () => partials.drop(stream));
     }
+    if (!method.responseStream) requests.watch(call);
     // This returns the call itself, because a wrapper would make every message slower. The call has
     // all methods of `ServerInterceptingCall`, although grpc-js gives it a type of its own.
     // eslint-disable-next-line @typescript-eslint/no-unsafe-class-instance-assignment -- see above

@@ -92,7 +92,7 @@ export class RpcServer {
       // stream that exceeds `streamsMax` still reaches the server and gets an error.
       "grpc.max_concurrent_streams": options.streamsMax + options.callsPerConnectionMax,
       interceptors: [
-        partialMessageInterceptor(options.partialBytesMax),
+        partialMessageInterceptor(options.partialBytesMax, clock),
         ...(access === undefined ? [] : [accessInterceptor(this.#port, admissions)]),
       ],
     });

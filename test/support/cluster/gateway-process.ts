@@ -36,6 +36,10 @@ export class GatewayProcess {
     return gateway;
   }
 
+  get pid(): number {
+    return this.#run.pid;
+  }
+
   async untilReady(): Promise<void> {
     await until("the gateway to be ready", async () => this.answers("/readyz"));
   }

@@ -92,7 +92,7 @@ function serve(kind: "stream" | "batch", limits = options) {
   const gate = newGate(limits);
   const parts = { logs, logNameOf: () => undefined, clock: systemClock, gate, options: limits };
   const stop = new AbortController();
-  const marks = { isForwarded: false, isLocal: false };
+  const marks = { isForwarded: false, isLocal: false, cut: () => undefined };
   const context: CallContext = {
     signal: stop.signal,
     ...marks,

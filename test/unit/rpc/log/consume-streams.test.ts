@@ -11,6 +11,7 @@ import type { ConsumeBatchesResponse } from "../../../../src/gen/log/v1/log.js";
 import { consumeBatches, consumeStream } from "../../../../src/rpc/log/consume-streams.js";
 import { everyLog } from "../../../../src/security/log-scope.js";
 import { Visit } from "../../../../src/security/visit.js";
+import { ReaderMemory } from "../../../../src/service/readers/reader-memory.js";
 import { Tails } from "../../../../src/service/records/tails.js";
 import { MemoryLog } from "../../../support/memory-log.js";
 import { HandClock, turns } from "../../client/hand-clock.js";
@@ -41,14 +42,14 @@ describe.each([
     for (let count = 0; count < 20; count += 1) await log.produce({ records });
     const clock = new HandClock();
     const readerBytesMax = 3 * records.length;
-    const shared = { lane: new WorkBudget(clock).lane("reads"), tails: new Tails(clock) };
+    const shared = { lane: new WorkBudget(clock).lane("reads"), tails: new Tails(clock), memory: new ReaderMemory(clock) };
     const parts = { recordsIn: () => log, clock, ...shared, readerBytesMax };
     const gone = new AbortController();
     onTestFinished(() => gone.abort());
     const context = {
       signal: gone.signal,
       isForwarded: false,
-      isLocal: false,
+      isLocal: false, cut: () => undefined,
       scope: everyLog,
       visit: new Visit({}, "grpc", () => ""),
     };

@@ -24,6 +24,7 @@ import { consumeBatches, consumeStream } from "../../../../src/rpc/log/consume-s
 import { everyLog } from "../../../../src/security/log-scope.js";
 import { Visit } from "../../../../src/security/visit.js";
 import { decodeBatchResponse, encodeBatchRequest } from "../../../../src/wire/log-codec.js";
+import { ReaderMemory } from "../../../../src/service/readers/reader-memory.js";
 import { Tails } from "../../../../src/service/records/tails.js";
 import { MemoryLog } from "../../../support/memory-log.js";
 import {
@@ -44,7 +45,7 @@ const invalidArgument = 3;
 /** What a handler gets with a client's call. */
 const marks = {
   isForwarded: false,
-  isLocal: false,
+  isLocal: false, cut: () => undefined,
   scope: everyLog,
   visit: new Visit({}, "grpc", () => ""),
 };
@@ -466,7 +467,7 @@ test("keys and headers count toward the limit of unread bytes", async () => {
     recordsIn: () => log,
     clock: systemClock,
     lane: new WorkBudget(systemClock).lane("reads"),
-    tails: new Tails(systemClock),
+    tails: new Tails(systemClock), memory: new ReaderMemory(systemClock),
     readerBytesMax: 300_000,
   };
   const gone = new AbortController();
@@ -500,7 +501,7 @@ test.each([consumeStream, consumeBatches])(
       recordsIn: () => log,
       clock: systemClock,
       lane: new WorkBudget(systemClock).lane("reads"),
-      tails: new Tails(systemClock),
+      tails: new Tails(systemClock), memory: new ReaderMemory(systemClock),
       readerBytesMax: 1,
     };
     const gone = new AbortController();
@@ -529,7 +530,7 @@ test.each([consumeStream, consumeBatches])(
       recordsIn: () => log,
       clock: systemClock,
       lane: new WorkBudget(systemClock).lane("reads"),
-      tails: new Tails(systemClock),
+      tails: new Tails(systemClock), memory: new ReaderMemory(systemClock),
       readerBytesMax: 1000,
     };
     const context = { signal: stop.signal, ...marks };

@@ -9,6 +9,7 @@ import type { ProduceBatchResponse } from "../../../../src/gen/log/v1/log.js";
 import { partialMessageInterceptor } from "../../../../src/rpc/server/partial-messages.js";
 import { Access } from "../../../../src/security/access.js";
 import { accessContent, bearer } from "../../../support/security/tokens.js";
+import { manualClock } from "../../storage/simulated.js";
 import { ask, Collected, produceRequest, recordsOf, startLoopback, until } from "../loopback.js";
 
 const kibibyte = 1024;
@@ -85,7 +86,7 @@ const overheadBytes = 256;
 
 /** Returns a function that opens calls without a network, which share a limit of 10 000 bytes. */
 function callsWithLimit() {
-  const intercept = partialMessageInterceptor(10_000);
+  const intercept = partialMessageInterceptor(10_000, manualClock());
   return () => {
     const state = { isEnded: false };
     const stream = Object.assign(new EventEmitter(), { close: () => (state.isEnded = true) });
@@ -133,4 +134,22 @@ test("a message that arrives byte by byte counts with the memory of its parts", 
   const call = callsWithLimit()();
   for (let count = 0; count < 100; count += 1) call.receive(1);
   expect(call.isEnded).toBe(true);
+});
+
+test("whole requests that wait count too, but one that never ends gives way", () => {
+  const clock = manualClock();
+  const intercept = partialMessageInterceptor(100_000, clock);
+  const send = (bytes: number) => {
+    const state = { end: "" };
+    const stream = Object.assign(new EventEmitter(), { close: () => (state.end = "cut") });
+    const decoder = { write: (part: Buffer) => [part] };
+    intercept({} as never, { stream, decoder, sendStatus: () => (state.end = "refused") } as never);
+    decoder.write(Buffer.alloc(bytes));
+    return Object.assign(state, { stream });
+  };
+  send(100_000).stream.emit("close");
+  const calls = [send(100_000), send(50_000), send(100)];
+  clock.advance(5000);
+  calls.push(send(50_000));
+  expect(calls.map(({ end }) => end)).toEqual(["cut", "refused", "", ""]);
 });

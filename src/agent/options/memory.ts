@@ -1,0 +1,67 @@
+/**
+ * Divides `--memory-bytes` between the buffers and caches of a node or a gateway (ADR-0071).
+ *
+ * The shares add up to less than the whole, because most bytes are copied on their way, and the
+ * copies stay until the next garbage collection. test/e2e/machines measures the sum.
+ */
+import { totalmem } from "node:os";
+
+import { mebibyte } from "./option-kinds.js";
+
+export const memoryBytesMin = 256 * mebibyte;
+/** For Node.js, the code and an idle node's heap. */
+const baseBytes = 128 * mebibyte;
+const partCount = 48;
+
+/** The parts of the memory that each use gets, and its size in MiB if there is plenty. */
+const shares = {
+  pendingAppends: [3, 64],
+  tailCache: [1, 8],
+  bucketCache: [2, 64],
+  compaction: [2, 64],
+  httpBodies: [2, 128],
+  httpAnswers: [2, 256],
+  rpcAppends: [3, 256],
+  rpcPartialMessages: [2, 256],
+  kafka: [1, 64],
+  /** On each of the two ports. */
+  readers: [3, Infinity],
+} as const;
+
+interface Sizes {
+  /** 0 or undefined if there is no limit. */
+  readonly memoryBytes?: number | undefined;
+  readonly maxRecordBytes?: number | undefined;
+}
+
+/** The bytes for one use. Each has room for four of the largest records, or its usual size. */
+export function memoryFor(use: keyof typeof shares, sizes: Sizes): number {
+  const { memoryBytes = 0, maxRecordBytes = mebibyte } = sizes;
+  const [parts, plenty] = shares[use];
+  const bytes = memoryBytes === 0 ? Infinity : (parts * (memoryBytes - baseBytes)) / partCount;
+  return (
+    Math.min(plenty, Math.ceil(Math.max(bytes, 4 * maxRecordBytes, 4 * mebibyte) / mebibyte)) *
+    mebibyte
+  );
+}
+
+/** The option of a server that limits the memory of its readers, if there is a limit. */
+export function readerMemoryOf(sizes: Sizes): { readonly readerMemoryBytes?: number } {
+  const readerMemoryBytes = memoryFor("readers", sizes);
+  return readerMemoryBytes < Infinity ? { readerMemoryBytes } : {};
+}
+
+/** The limit of this process's container or cgroup, or 0. Without one, Linux names a huge number. */
+export function containerMemoryBytes(limit = process.constrainedMemory()): number {
+  return limit > 0 && limit < totalmem() ? Math.max(limit, memoryBytesMin) : 0;
+}
+
+/** The options of the gRPC server that depend on the memory. */
+export function rpcMemoryOf(sizes: Sizes, messageBytesMax: number) {
+  return {
+    appendBytesInFlightMax: Math.max(memoryFor("rpcAppends", sizes), messageBytesMax),
+    partialBytesMax: Math.max(memoryFor("rpcPartialMessages", sizes), messageBytesMax),
+    readerBytesMax: Math.min(mebibyte, memoryFor("readers", sizes) / 64),
+    ...readerMemoryOf(sizes),
+  };
+}
