@@ -9,6 +9,7 @@ import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 
 import { settleCollector } from "../../src/cli/proglog-node/gc-tuning.js";
+import { measureCloud } from "./cloud/measure-cloud.js";
 import { compareKcat } from "./kafka/compare-kcat.js";
 import { tryLimits } from "./limits/try-limits.js";
 import { describeMachine, machineLine } from "./machine/machine.js";
@@ -102,6 +103,7 @@ function describePeer({ peer }: BenchOptions): string | undefined {
 
 async function measureWanted(options: BenchOptions, say: Say): Promise<object> {
   const { records, logs, isTenfold, within, timing, runInMs, peer } = options;
+  if (options.isCloud) return measureCloud(options, say);
   if (options.isLimits) return tryLimits(options, say);
   if (options.isGrowth || options.isCompaction || options.isBucket) return tryGrowth(options, say);
   if (options.isKafka) return compareKcat(options, say);

@@ -11,6 +11,7 @@ const help = `npm run bench -- [options]
   --peer nats      instead, compare produce() and consume() with NATS JetStream
   --peer redis     instead, compare them with Redis streams
   --peer bullmq    instead, compare work queues with BullMQ on Redis
+  --cloud          instead, measure with syncs of 2 ms and round trips of 2 and 40 ms
   --kafka          instead, compare kcat with our own client
   --against WHAT   instead, take turns with a commit, or with the built checkout in a directory
   --set costs      other points: idling, memory, tokens, 100 readers, one key, 1000 logs
@@ -29,7 +30,7 @@ const help = `npm run bench -- [options]
   --jobs N         jobs for each measurement (default 100000, with --peer bullmq 20000)
   --workers N      with --queues: worker processes, with 25 keys for each (default 20)
   --delayed N      with --queues: jobs that are due next month (default 1000000)
-  --seconds N      measure each round for N seconds (default 2.5)
+  --seconds N      measure each round for N seconds (default 2.5, with --cloud 8)
   --warm-up N      run each round for N seconds before it is measured (default 1.5)
   --run-in N       put the nodes under load for N seconds before the first point (default 25)
   --window N       divide the records in flight into N batches (default 2)
@@ -56,6 +57,7 @@ const flags = {
   compaction: { type: "boolean", default: false },
   bucket: { type: "boolean", default: false },
   limits: { type: "boolean", default: false },
+  cloud: { type: "boolean", default: false },
   kafka: { type: "boolean", default: false },
   queues: { type: "boolean", default: false },
   jobs: { type: "string" },
@@ -88,6 +90,7 @@ export interface BenchOptions {
   readonly isCompaction: boolean;
   readonly isBucket: boolean;
   readonly isLimits: boolean;
+  readonly isCloud: boolean;
   readonly isKafka: boolean;
   readonly isQueues: boolean;
   readonly jobs: number | undefined;
@@ -130,6 +133,7 @@ export function readOptions(): BenchOptions | string {
     isCompaction: values.compaction,
     isBucket: values.bucket,
     isLimits: values.limits,
+    isCloud: values.cloud,
     isKafka: values.kafka,
     isQueues: values.queues,
     jobs: numberOf(values.jobs),
@@ -138,7 +142,7 @@ export function readOptions(): BenchOptions | string {
     window: numberOf(values.window),
     timing: {
       warmUpMs: 1000 * (numberOf(values["warm-up"]) ?? 1.5),
-      measureMs: 1000 * (numberOf(values.seconds) ?? (values.quick ? 1 : 2.5)),
+      measureMs: 1000 * (numberOf(values.seconds) ?? (values.quick ? 1 : values.cloud ? 8 : 2.5)),
     },
     runInMs: 1000 * (numberOf(values["run-in"]) ?? 25),
     only: values.only?.toLowerCase(),

@@ -21,6 +21,13 @@ interface Member {
   readonly process: ChildProcess;
 }
 
+interface Surroundings {
+  /** Returns the address at which the other servers reach one. */
+  readonly via?: (address: string) => Promise<string>;
+  /** A command to run each server with. The server must get the command's process id. */
+  readonly command?: readonly string[];
+}
+
 export class EtcdCluster {
   readonly #directory: string;
   readonly #members: readonly Member[];
@@ -32,20 +39,26 @@ export class EtcdCluster {
   }
 
   /** @param within Where to create the servers' directories. */
-  static async start(within: string): Promise<EtcdCluster> {
+  static async start(
+    within: string,
+    { via, command = [] }: Surroundings = {},
+  ): Promise<EtcdCluster> {
     const directory = mkdtempSync(join(within, "etcd-cluster-"));
     const places = [];
     for (const name of names) {
-      places.push({ name, client: await freePort(), peer: await freePort() });
+      const peer = `127.0.0.1:${await freePort()}`;
+      const peerUrl = `http://${(await via?.(peer)) ?? peer}`;
+      places.push({ name, client: await freePort(), peer, peerUrl });
     }
-    const everyone = places.map(({ name, peer }) => `${name}=http://127.0.0.1:${peer}`).join(",");
-    const members = places.map(({ name, client, peer }) => {
+    const everyone = places.map(({ name, peerUrl }) => `${name}=${peerUrl}`).join(",");
+    const members = places.map(({ name, client, peer, peerUrl }) => {
       const logPath = join(directory, `${name}.log`);
-      const peerUrl = `http://127.0.0.1:${peer}`;
       const clientUrl = `http://127.0.0.1:${client}`;
       const child = launch(logPath, [
+        ...command,
+        "etcd",
         ...["--name", name, "--data-dir", join(directory, name)],
-        ...["--listen-peer-urls", peerUrl, "--initial-advertise-peer-urls", peerUrl],
+        ...["--listen-peer-urls", `http://${peer}`, "--initial-advertise-peer-urls", peerUrl],
         ...["--listen-client-urls", clientUrl, "--advertise-client-urls", clientUrl],
         ...["--initial-cluster", everyone],
       ]);
@@ -105,10 +118,10 @@ export class EtcdCluster {
 }
 
 /** Starts a server without the environment variables that would change its settings. */
-function launch(logPath: string, args: readonly string[]): ChildProcess {
+function launch(logPath: string, [program = "", ...args]: readonly string[]): ChildProcess {
   const kept = Object.entries(process.env).filter(([name]) => !name.startsWith("ETCD_"));
   const log = openSync(logPath, "a");
-  const child = spawn("etcd", args, {
+  const child = spawn(program, args, {
     stdio: ["ignore", log, log],
     env: Object.fromEntries(kept),
   });

@@ -1,0 +1,75 @@
+/** `npm run bench -- --cloud`: real nodes with the disks of a cloud, across zones and regions. */
+import { spawnSync } from "node:child_process";
+
+import { markdownTable } from "../markdown-table.js";
+import type { Column } from "../markdown-table.js";
+import type { BenchOptions } from "../options.js";
+import { inFlight } from "./paces.js";
+import type { Result } from "./paces.js";
+import { cloudPoints, small } from "./points.js";
+import type { CloudPoint } from "./points.js";
+import { syncMs, withEtcd, withLinks, withProglog } from "./systems.js";
+
+interface Row extends Result {
+  readonly name: string;
+  readonly system: string;
+  readonly roundTripMs: number;
+  readonly floorMs: number;
+  readonly mebibytesPerRoundTrip: number | undefined;
+}
+
+type Say = (line: string) => void;
+
+const columns: readonly Column<Row>[] = [
+  { title: "point", of: (row) => row.name, isText: true },
+  { title: "system", of: (row) => row.system, isText: true },
+  { title: "per second", of: (row) => row.recordsPerSecond.toFixed(0) },
+  { title: "floor ms", of: (row) => `${row.floorMs}` },
+  { title: "p50 ms", of: (row) => row.p50Ms?.toFixed(1) ?? "" },
+  { title: "p99 ms", of: (row) => row.p99Ms?.toFixed(1) ?? "" },
+  { title: "MiB per round trip", of: (row) => row.mebibytesPerRoundTrip?.toFixed(1) ?? "" },
+];
+
+async function measureAt(roundTripMs: number, options: BenchOptions, say: Say): Promise<Row[]> {
+  const { within, timing, runInMs, peer, only = "" } = options;
+  const points = cloudPoints.filter(({ name }) => name.toLowerCase().includes(only));
+  const rows: Row[] = [];
+  const note = (system: string, { name, floor, bytes }: CloudPoint, result: Result): void => {
+    const floorMs = floor.syncs * syncMs + floor.roundTrips * roundTripMs;
+    const perRoundTrip = (result.recordsPerSecond * roundTripMs) / 1000;
+    const mebibytesPerRoundTrip = bytes && (bytes * perRoundTrip) / 2 ** 20;
+    rows.push({ name, system, roundTripMs, floorMs, mebibytesPerRoundTrip, ...result });
+    say(`${system}, ${name}: ${result.recordsPerSecond.toFixed(0)} per second`);
+  };
+  await withLinks(roundTripMs, async (via) => {
+    await withProglog({ within, via }, async (connect) => {
+      const client = connect();
+      await inFlight(256, { warmUpMs: 0, measureMs: runInMs }, async () => client.produce(small));
+      for (const point of points)
+        note("proglog", point, await point.proglog(client, timing, connect));
+    });
+    if (peer === undefined) return;
+    await withEtcd({ within, via }, async (etcd) => {
+      for (const point of points) {
+        if (point.etcd !== undefined) note("etcd", point, await point.etcd(etcd, timing));
+      }
+    });
+  });
+  return points.flatMap(({ name }) => rows.filter((row) => row.name === name));
+}
+
+export async function measureCloud(options: BenchOptions, say: Say): Promise<object> {
+  const { peer } = options;
+  if (peer !== undefined && peer !== "etcd") throw new Error("--cloud has only the peer etcd");
+  if (peer === "etcd" && spawnSync("strace", ["-V"]).status !== 0) {
+    throw new Error("--cloud --peer etcd needs strace. On Debian: apt-get install strace");
+  }
+  const cloud: Row[] = [];
+  for (const roundTripMs of [2, 40]) {
+    say(`Syncs take ${syncMs} ms longer, and round trips between servers ${roundTripMs} ms.`);
+    const rows = await measureAt(roundTripMs, options, say);
+    say(["", ...markdownTable(columns, rows), ""].join("\n"));
+    cloud.push(...rows);
+  }
+  return { cloud };
+}

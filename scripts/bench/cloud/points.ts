@@ -1,0 +1,103 @@
+/** What `--cloud` measures, and the least that each call must wait for. */
+import { randomBytes } from "node:crypto";
+
+import type { Client } from "../../../src/index.js";
+import { measureEtcd } from "../etcd/point.js";
+import type { Timing } from "../points/measure.js";
+import { arrivals, inFlight, Stopwatch } from "./paces.js";
+import type { Result } from "./paces.js";
+import type { Etcd } from "./systems.js";
+
+export interface CloudPoint {
+  readonly name: string;
+  readonly floor: { readonly syncs: number; readonly roundTrips: number };
+  /** The size of a record, if the point is about bytes. */
+  readonly bytes?: number;
+  readonly proglog: (client: Client, timing: Timing, connect: () => Client) => Promise<Result>;
+  readonly etcd?: (etcd: Etcd, timing: Timing) => Promise<Result>;
+}
+
+export const small = randomBytes(128);
+const large = randomBytes(250_000);
+/** Stays within etcd's quota of 2 GiB. A warm-up could use up all of them, so there is none. */
+const largeCountMax = 4000;
+const commit = { syncs: 1, roundTrips: 1 };
+
+async function pipeline(client: Client, timing: Timing): Promise<Result> {
+  const source = client.log("source", { create: true });
+  const batch = Array.from({ length: 10_000 }, () => small);
+  for (let ms = 0; ms < timing.measureMs; ms += 250) await source.produceBatch(batch);
+  const watch = new Stopwatch({ ...timing, warmUpMs: 0 });
+  for await (const after of source.consume({ cursor: "pipeline" })) {
+    await client.ready();
+    void watch.time(async () => client.produce(small, { after }));
+    if (!watch.isRunning) break;
+  }
+  return watch.result();
+}
+
+export const cloudPoints: readonly CloudPoint[] = [
+  ...[50, 1000].map((rate): CloudPoint => ({
+    name: `appends, ${rate} a second`,
+    floor: commit,
+    proglog: async (client, timing) => arrivals(rate, timing, async () => client.produce(small)),
+    etcd: async ({ ask }, timing) => arrivals(rate, timing, async (nth) => ask(`${nth}`, small)),
+  })),
+  {
+    name: "reads of a key, 200 a second",
+    floor: { syncs: 0, roundTrips: 1 },
+    async proglog(client, timing) {
+      const key = client.log("read", { create: { keys: true } }).stream("0");
+      await key.append(small);
+      return arrivals(200, timing, async () => key.read());
+    },
+    etcd: async ({ ask }, timing) => arrivals(200, timing, async () => ask("0")),
+  },
+  {
+    name: "update(), 50 a second",
+    floor: { syncs: 1, roundTrips: 2 },
+    async proglog(client, timing) {
+      const log = client.log("updated", { create: { keys: true } });
+      await log.produce(small);
+      return arrivals(50, timing, async (nth) => log.stream(`${nth}`).update(() => small));
+    },
+  },
+  {
+    name: "256 appends in flight",
+    floor: commit,
+    proglog: async (client, timing) => inFlight(256, timing, async () => client.produce(small)),
+    etcd: async ({ cluster }, timing) =>
+      measureEtcd(cluster, { inFlight: 256, connections: 8 }, timing),
+  },
+  {
+    name: "256 with idempotencyKey",
+    floor: commit,
+    proglog: async (client, timing) =>
+      inFlight(256, timing, async (nth) => client.produce(small, { idempotencyKey: `${nth}` })),
+  },
+  {
+    name: "256 with ifUnchanged",
+    floor: commit,
+    async proglog(client, timing) {
+      const log = client.log("guarded", { create: { keys: true } });
+      await log.produce(small);
+      return inFlight(256, timing, async (nth) =>
+        log.stream(`${nth}`).append(small, { lastOffset: null }),
+      );
+    },
+  },
+  { name: "a pipeline with after", floor: commit, proglog: pipeline },
+  {
+    name: "64 appends of 250 kB in flight",
+    floor: commit,
+    bytes: large.length,
+    async proglog(_, timing, connect) {
+      // One client has only a few appends in flight.
+      const clients = Array.from({ length: 32 }, connect);
+      const append = async (nth: number) => clients[nth % clients.length]?.produce(large);
+      return inFlight(64, { ...timing, warmUpMs: 0 }, append, largeCountMax);
+    },
+    etcd: async ({ ask }, timing) =>
+      inFlight(64, { ...timing, warmUpMs: 0 }, async (nth) => ask(`${nth}`, large), largeCountMax),
+  },
+];
