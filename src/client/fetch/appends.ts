@@ -96,6 +96,7 @@ const backoff = { baseMs: 50, maxMs: 1000 };
 const tryMsMax = 12_000;
 /** An upload gets a millisecond for this many characters before it counts as overdue. */
 const charsPerMs = 1000;
+const thinCharsPerMs = 16;
 const messagesMax = 1000;
 const messageCharsMax = 256 * 1024;
 /** Errors that a single append in a request may have caused. */
@@ -229,6 +230,12 @@ class Sending {
   get patienceMs(): number {
     const chars = this.appends.reduce((sum, append) => sum + append.chars, 0);
     return (overdueMs + chars / charsPerMs) * 2 ** Math.min(this.unsureCount, 5);
+  }
+
+  /** `fetch` doesn't show how an upload advances. So a repeat gets the time that a thin link needs. */
+  get tryMs(): number {
+    const chars = this.appends.reduce((sum, append) => sum + append.chars, 0);
+    return Math.max(tryMsMax, this.unsureCount > 0 ? chars / thinCharsPerMs : 0);
   }
 
   /** True if the appends of this request may have been applied, or may still be applied. */
@@ -461,7 +468,7 @@ export class HttpAppends {
         const step = await this.#prepare(sending, limits);
         if (sending.hasLostMove) break;
         server = servers.untried(failed);
-        await this.#try(server, sending, step, limits);
+        await this.#try(server, sending, step, { ...limits, timeoutMs: sending.tryMs });
         break;
       } catch (thrown) {
         const last = asError(thrown, "unknown");
