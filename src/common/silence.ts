@@ -1,4 +1,7 @@
-/** A time limit for a large message, which doesn't end it while its bytes are arriving. */
+/**
+ * A time limit for a large message. It measures silence, so it doesn't end a message whose bytes
+ * are still arriving over a thin link.
+ */
 import type { Clock, Timer } from "./clock.js";
 
 /** Fewer bytes than this may be only pings and headers. */

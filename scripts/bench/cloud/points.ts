@@ -94,6 +94,7 @@ export const cloudPoints: readonly CloudPoint[] = [
     async proglog(_, timing, connect) {
       // One client has only a few appends in flight.
       const clients = Array.from({ length: 32 }, connect);
+      for (const client of clients) await client.produce(small);
       const append = async (nth: number) => clients[nth % clients.length]?.produce(large);
       return inFlight(64, { ...timing, warmUpMs: 0 }, append, largeCountMax);
     },

@@ -51,7 +51,7 @@ export function readerMemoryOf(sizes: Sizes): { readonly readerMemoryBytes?: num
   return readerMemoryBytes < Infinity ? { readerMemoryBytes } : {};
 }
 
-/** The limit of this process's container or cgroup, or 0. Without one, Linux names a huge number. */
+/** The limit of this process's container, or 0. Without one, Linux names a huge number. */
 export function containerMemoryBytes(limit = process.constrainedMemory()): number {
   return limit > 0 && limit < totalmem() ? Math.max(limit, memoryBytesMin) : 0;
 }

@@ -232,7 +232,7 @@ class Sending {
     return (overdueMs + chars / charsPerMs) * 2 ** Math.min(this.unsureCount, 5);
   }
 
-  /** `fetch` doesn't show how an upload advances. So a repeat gets the time that a thin link needs. */
+  /** `fetch` doesn't show how an upload advances. So a repeat gets time for a thin link. */
   get tryMs(): number {
     const chars = this.appends.reduce((sum, append) => sum + append.chars, 0);
     return Math.max(tryMsMax, this.unsureCount > 0 ? chars / thinCharsPerMs : 0);

@@ -1,4 +1,7 @@
-/** Counts the bytes of a large answer as they arrive, so that a thin link isn't taken for dead. */
+/**
+ * Counts the bytes of a large answer as they arrive. Otherwise, a thin link would look like a
+ * server that hangs.
+ */
 
 /** Smaller bodies arrive at once, and counting would only slow them down. */
 const countedBytesMin = 16 * 1024;

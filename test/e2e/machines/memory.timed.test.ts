@@ -1,4 +1,4 @@
-/** With `--memory-bytes`, overload ends in refusals. PROGLOG_OVERLOAD_ROUNDS makes it last longer. */
+/** With `--memory-bytes`, overload ends in refusals. PROGLOG_OVERLOAD_ROUNDS prolongs it. */
 import { readFileSync } from "node:fs";
 
 import { expect, onTestFinished, test } from "vitest";
