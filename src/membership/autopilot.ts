@@ -7,9 +7,7 @@
  * leader heard doesn't count, and a new member gets the same time to make contact. If this node's
  * process is suspended, the time starts from zero for all members when the process resumes.
  */
-import { setRoutineTimer } from "../common/clock.js";
-import type { Clock, Timer } from "../common/clock.js";
-import { ProglogError } from "../common/errors.js";
+import type { Clock } from "../common/clock.js";
 import type { Logger } from "../observability/logger.js";
 import type { NodeId, RaftStatus } from "../raft/index.js";
 import type { Replica } from "../replica/replica.js";
@@ -18,7 +16,7 @@ import { nextChanges } from "./voters.js";
 import type { VoterRules } from "./voters.js";
 
 export interface AutopilotParts {
-  readonly replica: Pick<Replica, "status" | "changeConfiguration">;
+  readonly replica: Pick<Replica, "status" | "changeConfiguration" | "background">;
   readonly transport: Pick<Transport, "lastContact">;
   readonly clock: Clock;
   readonly rules: VoterRules;
@@ -43,8 +41,7 @@ const events = {
 
 export class Autopilot {
   readonly #parts: AutopilotParts;
-  #timer: Timer | undefined;
-  #isStopped = false;
+  readonly #stopping = new AbortController();
   /** The term at the last check. */
   #term = 0;
   /** Time of the last check. */
@@ -57,32 +54,25 @@ export class Autopilot {
   }
 
   start(): void {
-    this.#timer = setRoutineTimer(this.#parts.clock, this.#parts.intervalMs, () => {
-      void this.#look().finally(() => {
-        if (!this.#isStopped) this.start();
-      });
-    });
+    const { replica, intervalMs } = this.#parts;
+    const { signal } = this.#stopping;
+    const task = replica.background.task({ name: "changing the members automatically", signal });
+    void task.periodic({ intervalMs }, async () => this.#look());
   }
 
   stop(): void {
-    this.#isStopped = true;
-    this.#timer?.cancel();
+    this.#stopping.abort();
   }
 
+  /** @throws ProglogError if a change is refused. The next check decides again. */
   async #look(): Promise<void> {
     const { replica, rules, logger } = this.#parts;
     const status = replica.status();
     this.#noteTime(status);
     if (!status.isReady) return;
-    try {
-      for (const change of nextChanges(status, this.#dead(status), rules)) {
-        await replica.changeConfiguration(change);
-        logger.info({ memberId: change.id }, events[change.type]);
-      }
-    } catch (error) {
-      // The change was refused, or this node doesn't lead any more. The next check decides again.
-      // Any other error is a bug.
-      if (!(error instanceof ProglogError)) throw error;
+    for (const change of nextChanges(status, this.#dead(status), rules)) {
+      await replica.changeConfiguration(change);
+      logger.info({ memberId: change.id }, events[change.type]);
     }
   }
 

@@ -7,6 +7,7 @@ import { expect, test } from "vitest";
 import { ProglogError } from "../../../src/common/errors.js";
 import { Autopilot } from "../../../src/membership/autopilot.js";
 import type { ConfigurationChange, Member, NodeId, RaftStatus } from "../../../src/raft/index.js";
+import { Background } from "../../../src/replica/background.js";
 import { manualClock, settled } from "../storage/simulated.js";
 
 const patienceMs = 3000;
@@ -19,6 +20,7 @@ function members(...ids: readonly string[]): Member[] {
 /** A leader's status that the test changes, and the changes that the autopilot made. */
 class World {
   readonly clock = manualClock();
+  readonly background = new Background({ clock: this.clock, logger: { error: () => undefined } });
   readonly contacts = new Map<NodeId, number>();
   readonly changes: ConfigurationChange[] = [];
   voters = ["a", "b", "c"];
@@ -34,6 +36,7 @@ class World {
   constructor(deadServerAfterMs = patienceMs) {
     this.autopilot = new Autopilot({
       replica: {
+        background: this.background,
         status: () => this.#status(),
         changeConfiguration: async (change) => {
           this.changes.push(change);
@@ -176,6 +179,17 @@ test("tries again after a refusal", async () => {
   await world.pass(2 * lookMs, ["b", "d"]);
   const change = { type: "promote", id: "d" };
   expect(world.changes).toEqual([change, change]);
+});
+
+test("reports a change that is refused again and again, until the node stops leading", async () => {
+  const world = new World();
+  world.zones = { a: "x", b: "x", c: "y", d: "z" };
+  world.committed = Promise.reject(new ProglogError("unsafe-change", "Not now."));
+  await world.pass(31_000, ["b", "c", "d"]);
+  expect(world.background.failing.map(({ error }) => error.message)).toEqual(["Not now."]);
+  world.role = "follower";
+  await world.pass(lookMs, []);
+  expect(world.background.failing).toEqual([]);
 });
 
 test("changes nothing after it has been stopped, even during a change", async () => {
