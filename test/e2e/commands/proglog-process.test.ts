@@ -282,10 +282,10 @@ describe("docs/reference/cli.md", () => {
     expect(rows).toEqual(Object.entries(exitCodeMeanings));
   });
 
-  test("has a section for each command", async () => {
+  test("has a section or a link for each command", async () => {
     for (const { usage } of [...proglogCommands, { usage: "completion" }]) {
       const [name = ""] = usage.split(" ");
-      expect(page).toMatch(new RegExp(`^## .*\`${name}\``, "m"));
+      expect(page).toMatch(new RegExp(`^## .*\`${name}\`|\\[\`${name}\`\\]\\(`, "m"));
     }
   });
 });

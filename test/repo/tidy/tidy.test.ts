@@ -172,7 +172,7 @@ describe("the changelog", () => {
 
   test("has the version of package.json as its next or newest release", () => {
     const { version } = JSON.parse(read("package.json")) as { readonly version: string };
-    const named = /^(?:## |This will be release )(\d+\.\d+\.\d+)/m.exec(lines.join("\n"));
+    const named = /^(?:## |This is version )(\d+\.\d+\.\d+)/m.exec(lines.join("\n"));
     expect(named?.[1]).toBe(version);
   });
 
