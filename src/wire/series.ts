@@ -1,4 +1,7 @@
-/** Converts a series of appends and its results to the messages of `log.v1`, and back. */
+/**
+ * Converts a series of appends and its results to the messages of `log.v1`, and back. An outcome
+ * that this release doesn't know counts as `unknown`.
+ */
 import type { SeriesRequest, SeriesResult } from "../common/api/series.js";
 import type { ProduceSeriesRequest, ProduceSeriesResponse } from "../gen/log/v1/log.js";
 import { longFromWire, longToWire } from "./queues.js";

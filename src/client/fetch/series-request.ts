@@ -1,4 +1,7 @@
-/** Sends a series of appends (common/api/series.ts) over HTTP, once. */
+/**
+ * Sends a series of appends (common/api/series.ts) over HTTP, once. An answer that can't be read
+ * leaves the outcome of every part unknown.
+ */
 import type { SeriesResult } from "../../common/api/series.js";
 import { ProglogError } from "../../common/errors.js";
 import type { LogLookup } from "../core/log-lookup.js";

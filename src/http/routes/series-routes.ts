@@ -1,4 +1,7 @@
-/** POST /logs/{name}/series, which makes several appends at once (common/api/series.ts). */
+/**
+ * POST /logs/{name}/series, which makes several appends with one request (common/api/series.ts).
+ * If any part is malformed, nothing is appended.
+ */
 import { seriesCountMax } from "../../common/api/series.js";
 import type { SeriesAppend, SeriesResult } from "../../common/api/series.js";
 import type { Steps } from "../../common/work-budget.js";

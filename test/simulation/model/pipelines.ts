@@ -10,6 +10,9 @@ import type { Program } from "./program.js";
 import { nameOf } from "./writes.js";
 import type { Write } from "./writes.js";
 
+/** The keys of an append that needs twice the room of a usual one. */
+const large = Array<undefined>(30).fill(undefined);
+
 export function withPipelines(plan: Plan): Plan {
   if (plan.model === undefined) return plan;
   const random = new SeededRandom(plan.seed, "pipelines");
@@ -47,7 +50,7 @@ export function pipelines({ world, writes }: Scene): Feature {
     const { random } = program;
     const handle = program.anyHandle();
     const made = Array.from({ length: random.integer(2, 16) }, () =>
-      writes.make(handle, anyKeys(program)),
+      writes.make(handle, random.chance(0.15) ? large : anyKeys(program)),
     );
     const send = async (write: Write): Promise<unknown> => {
       const idempotencyKey = random.chance(0.93) ? write.records[0]?.value : undefined;

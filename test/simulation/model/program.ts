@@ -61,7 +61,7 @@ export class Program {
         deliveryTimeoutMs: clients.timeoutMs * this.random.pick([2, 6]),
         readTimeoutMs: clients.timeoutMs * 2,
         appendsInFlightMax: this.keepsOrder ? 1 : 5,
-        batchRecordsMax: this.random.pick([1, 3, 4096]),
+        batchRecordsMax: this.random.pick([plan.hasPipelines === true ? 4096 : 1, 3, 4096]),
       },
       {
         channels: new SimulatedChannels({

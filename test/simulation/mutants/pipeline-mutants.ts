@@ -12,7 +12,7 @@ export const pipelineMutants: readonly Mutant[] = [
   },
   {
     name: "pipeline-series-goes-on-after-a-refusal",
-    rule: "R-L1",
+    rule: "R-C6",
     why: "a small append overtakes a large one that the leader had no room for",
     file: "src/service/records/series-appends.ts",
     find: "if (isBroken) return notTried;",
@@ -20,7 +20,7 @@ export const pipelineMutants: readonly Mutant[] = [
   },
   {
     name: "pipeline-series-forgets-a-lost-answer",
-    rule: "R-L1",
+    rule: "R-C6",
     why: "a call is told not_applied, or is appended again, although its series was applied",
     file: "src/client/grpc/produce/producer-link.ts",
     find: 'frame.mayBeApplied ||= result.outcome === "unknown";',

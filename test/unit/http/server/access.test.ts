@@ -67,6 +67,7 @@ const needs: Readonly<Record<string, Right>> = {
   "put /logs/{name}/schedules/{schedule}": "write",
   "delete /logs/{name}/schedules/{schedule}": "write",
   "post /logs/{name}/compaction": "admin",
+  "post /logs/{name}/series": "write",
   "post /logs/{name}/accept-damage": "admin",
   "post /logs/{name}/erasures": "admin",
   "get /logs/{name}/erasures": "admin",
