@@ -80,7 +80,8 @@ export async function startGateway(
   let served = serveCluster(parts, join);
   const metrics = new GatewayMetrics(() => {
     const { count, answeringCount, hasQuorum, endOffset, leader } = served.members;
-    const own = { certificateExpiresMs: tls?.validity.toMs, access: accessFacts() };
+    const certificateExpiresMs = tls?.validity.toMs;
+    const own = { certificateExpiresMs, accessProblemCount: security.accessProblemCount() };
     const hasLeader = leader !== undefined;
     return { count, answeringCount, hasQuorum, endOffset, hasLeader, ...own };
   });

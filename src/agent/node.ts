@@ -316,7 +316,7 @@ class Node implements RunningNode {
     const metrics = new Metrics(
       () => ({
         ...readingOf(core, this.#security.tls, this.#servers),
-        access: this.#security.accessFacts(),
+        accessProblemCount: this.#security.accessProblemCount(),
       }),
       async () => boundedReadingOf(core, this.#ports.clock, this.#options.metricsSeriesMax),
     );

@@ -22,6 +22,7 @@ export interface Security {
   readonly guard: Guard;
   /** Keeps the rights up to date. Call it before a port opens. @returns A function that stops. */
   readonly watchAccess: () => Promise<() => void>;
+  readonly accessProblemCount: () => number;
   readonly accessFacts: () => AccessFacts | undefined;
   /** Undefined if the ports only speak plain text. */
   readonly tls: TlsFiles | undefined;
@@ -60,6 +61,10 @@ export function openSecurity(
       };
     },
     accessFacts: () => watch?.facts,
+    accessProblemCount() {
+      const { problem, issuers = [] } = watch?.facts ?? {};
+      return issuers.length + (problem === undefined ? 0 : 1);
+    },
     tls,
     credentials: () => credentialsWith({ token, tls, mayBePlain: !requiresTls }),
     verify: async () =>

@@ -65,8 +65,8 @@ export class MetricsPage<Reading> {
 }
 
 export interface AccessReading {
-  /** What is wrong with the access file and its issuers. Undefined without such a file. */
-  readonly access?: { readonly problem: unknown; readonly issuers: readonly unknown[] } | undefined;
+  /** The findings about the access file and its issuers. */
+  readonly accessProblemCount?: number;
 }
 
 /** The gauges for a node's or gateway's certificate and access file. */
@@ -78,7 +78,6 @@ export const securityGauges = {
   },
   proglog_access_problems: {
     help: "Issuers whose keys can't be read, plus 1 for an unusable access file.",
-    read: ({ access }: AccessReading) =>
-      (access?.issuers.length ?? 0) + (access?.problem === undefined ? 0 : 1),
+    read: ({ accessProblemCount = 0 }: AccessReading) => accessProblemCount,
   },
 } as const;

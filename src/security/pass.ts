@@ -1,5 +1,6 @@
 /**
- * What one caller may do, under the rules of one moment. A pass never changes.
+ * What one caller may do, under the rules of one moment. A pass never changes, so all checks of
+ * one request agree. visit.ts notices when it is outdated.
  */
 import type { Caller } from "../common/caller.js";
 import { ProglogError } from "../common/errors.js";

@@ -1,4 +1,7 @@
-/** The rights that a caller can have. Each right includes the lower ones. */
+/**
+ * The rights that a caller can have. Each right includes the lower ones, so their order must never
+ * change.
+ */
 
 /**
  * The rights, lowest first: to read, to append, to change the cluster, and to act as one of its

@@ -1,5 +1,6 @@
 /**
- * Reads the access file of a node or a gateway at its start. access-watch.ts finds later changes.
+ * Reads the access file of a node or a gateway at its start, when a bad file is a usage error.
+ * agent/access-watch.ts finds later changes.
  */
 import { readFileSync } from "node:fs";
 

@@ -85,6 +85,8 @@ function operationOf(route: Route): Operation {
     needs,
     log,
     isProbe,
+    readsRecords,
+    startsTraces,
     serve,
     headOperationId,
     problems = [],

@@ -1,4 +1,7 @@
-/** Findings about the access file of a node or a gateway, and about the issuers in it. */
+/**
+ * Findings about the access file of a node or a gateway, and about the issuers in it. Every reader
+ * sees them, so they must never contain a token or a secret.
+ */
 import type { Finding, NamedMember } from "./types.js";
 
 export interface AccessFacts {

@@ -14,6 +14,7 @@ const access = new Access(accessContent);
 const needs: Readonly<Record<string, Right>> = {
   "post /Data": "write",
   "post /data": "write",
+  "post /appends": "write",
   "post /dashboard/append": "write",
   "get /dashboard/rights": "read",
   "get /Data/outcome": "write",
