@@ -2,6 +2,7 @@
 import { SeededRandom } from "../../src/testing/seeded-random.js";
 import { withBadDay } from "./bad-day.js";
 import { withBucket, withMishap } from "./bucket/plan.js";
+import { withAtomic } from "./model/atomic/plan.js";
 import { withKafka } from "./model/kafka/plan.js";
 import { withPipelines } from "./model/pipelines.js";
 import { modelPlan } from "./model/plan.js";
@@ -55,6 +56,7 @@ const families = {
   removal: ofModel(9_000_000, removalPlan),
   bucket: ofModel(9_010_000, (plan, random) => withBucket(anyFeatures(plan, random))),
   restore: ofModel(10_000_000, restorePlan, 4000),
+  atomic: ofModel(22_000_000, atomicPlan, 6000),
   room: ofModel(11_000_000, (plan) => withSmallDisks(withRemoval(plan)), 6000),
   backup: ofModel(12_000_000, (plan, random) => withMishap(anyFeatures(plan, random)), 2000),
 } satisfies Record<string, Family>;
@@ -104,6 +106,12 @@ function restorePlan(usual: Plan, random: SeededRandom): Plan {
   const others = [model, withQueues(model), withKafka(model), withRemoval(model)];
   const plan = random.chance(0.3) ? schedules : random.pick(others);
   return withSuccessions(random.chance(0.4) ? withBucket(plan) : plan);
+}
+
+function atomicPlan(usual: Plan, random: SeededRandom): Plan {
+  const model = random.chance(0.5) ? withBadDay(usual) : usual;
+  const plan = withAtomic(random.pick([model, model, withQueues(model), withRemoval(model)]));
+  return random.pick([plan, plan, plan, plan, withBucket(plan), withSuccessions(plan)]);
 }
 
 function anyFeatures(usual: Plan, random: SeededRandom): Plan {

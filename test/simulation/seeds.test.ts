@@ -61,6 +61,7 @@ test("seeds with all faults, features and tiny limits pass", async () => {
     ...first(9, "removal"),
     ...first(5, "bucket"),
     ...first(10, "restore"),
+    ...first(6, "atomic"),
     runOf("room", 4),
     ...first(3, "backup"),
   ];

@@ -7,6 +7,7 @@ import type { FinalLog } from "../history/history.js";
 import { fillBallast } from "../room/ballast.js";
 import type { World } from "../world.js";
 import { appends } from "./appends.js";
+import { atomic } from "./atomic/atomic.js";
 import { isRefused } from "./call.js";
 import { cursors } from "./cursors.js";
 import type { Action, Feature, Scene } from "./feature.js";
@@ -42,6 +43,7 @@ const features: Readonly<Record<string, (scene: Scene) => Feature>> = {
   schedules,
   queues,
   removal,
+  atomic,
 };
 
 /** A program skips a wave while this many actions are under way. Mere retries show little. */

@@ -6,6 +6,7 @@ import type { NodeLimits } from "../../../src/agent/node-core.js";
 import type { LogSettings } from "../../../src/common/api/log-description.js";
 import { SeededRandom } from "../../../src/testing/seeded-random.js";
 import type { FaultClass, Plan } from "../plan.js";
+import type { AtomicPlan } from "./atomic/plan.js";
 import type { KafkaPlan } from "./kafka/plan.js";
 import type { QueuePlan } from "./queues/plan.js";
 import type { RemovalPlan } from "./removal/plan.js";
@@ -40,6 +41,7 @@ export interface ModelPlan {
   readonly kafka?: KafkaPlan;
   readonly schedules?: SchedulePlan;
   readonly removal?: RemovalPlan;
+  readonly atomic?: AtomicPlan;
 }
 
 /** Turns a plan into one for the model, which has no other clients. */

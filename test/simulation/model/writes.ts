@@ -30,6 +30,8 @@ const verdicts = new Set(["key-changed", "expected-offset-mismatch", "cursor-mov
 
 export class Writes {
   readonly all: Write[] = [];
+  /** Lets a feature send an append in its own way. Returns undefined if it leaves it alone. */
+  reroute?: (program: Program, write: Write, options: AppendOptions) => Promise<Call> | undefined;
   readonly #world: World;
   readonly #ledger: Ledger;
   readonly #namedMax: number;
@@ -65,7 +67,8 @@ export class Writes {
   async send(program: Program, write: Write, options: AppendOptions = {}): Promise<Call> {
     const { handle, records, expectedOffset, ifUnchanged } = write;
     const terms = { ...options, expectedOffset, ifUnchanged };
-    const call = await this.follow(program, write, handle.api.produceBatch(records, terms));
+    const call = await (this.reroute?.(program, write, options) ??
+      this.follow(program, write, handle.api.produceBatch(records, terms)));
     // With `after`, the missing log may be the cursor's.
     if (options.after === undefined) handle.checkError(call);
     return call;

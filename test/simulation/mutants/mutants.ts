@@ -6,6 +6,7 @@
  * planted in the project itself, only in a bundle (see workshop.ts).
  */
 import type { FamilyName } from "../families.js";
+import { atomicMutants } from "./atomic-mutants.js";
 import { badDayMutants } from "./bad-day-mutants.js";
 import { bucketMutants } from "./bucket-mutants.js";
 import { comparisonMutants } from "./comparison-mutants.js";
@@ -40,6 +41,7 @@ export const mutants: readonly Mutant[] = [
   ...inFamily("bad-day", badDayMutants),
   ...inFamily("schedules", scheduleMutants),
   ...inFamily("removal", removalMutants),
+  ...inFamily("atomic", atomicMutants),
   ...inFamily("room", roomMutants),
   ...inFamily("bucket", bucketMutants),
   ...inFamily("restore", restoreMutants),

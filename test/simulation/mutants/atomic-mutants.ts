@@ -1,0 +1,37 @@
+/** Planted bugs in atomic appends. */
+import type { Mutant } from "./mutant.js";
+
+export const atomicMutants: readonly Mutant[] = [
+  {
+    name: "atomic-append-is-overtaken",
+    rule: "R-L19",
+    why: "appends are sorted by log, so a later one changes a key that was already checked",
+    file: "src/replica/proposals.ts",
+    find: "if (waiting.every(({ atomic }) => atomic === undefined)) return",
+    replace: "return",
+  },
+  {
+    name: "atomic-part-is-checked-again",
+    rule: "R-L19",
+    why: "remembering one part evicts the producer of the next, which is then dropped alone",
+    file: "src/machine/state-machine.ts",
+    find: "if (part.terms !== undefined) this.#accept(part.log, part.terms, place);",
+    replace: "return this.#append(part, term);",
+  },
+  {
+    name: "atomic-keys-are-decided-one-by-one",
+    rule: "R-L19",
+    why: "a key of the first log changes while the leader waits for one of the second",
+    file: "src/service/records/key-guard.ts",
+    find: "at = verdict === undefined ? at + 1 : 0;",
+    replace: "at = verdict === undefined ? at + 1 : at;",
+  },
+  {
+    name: "atomic-part-without-conditions-is-not-followed",
+    rule: "R-L19",
+    why: "a key counts as unchanged although a part that writes it is under way",
+    file: "src/service/records/key-guard.ts",
+    find: "parts.filter(({ log }) => keepsKeys(this.#replica, log));",
+    replace: "parts.filter((part) => parts.length === 1 || part.ifUnchanged !== undefined);",
+  },
+];
