@@ -11,6 +11,8 @@ export type ClientUse =
   | "consume"
   | "produce to one log"
   | "produce to many logs"
+  | "produce twice"
+  | "produce two parts"
   | "consume one key"
   | "consume all keys";
 

@@ -39,6 +39,10 @@ const uses = {
   },
   "produce to one log": async () => produceTo(await openLogs(1)),
   "produce to many logs": async () => produceTo(await openLogs(logCount)),
+  "produce twice": async () =>
+    producePairs((logs) => Promise.all(logs.map((log) => log.produce(value)))),
+  "produce two parts": async () =>
+    producePairs((logs) => client.produceAtomic(logs.map((log) => ({ log, records: [value] })))),
   "consume one key": async () => consumeKeyed({ key: "k1" }, keyedRecords / 2),
   "consume all keys": async () => consumeKeyed({}, keyedRecords),
 };
@@ -77,6 +81,19 @@ function produceTo(logs) {
     }
     await client.flush();
     if (failure !== undefined) throw failure;
+    return count;
+  };
+}
+
+/** 64 callers, each of which appends a record to each of two logs, and waits for both. */
+async function producePairs(append) {
+  const logs = await openLogs(2);
+  return async (isOver) => {
+    let count = 0;
+    const call = async () => {
+      for (; !isOver(); count += 2) await append(logs);
+    };
+    await Promise.all(Array.from({ length: 64 }, call));
     return count;
   };
 }

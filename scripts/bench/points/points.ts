@@ -36,7 +36,7 @@ export const clientPoints = [
 /**
  * The points that the options ask for. The points of a group are compared with each other.
  */
-export function pointGroups({ isQuick, window, only, set }: BenchOptions): Point[][] {
+export function pointGroups({ isQuick, window, only, set, against }: BenchOptions): Point[][] {
   const rpc = (inFlight: number, valueBytes = 128): Point => rpcPoint(inFlight, valueBytes, window);
   const [single, many, reads] = clientPoints;
   const depths = isQuick ? [1024] : [64, 1024, 16_384];
@@ -63,6 +63,8 @@ export function pointGroups({ isQuick, window, only, set }: BenchOptions): Point
         yardstick: "keys: consume() all",
       },
     ],
+    // The other checkout may be too old for atomic appends.
+    against === undefined ? pairPoints : [],
     // These don't take turns, because the files of many logs would be synced in the other's rounds.
     [clientPoint("logs: produce() to 1", "produce to one log")],
     [clientPoint("logs: produce() to 1000", "produce to many logs")],
@@ -86,6 +88,15 @@ export function selected<Named extends { readonly name: string }>(
   });
   return points.filter((point) => wanted.includes(point));
 }
+
+const plainPairs = clientPoint("pairs: 2 produce() × 64", "produce twice");
+const pairPoints: Point[] = [
+  plainPairs,
+  {
+    ...clientPoint("pairs: produceAtomic() × 64", "produce two parts"),
+    yardstick: plainPairs.name,
+  },
+];
 
 const idlePoint: Point = {
   name: "idle",
