@@ -166,6 +166,32 @@ test("event-sourcing.mjs never overdraws the account, even if it runs twice at o
   expect([events.length, balance]).toEqual([3 + 3 + 7, 0]);
 });
 
+test("transfer.mjs pays each transfer once, and never more than there is", async () => {
+  const pay = async (id: string) => run("transfer.mjs", [cluster.node(0).rpcAddr, "ada", "40", id]);
+  expect(await pay("t1")).toEqual(["done"]);
+  const printed = await Promise.all(["t1", "t2", "t3"].map(pay));
+  expect(printed.flat().sort()).toEqual(["already done", "done", "not enough money"]);
+  const balances = async (log: string) =>
+    (await recordsOf(client.log(log))).map((record) => record.json());
+  expect(await balances("checking")).toEqual([60, 20]);
+  expect(await balances("savings")).toEqual([140, 180]);
+});
+
+test("child-jobs.mjs reports an album once its children have ended in any way", async () => {
+  const photos = client.log("photos", { create: { keys: true } });
+  const resize = photos.queue("resize", { order: "none" });
+  await resize.set({ paused: true });
+  const program = new Program(`node docs/examples/child-jobs.mjs ${cluster.node(0).rpcAddr}`);
+  await client.log("albums", { create: true }).produceBatch(['["a.jpg", "b.txt", "c.jpg"]', "[]"]);
+  await until("the empty album", async () => program.lines[0]);
+  await until("the children", async () => photos.read(2));
+  await resize.cancel({ offsets: [2], state: "any" });
+  expect(program.lines).toEqual(['{"album":1,"failed":[]}']);
+  await resize.set({ paused: false });
+  const report = await until("the other album", async () => program.lines[1]);
+  expect(report).toBe('{"album":0,"failed":["b.txt","c.jpg"]}');
+});
+
 test("emmett-event-store.mjs refuses an append to another version of the stream", async () => {
   expect(await run("emmett-event-store.mjs", addresses(cluster))).toEqual([
     "the stream has version 2, not 1",

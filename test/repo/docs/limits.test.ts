@@ -72,6 +72,7 @@ const figures: Readonly<Record<string, readonly number[]>> = {
   "a batch": [appendBytesMax(options)],
   "bytes of a key, ": [u16Max],
   "keys in": of("common/api/keys", "keyConditionsMax"),
+  "parts of an atomic": of("common/api/atomic", "atomicPartsMax"),
   characters: [after("service/logs/replicated-logs", "namePattern = .*\\{1,")],
   "a schedule's record": of("service/schedules/schedules", "recordBytesMax"),
   "bytes of a text": of("common/api/keys", "containsBytesMax"),

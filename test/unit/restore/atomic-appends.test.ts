@@ -2,10 +2,15 @@
 import { expect, test } from "vitest";
 
 import { present } from "../../../src/common/assert.js";
+import { encodeRecords } from "../../../src/common/record.js";
+import { encodeAtomic } from "../../../src/machine/command.js";
+import { noteDropped } from "../../../src/restore/dropped-entries.js";
+import { HeldLogs } from "../../../src/restore/held-logs.js";
 import { recover } from "../../../src/restore/recover.js";
 import { restore } from "../../../src/restore/restore.js";
 import { ClusterBackups } from "../../../src/service/logs/cluster-backups.js";
 import { BackupReader } from "../../../src/storage/backup-file.js";
+import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.js";
 import { SeededRandom } from "../../../src/testing/seeded-random.js";
 import type { TestCluster } from "../../../src/testing/test-cluster.js";
 import { startSource, startWith } from "./bucket/source.js";
@@ -66,4 +71,16 @@ test("a recovery keeps or drops all parts of an entry", async () => {
   await source.time.wait(recover(parts));
   await node.restart();
   expect(await endsIn(source)).toEqual([2, 2]);
+});
+
+test("a dry run counts the records of each part", () => {
+  const records = encodeRecords([{ value: Buffer.from("v") }]);
+  const data = encodeAtomic({ parts: [1, 0].map((log) => ({ log, records, count: 1 })) }, 1000);
+  const entry = { index: 3, term: 1, kind: "command", data } as const;
+  const held = new HeldLogs(emptyCheckpoint);
+  held.note(entry);
+  expect(held.default.endOffsetMax).toBe(1);
+  const dropped = { firstIndex: 3, kinds: {}, records: {}, erasureCount: 0, unreadableCount: 0 };
+  noteDropped(dropped, entry);
+  expect(dropped).toMatchObject({ kinds: { atomicRecords: 1 }, records: { 0: 1, 1: 1 } });
 });

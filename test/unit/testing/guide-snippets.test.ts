@@ -35,6 +35,15 @@ test("ifUnchanged appends a record once, even for another client after a restart
   expect(await cluster.client().log("payments").endOffset()).toBe(1);
 });
 
+test("an atomic append writes an invoice and its mail once", async () => {
+  const page = "docs/guide/atomic-appends.md";
+  const client = (await start()).client();
+  const first = { offset: 0, count: 1 };
+  expect(await run(page, { client })).toEqual([[first, first]]);
+  await expect(run(page, { client })).rejects.toMatchObject({ code: "key-changed" });
+  expect(await client.log("mails").endOffset()).toBe(1);
+});
+
 test("a program spreads its keys over two clusters, and finds them again", async () => {
   const [a, b] = [await start(), await start()];
   function Client({ servers }: { readonly servers: readonly string[] }): object {

@@ -18,6 +18,7 @@ import { mayBeMetAgain, ruleOut } from "../keys/late-tries.js";
 import { checkTerms, fieldOf } from "../options/append-options.js";
 import type { AfterLoop, AfterStep, AppendTerms } from "../options/append-options.js";
 import { refuseUnknownOptions } from "../options/known-options.js";
+import { warnOfUndefined } from "../options/undefined-options.js";
 import { copiesMs } from "../producer-pool.js";
 import { withRetries } from "../retries.js";
 import type { Deadline, Try } from "../retries.js";
@@ -86,6 +87,7 @@ export class AtomicProducer<Records extends { readonly length: number }> {
     const send = async (move?: Promise<AfterStep>): Promise<AtomicReceipt> => {
       refuseUnknownOptions(options, optionNames);
       checkTerms(options);
+      warnOfUndefined(calls, "append", options);
       parts = checkParts(given, calls, this.#wire.encode);
       return calls.attend(this.#run(parts, options, move));
     };

@@ -14,6 +14,7 @@ import { conditionsOf } from "../options/key-options.js";
 import { refuseUnknownOptions } from "../options/known-options.js";
 import { inputOf } from "../options/record-input.js";
 import type { RecordInput } from "../options/record-input.js";
+import { warnOfUndefined } from "../options/undefined-options.js";
 import { withDelay } from "../queues/delay.js";
 import type { Delay } from "../queues/delay.js";
 import { TypedView } from "../typed/typed-log.js";
@@ -81,6 +82,7 @@ function checkPart<Records>(
   }
   const unknown = Object.keys(terms).find((name) => !partNames.includes(name));
   check(unknown, () => refuseUnknownOptions(terms, partNames));
+  warnOfUndefined(calls, "append", terms);
   check("expectedOffset", () => checkInteger("expectedOffset", expectedOffset));
   const delayName = terms.runAt === undefined ? "delayMs" : "runAt";
   check(delayName, () => withDelay([], terms, calls.parts.clock));

@@ -40,7 +40,7 @@ export function atomic(scene: Scene): Feature {
   return {
     actions: {
       transfer: { weight: 60, isEssential: true, run: async (one) => bank.transfer(one) },
-      remark: { weight: 30, isEssential: true, run: async (one) => bank.remark(one) },
+      remark: { weight: 45, isEssential: true, run: async (one) => bank.remark(one) },
     },
     prepare: async (program) => bank.open(program),
     // The format may have to be raised, which needs all members.
@@ -97,9 +97,13 @@ class Bank {
     return calls[0]?.answer !== undefined;
   }
 
-  /** A plain append, which changes a key but not its balance. */
+  /** Changes one key, or two, without a condition and without changing a balance. */
   async remark(program: Program): Promise<void> {
-    if (this.isOpen) await this.#scene.writes.send(program, this.#remarkOf(program));
+    if (!this.isOpen) return;
+    const log = program.random.integer(0, 2);
+    const first = this.#remarkOf(program, log);
+    if (program.random.chance(0.7)) await this.#scene.writes.send(program, first);
+    else await this.#send(program, [first, this.#remarkOf(program, (log + 1) % 3)], []);
   }
 
   /** Sends an append together with a remark. */
@@ -110,8 +114,8 @@ class Bank {
     return present(calls[parts.indexOf(write)], "each part has a call");
   }
 
-  #remarkOf(program: Program): Write {
-    const { handle, key } = this.#account(program, program.random.integer(0, 2));
+  #remarkOf(program: Program, log = program.random.integer(0, 2)): Write {
+    const { handle, key } = this.#account(program, log);
     return this.#scene.writes.make(handle, [key]);
   }
 

@@ -271,3 +271,11 @@ test("a call that ends early says whether it was sent", async () => {
   await client.close();
   await expect(client.produceAtomic(parts)).rejects.toEqual(refusedWith("unavailable", "closed"));
 });
+
+test("a client warns of a check that undefined turns off", async () => {
+  const onWarning = vi.fn();
+  const client = (await start()).cluster.client({ onWarning });
+  const part = { log: client, records: ["v"], expectedOffset: undefined };
+  await client.produceAtomic([part], { after: undefined });
+  expect(onWarning.mock.calls.join()).toMatch(/after is undefined.*expectedOffset is undefined/);
+});

@@ -1,0 +1,36 @@
+/**
+ * Makes a job for each photo of an album, and one more when all of them have ended.
+ *
+ *     node docs/examples/child-jobs.mjs 127.0.0.1:8400
+ */
+import { Client, GiveUp } from "proglog";
+
+const client = await Client.connect({ servers: process.argv.slice(2) });
+const open = (name) => client.log(name, { json: true, create: { keys: true } });
+const [albums, photos, parents, reports] = ["albums", "photos", "parents", "reports"].map(open);
+const resize = photos.queue("resize", { order: "none" });
+
+// The children, their parent and the end of this job are one commit.
+albums.queue("split").work(async (job) => {
+  const key = `album-${job.offset}`;
+  const children = { log: photos, records: job.data.map((data) => ({ key, data })) };
+  const parent = { log: parents, records: [{ key, data: job.offset }] };
+  await client.produceAtomic([children, parent], { after: job });
+});
+
+resize.work(async ({ data }) => {
+  if (!data.endsWith(".jpg")) throw new GiveUp(`${data} isn't a photo`);
+});
+
+async function gather(job) {
+  const failed = [];
+  for (const child of (await photos.stream(job.key).read()).records) {
+    // The leader answers when the child is finished or dead.
+    const { outcome } = await resize.job(child.offset, { waitMs: Infinity, signal: job.signal });
+    if (outcome !== "done") failed.push(child.data);
+  }
+  await reports.produce({ album: job.data, failed }, { after: job });
+}
+parents.queue("gather").work(gather, { concurrency: 100 });
+
+reports.queue("publish").work(async ({ data }) => console.log(JSON.stringify(data)));
