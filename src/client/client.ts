@@ -37,6 +37,7 @@ import type {
 import { Hold } from "./core/open-calls.js";
 import { queuesOf } from "./core/queues/queue.js";
 import type { Deadline } from "./core/retries.js";
+import { TokenSource } from "./core/token.js";
 import { pauseBeforeTry } from "./core/try-pause.js";
 import { Channels } from "./grpc/channel.js";
 import { ClientLog } from "./grpc/client-log.js";
@@ -47,6 +48,7 @@ import { resolveClientOptions } from "./grpc/options.js";
 import type { ClientOptions, ResolvedOptions } from "./grpc/options.js";
 import { atomicOverGrpc } from "./grpc/produce/atomic-wire.js";
 import type { Producer } from "./grpc/produce/producer.js";
+import { RenewingChannels } from "./grpc/renewing-channels.js";
 import { secretsFrom } from "./grpc/secrets.js";
 import type { ServerInfo } from "./grpc/servers.js";
 import { GrpcTransport } from "./grpc/transport.js";
@@ -278,7 +280,10 @@ export function realParts(options: ResolvedOptions): ClientParts {
   const { clock, traceparent } = options;
   const secrets = secretsFrom(options, clock);
   const credentials = (): ChannelCredentials => credentialsWith(secrets);
-  const channels = new Channels({ clock, credentials, traceparent });
+  const { token } = secrets;
+  const parts = { clock, credentials, traceparent };
+  const channels =
+    token instanceof TokenSource ? new RenewingChannels(parts, token) : new Channels(parts);
   const reader = `${hostname().slice(0, 150)}-${String(process.pid)}`;
   return { channels, reader, hold: new Hold(), attend: (work) => work };
 }

@@ -40,7 +40,7 @@ import type {
   SchemaOptions,
 } from "./core/logs.js";
 import { checkPorts, refuseUnknownOptions } from "./core/options/known-options.js";
-import { checkToken } from "./core/token.js";
+import { checkToken, TokenSource } from "./core/token.js";
 import { webClock, webRandom } from "./core/web-system.js";
 import { atomicOverFetch } from "./fetch/atomic-wire.js";
 import { logPath } from "./fetch/bindings.js";
@@ -48,6 +48,7 @@ import { HttpLog } from "./fetch/log.js";
 import type { HttpKinds, HttpLogParts, HttpTypedLog } from "./fetch/log.js";
 import type { HttpCursorRecord } from "./fetch/record.js";
 import { HttpServers } from "./fetch/servers.js";
+import { fetchWith } from "./fetch/token-fetch.js";
 import { FetchTransport } from "./fetch/transport.js";
 
 export { ProglogError } from "../common/errors.js";
@@ -118,8 +119,11 @@ export { json } from "./core/options/record-input.js";
 export interface HttpClientOptions {
   /** Base URLs of nodes or gateways, such as `http://127.0.0.1:5000`, tried in this order. */
   readonly servers: readonly string[];
-  /** Token that this program shows, if the nodes have an access file (docs/operate/security.md). */
-  readonly token?: string | undefined;
+  /**
+   * Token that this program shows, if the nodes have an access file. A function is asked for one at
+   * the first call, and again whenever a server has refused the last one.
+   */
+  readonly token?: string | (() => string | Promise<string>) | undefined;
   /** How long an append may take, retries included, in milliseconds; default 30 000. */
   readonly deliveryTimeoutMs?: number;
   /** How long a read is tried, in milliseconds; default 10 000. */
@@ -174,6 +178,7 @@ export class HttpClient extends HttpLog {
   readonly #calls: Calls;
   readonly #atomic: AtomicProducer<string>;
   readonly #servers: HttpServers;
+  readonly #tokens: TokenSource | undefined;
   readonly #pending: HttpLogParts["pending"];
   readonly #logs: Logs<HttpKinds, HttpLog>;
 
@@ -188,12 +193,14 @@ export class HttpClient extends HttpLog {
     }
     checkBounds(options);
     const { clock = webClock, random = webRandom } = options;
+    const token =
+      typeof options.token === "function" ? new TokenSource(options.token, clock) : options.token;
     const servers = new HttpServers({
       urls,
       clock,
       traceparent: traceSourceOf(options.traceparent),
       // Browsers don't allow `fetch` to be called as a method of another object.
-      fetch: async (input, init) => (options.fetch ?? fetch)(input, withToken(init, options.token)),
+      fetch: fetchWith(async (input, init) => (options.fetch ?? fetch)(input, init), token),
     });
     const { readTimeoutMs = 10_000, deliveryTimeoutMs = 30_000, onWarning } = options;
     const transport = new FetchTransport({ servers, clock, random });
@@ -211,6 +218,7 @@ export class HttpClient extends HttpLog {
     this.#calls = lookup.calls;
     this.#atomic = new AtomicProducer(lookup.calls, atomicOverFetch(parts, appendsWaitingMax));
     this.#servers = servers;
+    this.#tokens = typeof token === "object" ? token : undefined;
     this.#pending = parts.pending;
     // The server checks the form of an address.
     this.cluster = new ClusterAdmin(lookup.calls, (given) => typeof given === "string");
@@ -320,6 +328,7 @@ export class HttpClient extends HttpLog {
 
   /** Ends all calls and loops, in all logs. Appends without an answer are rejected. */
   close(): void {
+    this.#tokens?.close();
     this.#calls.close();
     this.#servers.cluster.choice.close();
   }
@@ -351,14 +360,4 @@ function checkBounds(options: HttpClientOptions): void {
     if (Number.isSafeInteger(value) && value > 0 && value < 2 ** 31) continue;
     throw invalid(`Option ${name} must be an integer from 1 to 2^31-1.`);
   }
-}
-
-function withToken(
-  init: RequestInit | undefined,
-  token: string | undefined,
-): RequestInit | undefined {
-  if (token === undefined) return init;
-  const headers = new Headers(init?.headers);
-  headers.set("authorization", `Bearer ${token}`);
-  return { ...init, headers };
 }

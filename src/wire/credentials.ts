@@ -10,9 +10,10 @@
 import { connect } from "node:net";
 import type { Socket } from "node:net";
 
-import { CallCredentials, ChannelCredentials, Metadata } from "@grpc/grpc-js";
+import { CallCredentials, ChannelCredentials, Metadata, status } from "@grpc/grpc-js";
 import type { ChannelOptions } from "@grpc/grpc-js";
 
+import { ProglogError } from "../common/errors.js";
 import { isPlainPeer, secure } from "./handshake.js";
 import type { TlsFiles } from "./tls/tls-files.js";
 
@@ -57,12 +58,22 @@ abstract class WrappedCredentials extends ChannelCredentials {
 class TokenCredentials extends WrappedCredentials {
   readonly #token: CallCredentials;
 
-  constructor(inner: ChannelCredentials, token: string) {
+  constructor(inner: ChannelCredentials, token: NonNullable<Secrets["token"]>) {
     super(inner);
-    const metadata = new Metadata();
-    metadata.set("authorization", `Bearer ${token}`);
+    const source = typeof token === "string" ? metadataOf(token) : token;
     this.#token = CallCredentials.createFromMetadataGenerator((_, answer) => {
-      answer(null, metadata);
+      if (source instanceof Metadata) {
+        answer(null, source);
+        return;
+      }
+      source.token().then(
+        (text) => answer(null, metadataOf(text)),
+        (thrown: unknown) => {
+          const { message, retryable } = ProglogError.from(thrown);
+          const code = retryable ? status.UNAVAILABLE : status.UNAUTHENTICATED;
+          answer(Object.assign(new Error(message), { code }));
+        },
+      );
     });
   }
 
@@ -72,6 +83,12 @@ class TokenCredentials extends WrappedCredentials {
     const all = given?.compose(this.#token) ?? this.#token;
     return super._createSecureConnector(target, options, all);
   }
+}
+
+function metadataOf(token: string): Metadata {
+  const metadata = new Metadata();
+  metadata.set("authorization", `Bearer ${token}`);
+  return metadata;
 }
 
 /** Time limit for the new connection that a fallback to plain text needs. */
@@ -133,7 +150,8 @@ async function dial(host: string, port: number): Promise<Socket> {
 
 /** How a program proves who it is, and whom it trusts. */
 export interface Secrets {
-  readonly token?: string | undefined;
+  /** An object is asked for the token of each call. */
+  readonly token?: string | { token(): Promise<string> } | undefined;
   /** If undefined, connections use plain text. */
   readonly tls?: TlsFiles | undefined;
   /**

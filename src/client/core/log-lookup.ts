@@ -18,6 +18,8 @@ import type { Deadline } from "./retries.js";
 /** The name of the log that every cluster has. */
 export const defaultLogName = "default";
 
+const warningsMax = 32;
+
 /** The part of a description that a table needs. */
 export type Removals = Pick<LogDescription, "compact" | "purgeCount" | "tombstoneMs">;
 
@@ -29,10 +31,13 @@ export class LogLookup {
   /** True if the program shouldn't be told that the log is only the first partition of a topic. */
   knowsOfPartitions = false;
   #partitions = 1;
+  /** From the last error `tombstones-purged`. */
+  #purgeCount = 0;
   #id: number | undefined;
   /** True once the leader has confirmed that the log exists. */
   #isConfirmed = false;
   readonly #listeners: (() => void)[] = [];
+  readonly #warnings = new Set<string>();
   readonly #holds = new Set<Promise<void>>();
 
   constructor(name: string, calls: Calls) {
@@ -85,6 +90,7 @@ export class LogLookup {
   /** Hears the error of a call. A log that was never found isn't missing: it may yet be created. */
   note(error: unknown): void {
     if (this.#id !== undefined && hasCode(error, "unknown-log")) this.miss();
+    if (hasCode(error, "tombstones-purged")) this.#purgeCount = Number(error.fields["purgeCount"]);
   }
 
   /** Notes the error of a call about this log. */
@@ -144,19 +150,26 @@ export class LogLookup {
 
   /** Returns the id. Warns once if a loop, a table or a queue may take the log for its topic. */
   #idFor(use: "append" | "loop" | undefined): number {
-    const { name, calls, id } = this;
+    const { name, id } = this;
     const count = this.#partitions;
     if (use !== "loop" || count <= 1 || this.knowsOfPartitions || topicOf(name) !== name) return id;
     this.knowsOfPartitions = true;
     const message =
       `The log ${name} is only partition 0 of a topic with ${count} partitions. Its loops, ` +
       `tables and queues don't get the records of the others, such as the log ${name}~1.`;
-    const { onWarning = printWarning } = calls.parts;
+    this.warn(message);
+    return id;
+  }
+
+  /** Tells the program of a likely mistake, unless it has already heard this message. */
+  warn(message: string): void {
+    if (this.#warnings.has(message) || this.#warnings.size >= warningsMax) return;
+    this.#warnings.add(message);
+    const { onWarning = printWarning } = this.calls.parts;
     callSafely(
       () => onWarning(message),
       (error) => printError("onWarning", error),
     );
-    return id;
   }
 
   /** Finds the log, and returns the fields that name it in a request. */
@@ -180,6 +193,9 @@ export class LogLookup {
     } catch (error) {
       // Release 0.1.0 doesn't have this call.
       if (hasCode(error, "not-found")) return {};
+      // A token for some keys may not ask. Its table assumes the worst, and learns from errors.
+      if (hasCode(error, "permission-denied"))
+        return { compact: true, purgeCount: this.#purgeCount };
       throw error;
     }
   }

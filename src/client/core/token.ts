@@ -1,18 +1,155 @@
 /**
- * Checks the form of a client's token.
+ * A client's token: a fixed text, or a function that is asked again after a server has refused it.
  *
- * A token travels in a header, so it has only printable ASCII characters.
+ * A token travels in a header, so it has only printable ASCII characters. No error contains one.
+ *
+ * Invariant: however many calls are refused with one token, the function is asked only once.
  */
+import { unlessAborted } from "../../common/abort.js";
+import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
+
+const form = "1 to 8192 ASCII characters without spaces";
+/** How long the function may take. Then the next try asks it again. */
+const askMsMax = 10_000;
+/** After the function has failed, calls get its error for this long. */
+const failedMs = 250;
+/** A refusal after this time may mean that the token was good, and has expired since. */
+const acceptedMs = 1000;
 
 /** True if the text can be sent as a token. Only the nodes know whether the token is valid. */
 export function isToken(token: unknown): boolean {
-  return typeof token === "string" && /^[\x21-\x7e]{1,1024}$/.test(token);
+  return typeof token === "string" && /^[\x21-\x7e]{1,8192}$/.test(token);
 }
 
 /** @throws ProglogError `invalid-request`. The message leaves out the token, which is a secret. */
 export function checkToken(token: unknown): void {
-  if (token === undefined || isToken(token)) return;
-  const detail = "Option token must be 1 to 1024 ASCII characters without spaces.";
-  throw new ProglogError("invalid-request", detail);
+  if (token === undefined || typeof token === "function" || isToken(token)) return;
+  throw new ProglogError("invalid-request", `Option token must be a function, or ${form}.`);
+}
+
+/** One answer of the function. */
+interface Grant {
+  readonly token: Promise<string>;
+  /** True if it is a stream's second chance. */
+  readonly isRetry: boolean;
+  answeredMs?: number;
+  hasFailed?: true;
+}
+
+export class TokenSource {
+  readonly #ask: () => string | Promise<string>;
+  readonly #clock: Clock;
+  readonly #closed = new AbortController();
+  #grant: Grant | undefined;
+  #isRetry = false;
+
+  constructor(ask: () => string | Promise<string>, clock: Clock) {
+    this.#ask = ask;
+    this.#clock = clock;
+  }
+
+  /**
+   * The token to send now.
+   *
+   * @throws ProglogError `unavailable` if the function throws or hangs; `unauthenticated` if its
+   *   answer isn't a token.
+   */
+  async token(): Promise<string> {
+    return this.#current().token;
+  }
+
+  /**
+   * Makes a call, and after a refusal once more with a new token. A call that waits on purpose may
+   * outlive that token too, and then gets another one.
+   *
+   * @throws as `token`; the signal's reason; what `send` throws.
+   */
+  async call<T>(
+    send: (token: string) => Promise<T>,
+    isRefusal: (answer: T) => boolean,
+    signal: AbortSignal,
+  ): Promise<T> {
+    let refused: { readonly token: string; readonly answer: T } | undefined;
+    for (;;) {
+      const grant = this.#current();
+      const token = await unlessAborted(grant.token, signal);
+      if (token === refused?.token) return refused.answer;
+      const answer = await send(token);
+      if (!isRefusal(answer)) return answer;
+      this.#drop(grant, true);
+      if (refused !== undefined && this.#isFresh(grant)) return answer;
+      refused = { token, answer };
+    }
+  }
+
+  /**
+   * Call this when a stream starts.
+   *
+   * @returns A function that hears of its refusal, and says whether a new stream should be tried.
+   */
+  watchStream(): (wasAccepted: boolean) => boolean {
+    const grant = this.#current();
+    return (wasAccepted) => {
+      const mayRetry = wasAccepted || !grant.isRetry || !this.#isFresh(grant);
+      this.#drop(grant, mayRetry);
+      return mayRetry;
+    };
+  }
+
+  /** Stops waiting for the function, so that no timer keeps the process alive. */
+  close(): void {
+    this.#closed.abort();
+  }
+
+  /** True if a refusal can't be blamed on the token's age. */
+  #isFresh({ answeredMs = Infinity }: Grant): boolean {
+    return this.#clock.now() - answeredMs < acceptedMs;
+  }
+
+  #drop(grant: Grant, isRetry: boolean): void {
+    if (this.#grant !== grant) return;
+    this.#grant = undefined;
+    this.#isRetry = isRetry;
+  }
+
+  #current(): Grant {
+    const known = this.#grant;
+    const clock = this.#clock;
+    const isSpent = known?.hasFailed === true && clock.now() >= (known.answeredMs ?? 0) + failedMs;
+    if (known !== undefined && !isSpent) return known;
+    const grant: Grant = { token: this.#fetch(), isRetry: this.#isRetry };
+    void grant.token
+      .catch(() => (grant.hasFailed = true))
+      .then(() => (grant.answeredMs = clock.now()));
+    this.#grant = grant;
+    return grant;
+  }
+
+  async #fetch(): Promise<string> {
+    const ask = this.#ask;
+    const late = new AbortController();
+    const timer = this.#clock.setTimer(askMsMax, () => late.abort());
+    const answer = unlessAborted(
+      Promise.resolve().then(async () => ask()),
+      late.signal,
+    );
+    const token = await unlessAborted(answer, this.#closed.signal)
+      .catch((cause: unknown) => {
+        throw late.signal.aborted
+          ? lateToken()
+          : new ProglogError("unavailable", "The function in the option token has failed.", {
+              cause,
+            });
+      })
+      .finally(() => timer.cancel());
+    if (isToken(token)) return token;
+    const detail = `The function in the option token must return ${form}.`;
+    throw new ProglogError("unauthenticated", detail);
+  }
+}
+
+/** The error for a call that was never sent, because it had no token. */
+export function lateToken(): ProglogError {
+  return new ProglogError("unavailable", "The function in the option token didn't answer in time.");
 }

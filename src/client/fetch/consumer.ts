@@ -23,7 +23,7 @@ import { linkedAbort } from "../../common/abort.js";
 import { sleep } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import { backoffMs } from "../../common/random.js";
-import { unseenError } from "../core/loops/bookmark.js";
+import { hiddenMarkIn, unseenError } from "../core/loops/bookmark.js";
 import type { ReadMark } from "../core/loops/bookmark.js";
 import { Resumption } from "../core/loops/resumption.js";
 import type { CursorLoop } from "../core/cursors/cursor-loop.js";
@@ -373,7 +373,7 @@ export class HttpConsumer {
       const path = dataPath(log, `offset=${offset}&consistency=linearizable`);
       return servers
         .ask(server, { path, timeoutMs, signal }, async (answer) => markOf(await answer.text()))
-        .catch((thrown: unknown) => Promise.reject(asError(thrown, null)));
+        .catch((thrown: unknown) => hiddenMarkIn(asError(thrown, null)));
     };
   }
 
@@ -407,6 +407,6 @@ export class HttpConsumer {
     const path = dataPath(log, `offset=${String(this.#next)}&consistency=${consistency}`);
     const asked = { path, ...limits };
     // The status is enough. The stream will deliver the record itself.
-    await servers.ask(server, asked, async () => Promise.resolve());
+    await servers.ask(server, asked, async () => Promise.resolve()).catch(hiddenMarkIn);
   }
 }

@@ -6,12 +6,15 @@ import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import type { Secrets } from "../../wire/credentials.js";
 import { TlsFiles } from "../../wire/tls/tls-files.js";
-import { checkToken } from "../core/token.js";
+import { checkToken, TokenSource } from "../core/token.js";
 
 /** What a program shows to the nodes, and how it recognizes them (docs/operate/security.md). */
 export interface SecretOptions {
-  /** Token that this program shows, if the nodes have an access file. */
-  readonly token?: string | undefined;
+  /**
+   * Token that this program shows, if the nodes have an access file. A function is asked for one at
+   * the first call, and again whenever a server has refused the last one.
+   */
+  readonly token?: string | (() => string | Promise<string>) | undefined;
   /**
    * Path or PEM text of the authorities that sign the nodes' certificates. If it's set, the client
    * uses only TLS.
@@ -23,13 +26,15 @@ export interface SecretOptions {
   readonly tlsKey?: string | undefined;
 }
 
-export const secretNames = ["token", "tlsCa", "tlsCert", "tlsKey"] as const;
+const fileNames = ["tlsCa", "tlsCert", "tlsKey"] as const;
+export const secretNames = ["token", ...fileNames] as const;
 
 /** Checks the options and reads the files. @throws ProglogError `invalid-request` */
 export function secretsFrom(options: SecretOptions, clock: Clock): Secrets {
-  const { token, tlsCa: ca, tlsCert: cert, tlsKey: key } = options;
-  checkToken(token);
-  for (const name of secretNames) {
+  const { token: given, tlsCa: ca, tlsCert: cert, tlsKey: key } = options;
+  checkToken(given);
+  const token = typeof given === "function" ? new TokenSource(given, clock) : given;
+  for (const name of fileNames) {
     const value: unknown = options[name];
     if (value === undefined || (typeof value === "string" && value !== "")) continue;
     throw new ProglogError("invalid-request", `Option ${name} must be a path or PEM text.`);

@@ -20,6 +20,15 @@ export interface Mark {
   /** Stands for the value. Timestamps aren't enough: they stand still after a clock was ahead. */
   readonly digest?: () => string | number;
   readonly isRemoved?: true | undefined;
+  /** True if the reader's token is for other keys, so that it knows only the offset and time. */
+  readonly isHidden?: true;
+}
+
+/** The mark in a server's refusal to show another key's record. @throws any other error. */
+export function hiddenMarkIn(error: unknown): Mark {
+  const { offset, timestampMs } = hasCode(error, "permission-denied") ? error.fields : {};
+  if (typeof offset !== "number" || typeof timestampMs !== "number") throw error;
+  return { offset, timestampMs, isHidden: true };
 }
 
 /** Reads a record. If the server doesn't have it, the leader must confirm that. */
@@ -109,7 +118,9 @@ export async function checkMark(mark: Mark, read: ReadMark): Promise<void> {
     throw hasCode(error, "offset-out-of-range") ? replacedError(mark.offset, error) : error;
   }
   if (found.isRemoved === true || mark.isRemoved === true) return;
-  const isSame = found.timestampMs === mark.timestampMs && found.digest?.() === mark.digest?.();
+  // A new token may show a value that the last one hid, or the other way round.
+  const isSameValue = found.isHidden ?? mark.isHidden ?? found.digest?.() === mark.digest?.();
+  const isSame = found.timestampMs === mark.timestampMs && isSameValue;
   if (!isSame) throw replacedError(mark.offset);
 }
 

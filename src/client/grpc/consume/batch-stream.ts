@@ -90,7 +90,7 @@ export class BatchStream {
   }
 
   #fail(thrown: unknown): void {
-    const described = describedError(thrown);
+    const described = thrown instanceof ProglogError ? thrown : describedError(thrown);
     if (described !== undefined) {
       this.#end(withoutStranger(described), described.outcome === "not_applied");
       return;
