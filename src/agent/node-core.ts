@@ -64,6 +64,7 @@ import type { QueueLimits } from "../service/queues/parking.js";
 import { Queues } from "../service/queues/queues.js";
 import { GaplessAppends } from "../service/records/gapless-appends.js";
 import { LogWaits } from "../service/records/log-waits.js";
+import { StreamRefusals } from "../service/records/stream-places.js";
 import type { ReplicatedLog } from "../service/records/replicated-log.js";
 import { Schedules } from "../service/schedules/schedules.js";
 import { Tickets } from "../service/tickets.js";
@@ -202,6 +203,7 @@ export class NodeCore {
   /** Resolves when the node must be reopened to found a cluster. */
   readonly founding: Promise<void>;
   readonly replica: Replica;
+  readonly streamRefusals: StreamRefusals;
   /** The default log. */
   readonly log: ReplicatedLog;
   readonly logs: ReplicatedLogs;
@@ -273,6 +275,7 @@ export class NodeCore {
   ) {
     this.bucket = bucket;
     this.#parts = parts;
+    this.streamRefusals = new StreamRefusals(parts.clock, parts.logger);
     this.roundTrips = roundTrips;
     this.replica = replica;
     this.logs = this.#openLogs();
@@ -485,6 +488,7 @@ export class NodeCore {
         access: this.#parts.access,
         damagedCount: () => this.damagedCount,
         busyShare: () => this.busyShare,
+        refusedStreams: () => this.streamRefusals.recent(),
         readers: async () =>
           readerFacts({
             replica,

@@ -455,6 +455,7 @@ class Node implements RunningNode {
       logs: core.logs,
       call: core.call,
       cluster: core.cluster,
+      streamRefusals: core.streamRefusals,
       metrics: async () => metrics.text(),
       ...this.#security.guard,
       tls: this.#security.tls,

@@ -280,7 +280,7 @@ colSpan"&&t!="role"&&t!="popover"&&t in e)try{return void(e[t]=n??"")}catch{\
 (t):e.setAttribute(t,t=="popover"&&n==1?"":n)}}function qf(e){return functio\
 n(t){var n=this.__e;if(n){if(n=n[e],t[ts]==null)t[ts]=ki++;else if(t[ts]<thi\
 s.__a[e])return;return n(we.event?we.event(t):t)}}}function Si(e,t,n,o,r,i,l\
-,a,u,d){var m,h,b,y,v,P,R,D,x,A,C,U,F,ne,B,ie,G,O,J=t.type;if(t.constructor!\
+,a,u,d){var m,h,b,y,v,P,R,D,x,A,C,U,F,ne,G,ie,B,O,J=t.type;if(t.constructor!\
 ==br)return null;128&n.__u&&(u=32&n.__u,m=n.__c.__z)&&(t.__u|=u,h=i=[],m.nod\
 eType==8?a=rs(m,i):i.push(m),a=i[0]||a),(m=we.__b)&&m(t);e:if(typeof J=="fun\
 ction"){b=l.length;try{if(D=t.props,x=(m=J.prototype)&&m.render,A=(m=J.conte\
@@ -307,11 +307,11 @@ P&&(m=a,r=(e=D.__P).namespaceURI,u=i=null,n.props&&n.props.__P!=e&&(n.__k.so\
 me(function(V){V&&Pi(V,V)}),n.__k=null),a=n.__k&&oo(n,0)),a=va(e,ne,t,n,o,r,\
 i,l,a,u,d),D.__P&&(t.__e=null,a=m),t.__u&=-161,h&&h.some(to),y.__h.length&&l\
 .push(y),1&y.__g&&(y.__g&=-4)}catch(V){if(l.length=b,t.__v=null,u||i)if(V&&V\
-.then){if(t.__u|=128|u,i){for(~(G=i.indexOf(a||void 0))||(G=i.length);(O=i[G\
--1])&&O.nodeType==8;)G--;for(;G<i.length;G++)if(O=i[G])if(i[G]=null,B){if(O=\
-=ie)break}else{if(O.nodeType!=8)break;O.data.startsWith("$s")&&(ie=rs(B=O))}\
-}if(!B){for(;a&&a.nodeType==8&&a.nextSibling;)a=a.nextSibling;B=a}(m=rs(B=t.\
-__c.__z||(t.__c.__z=B)))?(t.__e=B,a=m):t.__e=a,a=a&&a.nextSibling}else i&&i.\
+.then){if(t.__u|=128|u,i){for(~(B=i.indexOf(a||void 0))||(B=i.length);(O=i[B\
+-1])&&O.nodeType==8;)B--;for(;B<i.length;B++)if(O=i[B])if(i[B]=null,G){if(O=\
+=ie)break}else{if(O.nodeType!=8)break;O.data.startsWith("$s")&&(ie=rs(G=O))}\
+}if(!G){for(;a&&a.nodeType==8&&a.nextSibling;)a=a.nextSibling;G=a}(m=rs(G=t.\
+__c.__z||(t.__c.__z=G)))?(t.__e=G,a=m):t.__e=a,a=a&&a.nextSibling}else i&&i.\
 some(to);else t.__e=n.__e;t.__k||(t.__k=n.__k||[]),t.__k.some(function(Y){Y&\
 &(Y.__=t)}),V&&V.then||ka(t),(m=n.__c)&&m.__v!=t&&((t.__c=m).__v=t),we.__e(V\
 ,t,n)}}else a=t.__e=Hf(n.__e,t,n,o,r,i,l,u,d,e);return(m=we.diffed)&&m(t),a}\
@@ -380,7 +380,7 @@ ction Ze(e){return as=5,Pn(function(){return{current:e}},[])}function Pn(e,t\
 var e=wr(11),t=Rt.__v;!e.__;){var n=t.__c||t,o=n.__m||!t.__&&(n.__m=["P0",0]\
 );o&&(e.__=o[0]+"-"+o[1]++),t=t.__}return e.__}function $a(e){for(var t,n=[]\
 ,o=function(){try{_r(t)}catch(r){e?ct.__e(r,{__:(t=t.__P)&&t.__v}):(t.__c=fu\
-nction(){throw r},n.push(t))}};t=us.shift();)o();us=n}function Gf(){var e;do\
+nction(){throw r},n.push(t))}};t=us.shift();)o();us=n}function Bf(){var e;do\
  for($a(1);e=Aa.shift();){var t=e.__H;if(e.__P&&t)try{t.__h.some(_r),t.__h.s\
 ome(Ti),t.__h=[]}catch(n){t.__h=[],ct.__e(n,e.__v)}}while(us.length)}ct.__k=\
 $a,ct.__r=function(e){Ma&&Ma(e);var t=e.__c,n=t.__H;n&&(Rt==t?t.__h=[]:(n.__\
@@ -393,10 +393,10 @@ unction(){throw o}]}}),La&&La(e,t)},ct.unmount=function(e){Ra&&Ra(e);var t,n\
 ,o=e.__c;o&&o.__H&&(o.__H.__.some(function(r){try{if(r.__P&&r.__c){if(n===vo\
 id 0){for(n=e.__;n&&(!n.__c||!n.__c.__P);)n=n.__;n=n&&n.__c}r.__P=n,Oa(us.pu\
 sh(r))}else _r(r)}catch(i){t=i}}),o.__H=void 0,t&&ct.__e(t,o.__v))};var Na=t\
-ypeof requestAnimationFrame=="function";function Bf(e){var t=function(){clea\
+ypeof requestAnimationFrame=="function";function Gf(e){var t=function(){clea\
 rTimeout(n),Na&&cancelAnimationFrame(o),setTimeout(e)},n=setTimeout(t,35),o=\
 Na&&requestAnimationFrame(t)}function Oa(e){e!=1&&Pa==ct.requestAnimationFra\
-me||((Pa=ct.requestAnimationFrame)||Bf)(Gf)}function _r(e){var t=e.__c;typeo\
+me||((Pa=ct.requestAnimationFrame)||Gf)(Bf)}function _r(e){var t=e.__c;typeo\
 f t=="function"&&(e.__c=void 0,t())}function Ti(e){e.__c=e.__()}function Li(\
 e,t){return!e||e.length!=t.length||t.some(function(n,o){return!Mi(n,e[o])})}\
 function Va(e,t){return typeof t=="function"?t(e):t}function Ea(e,t){return \
@@ -420,7 +420,7 @@ All(",","\\u202F")}function he(e,t){return\`\${S(e)} \${t}\${e===1?"":"s"}\`\
 }function ds(e,t){return\`\${t&&e>0?"\\u2264\\xA0":""}\${S(e)}\`}function jo\
 (e){return e?"Records, at most":"Records"}function ln(e){return e>=1e6?\`\${\
 Mn(e/1e6)}M\`:e>=1e4?\`\${Mn(e/1e3)}k\`:Mn(e)}function Mn(e){return e>=100?S\
-(e):String(Number(e.toFixed(1)))}function Be(e){let t=["B","KiB","MiB","GiB"\
+(e):String(Number(e.toFixed(1)))}function Ge(e){let t=["B","KiB","MiB","GiB"\
 ,"TiB"],n=Math.min(4,Math.floor(Math.log2(Math.max(1,e))/10));return\`\${Mn(\
 e/1024**n)} \${t[n]??""}\`}function ft(e){if(e>0&&e<1)return\`\${Mn(e*1e3)} \
 \\xB5s\`;if(e<1e3)return\`\${Mn(e)} ms\`;let t=e/1e3;return t<120?\`\${Mn(t)\
@@ -468,11 +468,11 @@ ng:r}=e;return o===!0?{...e,message:"",form:"null"}:typeof n!="string"||e.js\
 on?{...e,message:t,form:"JSON"}:{...e,message:n,form:r==="base64"?"bytes":"t\
 ext"}}function Wa(e,t){let n=[],[o,r,i]=[0,-1,""];for(let{0:l,index:a}of e.m\
 atchAll(Oi))o===t&&l===":"&&i==='"message"'&&(r=a+1),o===t&&r>=0&&(l===","||\
-l==="}")&&(n.push(e.slice(r,a)),r=-1),o+=ms(l),i=l;return n}function Ga(e){l\
+l==="}")&&(n.push(e.slice(r,a)),r=-1),o+=ms(l),i=l;return n}function Ba(e){l\
 et t=[],[n,o]=[0,0];for(let{0:r,index:i}of e.matchAll(Oi))n===2&&r==="{"&&(o\
 =i),n+=ms(r),n===2&&r==="}"&&t.push(e.slice(o,i+1));return t.map(r=>r.replac\
 e(/[\\r\\n]/g," "))}function ms(e){return e==="{"||e==="["?1:e==="}"||e==="]\
-"?-1:0}function Ba(e,t=1/0){try{We(e)}catch{return}let n=[];for(let{0:r,inde\
+"?-1:0}function Ga(e,t=1/0){try{We(e)}catch{return}let n=[];for(let{0:r,inde\
 x:i}of e.matchAll(Oi)){if(i>=t)break;n.push(r.slice(0,t-i))}let o=0;return n\
 .map((r,i)=>{let l=ms(r);o+=l;let a=ms(n[i+l]??"")===-l,u=l!==0&&a?"":\`
 \${"  ".repeat(Math.min(o,16))}\`;return l<0?{kind:"plain",text:u+r}:l>0||r=\
@@ -615,7 +615,7 @@ s.map(([t,n,o])=>s("div",{children:[s("dt",{children:t}),s("dd",{class:o||vo\
 id 0,children:n})]}))})}function Te({tone:e="plain",children:t}){return s("s\
 pan",{class:\`chip \${e}\`,children:t})}function Zt({of:e}){let t=e.length>0\
 ?e:[{tone:"good",text:"OK"}];return s("span",{class:"chips",children:t.map((\
-{tone:n,text:o})=>s(Te,{tone:n,children:o}))})}function Go(e){let{lag:t,dele\
+{tone:n,text:o})=>s(Te,{tone:n,children:o}))})}function Bo(e){let{lag:t,dele\
 ted:n=0}=e;return s(L,{children:[ve(t,S),n>0&&s("small",{children:[s("br",{}\
 ),"+ ",S(n)," deleted"]})]})}function Fn(e){let{path:t,query:n}=oe.value;ret\
 urn s("nav",{class:"tabs","aria-label":"Parts of this page",children:e.tabs.\
@@ -628,7 +628,7 @@ oblem:t,value:n}=e.of;return t===void 0||t.code==="no-answer"&&n!==void 0?nu\
 ll:s("p",{class:"notice warn",role:"status",children:[s("strong",{children:[\
 "Can't ",n===void 0?"show":"update"," ",e.what,"."]})," ",M(t.message,500)]}\
 )}function bt({at:e}){return s("time",{dateTime:e,title:e,children:Kt(Date.p\
-arse(e))})}function Bo(e){let[t,n]=ee(""),o=Ze(-1/0);return dt(()=>{let r=Ma\
+arse(e))})}function Go(e){let[t,n]=ee(""),o=Ze(-1/0);return dt(()=>{let r=Ma\
 th.max(0,o.current+e.everyMs-Je.now()),i=Je.setTimer(r,()=>{e.text!==""&&(o.\
 current=Je.now()),n(e.text)});return()=>i.cancel()},[e.text]),s("p",{class:"\
 hidden","aria-live":"polite",children:t})}function ye(e,t){let n=new FormDat\
@@ -687,13 +687,13 @@ ngs.some(({code:d})=>d==="backup-behind"),a=n===0?"up to date":\`\${ft(n??0)\
 ):e.source==="leader"&&s(Te,{tone:"good",children:"OK"});return s(de,{id:"bu\
 cket",title:"Bucket",tools:u,children:s("div",{class:"card-body",children:s(\
 Me,{as:"list",facts:[["Address",s("code",{children:M(t)})],["Backup",n===nul\
-l?"the leader reports none":a,l&&"warn"],["Segments to upload",ve(o,Be)],["L\
+l?"the leader reports none":a,l&&"warn"],["Segments to upload",ve(o,Ge)],["L\
 ast found whole",r?Kt(Date.parse(r)):"not yet"]]})})})}function Su(e,t){if(t\
 .every(({localOffset:a})=>a===void 0))return[];let{localMs:n=0,localBytes:o=\
-0,localOffset:r}=e,i=Be(se(t,a=>a.localBytesUsed??a.bytes)),l=t.length===1?\`\
+0,localOffset:r}=e,i=Ge(se(t,a=>a.localBytesUsed??a.bytes)),l=t.length===1?\`\
 , from offset \${ve(r,S)}\`:"";return[["Local limit by age",n===0?"no limit"\
-:un(n)],["Local limit by size",o===0?"no limit":Be(o)],["On the disks",\`\${\
-i} of \${Be(se(t,({bytes:a})=>a))}\${l}\`]]}var fm="uplot",mm="u-hz",pm="u-v\
+:un(n)],["Local limit by size",o===0?"no limit":Ge(o)],["On the disks",\`\${\
+i} of \${Ge(se(t,({bytes:a})=>a))}\${l}\`]]}var fm="uplot",mm="u-hz",pm="u-v\
 t",gm="u-title",hm="u-wrap",ym="u-under",bm="u-over",_m="u-axis",co="u-off",\
 wm="u-select",vm="u-cursor-x",xm="u-cursor-y",km="u-cursor-pt",Sm="u-legend"\
 ,Cm="u-live",Pm="u-inline",Mm="u-series",Tm="u-marker",Cu="u-label",Lm="u-va\
@@ -738,9 +738,9 @@ be(o.pad,0),l=be(r.pad,0),a=be(o.hard,-Le),u=be(r.hard,Le),d=be(o.soft,Le),m\
 ),R=Ln(P),D=ot(R-v);(y<1e-24||D>10)&&(y=0,(e==0||t==0)&&(y=1e-24,h==2&&d!=Le\
 &&(i=0),b==2&&m!=-Le&&(l=0)));let x=y||P||1e3,A=Ln(x),C=Yo(10,It(A)),U=x*(y=\
 =0?e==0?.1:1:i),F=Re(bc(e-U,C/10),24),ne=e>=d&&(h==1||h==3&&F<=d||h==2&&F>=d\
-)?d:Le,B=Ct(a,F<ne&&e>=ne?ne:fn(ne,F)),ie=x*(y==0?t==0?.1:1:l),G=Re(Ts(t+ie,\
-C/10),24),O=t<=m&&(b==1||b==3&&G>=m||b==2&&G<=m)?m:-Le,J=fn(u,G>O&&t<=O?O:Ct\
-(O,G));return B==J&&B==0&&(J=100),[B,J]}var Fm=new Intl.NumberFormat(tr?Om.l\
+)?d:Le,G=Ct(a,F<ne&&e>=ne?ne:fn(ne,F)),ie=x*(y==0?t==0?.1:1:l),B=Re(Ts(t+ie,\
+C/10),24),O=t<=m&&(b==1||b==3&&B>=m||b==2&&B<=m)?m:-Le,J=fn(u,B>O&&t<=O?O:Ct\
+(O,B));return G==J&&G==0&&(J=100),[G,J]}var Fm=new Intl.NumberFormat(tr?Om.l\
 anguage:"en-US"),ul=e=>Fm.format(e),qt=Math,xs=qt.PI,ot=qt.abs,It=qt.floor,n\
 t=qt.round,en=qt.ceil,fn=qt.min,Ct=qt.max,Yo=qt.pow,Iu=qt.sign,Ln=qt.log10,p\
 c=qt.log2,jm=(e,t=1)=>qt.sinh(e)*t,Wi=(e,t=1)=>qt.asinh(e/t),Le=1/0;function\
@@ -760,13 +760,13 @@ l>=i[d]?0:i[d]),b=e==10?m:Re(m,h);r.push(b),qn.set(b,h)}}return r}var Er={},\
 cl=[],Zo=[null,null],In=Array.isArray,wc=Number.isInteger,zm=e=>e===void 0;f\
 unction Wu(e){return typeof e=="string"}function Ls(e){let t=!1;if(e!=null){\
 let n=e.constructor;t=n==null||n==Object}return t}function Wm(e){return e!=n\
-ull&&typeof e=="object"}var Gm=Object.getPrototypeOf(Uint8Array),vc="__proto\
+ull&&typeof e=="object"}var Bm=Object.getPrototypeOf(Uint8Array),vc="__proto\
 __";function Xo(e,t=Ls){let n;if(In(e)){let o=e.find(r=>r!=null);if(In(o)||t\
 (o)){n=Array(e.length);for(let r=0;r<e.length;r++)n[r]=Xo(e[r],t)}else n=e.s\
-lice()}else if(e instanceof Gm)n=e.slice();else if(t(e)){n={};for(let o in e\
+lice()}else if(e instanceof Bm)n=e.slice();else if(t(e)){n={};for(let o in e\
 )o!=vc&&(n[o]=Xo(e[o],t))}else n=e;return n}function Qe(e){let t=arguments;f\
 or(let n=1;n<t.length;n++){let o=t[n];for(let r in o)r!=vc&&(Ls(e[r])?Qe(e[r\
-],Xo(o[r])):e[r]=Xo(o[r]))}return e}var Bm=0,Jm=1,Um=2;function Qm(e,t,n){fo\
+],Xo(o[r])):e[r]=Xo(o[r]))}return e}var Gm=0,Jm=1,Um=2;function Qm(e,t,n){fo\
 r(let o=0,r,i=-1;o<t.length;o++){let l=t[o];if(l>i){for(r=l-1;r>=0&&e[r]==nu\
 ll;)e[r--]=null;for(r=l+1;r<n&&e[r]==null;)e[i=r++]=null}}}function Km(e,t){\
 if(Xm(e)){let l=e[0].slice();for(let a=1;a<e.length;a++)l.push(...e[a].slice\
@@ -775,7 +775,7 @@ let u=e[l][0],d=u.length;for(let m=0;m<d;m++)n.add(u[m])}let o=[Array.from(n\
 ).sort((l,a)=>l-a)],r=o[0].length,i=new Map;for(let l=0;l<r;l++)i.set(o[0][l\
 ],l);for(let l=0;l<e.length;l++){let a=e[l],u=a[0];for(let d=1;d<a.length;d+\
 +){let m=a[d],h=Array(r).fill(void 0),b=t?t[l][d]:Jm,y=[];for(let v=0;v<m.le\
-ngth;v++){let P=m[v],R=i.get(u[v]);P===null?b!=Bm&&(h[R]=P,b==Um&&y.push(R))\
+ngth;v++){let P=m[v],R=i.get(u[v]);P===null?b!=Gm&&(h[R]=P,b==Um&&y.push(R))\
 :h[R]=P}Qm(h,y,r),o.push(h)}}return o}var Ym=typeof queueMicrotask>"u"?e=>Pr\
 omise.resolve().then(e):queueMicrotask;function Zm(e){let t=e[0],n=t.length,\
 o=Array(n);for(let i=0;i<o.length;i++)o[i]=i;o.sort((i,l)=>t[i]-t[l]);let r=\
@@ -807,21 +807,21 @@ ptions().timeZone;function lp(e,t){let n;return t=="UTC"||t=="Etc/UTC"?n=new\
 en-US",{timeZone:t})),n.setMilliseconds(e.getMilliseconds())),n}var Cc=e=>e%\
 1==0,Cs=[1,2,2.5,5],ap=Fr(10,-32,0,Cs),Pc=Fr(10,0,32,Cs),up=Pc.filter(Cc),uo\
 =ap.concat(Pc),fl=\`
-\`,Mc="{YYYY}",Gu=fl+Mc,Tc="{M}/{D}",$r=fl+Tc,ws=$r+"/{YY}",Lc="{aa}",cp="{h\
-}:{mm}",Qo=cp+Lc,Bu=fl+Qo,Ju=":{ss}",Se=null;function Rc(e){let t=e*1e3,n=t*\
+\`,Mc="{YYYY}",Bu=fl+Mc,Tc="{M}/{D}",$r=fl+Tc,ws=$r+"/{YY}",Lc="{aa}",cp="{h\
+}:{mm}",Qo=cp+Lc,Gu=fl+Qo,Ju=":{ss}",Se=null;function Rc(e){let t=e*1e3,n=t*\
 60,o=n*60,r=o*24,i=r*30,l=r*365,u=(e==1?Fr(10,0,3,Cs).filter(Cc):Fr(10,-3,0,\
 Cs)).concat([t,t*5,t*10,t*15,t*30,n,n*5,n*10,n*15,n*30,o,o*2,o*3,o*4,o*6,o*8\
 ,o*12,r,r*2,r*3,r*4,r*5,r*6,r*7,r*8,r*9,r*10,r*15,i,i*2,i*3,i*4,i*6,l,l*2,l*\
-5,l*10,l*25,l*50,l*100]),d=[[l,Mc,Se,Se,Se,Se,Se,Se,1],[r*28,"{MMM}",Gu,Se,S\
-e,Se,Se,Se,1],[r,Tc,Gu,Se,Se,Se,Se,Se,1],[o,"{h}"+Lc,ws,Se,$r,Se,Se,Se,1],[n\
-,Qo,ws,Se,$r,Se,Se,Se,1],[t,Ju,ws+" "+Qo,Se,$r+" "+Qo,Se,Bu,Se,1],[e,Ju+".{f\
-ff}",ws+" "+Qo,Se,$r+" "+Qo,Se,Bu,Se,1]];function m(h){return(b,y,v,P,R,D)=>\
-{let x=[],A=R>=l,C=R>=i&&R<l,U=h(v),F=Re(U*e,3),ne=Gi(U.getFullYear(),A?0:U.\
-getMonth(),C||A?1:U.getDate()),B=Re(ne*e,3);if(C||A){let ie=C?R/i:0,G=A?R/l:\
-0,O=F==B?F:Re(Gi(ne.getFullYear()+G,ne.getMonth()+ie,1)*e,3),J=new Date(nt(O\
-/e)),V=J.getFullYear(),Y=J.getMonth();for(let W=0;O<=P;W++){let me=Gi(V+G*W,\
+5,l*10,l*25,l*50,l*100]),d=[[l,Mc,Se,Se,Se,Se,Se,Se,1],[r*28,"{MMM}",Bu,Se,S\
+e,Se,Se,Se,1],[r,Tc,Bu,Se,Se,Se,Se,Se,1],[o,"{h}"+Lc,ws,Se,$r,Se,Se,Se,1],[n\
+,Qo,ws,Se,$r,Se,Se,Se,1],[t,Ju,ws+" "+Qo,Se,$r+" "+Qo,Se,Gu,Se,1],[e,Ju+".{f\
+ff}",ws+" "+Qo,Se,$r+" "+Qo,Se,Gu,Se,1]];function m(h){return(b,y,v,P,R,D)=>\
+{let x=[],A=R>=l,C=R>=i&&R<l,U=h(v),F=Re(U*e,3),ne=Bi(U.getFullYear(),A?0:U.\
+getMonth(),C||A?1:U.getDate()),G=Re(ne*e,3);if(C||A){let ie=C?R/i:0,B=A?R/l:\
+0,O=F==G?F:Re(Bi(ne.getFullYear()+B,ne.getMonth()+ie,1)*e,3),J=new Date(nt(O\
+/e)),V=J.getFullYear(),Y=J.getMonth();for(let W=0;O<=P;W++){let me=Bi(V+B*W,\
 Y+ie*W,1),z=me-h(Re(me*e,3));O=Re((+me+z)*e,3),O<=P&&x.push(O)}}else{let ie=\
-R>=r?r:R,G=It(v)-It(F),O=B+G+Ts(F-B,ie);x.push(O);let J=h(O),V=J.getHours()+\
+R>=r?r:R,B=It(v)-It(F),O=G+B+Ts(F-G,ie);x.push(O);let J=h(O),V=J.getHours()+\
 J.getMinutes()/n+J.getSeconds()/o,Y=R/o,W=b.axes[y]._space,me=D/W;for(;O=Re(\
 O+R,e==1?0:3),!(O>P);)if(Y>1){let z=It(Re(V+Y,6))%24,pe=h(O).getHours()-z;pe\
 >1&&(pe=-1),O-=pe*o,V=(V+Y)%24;let Ce=x[x.length-1];Re((O-Ce)/R,3)*me>=.7&&x\
@@ -832,7 +832,7 @@ p]=Rc(.001);Fr(2,-53,53,[1]);function Uu(e,t){return e.map(n=>n.map((o,r)=>r\
 =>{let P=e(v),R=P.getFullYear(),D=P.getMonth(),x=P.getDate(),A=P.getHours(),\
 C=P.getMinutes(),U=P.getSeconds(),F=R!=u&&a[2]||D!=d&&a[3]||x!=m&&a[4]||A!=h\
 &&a[5]||C!=b&&a[6]||U!=y&&a[7]||a[1];return u=R,d=D,m=x,h=A,b=C,y=U,F(P)})}}\
-function yp(e,t){let n=dl(t);return(o,r,i,l,a)=>r.map(u=>n(e(u)))}function G\
+function yp(e,t){let n=dl(t);return(o,r,i,l,a)=>r.map(u=>n(e(u)))}function B\
 i(e,t,n){return new Date(e,t,n)}function Ku(e,t){return t(e)}var bp="{YYYY}-\
 {MM}-{DD} {h}:{mm}{aa}";function Yu(e,t){return(n,o,r,i)=>i==null?sl:t(e(o))\
 }function _p(e,t){let n=e.series[t];return n.width?n.stroke(e,t):n.points.wi\
@@ -843,8 +843,8 @@ n=e.cursor.points,o=Xt(),r=n.size(e,t);Ve(o,Dr,r),Ve(o,Ar,r);let i=r/-2;Ve(o\
 ,"marginLeft",i),Ve(o,"marginTop",i);let l=n.width(e,t,r);return l&&Ve(o,"bo\
 rderWidth",l),o}function kp(e,t){let n=e.series[t].points;return n._fill||n.\
 _stroke}function Sp(e,t){let n=e.series[t].points;return n._stroke||n._fill}\
-function Cp(e,t){return e.series[t].points.size}var Bi=[0,0];function Pp(e,t\
-,n){return Bi[0]=t,Bi[1]=n,Bi}function vs(e,t,n,o=!0){return r=>{r.button==0\
+function Cp(e,t){return e.series[t].points.size}var Gi=[0,0];function Pp(e,t\
+,n){return Gi[0]=t,Gi[1]=n,Gi}function vs(e,t,n,o=!0){return r=>{r.button==0\
 &&(!o||r.target==t)&&n(r)}}function Ji(e,t,n,o=!0){return r=>{(!o||r.target=\
 =t)&&n(r)}}var Mp={show:!0,x:!0,y:!0,lock:!1,move:Pp,points:{one:!1,show:xp,\
 size:Cp,width:0,stroke:Sp,fill:kp},bind:{mousedown:vs,mouseup:vs,click:vs,db\
@@ -903,8 +903,8 @@ length;i++){let l=r[i];l.series[0]==t?n=l.dir:l.series[1]==t&&(l.dir==1?o|=1\
 .min:r==1?u.max:u.distr==3?u.dir==1?u.min:u.max:0}function Rn(e,t,n,o,r,i){r\
 eturn po(e,t,(l,a,u,d,m,h,b,y,v,P,R)=>{let D=l.pxRound,x=d.dir*(d.ori==0?1:-\
 1),A=d.ori==0?nr:or,C,U;x==1?(C=n,U=o):(C=o,U=n);let F=D(h(a[C],d,P,y)),ne=D\
-(b(u[C],m,R,v)),B=D(h(a[U],d,P,y)),ie=D(b(i==1?m.max:m.min,m,R,v)),G=new Pat\
-h2D(r);return A(G,B,ie),A(G,F,ie),A(G,F,ne),G})}function Rs(e,t,n,o,r,i){let\
+(b(u[C],m,R,v)),G=D(h(a[U],d,P,y)),ie=D(b(i==1?m.max:m.min,m,R,v)),B=new Pat\
+h2D(r);return A(B,G,ie),A(B,F,ie),A(B,F,ne),B})}function Rs(e,t,n,o,r,i){let\
  l=null;if(e.length>0){l=new Path2D;let a=t==0?Ds:yl,u=n;for(let h=0;h<e.len\
 gth;h++){let b=e[h];if(b[1]>b[0]){let y=b[0]-u;y>0&&a(l,u,o,y,o+i),u=b[1]}}l\
 et d=n+r-u,m=10;d>0&&a(l,u,o-m/2,d,o+i+m)}return l}function zp(e,t,n){let o=\
@@ -922,72 +922,72 @@ a,u,d)=>{r.arcTo(i,l,a,u,d)}:(r,i,l,a,u,d)=>{r.arcTo(l,i,u,a,d)},o=e==0?(r,i\
 },nr=(e,t,n)=>{e.lineTo(t,n)},or=(e,t,n)=>{e.lineTo(n,t)},Ds=Ic(0),yl=Ic(1),\
 qc=(e,t,n,o,r,i)=>{e.arc(t,n,o,r,i)},Hc=(e,t,n,o,r,i)=>{e.arc(n,t,o,r,i)},zc\
 =(e,t,n,o,r,i,l)=>{e.bezierCurveTo(t,n,o,r,i,l)},Wc=(e,t,n,o,r,i,l)=>{e.bezi\
-erCurveTo(n,t,r,o,l,i)};function Gc(e){return(t,n,o,r,i)=>po(t,n,(l,a,u,d,m,\
+erCurveTo(n,t,r,o,l,i)};function Bc(e){return(t,n,o,r,i)=>po(t,n,(l,a,u,d,m,\
 h,b,y,v,P,R)=>{let{pxRound:D,points:x}=l,A,C;d.ori==0?(A=Ns,C=qc):(A=Os,C=Hc\
-);let U=Re(x.width*xe,3),F=(x.size-x.width)/2*xe,ne=Re(F*2,3),B=new Path2D,i\
-e=new Path2D,{left:G,top:O,width:J,height:V}=t.bbox;Ds(ie,G-ne,O-ne,J+ne*2,V\
+);let U=Re(x.width*xe,3),F=(x.size-x.width)/2*xe,ne=Re(F*2,3),G=new Path2D,i\
+e=new Path2D,{left:B,top:O,width:J,height:V}=t.bbox;Ds(ie,B-ne,O-ne,J+ne*2,V\
 +ne*2);let Y=W=>{if(u[W]!=null){let me=D(h(a[W],d,P,y)),z=D(b(u[W],m,R,v));A\
-(B,me+F,z),C(B,me,z,F,0,xs*2)}};if(i)i.forEach(Y);else for(let W=o;W<=r;W++)\
-Y(W);return{stroke:U>0?B:null,fill:B,clip:ie,flags:er|tl}})}function Bc(e){r\
+(G,me+F,z),C(G,me,z,F,0,xs*2)}};if(i)i.forEach(Y);else for(let W=o;W<=r;W++)\
+Y(W);return{stroke:U>0?G:null,fill:G,clip:ie,flags:er|tl}})}function Gc(e){r\
 eturn(t,n,o,r,i,l)=>{o!=r&&(i!=o&&l!=o&&e(t,n,o),i!=r&&l!=r&&e(t,n,r),e(t,n,\
-l))}}var Wp=Bc(nr),Gp=Bc(or);function Jc(e){let t=be(e?.alignGaps,0);return(\
+l))}}var Wp=Gc(nr),Bp=Gc(or);function Jc(e){let t=be(e?.alignGaps,0);return(\
 n,o,r,i)=>po(n,o,(l,a,u,d,m,h,b,y,v,P,R)=>{[r,i]=Ps(u,r,i);let D=l.pxRound,x\
-=V=>D(h(V,d,P,y)),A=V=>D(b(V,m,R,v)),C,U;d.ori==0?(C=nr,U=Wp):(C=or,U=Gp);le\
+=V=>D(h(V,d,P,y)),A=V=>D(b(V,m,R,v)),C,U;d.ori==0?(C=nr,U=Wp):(C=or,U=Bp);le\
 t F=d.dir*(d.ori==0?1:-1),ne={stroke:new Path2D,fill:null,clip:null,band:nul\
-l,gaps:null,flags:er},B=ne.stroke,ie=!1;if(i-r>=P*4){let V=q=>n.posToVal(q,d\
+l,gaps:null,flags:er},G=ne.stroke,ie=!1;if(i-r>=P*4){let V=q=>n.posToVal(q,d\
 .key,!0),Y=null,W=null,me,z,Mt,Ee=x(a[F==1?r:i]),pe=x(a[r]),Ce=x(a[i]),ae=V(\
 F==1?pe+1:Ce-1);for(let q=F==1?r:i;q>=r&&q<=i;q+=F){let Ke=a[q],Fe=(F==1?Ke<\
-ae:Ke>ae)?Ee:x(Ke),ke=u[q];Fe==Ee?ke!=null?(z=ke,Y==null?(C(B,Fe,A(z)),me=Y=\
-W=z):z<Y?Y=z:z>W&&(W=z)):ke===null&&(ie=!0):(Y!=null&&U(B,Ee,A(Y),A(W),A(me)\
-,A(z)),ke!=null?(z=ke,C(B,Fe,A(z)),Y=W=me=z):(Y=W=null,ke===null&&(ie=!0)),E\
-e=Fe,ae=V(Ee+F))}Y!=null&&Y!=W&&Mt!=Ee&&U(B,Ee,A(Y),A(W),A(me),A(z))}else fo\
-r(let V=F==1?r:i;V>=r&&V<=i;V+=F){let Y=u[V];Y===null?ie=!0:Y!=null&&C(B,x(a\
+ae:Ke>ae)?Ee:x(Ke),ke=u[q];Fe==Ee?ke!=null?(z=ke,Y==null?(C(G,Fe,A(z)),me=Y=\
+W=z):z<Y?Y=z:z>W&&(W=z)):ke===null&&(ie=!0):(Y!=null&&U(G,Ee,A(Y),A(W),A(me)\
+,A(z)),ke!=null?(z=ke,C(G,Fe,A(z)),Y=W=me=z):(Y=W=null,ke===null&&(ie=!0)),E\
+e=Fe,ae=V(Ee+F))}Y!=null&&Y!=W&&Mt!=Ee&&U(G,Ee,A(Y),A(W),A(me),A(z))}else fo\
+r(let V=F==1?r:i;V>=r&&V<=i;V+=F){let Y=u[V];Y===null?ie=!0:Y!=null&&C(G,x(a\
 [V]),A(Y))}let[O,J]=gl(n,o);if(l.fill!=null||O!=0){let V=ne.fill=new Path2D(\
-B),Y=l.fillTo(n,o,l.min,l.max,O),W=A(Y),me=x(a[r]),z=x(a[i]);F==-1&&([z,me]=\
+G),Y=l.fillTo(n,o,l.min,l.max,O),W=A(Y),me=x(a[r]),z=x(a[i]);F==-1&&([z,me]=\
 [me,z]),C(V,z,W),C(V,me,W)}if(!l.spanGaps){let V=[];ie&&V.push(...hl(a,u,r,i\
 ,F,x,t)),ne.gaps=V=l.gaps(n,o,r,i,V),ne.clip=Rs(V,d.ori,y,v,P,R)}return J!=0\
-&&(ne.band=J==2?[Rn(n,o,r,i,B,-1),Rn(n,o,r,i,B,1)]:Rn(n,o,r,i,B,J)),ne})}fun\
-ction Bp(e){let t=be(e.align,1),n=be(e.ascDesc,!1),o=be(e.alignGaps,0),r=be(\
+&&(ne.band=J==2?[Rn(n,o,r,i,G,-1),Rn(n,o,r,i,G,1)]:Rn(n,o,r,i,G,J)),ne})}fun\
+ction Gp(e){let t=be(e.align,1),n=be(e.ascDesc,!1),o=be(e.alignGaps,0),r=be(\
 e.extend,!1);return(i,l,a,u)=>po(i,l,(d,m,h,b,y,v,P,R,D,x,A)=>{[a,u]=Ps(h,a,\
-u);let C=d.pxRound,{left:U,width:F}=i.bbox,ne=pe=>C(v(pe,b,x,R)),B=pe=>C(P(p\
-e,y,A,D)),ie=b.ori==0?nr:or,G={stroke:new Path2D,fill:null,clip:null,band:nu\
-ll,gaps:null,flags:er},O=G.stroke,J=b.dir*(b.ori==0?1:-1),V=B(h[J==1?a:u]),Y\
+u);let C=d.pxRound,{left:U,width:F}=i.bbox,ne=pe=>C(v(pe,b,x,R)),G=pe=>C(P(p\
+e,y,A,D)),ie=b.ori==0?nr:or,B={stroke:new Path2D,fill:null,clip:null,band:nu\
+ll,gaps:null,flags:er},O=B.stroke,J=b.dir*(b.ori==0?1:-1),V=G(h[J==1?a:u]),Y\
 =ne(m[J==1?a:u]),W=Y,me=Y;r&&t==-1&&(me=U,ie(O,me,V)),ie(O,Y,V);for(let pe=J\
 ==1?a:u;pe>=a&&pe<=u;pe+=J){let Ce=h[pe];if(Ce==null)continue;let ae=ne(m[pe\
-]),q=B(Ce);t==1?ie(O,ae,V):ie(O,W,q),ie(O,ae,q),V=q,W=ae}let z=W;r&&t==1&&(z\
-=U+F,ie(O,z,V));let[Mt,Ee]=gl(i,l);if(d.fill!=null||Mt!=0){let pe=G.fill=new\
- Path2D(O),Ce=d.fillTo(i,l,d.min,d.max,Mt),ae=B(Ce);ie(pe,z,ae),ie(pe,me,ae)\
+]),q=G(Ce);t==1?ie(O,ae,V):ie(O,W,q),ie(O,ae,q),V=q,W=ae}let z=W;r&&t==1&&(z\
+=U+F,ie(O,z,V));let[Mt,Ee]=gl(i,l);if(d.fill!=null||Mt!=0){let pe=B.fill=new\
+ Path2D(O),Ce=d.fillTo(i,l,d.min,d.max,Mt),ae=G(Ce);ie(pe,z,ae),ie(pe,me,ae)\
 }if(!d.spanGaps){let pe=[];pe.push(...hl(m,h,a,u,J,ne,o));let Ce=d.width*xe/\
-2,ae=n||t==1?Ce:-Ce,q=n||t==-1?-Ce:Ce;pe.forEach(Ke=>{Ke[0]+=ae,Ke[1]+=q}),G\
-.gaps=pe=d.gaps(i,l,a,u,pe),G.clip=Rs(pe,b.ori,R,D,x,A)}return Ee!=0&&(G.ban\
-d=Ee==2?[Rn(i,l,a,u,O,-1),Rn(i,l,a,u,O,1)]:Rn(i,l,a,u,O,Ee)),G})}function lc\
+2,ae=n||t==1?Ce:-Ce,q=n||t==-1?-Ce:Ce;pe.forEach(Ke=>{Ke[0]+=ae,Ke[1]+=q}),B\
+.gaps=pe=d.gaps(i,l,a,u,pe),B.clip=Rs(pe,b.ori,R,D,x,A)}return Ee!=0&&(B.ban\
+d=Ee==2?[Rn(i,l,a,u,O,-1),Rn(i,l,a,u,O,1)]:Rn(i,l,a,u,O,Ee)),B})}function lc\
 (e,t,n,o,r,i,l=Le){if(e.length>1){let a=null;for(let u=0,d=1/0;u<e.length;u+\
 +)if(t[u]!==void 0){if(a!=null){let m=ot(e[u]-e[a]);m<d&&(d=m,l=ot(n(e[u],o,\
 r,i)-n(e[a],o,r,i)))}a=u}}return l}function Jp(e){e=e||Er;let t=be(e.size,[.\
 6,Le,1]),n=e.align||0,o=e.gap||0,r=e.radius;r=r==null?[0,0]:typeof r=="numbe\
 r"?[r,0]:r;let i=fe(r),l=1-t[0],a=be(t[1],Le),u=be(t[2],1),d=be(e.disp,Er),m\
 =be(e.each,y=>{}),{fill:h,stroke:b}=d;return(y,v,P,R)=>po(y,v,(D,x,A,C,U,F,n\
-e,B,ie,G,O)=>{let J=D.pxRound,V=n,Y=o*xe,W=a*xe,me=u*xe,z,Mt;C.ori==0?[z,Mt]\
+e,G,ie,B,O)=>{let J=D.pxRound,V=n,Y=o*xe,W=a*xe,me=u*xe,z,Mt;C.ori==0?[z,Mt]\
 =i(y,v):[Mt,z]=i(y,v);let Ee=C.dir*(C.ori==0?1:-1),pe=C.ori==0?Ds:yl,Ce=C.or\
 i==0?m:(j,Ne,Ye,ko,Jn,pn,Un)=>{m(j,Ne,Ye,Jn,ko,Un,pn)},ae=be(y.bands,cl).fin\
 d(j=>j.series[0]==v),q=ae!=null?ae.dir:0,Ke=D.fillTo(y,v,D.min,D.max,q),_t=J\
-(ne(Ke,U,O,ie)),Fe,ke,tn,Dt=G,Ie=J(D.width*xe),mn=!1,kn=null,zt=null,Nn=null\
+(ne(Ke,U,O,ie)),Fe,ke,tn,Dt=B,Ie=J(D.width*xe),mn=!1,kn=null,zt=null,Nn=null\
 ,wo=null;h!=null&&(Ie==0||b!=null)&&(mn=!0,kn=h.values(y,v,P,R),zt=new Map,n\
 ew Set(kn).forEach(j=>{j!=null&&zt.set(j,new Path2D)}),Ie>0&&(Nn=b.values(y,\
 v,P,R),wo=new Map,new Set(Nn).forEach(j=>{j!=null&&wo.set(j,new Path2D)})));\
 let{x0:vo,size:cr}=d;if(vo!=null&&cr!=null){V=1,x=vo.values(y,v,P,R),vo.unit\
-==2&&(x=x.map(Ye=>y.posToVal(B+Ye*G,C.key,!0)));let j=cr.values(y,v,P,R);cr.\
-unit==2?ke=j[0]*G:ke=F(j[0],C,G,B)-F(0,C,G,B),Dt=lc(x,A,F,C,G,B,Dt),tn=Dt-ke\
-+Y}else Dt=lc(x,A,F,C,G,B,Dt),tn=Dt*l+Y,ke=Dt-tn;tn<1&&(tn=0),Ie>=ke/2&&(Ie=\
-0),tn<5&&(J=hc);let Wr=tn>0,Gn=Dt-tn-(Wr?Ie:0);ke=J(Zi(Gn,me,W)),Fe=(V==0?ke\
+==2&&(x=x.map(Ye=>y.posToVal(G+Ye*B,C.key,!0)));let j=cr.values(y,v,P,R);cr.\
+unit==2?ke=j[0]*B:ke=F(j[0],C,B,G)-F(0,C,B,G),Dt=lc(x,A,F,C,B,G,Dt),tn=Dt-ke\
++Y}else Dt=lc(x,A,F,C,B,G,Dt),tn=Dt*l+Y,ke=Dt-tn;tn<1&&(tn=0),Ie>=ke/2&&(Ie=\
+0),tn<5&&(J=hc);let Wr=tn>0,Bn=Dt-tn-(Wr?Ie:0);ke=J(Zi(Bn,me,W)),Fe=(V==0?ke\
 /2:V==Ee?0:ke)-V*Ee*((V==0?Y/2:0)+(Wr?Ie/2:0));let wt={stroke:null,fill:null\
 ,clip:null,band:null,gaps:null,flags:0},xo=mn?null:new Path2D,Sn=null;if(ae!\
 =null)Sn=y.data[ae.series[1]];else{let{y0:j,y1:Ne}=d;j!=null&&Ne!=null&&(A=N\
-e.values(y,v,P,R),Sn=j.values(y,v,P,R))}let Bn=z*ke,re=Mt*ke;for(let j=Ee==1\
+e.values(y,v,P,R),Sn=j.values(y,v,P,R))}let Gn=z*ke,re=Mt*ke;for(let j=Ee==1\
 ?P:R;j>=P&&j<=R;j+=Ee){let Ne=A[j];if(Ne==null)continue;if(Sn!=null){let Tt=\
 Sn[j]??0;if(Ne-Tt==0)continue;_t=ne(Tt,U,O,ie)}let Ye=C.distr!=2||d!=null?x[\
-j]:j,ko=F(Ye,C,G,B),Jn=ne(be(Ne,Ke),U,O,ie),pn=J(ko-Fe),Un=J(Ct(Jn,_t)),At=J\
-(fn(Jn,_t)),Wt=Un-At;if(Ne!=null){let Tt=Ne<0?re:Bn,nn=Ne<0?Bn:re;mn?(Ie>0&&\
+j]:j,ko=F(Ye,C,B,G),Jn=ne(be(Ne,Ke),U,O,ie),pn=J(ko-Fe),Un=J(Ct(Jn,_t)),At=J\
+(fn(Jn,_t)),Wt=Un-At;if(Ne!=null){let Tt=Ne<0?re:Gn,nn=Ne<0?Gn:re;mn?(Ie>0&&\
 Nn[j]!=null&&pe(wo.get(Nn[j]),pn,At+It(Ie/2),ke,Ct(0,Wt-Ie),Tt,nn),kn[j]!=nu\
 ll&&pe(zt.get(kn[j]),pn,At+It(Ie/2),ke,Ct(0,Wt-Ie),Tt,nn)):pe(xo,pn,At+It(Ie\
 /2),ke,Ct(0,Wt-Ie),Tt,nn),Ce(y,v,j,pn-Ie/2,At,ke+Ie,Wt)}}return Ie>0?wt.stro\
@@ -995,12 +995,12 @@ ke=mn?wo:xo:mn||(wt._fill=D.width==0?D._fill:D._stroke??D._fill,wt.width=0),\
 wt.fill=mn?zt:xo,wt})}function Up(e,t){let n=be(t?.alignGaps,0);return(o,r,i\
 ,l)=>po(o,r,(a,u,d,m,h,b,y,v,P,R,D)=>{[i,l]=Ps(d,i,l);let x=a.pxRound,A=z=>x\
 (b(z,m,R,v)),C=z=>x(y(z,h,D,P)),U,F,ne;m.ori==0?(U=Ns,ne=nr,F=zc):(U=Os,ne=o\
-r,F=Wc);let B=m.dir*(m.ori==0?1:-1),ie=A(u[B==1?i:l]),G=ie,O=[],J=[];for(let\
- z=B==1?i:l;z>=i&&z<=l;z+=B)if(d[z]!=null){let Ee=u[z],pe=A(Ee);O.push(G=pe)\
+r,F=Wc);let G=m.dir*(m.ori==0?1:-1),ie=A(u[G==1?i:l]),B=ie,O=[],J=[];for(let\
+ z=G==1?i:l;z>=i&&z<=l;z+=G)if(d[z]!=null){let Ee=u[z],pe=A(Ee);O.push(B=pe)\
 ,J.push(C(d[z]))}let V={stroke:e(O,J,U,ne,F,x),fill:null,clip:null,band:null\
 ,gaps:null,flags:er},Y=V.stroke,[W,me]=gl(o,r);if(a.fill!=null||W!=0){let z=\
-V.fill=new Path2D(Y),Mt=a.fillTo(o,r,a.min,a.max,W),Ee=C(Mt);ne(z,G,Ee),ne(z\
-,ie,Ee)}if(!a.spanGaps){let z=[];z.push(...hl(u,d,i,l,B,A,n)),V.gaps=z=a.gap\
+V.fill=new Path2D(Y),Mt=a.fillTo(o,r,a.min,a.max,W),Ee=C(Mt);ne(z,B,Ee),ne(z\
+,ie,Ee)}if(!a.spanGaps){let z=[];z.push(...hl(u,d,i,l,G,A,n)),V.gaps=z=a.gap\
 s(o,r,i,l,z),V.clip=Rs(z,m.ori,v,P,R,D)}return me!=0&&(V.band=me==2?[Rn(o,r,\
 i,l,Y,-1),Rn(o,r,i,l,Y,1)]:Rn(o,r,i,l,Y,me)),V})}function Qp(e){return Up(Kp\
 ,e)}function Kp(e,t,n,o,r,i){let l=e.length;if(l<2)return null;let a=new Pat\
@@ -1012,7 +1012,7 @@ h[b-1])/d[b]),isFinite(u[b])||(u[b]=0));u[l-1]=d[l-2];for(let b=0;b<l-1;b++)\
 r(a,e[b]+h[b]/3,t[b]+u[b]*h[b]/3,e[b+1]-h[b]/3,t[b+1]-u[b+1]*h[b]/3,e[b+1],t\
 [b+1])}return a}var nl=new Set;function ac(){for(let e of nl)e.syncRect(!0)}\
 tr&&(fo(Rm,Ko,ac),fo(Nm,Ko,ac,!0),fo(ks,Ko,()=>{gt.pxRatio=xe}));var Yp=Jc()\
-,Zp=Gc();function uc(e,t,n,o){return(o?[e[0],e[1]].concat(e.slice(2)):[e[0]]\
+,Zp=Bc();function uc(e,t,n,o){return(o?[e[0],e[1]].concat(e.slice(2)):[e[0]]\
 .concat(e.slice(1))).map((i,l)=>ol(i,l,t,n))}function Xp(e,t){return e.map((\
 n,o)=>o==0?{}:Qe({},t,n))}function ol(e,t,n,o){return Qe({},t==0?n:o,e)}func\
 tion Uc(e,t,n){return t==null?Zo:[t,n]}var eg=Uc;function tg(e,t,n){return t\
@@ -1036,19 +1036,19 @@ opts&&(e=c.opts(o,e)||e)});let D=e.ms||.001,x=o.series=r==1?uc(e.series||[],\
 Xu,rc,!1):Xp(e.series||[null],oc),A=o.axes=uc(e.axes||[],Zu,tc,!0),C=o.scale\
 s={},U=o.bands=e.bands||[];U.forEach(c=>{c.fill=fe(c.fill||null),c.dir=be(c.\
 dir,-1)});let F=r==2?x[1].facets[0].scale:x[0].scale,ne={axes:vf,series:hf},\
-B=(e.drawOrder||["axes","series"]).map(c=>ne[c]);function ie(c){let f=c.dist\
+G=(e.drawOrder||["axes","series"]).map(c=>ne[c]);function ie(c){let f=c.dist\
 r==3?p=>Ln(p>0?p:c.clamp(o,p,c.min,c.max,c.key)):c.distr==4?p=>Wi(p,c.asinh)\
 :c.distr==100?p=>c.fwd(p):p=>p;return p=>{let g=f(p),{_min:_,_max:w}=c,k=w-_\
-;return(g-_)/k}}function G(c){let f=C[c];if(f==null){let p=(e.scales||Er)[c]\
-||Er;if(p.from!=null){G(p.from);let g=Qe({},C[p.from],p,{key:c});g.valToPct=\
+;return(g-_)/k}}function B(c){let f=C[c];if(f==null){let p=(e.scales||Er)[c]\
+||Er;if(p.from!=null){B(p.from);let g=Qe({},C[p.from],p,{key:c});g.valToPct=\
 ie(g),C[c]=g}else{f=C[c]=Qe({},c==F?Fc:qp,p),f.key=c;let g=f.time,_=f.range,\
 w=In(_);if((c!=F||r==2&&!g)&&(w&&(_[0]==null||_[1]==null)&&(_={min:_[0]==nul\
 l?Fu:{mode:1,hard:_[0],soft:_[0]},max:_[1]==null?Fu:{mode:1,hard:_[1],soft:_\
 [1]}},w=!1),!w&&Ls(_))){let k=_;_=(T,N,$)=>N==null?Zo:Ss(N,$,k)}f.range=fe(_\
 ||(g?eg:c==F?f.distr==3?ng:f.distr==4?og:Uc:f.distr==3?Qc:f.distr==4?Kc:tg))\
 ,f.auto=fe(w?!1:f.auto),f.clamp=fe(f.clamp||Ip),f._min=f._max=null,f.valToPc\
-t=ie(f)}}}G("x"),G("y"),r==1&&x.forEach(c=>{G(c.scale)}),A.forEach(c=>{G(c.s\
-cale)});for(let c in e.scales)G(c);let O=C[F],J=O.distr,V,Y;O.ori==0?(jt(d,m\
+t=ie(f)}}}B("x"),B("y"),r==1&&x.forEach(c=>{B(c.scale)}),A.forEach(c=>{B(c.s\
+cale)});for(let c in e.scales)B(c);let O=C[F],J=O.distr,V,Y;O.ori==0?(jt(d,m\
 m),V=i,Y=l):(jt(d,pm),V=l,Y=i);let W={};for(let c in C){let f=C[c];(f.min!=n\
 ull||f.max!=null)&&(W[c]={min:f.min,max:f.max},f.min=f.max=null)}let me=e.tz\
 Date||(c=>new Date(nt(c/D))),z=e.fmtDate||dl,Mt=D==1?mp(me):hp(me),Ee=Qu(me,\
@@ -1068,20 +1068,20 @@ ackground=Fe.fill(o,f)}}let w=Xt(Cu,_);c.label instanceof HTMLElement?w.appe\
 ndChild(c.label):w.textContent=c.label,f>0&&(Fe.show||(w.style.color=c.width\
 >0?Fe.stroke(o,f):Fe.fill(o,f)),wt("click",_,T=>{if(q._lock)return;Kn(T);let\
  N=x.indexOf(c);if((T.ctrlKey||T.metaKey)!=ae.isolate){let $=x.some((E,I)=>I\
->0&&I!=N&&E.show);x.forEach((E,I)=>{I>0&&hn(I,$?I==N?vo:cr:vo,!0,Ge.setSerie\
-s)})}else hn(N,{show:!c.show},!0,Ge.setSeries)},!1),Co&&wt(Lu,_,T=>{q._lock|\
-|(Kn(T),hn(x.indexOf(c),Eo,!0,Ge.setSeries))},!1));for(var k in kn){let T=cn\
-("td",Lm,g);T.textContent="--",p.push(T)}return[g,p]}let Gn=new Map;function\
- wt(c,f,p,g=!0){let _=Gn.get(f)||{},w=q.bind[c](o,f,p,g);w&&(fo(c,f,_[c]=w),\
-Gn.set(f,_))}function xo(c,f,p){let g=Gn.get(f)||{};for(let _ in g)(c==null|\
-|_==c)&&(Yi(_,f,g[_]),delete g[_]);c==null&&Gn.delete(f)}let Sn=0,Bn=0,re=0,\
+>0&&I!=N&&E.show);x.forEach((E,I)=>{I>0&&hn(I,$?I==N?vo:cr:vo,!0,Be.setSerie\
+s)})}else hn(N,{show:!c.show},!0,Be.setSeries)},!1),Co&&wt(Lu,_,T=>{q._lock|\
+|(Kn(T),hn(x.indexOf(c),Eo,!0,Be.setSeries))},!1));for(var k in kn){let T=cn\
+("td",Lm,g);T.textContent="--",p.push(T)}return[g,p]}let Bn=new Map;function\
+ wt(c,f,p,g=!0){let _=Bn.get(f)||{},w=q.bind[c](o,f,p,g);w&&(fo(c,f,_[c]=w),\
+Bn.set(f,_))}function xo(c,f,p){let g=Bn.get(f)||{};for(let _ in g)(c==null|\
+|_==c)&&(Yi(_,f,g[_]),delete g[_]);c==null&&Bn.delete(f)}let Sn=0,Gn=0,re=0,\
 j=0,Ne=0,Ye=0,ko=Ne,Jn=Ye,pn=re,Un=j,At=0,Wt=0,Tt=0,nn=0;o.bbox={};let Zs=!1\
-,Gr=!1,So=!1,Qn=!1,Br=!1,Gt=!1;function Xs(c,f,p){(p||c!=o.width||f!=o.heigh\
-t)&&El(c,f),Ro(!1),So=!0,Gr=!0,No()}function El(c,f){o.width=Sn=re=c,o.heigh\
-t=Bn=j=f,Ne=Ye=0,uf(),cf();let p=o.bbox;At=p.left=ao(Ne*xe,.5),Wt=p.top=ao(Y\
+,Br=!1,So=!1,Qn=!1,Gr=!1,Bt=!1;function Xs(c,f,p){(p||c!=o.width||f!=o.heigh\
+t)&&El(c,f),Ro(!1),So=!0,Br=!0,No()}function El(c,f){o.width=Sn=re=c,o.heigh\
+t=Gn=j=f,Ne=Ye=0,uf(),cf();let p=o.bbox;At=p.left=ao(Ne*xe,.5),Wt=p.top=ao(Y\
 e*xe,.5),Tt=p.width=ao(re*xe,.5),nn=p.height=ao(j*xe,.5)}let sf=3;function l\
 f(){let c=!1,f=0;for(;!c;){f++;let p=_f(f),g=wf(f);c=f==sf||p&&g,c||(El(o.wi\
-dth,o.height),Gr=!0)}}function af({width:c,height:f}){Xs(c,f)}o.setSize=af;f\
+dth,o.height),Br=!0)}}function af({width:c,height:f}){Xs(c,f)}o.setSize=af;f\
 unction uf(){let c=!1,f=!1,p=!1,g=!1;A.forEach((_,w)=>{if(_.show&&_._show){l\
 et{side:k,_size:T}=_,N=k%2,$=_.label!=null?_.labelSize:0,E=T+$;E>0&&(N?(re-=\
 E,k==3?(Ne+=E,g=!0):p=!0):(j-=E,k==0?(Ye+=E,c=!0):f=!0))}}),Yn[0]=c,Yn[1]=p,\
@@ -1101,9 +1101,9 @@ ue==null?Q:k-ue<=Q-k?ue:Q}else E&&ot(X-V(_e[k],O,I,0))>$&&(N=null);return N}\
 }let Kn=c=>{q.event=c};q.idxs=Ce,q._lock=!1;let yt=q.points;yt.show=fe(yt.sh\
 ow),yt.size=fe(yt.size),yt.stroke=fe(yt.stroke),yt.width=fe(yt.width),yt.fil\
 l=fe(yt.fill);let gn=o.focus=Qe({},e.focus||{alpha:.3},q.focus),Co=gn.prox>=\
-0,Po=Co&&yt.one,Bt=[],Mo=[],To=[];function Fl(c,f){let p=yt.show(o,f);if(p i\
+0,Po=Co&&yt.one,Gt=[],Mo=[],To=[];function Fl(c,f){let p=yt.show(o,f);if(p i\
 nstanceof HTMLElement)return jt(p,km),jt(p,c.class),vn(p,-10,-10,re,j),v.ins\
-ertBefore(p,Bt[f]),p}function jl(c,f){if(r==1||f>0){let p=r==1&&C[c.scale].t\
+ertBefore(p,Gt[f]),p}function jl(c,f){if(r==1||f>0){let p=r==1&&C[c.scale].t\
 ime,g=c.value;c.value=p?Wu(g)?Yu(me,Ku(g,z)):g||pe:g||Ep,c.label=c.label||(p\
 ?Lp:Tp)}if(Po||f>0){c.width=c.width==null?1:c.width,c.paths=c.paths||Yp||qm,\
 c.fillTo=fe(c.fillTo||Hp),c.pxAlign=+be(c.pxAlign,P),c.pxRound=ic(c.pxAlign)\
@@ -1113,12 +1113,12 @@ t(1,p*.2),stroke:c.stroke,space:p*2,paths:Zp,_stroke:null,_fill:null},c.poin\
 ts);g.show=fe(g.show),g.filter=fe(g.filter),g.fill=fe(g.fill),g.stroke=fe(g.\
 stroke),g.paths=fe(g.paths),g.pxAlign=c.pxAlign}if(Ke){let p=Wr(c,f);Ie.spli\
 ce(f,0,p[0]),mn.splice(f,0,p[1]),ae.values.push(null)}if(_t){Ce.splice(f,0,n\
-ull);let p=null;Po?f==0&&(p=Fl(c,f)):f>0&&(p=Fl(c,f)),Bt.splice(f,0,p),Mo.sp\
+ull);let p=null;Po?f==0&&(p=Fl(c,f)):f>0&&(p=Fl(c,f)),Gt.splice(f,0,p),Mo.sp\
 lice(f,0,0),To.splice(f,0,0)}at("addSeries",f)}function df(c,f){f=f??x.lengt\
 h,c=r==1?ol(c,f,Xu,rc):ol(c,f,{},oc),x.splice(f,0,c),jl(x[f],f)}o.addSeries=\
 df;function ff(c){if(x.splice(c,1),Ke){ae.values.splice(c,1),mn.splice(c,1);\
 let f=Ie.splice(c,1)[0];xo(null,f.firstChild),f.remove()}_t&&(Ce.splice(c,1)\
-,Bt.splice(c,1)[0].remove(),Mo.splice(c,1),To.splice(c,1)),at("delSeries",c)\
+,Gt.splice(c,1)[0].remove(),Mo.splice(c,1),To.splice(c,1)),at("delSeries",c)\
 }o.delSeries=ff;let Yn=[!1,!1,!1,!1];function mf(c,f){if(c._show=c.show,c.sh\
 ow){let p=c.side%2,g=C[c.scale];g==null&&(c.scale=p?x[1].scale:F,g=C[c.scale\
 ]);let _=g.time;c.size=fe(c.size),c.space=fe(c.space),c.rotate=fe(c.rotate),\
@@ -1139,7 +1139,7 @@ ion ql(c,f){if(t=c??[],o.data=o._data=t,r==2){mt=0;for(let p=1;p<x.length;p+\
 +)mt+=t[p][0].length}else{t.length==0&&(o.data=o._data=t=[[]]),on=t[0],mt=on\
 .length;let p=t;if(J==2){p=t.slice();let g=p[0]=Array(mt);for(let _=0;_<mt;_\
 ++)g[_]=_}o._data=t=p}if(Ro(!0),at("setData"),J==2&&(So=!0),f!==!1){let p=O;\
-p.auto(o,fr)?ei():An(F,p.min,p.max),Qn=Qn||q.left>=0,Gt=!0,No()}}o.setData=q\
+p.auto(o,fr)?ei():An(F,p.min,p.max),Qn=Qn||q.left>=0,Bt=!0,No()}}o.setData=q\
 l;function ei(){fr=!0;let c,f;r==1&&(mt>0?(rt=Jr[0]=0,st=Jr[1]=mt-1,c=t[0][r\
 t],f=t[0][st],J==2?(c=rt,f=st):c==f&&(J==3?[c,f]=Ms(c,c,O.log,!1):J==4?[c,f]\
 =ll(c,c,O.log,!1):O.time?f=c+nt(86400/D):[c,f]=Ss(c,f,al,!0))):(rt=Jr[0]=c=n\
@@ -1173,19 +1173,19 @@ ax!=_.max){w.min=_.min,w.max=_.max;let k=w.distr;w._min=k==3?Ln(w.min):k==4?\
 Wi(w.min,w.asinh):k==100?w.fwd(w.min):w.min,w._max=k==3?Ln(w.max):k==4?Wi(w.\
 max,w.asinh):k==100?w.fwd(w.max):w.max,f[g]=p=!0}}if(p){x.forEach((g,_)=>{r=\
 =2?_>0&&f.y&&(g._paths=null):f[g.scale]&&(g._paths=null)});for(let g in f)So\
-=!0,at("setScale",g);_t&&q.left>=0&&(Qn=Gt=!0)}for(let g in W)W[g]=null}func\
+=!0,at("setScale",g);_t&&q.left>=0&&(Qn=Bt=!0)}for(let g in W)W[g]=null}func\
 tion gf(c){let f=Zi(rt-1,0,mt-1),p=Zi(st+1,0,mt-1);for(;c[f]==null&&f>0;)f--\
 ;for(;c[p]==null&&p<mt-1;)p++;return[f,p]}function hf(){if(mt>0){let c=x.som\
 e(f=>f._focus)&&Lt!=gn.alpha;c&&(h.globalAlpha=Lt=gn.alpha),x.forEach((f,p)=\
->{if(p>0&&f.show&&(Gl(p,!1),Gl(p,!0),f._paths==null)){let g=Lt;Lt!=f.alpha&&\
+>{if(p>0&&f.show&&(Bl(p,!1),Bl(p,!0),f._paths==null)){let g=Lt;Lt!=f.alpha&&\
 (h.globalAlpha=Lt=f.alpha);let _=r==2?[0,t[p][0].length-1]:gf(t[p]);f._paths\
 =f.paths(o,p,_[0],_[1]),Lt!=g&&(h.globalAlpha=Lt=g)}}),x.forEach((f,p)=>{if(\
 p>0&&f.show){let g=Lt;Lt!=f.alpha&&(h.globalAlpha=Lt=f.alpha),f._paths!=null\
-&&Bl(p,!1);{let _=f._paths!=null?f._paths.gaps:null,w=f.points.show(o,p,rt,s\
+&&Gl(p,!1);{let _=f._paths!=null?f._paths.gaps:null,w=f.points.show(o,p,rt,s\
 t,_),k=f.points.filter(o,p,w,_);(w||k)&&(f.points._paths=f.points.paths(o,p,\
-rt,st,k),Bl(p,!0))}Lt!=g&&(h.globalAlpha=Lt=g),at("drawSeries",p)}}),c&&(h.g\
-lobalAlpha=Lt=1)}}function Gl(c,f){let p=f?x[c].points:x[c];p._stroke=p.stro\
-ke(o,c),p._fill=p.fill(o,c)}function Bl(c,f){let p=f?x[c].points:x[c],{strok\
+rt,st,k),Gl(p,!0))}Lt!=g&&(h.globalAlpha=Lt=g),at("drawSeries",p)}}),c&&(h.g\
+lobalAlpha=Lt=1)}}function Bl(c,f){let p=f?x[c].points:x[c];p._stroke=p.stro\
+ke(o,c),p._fill=p.fill(o,c)}function Gl(c,f){let p=f?x[c].points:x[c],{strok\
 e:g,fill:_,clip:w,flags:k,_stroke:T=p._stroke,_fill:N=p._fill,_width:$=p.wid\
 th}=p._paths;$=Re($*xe,3);let E=null,I=$%2/2;f&&N==null&&(N=$>0?"#fff":T);le\
 t X=p.pxAlign==1&&I>0;if(X&&h.translate(I,I),!f){let _e=At-$/2,ge=Wt-$/2,ue=\
@@ -1243,21 +1243,21 @@ x=null):f.facets.forEach(g=>{g.min=null,g.max=null})))})}let Yr=!1,di=!1,mr=\
 [];function xf(){di=!1;for(let c=0;c<mr.length;c++)at(...mr[c]);mr.length=0}\
 function No(){Yr||(Ym(Ul),Yr=!0)}function kf(c,f=!1){Yr=!0,di=f,c(o),Ul(),f&\
 &mr.length>0&&queueMicrotask(xf)}o.batch=kf;function Ul(){if(Zs&&(pf(),Zs=!1\
-),So&&(lf(),So=!1),Gr){if(Ve(y,Uo,Ne),Ve(y,"top",Ye),Ve(y,Dr,re),Ve(y,Ar,j),\
-Ve(v,Uo,Ne),Ve(v,"top",Ye),Ve(v,Dr,re),Ve(v,Ar,j),Ve(b,Dr,Sn),Ve(b,Ar,Bn),m.\
-width=nt(Sn*xe),m.height=nt(Bn*xe),A.forEach(({_el:c,_show:f,_size:p,_pos:g,\
+),So&&(lf(),So=!1),Br){if(Ve(y,Uo,Ne),Ve(y,"top",Ye),Ve(y,Dr,re),Ve(y,Ar,j),\
+Ve(v,Uo,Ne),Ve(v,"top",Ye),Ve(v,Dr,re),Ve(v,Ar,j),Ve(b,Dr,Sn),Ve(b,Ar,Gn),m.\
+width=nt(Sn*xe),m.height=nt(Gn*xe),A.forEach(({_el:c,_show:f,_size:p,_pos:g,\
 side:_})=>{if(c!=null)if(f){let w=_===3||_===0?p:0,k=_%2==1;Ve(c,k?"left":"t\
 op",g-w),Ve(c,k?"width":"height",p),Ve(c,k?"top":"left",k?Ye:Ne),Ve(c,k?"hei\
 ght":"width",k?j:re),Ki(c,co)}else jt(c,co)}),Ur=Lo=ti=oi=ri=si=ii=li=ni=nul\
 l,Lt=1,hr(!0),Ne!=ko||Ye!=Jn||re!=pn||j!=Un){Ro(!1);let c=re/pn,f=j/Un;if(_t\
 &&!Qn&&q.left>=0){q.left*=c,q.top*=f,Oo&&vn(Oo,nt(q.left),0,re,j),Do&&vn(Do,\
-0,nt(q.top),re,j);for(let p=0;p<Bt.length;p++){let g=Bt[p];g!=null&&(Mo[p]*=\
-c,To[p]*=f,vn(g,en(Mo[p]),en(To[p]),re,j))}}if(Ae.show&&!Br&&Ae.left>=0&&Ae.\
+0,nt(q.top),re,j);for(let p=0;p<Gt.length;p++){let g=Gt[p];g!=null&&(Mo[p]*=\
+c,To[p]*=f,vn(g,en(Mo[p]),en(To[p]),re,j))}}if(Ae.show&&!Gr&&Ae.left>=0&&Ae.\
 width>0){Ae.left*=c,Ae.width*=c,Ae.top*=f,Ae.height*=f;for(let p in yi)Ve(Vo\
-,p,Ae[p])}ko=Ne,Jn=Ye,pn=re,Un=j}at("setSize"),Gr=!1}Sn>0&&Bn>0&&(h.clearRec\
-t(0,0,m.width,m.height),at("drawClear"),B.forEach(c=>c()),at("draw")),Ae.sho\
-w&&Br&&(Zr(Ae),Br=!1),_t&&Qn&&(Xn(null,!0,!1),Qn=!1),ae.show&&ae.live&&Gt&&(\
-gi(),Gt=!1),u||(u=!0,o.status=1,at("ready")),fr=!1,Yr=!1}o.redraw=(c,f)=>{So\
+,p,Ae[p])}ko=Ne,Jn=Ye,pn=re,Un=j}at("setSize"),Br=!1}Sn>0&&Gn>0&&(h.clearRec\
+t(0,0,m.width,m.height),at("drawClear"),G.forEach(c=>c()),at("draw")),Ae.sho\
+w&&Gr&&(Zr(Ae),Gr=!1),_t&&Qn&&(Xn(null,!0,!1),Qn=!1),ae.show&&ae.live&&Bt&&(\
+gi(),Bt=!1),u||(u=!0,o.status=1,at("ready")),fr=!1,Yr=!1}o.redraw=(c,f)=>{So\
 =f||!1,c!==!1?An(F,O.min,O.max):No()};function fi(c,f){let p=C[c];if(p.from=\
 =null){if(mt==0){let g=p.range(o,f.min,f.max,c);f.min=g[0],f.max=g[1]}if(f.m\
 in>f.max){let g=f.min;f.min=f.max,f.max=g}if(mt>1&&f.min!=null&&f.max!=null&\
@@ -1269,7 +1269,7 @@ q.left,je=q.top);let Ae=o.select=Qe({show:!0,over:!0,left:0,width:0,top:0,he\
 ight:0},e.select),Vo=Ae.show?Xt(wm,Ae.over?v:y):null;function Zr(c,f){if(Ae.\
 show){for(let p in c)Ae[p]=c[p],p in yi&&Ve(Vo,p,c[p]);f!==!1&&at("setSelect\
 ")}}o.setSelect=Zr;function Sf(c){if(x[c].show)Ke&&Ki(Ie[c],co);else if(Ke&&\
-jt(Ie[c],co),_t){let p=Po?Bt[0]:Bt[c];p!=null&&vn(p,-10,-10,re,j)}}function \
+jt(Ie[c],co),_t){let p=Po?Gt[0]:Gt[c];p!=null&&vn(p,-10,-10,re,j)}}function \
 An(c,f,p){fi(c,{min:f,max:p})}function hn(c,f,p,g){f.focus!=null&&Lf(c),f.sh\
 ow!=null&&x.forEach((_,w)=>{w>0&&(c==w||c==null)&&(_.show=f.show,Sf(w),r==2?\
 (An(_.facets[0].scale,null,null),An(_.facets[1].scale,null,null)):An(_.scale\
@@ -1277,11 +1277,11 @@ ow!=null&&x.forEach((_,w)=>{w>0&&(c==w||c==null)&&(_.show=f.show,Sf(w),r==2?\
 etSeries=hn;function Cf(c,f){Qe(U[c],f)}function Pf(c,f){c.fill=fe(c.fill||n\
 ull),c.dir=be(c.dir,-1),f=f??U.length,U.splice(f,0,c)}function Mf(c){c==null\
 ?U.length=0:U.splice(c,1)}o.addBand=Pf,o.setBand=Cf,o.delBand=Mf;function Tf\
-(c,f){x[c].alpha=f,_t&&Bt[c]!=null&&(Bt[c].style.opacity=f),Ke&&Ie[c]&&(Ie[c\
+(c,f){x[c].alpha=f,_t&&Gt[c]!=null&&(Gt[c].style.opacity=f),Ke&&Ie[c]&&(Ie[c\
 ].style.opacity=f)}let Cn,$n,Zn,Eo={focus:!0};function Lf(c){if(c!=Zn){let f\
 =c==null,p=gn.alpha!=1;x.forEach((g,_)=>{if(r==1||_>0){let w=f||_==0||_==c;g\
 ._focus=f?null:w,p&&Tf(_,w?1:gn.alpha)}}),Zn=c,p&&No()}}Ke&&Co&&wt(Ru,ke,c=>\
-{q._lock||(Kn(c),Zn!=null&&hn(null,Eo,!0,Ge.setSeries))});function yn(c,f,p)\
+{q._lock||(Kn(c),Zn!=null&&hn(null,Eo,!0,Be.setSeries))});function yn(c,f,p)\
 {let g=C[f];p&&(c=c/xe-(g.ori==1?Ye:Ne));let _=re;g.ori==1&&(_=j,c=_-c),g.di\
 r==-1&&(c=_-c);let w=g._min,k=g._max,T=c/_,N=w+(k-w)*T,$=g.distr;return $==3\
 ?Yo(10,N):$==4?jm(N,g.asinh):$==100?g.bwd(N):N}function Rf(c,f){let p=yn(c,F\
@@ -1294,32 +1294,32 @@ tion Nf(){if(Ke&&ae.live)for(let c=r==2?1:0;c<x.length;c++){if(c==0&&zt)cont\
 inue;let f=ae.values[c],p=0;for(let g in f)mn[c][p++].firstChild.nodeValue=f\
 [g]}}function gi(c,f){if(c!=null&&(c.idxs?c.idxs.forEach((p,g)=>{Ce[g]=p}):z\
 m(c.idx)||Ce.fill(c.idx),ae.idx=Ce[0]),Ke&&ae.live){for(let p=0;p<x.length;p\
-++)(p>0||r==1&&!zt)&&Of(p,Ce[p]);Nf()}Gt=!1,f!==!1&&at("setLegend")}o.setLeg\
+++)(p>0||r==1&&!zt)&&Of(p,Ce[p]);Nf()}Bt=!1,f!==!1&&at("setLegend")}o.setLeg\
 end=gi;function Of(c,f){let p=x[c],g=c==0&&J==2?on:t[c],_;zt?_=p.values(o,c,\
 f)??Nn:(_=p.value(o,f==null?null:g[f],c,f),_=_==null?Nn:{_}),ae.values[c]=_}\
 function Xn(c,f,p){Yl=De,Zl=je,[De,je]=q.move(o,De,je),q.left=De,q.top=je,_t\
 &&(Oo&&vn(Oo,nt(De),0,re,j),Do&&vn(Do,0,nt(je),re,j));let g,_=rt>st;Cn=Le,$n\
 =null;let w=O.ori==0?re:j,k=O.ori==1?re:j;if(De<0||mt==0||_){g=q.idx=null;fo\
-r(let T=0;T<x.length;T++){let N=Bt[T];N!=null&&vn(N,-10,-10,re,j)}Co&&hn(nul\
-l,Eo,!0,c==null&&Ge.setSeries),ae.live&&(Ce.fill(g),Gt=!0)}else{let T,N,$;r=\
+r(let T=0;T<x.length;T++){let N=Gt[T];N!=null&&vn(N,-10,-10,re,j)}Co&&hn(nul\
+l,Eo,!0,c==null&&Be.setSeries),ae.live&&(Ce.fill(g),Bt=!0)}else{let T,N,$;r=\
 =1&&(T=O.ori==0?De:je,N=yn(T,F),g=q.idx=dn(N,t[0],rt,st),$=V(t[0][g],O,w,0))\
 ;let E=-10,I=-10,X=0,_e=0,ge=!0,ue="",Q="";for(let H=r==2?1:0;H<x.length;H++\
 ){let $e=x[H],He=Ce[H],ut=He==null?null:r==1?t[H][He]:t[H][1][He],Pe=q.dataI\
-dx(o,H,g,N),ze=Pe==null?null:r==1?t[H][Pe]:t[H][1][Pe];if(Gt=Gt||ze!=ut||Pe!\
+dx(o,H,g,N),ze=Pe==null?null:r==1?t[H][Pe]:t[H][1][Pe];if(Bt=Bt||ze!=ut||Pe!\
 =He,Ce[H]=Pe,H>0&&$e.show){let $t=Pe==null?-10:Pe==g?$:V(r==1?t[0][Pe]:t[H][\
 0][Pe],O,w,0),vt=ze==null?-10:Y(ze,r==1?C[$e.scale]:C[$e.facets[1].scale],k,\
 0);if(Co&&ze!=null){let Jt=O.ori==1?De:je,rn=ot(gn.dist(o,H,Pe,vt,Jt));if(rn\
 <Cn){let bn=gn.bias;if(bn!=0){let Vt=yn(Jt,$e.scale),Ut=ze>=0?1:-1,sn=Vt>=0?\
 1:-1;sn==Ut&&(sn==1?bn==1?ze>=Vt:ze<=Vt:bn==1?ze<=Vt:ze>=Vt)&&(Cn=rn,$n=H)}e\
-lse Cn=rn,$n=H}}if(Gt||Po){let Jt,rn;O.ori==0?(Jt=$t,rn=vt):(Jt=vt,rn=$t);le\
+lse Cn=rn,$n=H}}if(Bt||Po){let Jt,rn;O.ori==0?(Jt=$t,rn=vt):(Jt=vt,rn=$t);le\
 t bn,Vt,Ut,sn,_n,xt,Et=!0,eo=yt.bbox;if(eo!=null){Et=!1;let kt=eo(o,H);Ut=kt\
 .left,sn=kt.top,bn=kt.width,Vt=kt.height}else Ut=Jt,sn=rn,bn=Vt=yt.size(o,H)\
 ;if(xt=yt.fill(o,H),_n=yt.stroke(o,H),Po)H==$n&&Cn<=gn.prox&&(E=Ut,I=sn,X=bn\
-,_e=Vt,ge=Et,ue=xt,Q=_n);else{let kt=Bt[H];kt!=null&&(Mo[H]=Ut,To[H]=sn,Eu(k\
+,_e=Vt,ge=Et,ue=xt,Q=_n);else{let kt=Gt[H];kt!=null&&(Mo[H]=Ut,To[H]=sn,Eu(k\
 t,bn,Vt,Et),$u(kt,xt,_n),vn(kt,en(Ut),en(sn),re,j))}}}}if(Po){let H=gn.prox,\
-$e=Zn==null?Cn<=H:Cn>H||$n!=Zn;if(Gt||$e){let He=Bt[0];He!=null&&(Mo[0]=E,To\
+$e=Zn==null?Cn<=H:Cn>H||$n!=Zn;if(Bt||$e){let He=Gt[0];He!=null&&(Mo[0]=E,To\
 [0]=I,Eu(He,X,_e,ge),$u(He,ue,Q),vn(He,en(E),en(I),re,j))}}}if(Ae.show&&Dn)i\
-f(c!=null){let[T,N]=Ge.scales,[$,E]=Ge.match,[I,X]=c.cursor.sync.scales,_e=c\
+f(c!=null){let[T,N]=Be.scales,[$,E]=Be.match,[I,X]=c.cursor.sync.scales,_e=c\
 .cursor.drag;if(it=_e._x,lt=_e._y,it||lt){let{left:ge,top:ue,width:Q,height:\
 H}=c.select,$e=c.scales[I].ori,He=c.posToVal,ut,Pe,ze,$t,vt,Jt=T!=null&&$(T,\
 I),rn=N!=null&&E(N,X);Jt&&it?($e==0?(ut=ge,Pe=Q):(ut=ue,Pe=H),ze=C[T],$t=V(H\
@@ -1331,18 +1331,18 @@ ut+Pe,X),ze,k,0),gr(fn($t,vt),ot(vt-$t))):gr(0,k)}else bi()}else{let T=ot(Yl\
 :it=!0)):pt.x&&pt.y&&(it||lt)&&(it=lt=!0);let E,I;it&&(O.ori==0?(E=Ao,I=De):\
 (E=$o,I=je),pr(fn(E,I),ot(I-E)),lt||gr(0,k)),lt&&(O.ori==1?(E=Ao,I=De):(E=$o\
 ,I=je),gr(fn(E,I),ot(I-E)),it||pr(0,w)),!it&&!lt&&(pr(0,0),gr(0,0))}if(pt._x\
-=it,pt._y=lt,c==null){if(p){if(da!=null){let[T,N]=Ge.scales;Ge.values[0]=T!=\
-null?yn(O.ori==0?De:je,T):null,Ge.values[1]=N!=null?yn(O.ori==1?De:je,N):nul\
-l}yr(Hi,o,De,je,re,j,g)}if(Co){let T=p&&Ge.setSeries,N=gn.prox;Zn==null?Cn<=\
-N&&hn($n,Eo,!0,T):Cn>N?hn(null,Eo,!0,T):$n!=Zn&&hn($n,Eo,!0,T)}}Gt&&(ae.idx=\
+=it,pt._y=lt,c==null){if(p){if(da!=null){let[T,N]=Be.scales;Be.values[0]=T!=\
+null?yn(O.ori==0?De:je,T):null,Be.values[1]=N!=null?yn(O.ori==1?De:je,N):nul\
+l}yr(Hi,o,De,je,re,j,g)}if(Co){let T=p&&Be.setSeries,N=gn.prox;Zn==null?Cn<=\
+N&&hn($n,Eo,!0,T):Cn>N?hn(null,Eo,!0,T):$n!=Zn&&hn($n,Eo,!0,T)}}Bt&&(ae.idx=\
 g,gi()),f!==!1&&at("setCursor")}let Vn=null;Object.defineProperty(o,"rect",{\
 get(){return Vn==null&&hr(!1),Vn}});function hr(c=!1){c?Vn=null:(Vn=v.getBou\
 ndingClientRect(),at("syncRect",Vn))}function ta(c,f,p,g,_,w,k){q._lock||Dn&\
 &c!=null&&c.movementX==0&&c.movementY==0||(hi(c,f,p,g,_,w,k,!1,c!=null),c!=n\
 ull?Xn(null,!0,!0):Xn(f,!0,!1))}function hi(c,f,p,g,_,w,k,T,N){if(Vn==null&&\
 hr(!1),Kn(c),c!=null)p=c.clientX-Vn.left,g=c.clientY-Vn.top;else{if(p<0||g<0\
-){De=-10,je=-10;return}let[$,E]=Ge.scales,I=f.cursor.sync,[X,_e]=I.values,[g\
-e,ue]=I.scales,[Q,H]=Ge.match,$e=f.axes[0].side%2==1,He=O.ori==0?re:j,ut=O.o\
+){De=-10,je=-10;return}let[$,E]=Be.scales,I=f.cursor.sync,[X,_e]=I.values,[g\
+e,ue]=I.scales,[Q,H]=Be.match,$e=f.axes[0].side%2==1,He=O.ori==0?re:j,ut=O.o\
 ri==1?re:j,Pe=$e?w:_,ze=$e?_:w,$t=$e?g:p,vt=$e?p:g;if(ge!=null?p=Q($,ge)?a(X\
 ,C[$],He,0):-10:p=He*($t/Pe),ue!=null?g=H(E,ue)?a(_e,C[E],ut,0):-10:g=ut*(vt\
 /ze),O.ori==1){let Jt=p;p=g,g=Jt}}N&&(f==null||f.cursor.event.type==Hi)&&((p\
@@ -1364,24 +1364,24 @@ tion Df(c,f,p,g,_,w,k){if(q._lock)return;Kn(c);let T=Dn;if(Dn){let N=!0,$=!0\
 ){q._lock||(Kn(c),ei(),bi(),c!=null&&yr(Nu,o,De,je,re,j,null))}function ua()\
 {A.forEach(sg),Xs(o.width,o.height,!0)}fo(ks,Ko,ua);let Fo={};Fo.mousedown=i\
 a,Fo.mousemove=ta,Fo.mouseup=la,Fo.dblclick=aa,Fo.setSeries=(c,f,p,g)=>{let \
-_=Ge.match[2];p=_(o,f,p),p!=-1&&hn(p,g,!0,!1)},_t&&(wt(Tu,v,ia),wt(Hi,v,ta),\
+_=Be.match[2];p=_(o,f,p),p!=-1&&hn(p,g,!0,!1)},_t&&(wt(Tu,v,ia),wt(Hi,v,ta),\
 wt(Lu,v,c=>{Kn(c),hr(!1)}),wt(Ru,v,Df),wt(Nu,v,aa),nl.add(o),o.syncRect=hr);\
 let Xr=o.hooks=e.hooks||{};function at(c,f,p){di?mr.push([c,f,p]):c in Xr&&X\
 r[c].forEach(g=>{g.call(null,o,f,p)})}(e.plugins||[]).forEach(c=>{for(let f \
-in c.hooks)Xr[f]=(Xr[f]||[]).concat(c.hooks[f])});let ca=(c,f,p)=>p,Ge=Qe({k\
+in c.hooks)Xr[f]=(Xr[f]||[]).concat(c.hooks[f])});let ca=(c,f,p)=>p,Be=Qe({k\
 ey:null,setSeries:!1,filters:{pub:Hu,sub:Hu},scales:[F,x[1]?x[1].scale:null]\
-,match:[zu,zu,ca],values:[null,null]},q.sync);Ge.match.length==2&&Ge.match.p\
-ush(ca),q.sync=Ge;let da=Ge.key,_i=jc(da);function yr(c,f,p,g,_,w,k){Ge.filt\
+,match:[zu,zu,ca],values:[null,null]},q.sync);Be.match.length==2&&Be.match.p\
+ush(ca),q.sync=Be;let da=Be.key,_i=jc(da);function yr(c,f,p,g,_,w,k){Be.filt\
 ers.pub(c,f,p,g,_,w,k)&&_i.pub(c,f,p,g,_,w,k)}_i.sub(o);function Af(c,f,p,g,\
-_,w,k){Ge.filters.sub(c,f,p,g,_,w,k)&&Fo[c](null,f,p,g,_,w,k)}o.pub=Af;funct\
-ion $f(){_i.unsub(o),nl.delete(o),Gn.clear(),Yi(ks,Ko,ua),d.remove(),ke?.rem\
+_,w,k){Be.filters.sub(c,f,p,g,_,w,k)&&Fo[c](null,f,p,g,_,w,k)}o.pub=Af;funct\
+ion $f(){_i.unsub(o),nl.delete(o),Bn.clear(),Yi(ks,Ko,ua),d.remove(),ke?.rem\
 ove(),at("destroy")}o.destroy=$f;function wi(){at("init",e,t),ql(t||e.data,!\
-1),W[F]?fi(F,W[F]):ei(),Br=Ae.show&&(Ae.width>0||Ae.height>0),Qn=Gt=!0,Xs(e.\
+1),W[F]?fi(F,W[F]):ei(),Gr=Ae.show&&(Ae.width>0||Ae.height>0),Qn=Bt=!0,Xs(e.\
 width,e.height)}return x.forEach(jl),A.forEach(mf),n?n instanceof HTMLElemen\
 t?(n.appendChild(d),wi()):n(o,wi):wi(),o}gt.assign=Qe;gt.fmtNum=ul;gt.rangeN\
 um=Ss;gt.rangeLog=Ms;gt.rangeAsinh=ll;gt.orient=po;gt.pxRatio=xe;gt.join=Km;\
 gt.fmtDate=dl,gt.tzDate=lp;gt.sync=jc;{gt.addGap=zp,gt.clipGaps=Rs;let e=gt.\
-paths={points:Gc};e.linear=Jc,e.stepped=Bp,e.bars=Jp,e.spline=Qp}var bl=50,i\
+paths={points:Bc};e.linear=Jc,e.stepped=Gp,e.bars=Jp,e.spline=Qp}var bl=50,i\
 g=new Intl.Collator("en",{numeric:!0});function ht(e){let{title:t,columns:n,\
 rows:o,idOf:r,head:i=Yc}=e;return o===void 0&&e.hasFailed===!0?null:o?.lengt\
 h?s("table",{"aria-label":t,children:[s("thead",{children:s("tr",{children:n\
@@ -1567,7 +1567,7 @@ turn[Z(["logs",e,"compaction"]),{method:"POST",body:o}]}function wg({first:e\
 b,offset:y,isDone:v}]of d.entries()){if(v)continue;let P=await u.json(...fd(\
 b,{offset:y,waitMs:1e3}));if(m[h]={...P,log:b},!P.isDone)break}return m},{ev\
 eryMs:200,isPaused:t}),r=o.value??e;!t&&r.every(u=>u.isDone)&&n(!0);let i=se\
-(r,({progress:u})=>u)/r.length,l=Be(se(r,({log:u})=>u.bytes)),a=Be(se(r,({by\
+(r,({progress:u})=>u)/r.length,l=Ge(se(r,({log:u})=>u.bytes)),a=Ge(se(r,({by\
 tes:u})=>u));return s(L,{children:[s("p",{id:"pass",role:"status",children:t\
 ?\`The pass has ended. The size went from \${l} to \${a}.\`:"Compacting\\u20\
 26"}),!t&&s("progress",{"aria-label":"Compacted",value:i,max:1}),s(le,{of:o,\
@@ -1584,7 +1584,7 @@ d:"settings",title:"Settings",tools:s(L,{children:[s(kg,{log:r,partitions:o,\
 refusal:n}),s(Sg,{log:r,partitions:o,refusal:n})]}),children:s("div",{class:\
 "card-body",children:[s(gd,{log:r,partitions:o}),s(Me,{as:"list",facts:[["Re\
 tention by age",l===0?"no limit":un(l)],["Retention by size",a===0?"no limit\
-":Be(a)],["Index by key",u===!0?xg(o):"off"],...Sl(r),...Su(r,o),["Id",i]]})\
+":Ge(a)],["Index by key",u===!0?xg(o):"off"],...Sl(r),...Su(r,o),["Id",i]]})\
 ]})})}function xg(e){let t=se(e,n=>n.endOffset-(n.indexedOffset??n.endOffset\
 ));return t>0?\`on; this node still has to index \${he(t,"record")}\`:"on"}f\
 unction gd({log:e,partitions:t}){return t.length===1?null:s("p",{children:["\
@@ -1679,7 +1679,7 @@ tatus",kind:"wide",cell:({concerns:e,isChecked:t})=>t||e.length>0?s(Zt,{of:e\
 }):"\\u2013",rank:e=>rr(e.concerns)*1e15+(e.concerns.length>0?wd(e):0)},{tit\
 le:"Records/s",kind:"number",cell:({rate:e})=>ve(e,ln),rank:({rate:e})=>e??0\
 },{title:"Records",kind:"number",cell:e=>ds(e.records,e.hasHoles),rank:vd},{\
-title:"Size",kind:"number",cell:({bytes:e})=>Be(e),rank:({bytes:e})=>e},{tit\
+title:"Size",kind:"number",cell:({bytes:e})=>Ge(e),rank:({bytes:e})=>e},{tit\
 le:"Slowest reader",kind:"long",cell:({slowest:e})=>e?s(Dg,{cursor:e}):"\\u2\
 013"},{title:"Lag",kind:"number",cell:({slowest:e})=>ve(e?.lag,S),rank:wd}];\
 function Dg({cursor:e}){let{log:t,name:n,group:o}=e,r=o===void 0?K(["logs",t\
@@ -1692,7 +1692,7 @@ ue),[e.value,t.value,n.value]),r=t.value&&o?.filter(({concerns:u})=>u.length\
 ren:s(pd,{})}),s(le,{of:e,what:"the logs"}),s(le,{of:t,what:"the cursors"}),\
 s(le,{of:n,what:"the queues"}),s("div",{class:"summary",children:[s(Me,{as:"\
 tiles",facts:[["Logs",ve(o?.length,S)],[jo(l),ve(o&&se(o,vd),S)],["Size",ve(\
-o&&se(o,({bytes:u})=>u),Be)],["Need attention",ve(r,S),!!r&&"warn"],["Total \
+o&&se(o,({bytes:u})=>u),Ge)],["Need attention",ve(r,S),!!r&&"warn"],["Total \
 lag",ve(i,S)],["Dead jobs",ve(a,S),!!a&&"bad"]]}),s(Ml,{title:"Appends to al\
 l logs",of:e.value})]}),s(xu,{}),s(Pt,{title:"All logs",columns:Og,rows:o,ha\
 sFailed:e.problem!==void 0,idOf:({id:u})=>u,textOf:({name:u,slowest:d})=>\`\$\
@@ -1750,7 +1750,7 @@ mns:[{title:"Name",cell:({name:r})=>s("a",{href:K(["groups",r]),children:M(r\
 )}),rank:({name:r})=>r},{title:"Status",kind:"wide",cell:r=>s(Zt,{of:qr(r,n)\
 }),rank:r=>rr(qr(r,n))},{title:"State",cell:({state:r})=>s(Rl,{state:r})},{t\
 itle:"Members",kind:"number",cell:({memberCount:r})=>S(r),rank:({memberCount\
-:r})=>r},{title:"Lag",kind:"number",cell:r=>s(Go,{...r}),rank:({lag:r})=>r},\
+:r})=>r},{title:"Lag",kind:"number",cell:r=>s(Bo,{...r}),rank:({lag:r})=>r},\
 {title:"Topics",kind:"long",cell:({topics:r})=>s(qg,{topics:r})}],rows:t.val\
 ue,hasFailed:t.problem!==void 0,idOf:({name:r})=>r,textOf:({name:r,topics:i}\
 )=>[r,...i.map(({topic:l})=>l)].join(" "),order:"Status",empty:"There are no\
@@ -1768,7 +1768,7 @@ s(L,{children:[s(Me,{as:"tiles",facts:[["State",s(Rl,{state:t})],["Members",\
 S(n)],["Topics",S(o.length)],["Partitions",S(r.length)],["Lag",S(i)],["Delet\
 ed unread",S(l),l>0&&"bad"]]}),s(Fn,{current:a,tabs:[["lag","Lag"],["members\
 ","Members",S(n)]]}),a==="lag"&&s(zg,{group:e}),a==="lag"&&s(Wg,{group:e}),a\
-==="members"&&s(Gg,{group:e})]})}function zg({group:e}){let t=Ht();return s(\
+==="members"&&s(Bg,{group:e})]})}function zg({group:e}){let t=Ht();return s(\
 de,{id:"topics",title:"Topics",children:s(ht,{title:"Topics",columns:[{title\
 :"Topic",cell:({topic:o})=>s("a",{href:K(["topics",o]),children:M(o)})},{tit\
 le:"Lag",kind:"number",cell:({lag:o})=>S(o)},{title:"Actions",kind:"actions"\
@@ -1780,21 +1780,21 @@ ons",columns:[{title:"Name",cell:({topic:o,partition:r,log:i,offset:l})=>s(L\
 }),s("span",{class:"sub",children:M(o)})]}),rank:({topic:o,partition:r})=>\`\
 \${o} \${r}\`},{title:"Offset",kind:"number",cell:({offset:o})=>ve(o,S)},{ti\
 tle:"End offset",kind:"number",cell:({endOffset:o})=>S(o)},{title:"Lag",kind\
-:"number",cell:o=>s(Go,{...o}),rank:({lag:o})=>o??-1},{title:"Member",kind:"\
+:"number",cell:o=>s(Bo,{...o}),rank:({lag:o})=>o??-1},{title:"Member",kind:"\
 long",cell:({member:o})=>M(t.get(o??"")?.clientId||(o??"\\u2013"),200)},{tit\
 le:"Last moved",kind:"tight",cell:({movedAt:o})=>o===null?"\\u2013":s(bt,{at\
 :o})}],rows:e.partitions,idOf:({log:o})=>o,textOf:({log:o,member:r})=>\`\${o\
-} \${r??""}\`,order:"Name",empty:"The group has no partitions."})}function G\
+} \${r??""}\`,order:"Name",empty:"The group has no partitions."})}function B\
 g({group:e}){let t=new Map;for(let{member:i,lag:l}of e.partitions)t.set(i,(t\
 .get(i)??0)+(l??0));let n=({id:i})=>t.get(i)??0;return s(Pt,{title:"Members"\
 ,columns:[{title:"Name",cell:({clientId:i,instanceId:l,id:a})=>s(L,{children\
 :[M(l??i,200)," ",s("span",{class:"sub",children:M(a,300)})]}),rank:({client\
 Id:i,instanceId:l})=>l??i},{title:"Host",kind:"tight",cell:({host:i})=>s("co\
 de",{children:M(i,100)})},{title:"Lag",kind:"number",cell:i=>S(n(i)),rank:n}\
-,{title:"Partitions",kind:"long",cell:i=>s(Bg,{...i})}],rows:e.members,idOf:\
+,{title:"Partitions",kind:"long",cell:i=>s(Gg,{...i})}],rows:e.members,idOf:\
 ({id:i})=>i,textOf:({id:i,clientId:l,instanceId:a,host:u})=>[i,l,a,u].join("\
  "),order:"Name",empty:e.memberCount>0?"You may not read all topics of the m\
-embers, so they aren't shown.":"The group has no members."})}function Bg({as\
+embers, so they aren't shown.":"The group has no members."})}function Gg({as\
 signed:e}){return s(L,{children:[e.map(({topic:t,partitions:n})=>s("div",{ch\
 ildren:[M(t,249),": ",n.join(", ")]})),e.length===0&&"none"]})}function Jg(e\
 ){let{group:t,topic:n,refusal:o}=e,r=async a=>{let u=ye(a,"to"),d=u==="time"\
@@ -1866,7 +1866,7 @@ rs",columns:[{title:"Name",cell:r=>s(th,{...r}),rank:({name:r,group:i})=>i??\
 r},{title:"Status",kind:"wide",cell:r=>s(Zt,{of:$s(r,t.rate)})},{title:"Offs\
 et",kind:"number",cell:({offset:r})=>s("a",{href:K(["logs",t.name],{from:r})\
 ,children:S(r)}),rank:({offset:r})=>r},{title:"Lag",kind:"number",cell:r=>s(\
-Go,{...r}),rank:({lag:r})=>r},{title:"Holder",cell:({holder:r})=>M(r??"\\u20\
+Bo,{...r}),rank:({lag:r})=>r},{title:"Holder",cell:({holder:r})=>M(r??"\\u20\
 13")},{title:"Last moved",kind:"tight",cell:({movedAt:r})=>s(bt,{at:r})},{ti\
 tle:"Actions",kind:"actions",cell:r=>s(nh,{...e,cursor:r})}],rows:n.value,ha\
 sFailed:n.problem!==void 0,idOf:({id:r})=>r,textOf:({name:r,group:i,holder:l\
@@ -1916,7 +1916,7 @@ worker:l,error:a}=e,u=o==="unknown"?n:o,d=[u==="finished"&&"outcome unknown"\
 {M(l)}\`];return s(L,{children:[s("a",{href:t,children:s(Te,{tone:rh[u]??"pl\
 ain",children:u})})," ",s("span",{class:"note",children:d.filter(Boolean).jo\
 in(", ")}),a!==null&&s("div",{children:s("code",{class:"error",children:M(Ws\
-(zs(a)))})})]})}var bo={row:300,card:2e4},Gs=4096,Dd=200;function _o({record\
+(zs(a)))})})]})}var bo={row:300,card:2e4},Bs=4096,Dd=200;function _o({record\
 :e,max:t=80}){let{key:n,keyBytes:o}=e;return o!==void 0?s(Dl,{base64:o,max:t\
 /4}):n===void 0||n===""?s("span",{class:"note",children:n===""?"empty":"\\u2\
 013"}):s("code",{children:Ol(n,t)})}function Ol(e,t){return M(e,t)+(e.length\
@@ -1928,7 +1928,7 @@ removed"});if(kr(e))return s(Te,{tone:"warn",children:"key erased"});if(n===\
 :t,max:16});if(t==="")return s("span",{class:"note",children:"empty"});let o\
 =t.length-bo.row;return s(L,{children:[s("code",{class:"preview",children:M(\
 t,bo.row)}),o>0&&s("span",{class:"note",children:he(o,"more character")})]})\
-}function Bs(e){let{log:t,offset:n}=e,o=Tr(t,{offset:n}),r=te(o,async m=>Ha(\
+}function Gs(e){let{log:t,offset:n}=e,o=Tr(t,{offset:n}),r=te(o,async m=>Ha(\
 await m.text(o)),{everyMs:1/0}),i=te(o,iu(t,n),{everyMs:1/0,isPaused:!Yt(t)}\
 ),[l,a]=i.value??[n-1,n+1],u=Ze(null);dt(()=>{let m=document.activeElement;r\
 eturn()=>{m instanceof HTMLElement&&m.focus({preventScroll:!0})}},[]),dt(()=\
@@ -1946,7 +1946,7 @@ hildren:[s(Wn,{record:e})," Compaction or an erasure has removed this record\
 ,form:r,message:i,headers:l={}}=e,a=Object.entries(l).map(([h,b])=>({name:h,\
 value:b})),u=e.headerList??a,d=[["Time",s(bt,{at:n})]];o!==void 0&&d.push(["\
 Producer's time",Kt(o)]),d.push(["Key",s(_o,{record:e,max:bo.card})]);let m=\
-r==="bytes"?Be(atob(i).length):he(i.length,"character");return d.push(["Valu\
+r==="bytes"?Ge(atob(i).length):he(i.length,"character");return d.push(["Valu\
 e",r==="null"?s(Wn,{record:e}):\`\${r}, \${m}\`]),s("div",{class:"card-body"\
 ,children:[s(Me,{as:"list",facts:d}),kr(e)&&s("p",{class:"note",children:"Th\
 is is the tombstone of an erasure, which removes the key's earlier records. \
@@ -1955,14 +1955,14 @@ th>0&&s(Me,{as:"list",facts:u.slice(0,Dd).map(lh)}),r!=="null"&&s(ah,{record\
 :e,path:t}),s("p",{class:"note",children:[i.length>bo.card||u.length>Dd?"Thi\
 s is only a part. ":"",s("a",{href:t,onClick:ys,children:"Show all as JSON"}\
 )]})]})}function lh({name:e,value:t,encoding:n}){let o=Ol(e,1e3);return t===\
-null?[o,s(Te,{children:"no value"})]:n==="base64"?[o,s(Dl,{base64:t,max:Gs})\
+null?[o,s(Te,{children:"no value"})]:n==="base64"?[o,s(Dl,{base64:t,max:Bs})\
 ]:[o,s("code",{children:Ol(t,bo.card)})]}function ah({record:e,path:t}){let{\
-message:n,form:o}=e,r=Pn(()=>o==="bytes"?void 0:Ba(n,bo.card),[e]),i=[...r?[\
+message:n,form:o}=e,r=Pn(()=>o==="bytes"?void 0:Ga(n,bo.card),[e]),i=[...r?[\
 "JSON"]:[],...o==="bytes"?[]:["Text"],"Bytes"],l=i.find(d=>d===oe.value.quer\
 y.as)??i[0],a={Accept:"application/octet-stream"},u=te(t,async d=>{let m=awa\
-it d.blob(t,{headers:a}),h=Ja(new Uint8Array(await m.slice(0,Gs).arrayBuffer\
-()));return m.size>Gs?\`\${h}
-\${he(m.size-Gs,"more byte")}\`:h},{everyMs:1/0,isPaused:l!=="Bytes"});retur\
+it d.blob(t,{headers:a}),h=Ja(new Uint8Array(await m.slice(0,Bs).arrayBuffer\
+()));return m.size>Bs?\`\${h}
+\${he(m.size-Bs,"more byte")}\`:h},{everyMs:1/0,isPaused:l!=="Bytes"});retur\
 n s(L,{children:[s("nav",{class:"switch","aria-label":"Show the value as",ch\
 ildren:i.map(d=>s("a",{href:ce({as:d}),"aria-current":d===l?"true":void 0,ch\
 ildren:d}))}),s(le,{of:u,what:"the bytes"}),s("pre",{tabIndex:0,role:"group"\
@@ -1979,7 +1979,7 @@ sPaused:u}:{everyMs:1/0}),{value:m,problem:h}=d,b=u?"Paused":m&&!h?"Live":"C\
 onnecting",y=so(o),v=r&&s(L,{children:[s(Te,{tone:b==="Live"?"good":"plain",\
 children:b}),s("button",{type:"button",onClick:()=>a(u?void 0:i),children:u?\
 "Resume":"Pause"})]}),P=r?m?.records.at(-1)?.offset:void 0;return s("div",{c\
-lass:y===void 0?"split":"split open",children:[y!==void 0&&s(Bs,{log:e,offse\
+lass:y===void 0?"split":"split open",children:[y!==void 0&&s(Gs,{log:e,offse\
 t:y}),s(de,{id:"records",title:r?"Newest records":"Records",tools:v,children\
 :[s("div",{class:"toolbar",children:[s(mh,{}),s(dh,{log:e,page:m})]}),s(le,{\
 of:d,what:"the records"}),h?.code==="keys-not-kept"&&s("p",{class:"card-body\
@@ -1987,7 +1987,7 @@ of:d,what:"the records"}),h?.code==="keys-not-kept"&&s("p",{class:"card-body\
 rch without an index"})}),s(ht,{title:r?"Records, newest first":"Records, ol\
 dest first",columns:uh,rows:r?m?.records.toReversed():m?.records,idOf:({offs\
 et:R})=>R,chosenId:y,empty:r?ch(e,n):"There are no records on this page.",ha\
-sFailed:h!==void 0})]}),s(Bo,{text:P===void 0?"":\`Newest offset: \${P}.\`,e\
+sFailed:h!==void 0})]}),s(Go,{text:P===void 0?"":\`Newest offset: \${P}.\`,e\
 veryMs:2e4})]})}function ch(e,t){let{startOffset:n,endOffset:o}=e;return t==\
 =""||n===o?"There are no records yet.":\`None of \${fs([e])}\${he(o-n,"recor\
 d")} has this key.\`}function dh(e){let{from:t="",key:n=""}=oe.value.query,{\
@@ -2074,7 +2074,7 @@ id 0||r.content!==void 0)return r;throw lr("A member runs a release that is \
 too old for this. Upgrade it first.")}async function Hd(e,t,{name:n,key:o,co\
 ntent:r=jd}){let i=ye(t,"kind")==="cron"?{cron:ye(t,"cron").trim(),timeZone:\
 ye(t,"timeZone").trim()}:zn(t,{fields:ji,values:{}}),l=Ed(t,"value"),a=Ed(t,\
-"key"),u=ye(t,"as"),d=JSON.stringify({...i,...r,...l!==void 0&&{message:Gd(l\
+"key"),u=ye(t,"as"),d=JSON.stringify({...i,...r,...l!==void 0&&{message:Bd(l\
 )},...u!==""&&{json:u==="json"},key:a===""?n:a??o,encoding:"base64",logId:e.\
 id}),m=Z(["logs",e.name,"schedules",n]),h=await Ue(m,{method:"PUT",body:d});\
 return\`Its next run is at \${Kt(We(await h.text()).nextMs)}.\`}function Ed(\
@@ -2099,10 +2099,10 @@ nput:Fd})]}),s("label",{children:["Store the value as",s("select",{name:"as"\
 son",children:"JSON"}),s("option",{value:"text",children:"text"})]})]})]}),s\
 ("label",{children:["Value",s("textarea",{name:"value",...Us,rows:3,placehol\
 der:t===void 0?"Bytes, which stay unless you type here":"",defaultValue:t,on\
-Input:Fd})]})]})}function Gd(e){return btoa(Array.from(new TextEncoder().enc\
+Input:Fd})]})]})}function Bd(e){return btoa(Array.from(new TextEncoder().enc\
 ode(e),t=>String.fromCharCode(t)).join(""))}function bh(e){let t=new TextDec\
-oder().decode(Uint8Array.from(atob(e),n=>n.charCodeAt(0)));return Gd(t)===e?\
-t:void 0}var _h=50,Bd=30;function Qs(e){let{log:t}=e,{from:n}=oe.value.query\
+oder().decode(Uint8Array.from(atob(e),n=>n.charCodeAt(0)));return Bd(t)===e?\
+t:void 0}var _h=50,Gd=30;function Qs(e){let{log:t}=e,{from:n}=oe.value.query\
 ,o={logId:t.id,after:n,limit:_h},r=Z(["logs",t.name,"schedules"],o),i=te(r,a\
 sync u=>u.json(r)),l=[{title:"Name",cell:u=>s(wh,{...u})},{title:"Rule",kind\
 :"wide",cell:u=>s(vh,{...u})},{title:"Next run",kind:"tight",cell:({nextMs:u\
@@ -2118,7 +2118,7 @@ schedules.\`}),(n!==void 0||a!==void 0)&&s("div",{class:"card-foot",children\
 :[s(qe,{to:n!==void 0&&ce({from:""}),children:"First"}),s(qe,{to:a!==void 0&\
 &ce({from:a}),children:"Next"})]})]})}function Jd(e){return e===null?"\\u201\
 3":s(bt,{at:new Date(e).toISOString()})}function wh({name:e,key:t}){let n=M(\
-t,Bd)+(t.length>Bd?"\\u2026":"");return s(L,{children:[M(e)," ",t!==e&&s("sp\
+t,Gd)+(t.length>Gd?"\\u2026":"");return s(L,{children:[M(e)," ",t!==e&&s("sp\
 an",{class:"sub",children:["key ",n]})]})}function vh({cron:e,timeZone:t="UT\
 C",everyMs:n=0}){return e===void 0?s(L,{children:["every ",un(n)]}):s(L,{chi\
 ldren:[s("code",{children:M(e,200)})," ",s("span",{class:"sub",children:M(t)\
@@ -2129,26 +2129,27 @@ the log. A program that declares it at its start will create it again."});re\
 turn s(Oe,{change:r,refusal:t,label:\`Delete \${o}\`,question:{title:\`Delet\
 e the schedule \${o}?\`,body:i,verb:"Delete"},isDangerous:!0,children:"Delet\
 e"})}var Ud={records:1e4,characters:32*2**20},Ks=class{logCount;hasHoles;sea\
-rched=0;matchCount=0;matches=[];#t=0;#e;#n;#o;constructor(t,n,o){let{contain\
-s:r,key:i,since:l,until:a}=n,u=l===""?"earliest":\`timestamp:\${l}\`,d=a==="\
-"?"":\`timestamp:\${a}\`;this.logCount=t.length,this.hasHoles=t.some(Yt),thi\
-s.#e=t.map(m=>({log:m,from:u,to:d})),this.#n={contains:r,key:i,scan:"true"},\
-this.#o=o}get isDone(){return this.#e.length===0}get isFull(){return this.ma\
-tches.length>=Ud.records||this.#t>=Ud.characters}get total(){let t=({log:n,f\
-rom:o,to:r})=>(typeof r=="number"?r:n.endOffset)-(typeof o=="number"?o:n.sta\
-rtOffset);return this.searched+se(this.#e,n=>Math.max(0,t(n)))}dropMatches()\
-{this.matches=[],this.#t=0}async run(t,n){for(let[o]=this.#e;o!==void 0&&!th\
-is.isFull;[o]=this.#e){let r=await this.#r(o,t);if(t.aborted)return;this.#s(\
-o,r),n()}}async#r({log:t,from:n,to:o},r){try{return await this.#o(t,{...this\
-.#n,from:n,to:o},r)}catch(i){if(i.code!=="offset-trimmed")throw i;return thi\
-s.#o(t,{...this.#n,from:"earliest",to:o},r)}}#s({log:t,to:n},o){let{records:\
-r,next:i,from:l,to:a}=qo(o);if(i===null||l===void 0||a===void 0)throw new Er\
-ror("it doesn't say how far the search has come");let u=Ga(o),d=r.map((m,h)=\
->({log:t,record:m,text:u[h]??""}));d.length>0&&(this.matches=[...this.matche\
-s,...d].sort(kh)),this.matchCount+=d.length,this.#t+=se(u,({length:m})=>m),t\
-his.searched+=Math.min(i,a)-l,this.#e.shift(),i<a&&this.#e.push({log:t,from:\
-i,to:t.compact===!0?n:a})}lines(){return this.matches.map(({log:t,text:n})=>\
-\`{\${this.logCount>1?\`"partition":\${et(t.name)},\`:""}\${n.slice(1)}
+rched=0;matchCount=0;mayLackKeys=!1;matches=[];#t=0;#e;#n;#o;constructor(t,n\
+,o){let{contains:r,key:i,since:l,until:a}=n,u=l===""?"earliest":\`timestamp:\
+\${l}\`,d=a===""?"":\`timestamp:\${a}\`;this.logCount=t.length,this.hasHoles\
+=t.some(Yt),this.#e=t.map(m=>({log:m,from:u,to:d})),this.#n={contains:r,key:\
+i,scan:"true"},this.#o=o}get isDone(){return this.#e.length===0}get isFull()\
+{return this.matches.length>=Ud.records||this.#t>=Ud.characters}get total(){\
+let t=({log:n,from:o,to:r})=>(typeof r=="number"?r:n.endOffset)-(typeof o=="\
+number"?o:n.startOffset);return this.searched+se(this.#e,n=>Math.max(0,t(n))\
+)}dropMatches(){this.matches=[],this.#t=0}async run(t,n){for(let[o]=this.#e;\
+o!==void 0&&!this.isFull;[o]=this.#e){let r=await this.#r(o,t);if(t.aborted)\
+return;this.#s(o,r),n()}}async#r({log:t,from:n,to:o},r){try{return await thi\
+s.#o(t,{...this.#n,from:n,to:o},r)}catch(i){if(i.code!=="offset-trimmed")thr\
+ow i;return this.#o(t,{...this.#n,from:"earliest",to:o},r)}}#s({log:t,to:n},\
+o){let{records:r,next:i,from:l,to:a,keysMayBeMissing:u}=qo(o);if(i===null||l\
+===void 0||a===void 0)throw new Error("it doesn't say how far the search has\
+ come");let d=Ba(o),m=r.map((h,b)=>({log:t,record:h,text:d[b]??""}));m.lengt\
+h>0&&(this.matches=[...this.matches,...m].sort(kh)),this.matchCount+=m.lengt\
+h,this.#t+=se(d,({length:h})=>h),this.searched+=Math.min(i,a)-l,this.mayLack\
+Keys||=u===!0,this.#e.shift(),i<a&&this.#e.push({log:t,from:i,to:t.compact==\
+=!0?n:a})}lines(){return this.matches.map(({log:t,text:n})=>\`{\${this.logCo\
+unt>1?\`"partition":\${et(t.name)},\`:""}\${n.slice(1)}
 \`)}};function kh(e,t){return e.log===t.log?e.record.offset-t.record.offset:\
 Date.parse(e.record.timestamp)-Date.parse(t.record.timestamp)||et(e.log.name\
 )-et(t.log.name)}function Ys({logs:e}){let{contains:t="",key:n="",since:o=""\
@@ -2184,229 +2185,231 @@ n,o,t[0]),y=n.isFull?"Drop these and continue":"Continue",v=s(L,{children:[!\
 n.isDone&&s("button",{type:"button",onClick:i,children:o?"Stop":y}),m.length\
 >0&&s("button",{type:"button",onClick:()=>Rh(n,t[0]?.name??""),children:["Do\
 wnload ",he(n.matches.length,"record")]})]});return s("div",{class:u===void \
-0?"split":"split open",children:[u!==void 0&&d&&s(Bs,{log:d,offset:u}),s(de,\
+0?"split":"split open",children:[u!==void 0&&d&&s(Gs,{log:d,offset:u}),s(de,\
 {id:"matches",title:"Matches",tools:v,children:[s("div",{class:"card-body",c\
 hildren:[s("p",{id:"progress",children:b}),!n.isDone&&s("progress",{"aria-la\
-bel":"Searched records",value:n.searched,max:n.total}),r&&s("p",{class:"noti\
-ce warn",role:"alert",children:[s("strong",{children:"The search has failed.\
-"})," ",M(r.message,500)]})]}),m.length>0&&s(ht,{title:"Matches, oldest firs\
-t",columns:Lh(n.logCount>1),rows:m,idOf:P=>\`\${P.log.name} \${P.record.offs\
-et}\`,chosenId:\`\${d?.name??""} \${l}\`,empty:""}),h]}),s(Bo,{text:b,everyM\
-s:5e3})]})}function Th(e,t,n){let{searched:o,total:r,matchCount:i,matches:l,\
-logCount:a}=e,u=n?.partitions===void 0?"":\` in partition \${et(n.name)}\`,d\
-=a>1?\` in all \${S(a)} partitions\`:u,m=\`\${he(r,e.hasHoles?"offset":"reco\
-rd")}\${d}\`,h=i>1?"match":"matches",b=i-l.length,y=b>0?\` The page has drop\
-ped \${S(b)} of the matches.\`:"";if(e.isDone&&r===0)return\`There are no re\
-cords to search\${d}.\`;if(e.isDone)return\`\${i===0?"None":S(i)} of \${m} \$\
-{h}.\${y}\`;let v=t?"Searched":"Stopped after",P=e.isFull?" The page can't h\
-old more.":"",R=\`\${S(i)} found so far.\`;return\`\${v} \${S(o)} of \${m}. \
-\${R}\${y}\${P}\`}function Lh(e){return[{title:"Offset",kind:"tight",cell:({\
-log:n,record:{offset:o}})=>{let r=e?et(n.name):void 0,i=r===void 0?"":\` of \
-partition \${r}\`;return s("a",{href:ce({record:o,partition:r}),"aria-label"\
-:\`Read offset \${o}\${i}\`,children:S(o)})}},{title:"Time",kind:"tight",cel\
-l:({record:n})=>s(bt,{at:n.timestamp})},...e?[{title:"Partition",kind:"numbe\
-r",cell:({log:n})=>et(n.name)}]:[],{title:"Key",cell:({record:n})=>s(_o,{rec\
-ord:n})},{title:"Value",kind:"wide",cell:({record:n})=>s(Wn,{record:n})}]}fu\
-nction Rh(e,t){let n=document.createElement("a");n.href=URL.createObjectURL(\
-new Blob(e.lines(),{type:"application/x-ndjson"})),n.download=\`\${t.slice(0\
-,200)}.jsonl\`,n.click(),Je.setTimer(6e4,()=>URL.revokeObjectURL(n.href))}fu\
-nction Qd({name:e}){let t=Z(["logs",e]),n=te(t,async(u,d)=>Wo([await u.json(\
-t)],d)),o=Ht(e),r=n.problem?.code==="unknown-log",i=n.value?.logs[0],l=r?voi\
-d 0:i,a=oe.value.query.append!==void 0;return s(L,{children:[s(tt,{title:e,a\
-bove:[["Logs",K([])]],children:l&&s("a",{class:"button primary",href:ce({app\
-end:a?"":1}),"aria-expanded":a,children:"Append a record"})}),s(le,{of:r?{pr\
-oblem:n.problem}:n,what:"this log"}),l&&s(ur,{log:l,children:Nh(e)}),l&&s(Oh\
-,{log:l}),s(js,{reason:o}),a&&i&&s(Td,{log:i,refusal:o}),l&&s(Dh,{log:l,refu\
-sal:o},l.id)]})}function Nh(e){let{tab:t}=oe.value.query;return t==="setting\
-s"?"The settings belong to the whole topic.":t==="removal"&&Xe(e)===e?"This \
-tab covers the whole topic.":"This page covers only this partition."}functio\
-n Oh({log:e}){let{indexedOffset:t,endOffset:n}=e;return t===void 0?null:s("p\
-",{id:"indexing",class:"notice plain",children:[s("strong",{children:"This n\
-ode is still building the index by key."})," It has reached offset"," ",S(t)\
-," of ",S(n),"."]})}function Dh(e){let{log:t}=e,{name:n,startOffset:o,endOff\
-set:r}=t,i=te(n,async m=>m.list(["logs",n,"cursors"])),l=Hr(n),a=oe.value.qu\
-ery.tab,u=["search","cursors","queues","schedules","removal","settings"].fin\
-d(m=>m===a)??"records",d=i.value?.length?Math.max(...i.value.map(m=>m.lag)):\
-void 0;return s(L,{children:[s(Me,{as:"tiles",facts:[["Records/s",ve(t.rate,\
-ln)],[jo(Yt(t)),S(r-o)],["Size",Be(t.bytes)],["Start offset",S(o)],["End off\
-set",S(r)],["Largest lag",ve(d,S)]]}),s(Fn,{current:u,tabs:[["records","Reco\
-rds"],["search","Search"],["cursors","Cursors",ve(i.value?.length,S)],["queu\
-es","Queues",ve(l.value?.length,S)],["schedules","Schedules"],["removal","Co\
-mpact and erase"],["settings","Settings"]]}),u==="records"&&s(Ad,{log:t}),u=\
-=="search"&&s(Ys,{logs:[t]}),u==="cursors"&&s(Ld,{...e,cursors:i}),u==="queu\
-es"&&s(Pl,{queues:l,tools:s(qs,{log:t,logs:[]})}),u==="schedules"&&s(Qs,{...\
-e}),u==="removal"&&s(Js,{name:n}),u==="settings"&&s(Is,{topic:Xe(n)})]})}var\
- Ah=25,Vl=["dead","delayed","waiting","active"],$l={state:"delayed",run:["Ru\
-n","run"]},Kd={dead:{state:"dead",title:"Dead jobs",run:["Retry","retry"]},w\
-aiting:{state:"waiting",title:"Waiting jobs"},active:{state:"active",title:"\
-Active jobs"},delayed:{...$l,title:"Delayed jobs"},retries:{...$l,title:"Ret\
-ries",part:{hasFailed:"true",others:"Jobs that are planned for later stay as\
- they are."}},planned:{...$l,title:"Planned jobs",part:{hasFailed:"false",ot\
-hers:"Retries stay as they are."}}},$h={title:"Worker",cell:({worker:e="\\u2\
-013"})=>M(e)};function Yd(e){let[t,n]=ee(!1);return t?s(zr,{...e,list:"delay\
-ed"},"all"):s(L,{children:[s(zr,{...e,list:"retries",onOlder:()=>n(!0)}),s(z\
-r,{...e,list:"planned"})]})}function Zd(){let{key:e=""}=oe.value.query,t=n=>\
-ce({key:n,from:"",retriesFrom:""});return s("form",{class:"row",role:"search\
-",autocomplete:"off",onSubmit:n=>{n.preventDefault(),Nt(t(ye(n.currentTarget\
-,"key")))},children:[s("input",{name:"key",type:"text","aria-label":"Only jo\
-bs with this key",placeholder:"Key",defaultValue:e,spellcheck:!1,autocapital\
-ize:"off"},e),s("button",{type:"submit",children:"Filter"}),e!==""&&s(qe,{to\
-:t(""),children:"All keys"})]})}function Xd(e){let{key:t}=oe.value.query;ret\
-urn e.toLowerCase()+(t?\` with the key \${M(t,80)}\`:"")}function zr(e){let{\
-queue:t,list:n}=e,{state:o,title:r,part:i}=Kd[n],[l,a]=n==="retries"?[n,"ret\
-riesFrom"]:["jobs","from"],{[a]:u,key:d}=oe.value.query,m={id:t.id,from:u,ke\
-y:d,hasFailed:i?.hasFailed,limit:Ah},h=Z(["logs",t.log,"queues",t.name,o],m)\
-,b=te(h,async P=>qo(await P.text(h)));dt(()=>{b.problem?.code==="unsafe-chan\
-ge"&&e.onOlder?.()});let y=b.value?.next??void 0,v=i||d?u!==void 0||b.value?\
-.records[0]:t[o]>0;return s(de,{id:l,title:r,tools:v&&s(ef,{...e}),children:\
-[s(le,{of:b,what:"the jobs"}),s(ht,{title:r,columns:Vh(e),rows:b.value?.reco\
-rds,hasFailed:b.problem!==void 0,idOf:({offset:P})=>P,empty:\`There are no \$\
-{u===void 0?"":"more "}\${Xd(r)}.\`}),(u!==void 0||y!==void 0)&&s("div",{cla\
-ss:"card-foot",children:[s(qe,{to:u!==void 0&&ce({[a]:""}),children:"First"}\
-),s(qe,{to:y!==void 0&&ce({[a]:y}),children:"Next"})]})]})}function Vh(e){le\
-t{queue:t,list:n}=e,o=n==="dead"?"Died":"Due";return[{title:"Offset",kind:"t\
-ight",cell:({offset:r})=>s("a",{href:K(["logs",t.log],{from:r,record:r}),chi\
-ldren:S(r)})},{title:"Key",cell:r=>s(_o,{record:r})},{title:n==="planned"?"V\
-alue":"Value and last error",kind:"wide",cell:r=>s(L,{children:[s(Wn,{record\
-:r}),r.error!=null&&s(Eh,{text:r.error})]})},...n==="active"?[$h]:[],{title:\
-"Attempts",kind:"number",cell:({attempt:r=0})=>S(r)},{title:o,kind:"tight",c\
-ell:({diedAt:r,dueAt:i=""})=>s(bt,{at:r??i})},{title:"Actions",kind:"actions\
-",cell:({offset:r})=>s(ef,{...e,offset:r})}]}function ef(e){let{queue:t,refu\
-sal:n,offset:o}=e,{state:r,title:i,part:l,run:[a,u]=[]}=Kd[e.list],d=o===voi\
-d 0,m=d?\`all \${Xd(i)}\`:\`job \${o}\`,{key:h}=oe.value.query,b={id:t.id,ke\
-y:h,offsets:o,hasFailed:l?.hasFailed},y=["logs",t.log,"queues",t.name,r],v=a\
-sync(U,F)=>{let ne=await Ue(Z(F,b),{method:U});return he(We(await ne.text())\
-.count,"job")},P=\`The queue has \${he(t[r],\`\${r} job\`)}.\`,R=l?.others??\
-(h?"Jobs with other keys stay as they are.":P),D=d?\`\${R} \`:"",x=s("p",{ch\
-ildren:[D,"Workers get them as soon as they are free."]}),C=s("p",{children:\
-[D,r==="active"&&"The worker is told to stop, but may have done the work. ",\
-"A dropped job never runs again. Its record stays in the log."]});return s(L\
-,{children:[a&&u&&s(Oe,{change:async()=>\`\${await v("POST",[...y,u])} will \
-run now.\`,refusal:n,label:\`\${a} \${m}\`,...d&&{question:{title:\`\${a} \$\
-{m}?\`,body:x,verb:a}},children:d?\`\${a} all\`:a}),s(Oe,{change:async()=>\`\
-Dropped \${await v("DELETE",y)}.\`,refusal:n,label:\`Drop \${m}\`,question:{\
-title:\`Drop \${m}?\`,body:C,verb:"Drop"},isDangerous:!0,children:d?"Drop al\
-l":"Drop"})]})}function Eh({text:e}){let t=Ws(zs(e));return s(L,{children:[s\
-("code",{class:"error",children:M(t)}),t!==e&&s("details",{children:[s("summ\
-ary",{children:"Show the whole error"}),s("code",{class:"error",children:M(e\
-)})]})]})}var Fh=[["Waiting","blue"],["Active","green"],["Delayed","amber"],\
-["Dead","red"]];function jh(e,t){let n=t?.queue.id===e.id?t:void 0,o=Je.wall\
-Now(),{waiting:r,active:i,delayed:l,dead:a,done:u}=e,d=Cr(u-(n?.queue.done??\
-0),o-(n?.rates.at(-1)?.atMs??o));return{queue:e,jobs:io(n?.jobs,{atMs:o,valu\
-es:[r,i,l,a]}),rates:io(n?.rates,{atMs:o,values:[d]})}}function tf({log:e,na\
-me:t}){let n=Z(["logs",e,"queues",t]),o=te(n,async(b,y)=>jh(await b.json(n),\
-y)),r=Z(["logs",e]),i=te(r,async b=>b.json(r),{everyMs:1e4}).value,l=Ht(e),a\
-=o.problem?.code.startsWith("unknown-")===!0,u=a?void 0:o.value,d=u?.queue,m\
-=async()=>{let b=JSON.stringify({id:d?.id,paused:!d?.paused});return await U\
-e(n,{method:"PUT",body:b}),d?.paused?"The queue runs again.":"The queue is p\
-aused. Active jobs finish."},h=[["Queues",K(["queues"])],[e,K(["logs",e],{ta\
-b:"queues"})]];return s(L,{children:[s(tt,{title:t,above:h,beside:d&&s(Zt,{o\
-f:Ir(d)}),children:d&&s(Oe,{change:m,refusal:l,children:d.paused?"Resume":"P\
-ause"})}),s(le,{of:a?{problem:o.problem}:o,what:"this queue"}),d&&i&&s(ur,{l\
-og:i,children:"This queue gets no records of the others."}),d?.counting&&s("\
-p",{id:"counting",class:"notice plain",children:[s("strong",{children:"The l\
-eader is still counting."})," Until it has finished, some delayed jobs count\
- as waiting."]}),s(js,{reason:l}),u&&s(Ih,{...u,log:i,refusal:l},d?.id)]})}f\
-unction Ih(e){let{queue:t,log:n,refusal:o}=e,r=oe.value.query.tab,i=[...Vl,"\
-workers","schedules","settings"].find(u=>u===r)??"dead",l=Vl.find(u=>u===i),\
-a=t.waiting===0?"\\u2013":ft(t.oldestMs);return s(L,{children:[s(Me,{as:"til\
-es",facts:[...Cl([t]).slice(0,-1),["Oldest waiting",a]]}),s("div",{class:"pa\
-ir",children:[s(go,{title:"Jobs",lines:Fh,points:e.jobs,format:ln}),s(go,{ti\
-tle:"Done",lines:[["Jobs/s","green"]],points:e.rates,format:ln})]}),s(Fn,{cu\
-rrent:i,kept:{key:oe.value.query.key},tabs:[["dead","Dead",S(t.dead)],["dela\
-yed","Delayed",S(t.delayed)],["waiting","Waiting",S(t.waiting)],["active","A\
-ctive",S(t.active)],["workers","Workers",S(t.workers.length)],["schedules","\
-Schedules"],["settings","Settings"]]}),l&&s(Zd,{}),l==="delayed"&&s(Yd,{queu\
-e:t,refusal:o}),l&&l!=="delayed"&&s(zr,{queue:t,list:l,refusal:o}),i==="work\
-ers"&&s(de,{title:"Workers",children:s(ht,{title:"Workers",columns:[{title:"\
-Name",cell:({name:u})=>M(u)},{title:"Active jobs",kind:"number",cell:({activ\
-e:u})=>S(u)}],rows:t.workers.map((u,d)=>({...u,at:d})),idOf:({at:u})=>u,empt\
-y:"No worker is connected."})}),i==="schedules"&&n&&s(Qs,{log:n,refusal:o}),\
-i==="settings"&&s(yd,{queue:t,refusal:o})]})}var nf=({startOffset:e,endOffse\
-t:t})=>t-e,qh=[["Records/s",({rate:e})=>e??0,ln],["Records",nf,ds],["Size",(\
-{bytes:e})=>e,Be],["Start offset",({startOffset:e})=>e,S],["End offset",({en\
-dOffset:e})=>e,S]],Hh=[{title:"Name",cell:({name:e})=>s(L,{children:[s("a",{\
-href:K(["logs",e]),children:["Partition ",et(e)]}),s("span",{class:"sub",chi\
-ldren:M(e)})]}),rank:({name:e})=>e},...qh.map(([e,t,n])=>({title:e,kind:"num\
-ber",cell:o=>n(t(o),Yt(o)),rank:t}))];function of({name:e}){let t=sr(e),n=t.\
-problem?.code==="unknown-log",o=n?void 0:t.value?.logs;return s(L,{children:\
-[s(tt,{title:e,above:[["Logs",K([])]],beside:o&&s(Te,{children:["Topic with \
-",he(o.length,"partition")]})}),s(le,{of:n?{problem:t.problem}:t,what:"this \
-topic"}),o&&s(zh,{name:e,logs:o},o[0]?.id)]})}function zh({name:e,logs:t}){l\
-et n=Ll(e),o=oe.value.query.tab,r=["search","groups","removal","settings"].f\
-ind(u=>u===o)??"partitions",i=t[0]?.rate===null?null:se(t,u=>u.rate??0),l=n.\
-value?.flatMap(({topics:u})=>u.filter(({topic:d})=>d===e)),a=l?.length?Math.\
-max(...l.map(u=>u.lag)):void 0;return s(L,{children:[s(Me,{as:"tiles",facts:\
-[["Records/s",ve(i,ln)],[jo(t.some(Yt)),S(se(t,nf))],["Size",Be(se(t,({bytes\
-:u})=>u))],["Partitions",S(t.length)],["Groups",ve(n.value?.length,S)],["Lar\
-gest lag",ve(a,S)]]}),s(Fn,{current:r,tabs:[["partitions","Partitions",S(t.l\
-ength)],["search","Search"],["groups","Groups",ve(n.value?.length,S)],["remo\
-val","Compact and erase"],["settings","Settings"]]}),r==="partitions"&&s(Pt,\
-{title:"Partitions",columns:Hh,rows:t,idOf:({id:u})=>u,textOf:u=>\`partition\
- \${et(u.name)} \${u.name}\`,order:"Name",empty:""}),r==="search"&&s(Ys,{log\
-s:t}),r==="groups"&&s(Nl,{groups:n,logs:t}),r==="removal"&&s(Js,{name:e}),r=\
-=="settings"&&s(Is,{topic:e}),r==="settings"&&s(Wh,{name:e})]})}function Wh(\
-{name:e}){let t=Z(["topics",e]),{value:n}=te(t,async r=>r.json(t),{everyMs:1\
-e4}),o=Object.entries(n?.config??{});return o.length===0?null:s(de,{title:"S\
-ettings from Kafka's clients",children:s("div",{class:"card-body",children:s\
-(Me,{as:"list",facts:o.map(([r,i])=>[M(r),M(i)])})})})}function rf(e){let t=\
-Ze(null);return wn(()=>{document.title=\`\${e.server}: Token needed \\xB7 pr\
-oglog\`,t.current?.focus()},[e.server]),s("main",{class:"sign-in",children:s\
-("form",{class:"card card-body",autocomplete:"off",onSubmit:n=>{n.preventDef\
-ault(),Ka(ye(n.currentTarget,"token").trim())},children:[s("img",{src:"dashb\
-oard/icon.svg",alt:"",width:"40",height:"40"}),s("h1",{children:[e.server," \
-needs a token"]}),s("p",{class:"note",id:"token-note",children:"A token is a\
- secret from the cluster's access file. This page keeps it until you close t\
-he tab."}),s("label",{children:["Token",s("input",{ref:t,name:"token",type:"\
-password",autocomplete:"off",required:!0,"aria-invalid":e.isRefused,"aria-de\
-scribedby":"token-fault token-note"})]}),e.isRefused&&s("p",{id:"token-fault\
-",class:"fault",children:"The node doesn't accept this token."}),s("button",\
-{type:"submit",class:"primary",children:"Continue"})]})})}var Gh=[["Logs",[]\
-,"M4 6h16M4 12h16M4 18h10"],["Queues",["queues"],"M3 8l9-4 9 4-9 4zM3 12.5l9\
- 4 9-4M3 17l9 4 9-4"],["Groups",["groups"],"M9 5a3 3 0 100 6 3 3 0 000-6M3 2\
-0a6 6 0 0112 0M16 5.3a3 3 0 010 5.4M21 20a6 6 0 00-3-5.2"],["Cluster",["clus\
-ter"],"M4 4h16v7H4zM4 14h16v7H4zM8 7.5h.1M8 17.5h.1"]];function Bh(){let{sta\
-te:e,token:t}=ro(Tn),n=ro(Ho);return e!=="open"?s(rf,{server:n,isRefused:e==\
-="refused"}):s(Jh,{server:n,hasToken:t!==""})}function Jh(e){let{path:t}=ro(\
-oe),n=te("cluster",async u=>u.json("cluster",{timeoutMs:5e3})),o=n.value&&bs\
-(n.value),r=n.problem!==void 0,i=Ze(null),l=t.join("/"),a=Ze(l);return dt(()\
-=>{let u=r?"No answer":\`\${e.server}: \${o?.title??"Connecting"}\`;document\
-.title=M([u,...t.slice(-1),"proglog"].join(" \\xB7 ")),a.current!==l&&(a.cur\
-rent=l,i.current?.focus(),scrollTo(0,0))}),s("div",{class:r?"frame stale":"f\
-rame",children:[s("button",{type:"button",class:"skip",onClick:()=>i.current\
-?.focus(),children:"Skip to the content"}),s(Qh,{...e,cluster:n,verdict:o}),\
-s("main",{ref:i,tabIndex:-1,children:[r&&s(Kh,{cluster:n}),!r&&o&&o.tone!=="\
-good"&&l!=="cluster"&&s("p",{class:\`notice \${o.tone}\`,children:[s("strong\
-",{children:[o.title,"."]})," ",M(o.text)]}),s(Uh,{status:n.value})]}),s("fo\
-oter",{children:[["cluster","metrics","readyz?verbose","openapi.json"].map(u\
-=>s("a",{href:u,onClick:ys,children:["/",u.replace("?verbose","")]})),s("spa\
-n",{class:"note",children:["Times are in ",Ft]})]}),s(cd,{}),s(Bo,{text:o&&!\
-r?\`\${o.title}. \${o.text}\`:"",everyMs:4e3})]})}function Uh({status:e}){le\
-t{path:t}=oe.value,[n,o,r,i]=t,l=te("logs",async(d,m)=>Wo(await d.list(["log\
-s"]),m),{hasRates:!0,isPaused:o!==void 0&&n!=="groups"}),a=l.value?.logs??[]\
-,u=t.join("/");if(o===void 0){if(n===void 0||n==="logs"||n==="topics")return\
- s(xd,{logs:l});if(n==="queues")return s(_d,{logs:a});if(n==="groups")return\
- s(Pd,{logs:a});if(n==="cluster")return s(kd,{status:e,logs:l})}else if(r===\
-void 0){if(n==="logs")return s(Qd,{name:o},u);if(n==="topics")return s(of,{n\
-ame:Xe(o)},u);if(n==="groups")return s(Md,{name:o,logs:a},u)}else if(n==="lo\
-gs"&&r==="queues"&&i)return s(tf,{log:o,name:i},u);return s(tt,{title:"There\
- is no such page",above:[["Logs",K([])]]})}function Qh(e){let{path:t}=oe.val\
-ue,{problem:n,atMs:o}=e.cluster,r=t[2]??(t[0]==="logs"||t[0]==="topics"?void\
- 0:t[0]),i=o===void 0?"No answer":\`As of \${xr(o)}\`;return s("header",{chi\
-ldren:[s("a",{class:"brand",href:K([]),children:[s("img",{src:"dashboard/ico\
-n.svg",alt:"",width:"28",height:"28"})," proglog"]}),s("nav",{"aria-label":"\
-Sections",children:Gh.map(([l,a,u])=>s("a",{href:K(a),"aria-current":a[0]===\
-r?"page":void 0,children:[s("svg",{viewBox:"0 0 24 24","aria-hidden":"true",\
-children:s("path",{d:u})}),l]}))}),s("div",{class:"server",children:[s("span\
-",{id:"server",children:e.server}),s("span",{id:"health",children:n===void 0\
-?s(Te,{tone:e.verdict?.tone??"plain",children:e.verdict?\`Cluster: \${e.verd\
-ict.title}\`:"Connecting"}):s(Te,{tone:"bad",children:i})}),e.hasToken&&s("b\
-utton",{type:"button",onClick:Ya,children:"Forget the token"})]})]})}functio\
-n Kh({cluster:{atMs:e,problem:t}}){return s("div",{class:"notice bad banner"\
-,role:"alert",children:[s("p",{children:[s("strong",{children:e===void 0?"No\
- answer.":"Connection lost."})," ",M(t?.message??"",500)," The page keeps as\
-king."," ",e!==void 0&&\`It shows data from \${xr(e)}.\`]}),s("button",{type\
-:"button",onClick:lo,children:"Retry now"})]})}Ca(s(Bh,{}),document.getEleme\
-ntById("app")??document.body);
+bel":"Searched records",value:n.searched,max:n.total}),n.mayLackKeys&&s("p",\
+{class:"notice warn",children:"The log is compacted, so keys with a later re\
+cord may be missing."}),r&&s("p",{class:"notice warn",role:"alert",children:\
+[s("strong",{children:"The search has failed."})," ",M(r.message,500)]})]}),\
+m.length>0&&s(ht,{title:"Matches, oldest first",columns:Lh(n.logCount>1),row\
+s:m,idOf:P=>\`\${P.log.name} \${P.record.offset}\`,chosenId:\`\${d?.name??""\
+} \${l}\`,empty:""}),h]}),s(Go,{text:b,everyMs:5e3})]})}function Th(e,t,n){l\
+et{searched:o,total:r,matchCount:i,matches:l,logCount:a}=e,u=n?.partitions==\
+=void 0?"":\` in partition \${et(n.name)}\`,d=a>1?\` in all \${S(a)} partiti\
+ons\`:u,m=\`\${he(r,e.hasHoles?"offset":"record")}\${d}\`,h=i>1?"match":"mat\
+ches",b=i-l.length,y=b>0?\` The page has dropped \${S(b)} of the matches.\`:\
+"";if(e.isDone&&r===0)return\`There are no records to search\${d}.\`;if(e.is\
+Done)return\`\${i===0?"None":S(i)} of \${m} \${h}.\${y}\`;let v=t?"Searched"\
+:"Stopped after",P=e.isFull?" The page can't hold more.":"",R=\`\${S(i)} fou\
+nd so far.\`;return\`\${v} \${S(o)} of \${m}. \${R}\${y}\${P}\`}function Lh(\
+e){return[{title:"Offset",kind:"tight",cell:({log:n,record:{offset:o}})=>{le\
+t r=e?et(n.name):void 0,i=r===void 0?"":\` of partition \${r}\`;return s("a"\
+,{href:ce({record:o,partition:r}),"aria-label":\`Read offset \${o}\${i}\`,ch\
+ildren:S(o)})}},{title:"Time",kind:"tight",cell:({record:n})=>s(bt,{at:n.tim\
+estamp})},...e?[{title:"Partition",kind:"number",cell:({log:n})=>et(n.name)}\
+]:[],{title:"Key",cell:({record:n})=>s(_o,{record:n})},{title:"Value",kind:"\
+wide",cell:({record:n})=>s(Wn,{record:n})}]}function Rh(e,t){let n=document.\
+createElement("a");n.href=URL.createObjectURL(new Blob(e.lines(),{type:"appl\
+ication/x-ndjson"})),n.download=\`\${t.slice(0,200)}.jsonl\`,n.click(),Je.se\
+tTimer(6e4,()=>URL.revokeObjectURL(n.href))}function Qd({name:e}){let t=Z(["\
+logs",e]),n=te(t,async(u,d)=>Wo([await u.json(t)],d)),o=Ht(e),r=n.problem?.c\
+ode==="unknown-log",i=n.value?.logs[0],l=r?void 0:i,a=oe.value.query.append!\
+==void 0;return s(L,{children:[s(tt,{title:e,above:[["Logs",K([])]],children\
+:l&&s("a",{class:"button primary",href:ce({append:a?"":1}),"aria-expanded":a\
+,children:"Append a record"})}),s(le,{of:r?{problem:n.problem}:n,what:"this \
+log"}),l&&s(ur,{log:l,children:Nh(e)}),l&&s(Oh,{log:l}),s(js,{reason:o}),a&&\
+i&&s(Td,{log:i,refusal:o}),l&&s(Dh,{log:l,refusal:o},l.id)]})}function Nh(e)\
+{let{tab:t}=oe.value.query;return t==="settings"?"The settings belong to the\
+ whole topic.":t==="removal"&&Xe(e)===e?"This tab covers the whole topic.":"\
+This page covers only this partition."}function Oh({log:e}){let{indexedOffse\
+t:t,endOffset:n}=e;return t===void 0?null:s("p",{id:"indexing",class:"notice\
+ plain",children:[s("strong",{children:"This node is still building the inde\
+x by key."})," It has reached offset"," ",S(t)," of ",S(n),"."]})}function D\
+h(e){let{log:t}=e,{name:n,startOffset:o,endOffset:r}=t,i=te(n,async m=>m.lis\
+t(["logs",n,"cursors"])),l=Hr(n),a=oe.value.query.tab,u=["search","cursors",\
+"queues","schedules","removal","settings"].find(m=>m===a)??"records",d=i.val\
+ue?.length?Math.max(...i.value.map(m=>m.lag)):void 0;return s(L,{children:[s\
+(Me,{as:"tiles",facts:[["Records/s",ve(t.rate,ln)],[jo(Yt(t)),S(r-o)],["Size\
+",Ge(t.bytes)],["Start offset",S(o)],["End offset",S(r)],["Largest lag",ve(d\
+,S)]]}),s(Fn,{current:u,tabs:[["records","Records"],["search","Search"],["cu\
+rsors","Cursors",ve(i.value?.length,S)],["queues","Queues",ve(l.value?.lengt\
+h,S)],["schedules","Schedules"],["removal","Compact and erase"],["settings",\
+"Settings"]]}),u==="records"&&s(Ad,{log:t}),u==="search"&&s(Ys,{logs:[t]}),u\
+==="cursors"&&s(Ld,{...e,cursors:i}),u==="queues"&&s(Pl,{queues:l,tools:s(qs\
+,{log:t,logs:[]})}),u==="schedules"&&s(Qs,{...e}),u==="removal"&&s(Js,{name:\
+n}),u==="settings"&&s(Is,{topic:Xe(n)})]})}var Ah=25,Vl=["dead","delayed","w\
+aiting","active"],$l={state:"delayed",run:["Run","run"]},Kd={dead:{state:"de\
+ad",title:"Dead jobs",run:["Retry","retry"]},waiting:{state:"waiting",title:\
+"Waiting jobs"},active:{state:"active",title:"Active jobs"},delayed:{...$l,t\
+itle:"Delayed jobs"},retries:{...$l,title:"Retries",part:{hasFailed:"true",o\
+thers:"Jobs that are planned for later stay as they are."}},planned:{...$l,t\
+itle:"Planned jobs",part:{hasFailed:"false",others:"Retries stay as they are\
+."}}},$h={title:"Worker",cell:({worker:e="\\u2013"})=>M(e)};function Yd(e){l\
+et[t,n]=ee(!1);return t?s(zr,{...e,list:"delayed"},"all"):s(L,{children:[s(z\
+r,{...e,list:"retries",onOlder:()=>n(!0)}),s(zr,{...e,list:"planned"})]})}fu\
+nction Zd(){let{key:e=""}=oe.value.query,t=n=>ce({key:n,from:"",retriesFrom:\
+""});return s("form",{class:"row",role:"search",autocomplete:"off",onSubmit:\
+n=>{n.preventDefault(),Nt(t(ye(n.currentTarget,"key")))},children:[s("input"\
+,{name:"key",type:"text","aria-label":"Only jobs with this key",placeholder:\
+"Key",defaultValue:e,spellcheck:!1,autocapitalize:"off"},e),s("button",{type\
+:"submit",children:"Filter"}),e!==""&&s(qe,{to:t(""),children:"All keys"})]}\
+)}function Xd(e){let{key:t}=oe.value.query;return e.toLowerCase()+(t?\` with\
+ the key \${M(t,80)}\`:"")}function zr(e){let{queue:t,list:n}=e,{state:o,tit\
+le:r,part:i}=Kd[n],[l,a]=n==="retries"?[n,"retriesFrom"]:["jobs","from"],{[a\
+]:u,key:d}=oe.value.query,m={id:t.id,from:u,key:d,hasFailed:i?.hasFailed,lim\
+it:Ah},h=Z(["logs",t.log,"queues",t.name,o],m),b=te(h,async P=>qo(await P.te\
+xt(h)));dt(()=>{b.problem?.code==="unsafe-change"&&e.onOlder?.()});let y=b.v\
+alue?.next??void 0,v=i||d?u!==void 0||b.value?.records[0]:t[o]>0;return s(de\
+,{id:l,title:r,tools:v&&s(ef,{...e}),children:[s(le,{of:b,what:"the jobs"}),\
+s(ht,{title:r,columns:Vh(e),rows:b.value?.records,hasFailed:b.problem!==void\
+ 0,idOf:({offset:P})=>P,empty:\`There are no \${u===void 0?"":"more "}\${Xd(\
+r)}.\`}),(u!==void 0||y!==void 0)&&s("div",{class:"card-foot",children:[s(qe\
+,{to:u!==void 0&&ce({[a]:""}),children:"First"}),s(qe,{to:y!==void 0&&ce({[a\
+]:y}),children:"Next"})]})]})}function Vh(e){let{queue:t,list:n}=e,o=n==="de\
+ad"?"Died":"Due";return[{title:"Offset",kind:"tight",cell:({offset:r})=>s("a\
+",{href:K(["logs",t.log],{from:r,record:r}),children:S(r)})},{title:"Key",ce\
+ll:r=>s(_o,{record:r})},{title:n==="planned"?"Value":"Value and last error",\
+kind:"wide",cell:r=>s(L,{children:[s(Wn,{record:r}),r.error!=null&&s(Eh,{tex\
+t:r.error})]})},...n==="active"?[$h]:[],{title:"Attempts",kind:"number",cell\
+:({attempt:r=0})=>S(r)},{title:o,kind:"tight",cell:({diedAt:r,dueAt:i=""})=>\
+s(bt,{at:r??i})},{title:"Actions",kind:"actions",cell:({offset:r})=>s(ef,{..\
+.e,offset:r})}]}function ef(e){let{queue:t,refusal:n,offset:o}=e,{state:r,ti\
+tle:i,part:l,run:[a,u]=[]}=Kd[e.list],d=o===void 0,m=d?\`all \${Xd(i)}\`:\`j\
+ob \${o}\`,{key:h}=oe.value.query,b={id:t.id,key:h,offsets:o,hasFailed:l?.ha\
+sFailed},y=["logs",t.log,"queues",t.name,r],v=async(U,F)=>{let ne=await Ue(Z\
+(F,b),{method:U});return he(We(await ne.text()).count,"job")},P=\`The queue \
+has \${he(t[r],\`\${r} job\`)}.\`,R=l?.others??(h?"Jobs with other keys stay\
+ as they are.":P),D=d?\`\${R} \`:"",x=s("p",{children:[D,"Workers get them a\
+s soon as they are free."]}),C=s("p",{children:[D,r==="active"&&"The worker \
+is told to stop, but may have done the work. ","A dropped job never runs aga\
+in. Its record stays in the log."]});return s(L,{children:[a&&u&&s(Oe,{chang\
+e:async()=>\`\${await v("POST",[...y,u])} will run now.\`,refusal:n,label:\`\
+\${a} \${m}\`,...d&&{question:{title:\`\${a} \${m}?\`,body:x,verb:a}},childr\
+en:d?\`\${a} all\`:a}),s(Oe,{change:async()=>\`Dropped \${await v("DELETE",y\
+)}.\`,refusal:n,label:\`Drop \${m}\`,question:{title:\`Drop \${m}?\`,body:C,\
+verb:"Drop"},isDangerous:!0,children:d?"Drop all":"Drop"})]})}function Eh({t\
+ext:e}){let t=Ws(zs(e));return s(L,{children:[s("code",{class:"error",childr\
+en:M(t)}),t!==e&&s("details",{children:[s("summary",{children:"Show the whol\
+e error"}),s("code",{class:"error",children:M(e)})]})]})}var Fh=[["Waiting",\
+"blue"],["Active","green"],["Delayed","amber"],["Dead","red"]];function jh(e\
+,t){let n=t?.queue.id===e.id?t:void 0,o=Je.wallNow(),{waiting:r,active:i,del\
+ayed:l,dead:a,done:u}=e,d=Cr(u-(n?.queue.done??0),o-(n?.rates.at(-1)?.atMs??\
+o));return{queue:e,jobs:io(n?.jobs,{atMs:o,values:[r,i,l,a]}),rates:io(n?.ra\
+tes,{atMs:o,values:[d]})}}function tf({log:e,name:t}){let n=Z(["logs",e,"que\
+ues",t]),o=te(n,async(b,y)=>jh(await b.json(n),y)),r=Z(["logs",e]),i=te(r,as\
+ync b=>b.json(r),{everyMs:1e4}).value,l=Ht(e),a=o.problem?.code.startsWith("\
+unknown-")===!0,u=a?void 0:o.value,d=u?.queue,m=async()=>{let b=JSON.stringi\
+fy({id:d?.id,paused:!d?.paused});return await Ue(n,{method:"PUT",body:b}),d?\
+.paused?"The queue runs again.":"The queue is paused. Active jobs finish."},\
+h=[["Queues",K(["queues"])],[e,K(["logs",e],{tab:"queues"})]];return s(L,{ch\
+ildren:[s(tt,{title:t,above:h,beside:d&&s(Zt,{of:Ir(d)}),children:d&&s(Oe,{c\
+hange:m,refusal:l,children:d.paused?"Resume":"Pause"})}),s(le,{of:a?{problem\
+:o.problem}:o,what:"this queue"}),d&&i&&s(ur,{log:i,children:"This queue get\
+s no records of the others."}),d?.counting&&s("p",{id:"counting",class:"noti\
+ce plain",children:[s("strong",{children:"The leader is still counting."}),"\
+ Until it has finished, some delayed jobs count as waiting."]}),s(js,{reason\
+:l}),u&&s(Ih,{...u,log:i,refusal:l},d?.id)]})}function Ih(e){let{queue:t,log\
+:n,refusal:o}=e,r=oe.value.query.tab,i=[...Vl,"workers","schedules","setting\
+s"].find(u=>u===r)??"dead",l=Vl.find(u=>u===i),a=t.waiting===0?"\\u2013":ft(\
+t.oldestMs);return s(L,{children:[s(Me,{as:"tiles",facts:[...Cl([t]).slice(0\
+,-1),["Oldest waiting",a]]}),s("div",{class:"pair",children:[s(go,{title:"Jo\
+bs",lines:Fh,points:e.jobs,format:ln}),s(go,{title:"Done",lines:[["Jobs/s","\
+green"]],points:e.rates,format:ln})]}),s(Fn,{current:i,kept:{key:oe.value.qu\
+ery.key},tabs:[["dead","Dead",S(t.dead)],["delayed","Delayed",S(t.delayed)],\
+["waiting","Waiting",S(t.waiting)],["active","Active",S(t.active)],["workers\
+","Workers",S(t.workers.length)],["schedules","Schedules"],["settings","Sett\
+ings"]]}),l&&s(Zd,{}),l==="delayed"&&s(Yd,{queue:t,refusal:o}),l&&l!=="delay\
+ed"&&s(zr,{queue:t,list:l,refusal:o}),i==="workers"&&s(de,{title:"Workers",c\
+hildren:s(ht,{title:"Workers",columns:[{title:"Name",cell:({name:u})=>M(u)},\
+{title:"Active jobs",kind:"number",cell:({active:u})=>S(u)}],rows:t.workers.\
+map((u,d)=>({...u,at:d})),idOf:({at:u})=>u,empty:"No worker is connected."})\
+}),i==="schedules"&&n&&s(Qs,{log:n,refusal:o}),i==="settings"&&s(yd,{queue:t\
+,refusal:o})]})}var nf=({startOffset:e,endOffset:t})=>t-e,qh=[["Records/s",(\
+{rate:e})=>e??0,ln],["Records",nf,ds],["Size",({bytes:e})=>e,Ge],["Start off\
+set",({startOffset:e})=>e,S],["End offset",({endOffset:e})=>e,S]],Hh=[{title\
+:"Name",cell:({name:e})=>s(L,{children:[s("a",{href:K(["logs",e]),children:[\
+"Partition ",et(e)]}),s("span",{class:"sub",children:M(e)})]}),rank:({name:e\
+})=>e},...qh.map(([e,t,n])=>({title:e,kind:"number",cell:o=>n(t(o),Yt(o)),ra\
+nk:t}))];function of({name:e}){let t=sr(e),n=t.problem?.code==="unknown-log"\
+,o=n?void 0:t.value?.logs;return s(L,{children:[s(tt,{title:e,above:[["Logs"\
+,K([])]],beside:o&&s(Te,{children:["Topic with ",he(o.length,"partition")]})\
+}),s(le,{of:n?{problem:t.problem}:t,what:"this topic"}),o&&s(zh,{name:e,logs\
+:o},o[0]?.id)]})}function zh({name:e,logs:t}){let n=Ll(e),o=oe.value.query.t\
+ab,r=["search","groups","removal","settings"].find(u=>u===o)??"partitions",i\
+=t[0]?.rate===null?null:se(t,u=>u.rate??0),l=n.value?.flatMap(({topics:u})=>\
+u.filter(({topic:d})=>d===e)),a=l?.length?Math.max(...l.map(u=>u.lag)):void \
+0;return s(L,{children:[s(Me,{as:"tiles",facts:[["Records/s",ve(i,ln)],[jo(t\
+.some(Yt)),S(se(t,nf))],["Size",Ge(se(t,({bytes:u})=>u))],["Partitions",S(t.\
+length)],["Groups",ve(n.value?.length,S)],["Largest lag",ve(a,S)]]}),s(Fn,{c\
+urrent:r,tabs:[["partitions","Partitions",S(t.length)],["search","Search"],[\
+"groups","Groups",ve(n.value?.length,S)],["removal","Compact and erase"],["s\
+ettings","Settings"]]}),r==="partitions"&&s(Pt,{title:"Partitions",columns:H\
+h,rows:t,idOf:({id:u})=>u,textOf:u=>\`partition \${et(u.name)} \${u.name}\`,\
+order:"Name",empty:""}),r==="search"&&s(Ys,{logs:t}),r==="groups"&&s(Nl,{gro\
+ups:n,logs:t}),r==="removal"&&s(Js,{name:e}),r==="settings"&&s(Is,{topic:e})\
+,r==="settings"&&s(Wh,{name:e})]})}function Wh({name:e}){let t=Z(["topics",e\
+]),{value:n}=te(t,async r=>r.json(t),{everyMs:1e4}),o=Object.entries(n?.conf\
+ig??{});return o.length===0?null:s(de,{title:"Settings from Kafka's clients"\
+,children:s("div",{class:"card-body",children:s(Me,{as:"list",facts:o.map(([\
+r,i])=>[M(r),M(i)])})})})}function rf(e){let t=Ze(null);return wn(()=>{docum\
+ent.title=\`\${e.server}: Token needed \\xB7 proglog\`,t.current?.focus()},[\
+e.server]),s("main",{class:"sign-in",children:s("form",{class:"card card-bod\
+y",autocomplete:"off",onSubmit:n=>{n.preventDefault(),Ka(ye(n.currentTarget,\
+"token").trim())},children:[s("img",{src:"dashboard/icon.svg",alt:"",width:"\
+40",height:"40"}),s("h1",{children:[e.server," needs a token"]}),s("p",{clas\
+s:"note",id:"token-note",children:"A token is a secret from the cluster's ac\
+cess file. This page keeps it until you close the tab."}),s("label",{childre\
+n:["Token",s("input",{ref:t,name:"token",type:"password",autocomplete:"off",\
+required:!0,"aria-invalid":e.isRefused,"aria-describedby":"token-fault token\
+-note"})]}),e.isRefused&&s("p",{id:"token-fault",class:"fault",children:"The\
+ node doesn't accept this token."}),s("button",{type:"submit",class:"primary\
+",children:"Continue"})]})})}var Bh=[["Logs",[],"M4 6h16M4 12h16M4 18h10"],[\
+"Queues",["queues"],"M3 8l9-4 9 4-9 4zM3 12.5l9 4 9-4M3 17l9 4 9-4"],["Group\
+s",["groups"],"M9 5a3 3 0 100 6 3 3 0 000-6M3 20a6 6 0 0112 0M16 5.3a3 3 0 0\
+10 5.4M21 20a6 6 0 00-3-5.2"],["Cluster",["cluster"],"M4 4h16v7H4zM4 14h16v7\
+H4zM8 7.5h.1M8 17.5h.1"]];function Gh(){let{state:e,token:t}=ro(Tn),n=ro(Ho)\
+;return e!=="open"?s(rf,{server:n,isRefused:e==="refused"}):s(Jh,{server:n,h\
+asToken:t!==""})}function Jh(e){let{path:t}=ro(oe),n=te("cluster",async u=>u\
+.json("cluster",{timeoutMs:5e3})),o=n.value&&bs(n.value),r=n.problem!==void \
+0,i=Ze(null),l=t.join("/"),a=Ze(l);return dt(()=>{let u=r?"No answer":\`\${e\
+.server}: \${o?.title??"Connecting"}\`;document.title=M([u,...t.slice(-1),"p\
+roglog"].join(" \\xB7 ")),a.current!==l&&(a.current=l,i.current?.focus(),scr\
+ollTo(0,0))}),s("div",{class:r?"frame stale":"frame",children:[s("button",{t\
+ype:"button",class:"skip",onClick:()=>i.current?.focus(),children:"Skip to t\
+he content"}),s(Qh,{...e,cluster:n,verdict:o}),s("main",{ref:i,tabIndex:-1,c\
+hildren:[r&&s(Kh,{cluster:n}),!r&&o&&o.tone!=="good"&&l!=="cluster"&&s("p",{\
+class:\`notice \${o.tone}\`,children:[s("strong",{children:[o.title,"."]}),"\
+ ",M(o.text)]}),s(Uh,{status:n.value})]}),s("footer",{children:[["cluster","\
+metrics","readyz?verbose","openapi.json"].map(u=>s("a",{href:u,onClick:ys,ch\
+ildren:["/",u.replace("?verbose","")]})),s("span",{class:"note",children:["T\
+imes are in ",Ft]})]}),s(cd,{}),s(Go,{text:o&&!r?\`\${o.title}. \${o.text}\`\
+:"",everyMs:4e3})]})}function Uh({status:e}){let{path:t}=oe.value,[n,o,r,i]=\
+t,l=te("logs",async(d,m)=>Wo(await d.list(["logs"]),m),{hasRates:!0,isPaused\
+:o!==void 0&&n!=="groups"}),a=l.value?.logs??[],u=t.join("/");if(o===void 0)\
+{if(n===void 0||n==="logs"||n==="topics")return s(xd,{logs:l});if(n==="queue\
+s")return s(_d,{logs:a});if(n==="groups")return s(Pd,{logs:a});if(n==="clust\
+er")return s(kd,{status:e,logs:l})}else if(r===void 0){if(n==="logs")return \
+s(Qd,{name:o},u);if(n==="topics")return s(of,{name:Xe(o)},u);if(n==="groups"\
+)return s(Md,{name:o,logs:a},u)}else if(n==="logs"&&r==="queues"&&i)return s\
+(tf,{log:o,name:i},u);return s(tt,{title:"There is no such page",above:[["Lo\
+gs",K([])]]})}function Qh(e){let{path:t}=oe.value,{problem:n,atMs:o}=e.clust\
+er,r=t[2]??(t[0]==="logs"||t[0]==="topics"?void 0:t[0]),i=o===void 0?"No ans\
+wer":\`As of \${xr(o)}\`;return s("header",{children:[s("a",{class:"brand",h\
+ref:K([]),children:[s("img",{src:"dashboard/icon.svg",alt:"",width:"28",heig\
+ht:"28"})," proglog"]}),s("nav",{"aria-label":"Sections",children:Bh.map(([l\
+,a,u])=>s("a",{href:K(a),"aria-current":a[0]===r?"page":void 0,children:[s("\
+svg",{viewBox:"0 0 24 24","aria-hidden":"true",children:s("path",{d:u})}),l]\
+}))}),s("div",{class:"server",children:[s("span",{id:"server",children:e.ser\
+ver}),s("span",{id:"health",children:n===void 0?s(Te,{tone:e.verdict?.tone??\
+"plain",children:e.verdict?\`Cluster: \${e.verdict.title}\`:"Connecting"}):s\
+(Te,{tone:"bad",children:i})}),e.hasToken&&s("button",{type:"button",onClick\
+:Ya,children:"Forget the token"})]})]})}function Kh({cluster:{atMs:e,problem\
+:t}}){return s("div",{class:"notice bad banner",role:"alert",children:[s("p"\
+,{children:[s("strong",{children:e===void 0?"No answer.":"Connection lost."}\
+)," ",M(t?.message??"",500)," The page keeps asking."," ",e!==void 0&&\`It s\
+hows data from \${xr(e)}.\`]}),s("button",{type:"button",onClick:lo,children\
+:"Retry now"})]})}Ca(s(Gh,{}),document.getElementById("app")??document.body)\
+;
 `,
 };

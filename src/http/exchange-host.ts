@@ -13,6 +13,7 @@ import type { ClusterService, LogsService } from "../service/api.js";
 import type { Context } from "../service/handlers.js";
 import { ReaderMemory } from "../service/readers/reader-memory.js";
 import { ColdPlaces } from "../service/records/read-places.js";
+import { StreamPlaces, StreamRefusals } from "../service/records/stream-places.js";
 import { Tails } from "../service/records/tails.js";
 import type { HttpOptions } from "./options.js";
 import { AppendSlots } from "./request/append-slots.js";
@@ -39,6 +40,8 @@ export interface HttpServices extends Guard {
   readonly logger: Logger;
   /** Without it, requests aren't traced. */
   readonly tracer?: Tracer | undefined;
+  /** Hears of streams beyond the limit. Without it, they are only logged. */
+  readonly streamRefusals?: StreamRefusals;
   /** Without it, /metrics answers with `not-found`. */
   readonly metrics?: MetricsSource;
 }
@@ -90,7 +93,12 @@ export function createHost(services: HttpServices, options: HttpOptions, isClosi
     /** Operations that wait on purpose. They leave half of the connections to other requests. */
     waitingCalls: new Budget(Math.ceil(options.connectionsMax / 2)),
     readerMemory: new ReaderMemory(services.clock, options.readerMemoryBytes),
-    tails: new Tails(services.clock),
+    tails: new Tails(services.clock, services.budget.lane("reads")),
+    /** Followers leave an eighth of the connections to other requests. */
+    streamPlaces: new StreamPlaces(
+      services.streamRefusals ?? new StreamRefusals(services.clock, services.logger),
+      Math.ceil((options.connectionsMax * 7) / 8),
+    ),
     /** Open streams; aborting one ends it. */
     streams: new Set<AbortController>(),
   };

@@ -329,7 +329,7 @@ const limits = {
   },
   streamsMax: {
     kind: "integer",
-    help: "Maximum open streams of each kind: HTTP readers, gRPC readers and gRPC writers.",
+    help: "Maximum open streams of each kind: reads, followers, filtered followers and writers.",
     default: 1024,
     range: [1, 65_536],
     isForGateways: true,

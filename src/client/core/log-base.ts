@@ -274,7 +274,9 @@ export class LogBase<
     const [from, match] = [startOf(options), matchOf(options, last)];
     const { clock, readTimeoutMs } = this.#calls.parts;
     const timeoutMs = follow ? undefined : (options.timeoutMs ?? readTimeoutMs);
-    const limit = new WaitLimit(clock, timeoutMs);
+    const limit = new WaitLimit(clock, timeoutMs, ({ message }) => {
+      this.#log.warn(`A loop that follows the log ${this.#log.name} has to wait. ${message}`);
+    });
     const open = this.#calls.begin(options.signal, limit.signal, left, loop?.lost);
     const { signal } = open;
     const deadlineMs = clock.now() + (timeoutMs ?? Infinity);
@@ -290,9 +292,10 @@ export class LogBase<
         if (typeof items === "number") pass(end?.pass(items) ?? items);
         else if (sift !== undefined) yield* sift(end?.cut(items) ?? items);
         else yield* (ready.items = end?.cut(items) ?? items);
-        if (end?.isReached === true) return;
+        if (end?.isReached === true) break;
         signal.throwIfAborted();
       }
+      if (end?.isReached === true) await end.warnIfCompacted(this.#log, range);
     } catch (error) {
       this.#log.note(error);
       throw error;

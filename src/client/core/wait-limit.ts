@@ -5,6 +5,9 @@
 import type { Clock, Timer } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 
+/** After fewer refusals, another server may still have room. */
+const refusalsMax = 5;
+
 export class WaitLimit {
   readonly #clock: Clock;
   readonly timeoutMs: number | undefined;
@@ -12,9 +15,16 @@ export class WaitLimit {
   #timer: Timer | undefined;
   /** Why the log couldn't be read since the last record. */
   #reason: ProglogError | undefined;
+  readonly #onFull: ((error: ProglogError) => void) | undefined;
+  /** How often servers have had no room for the loop since the last record. */
+  #refusals = 0;
 
-  /** @param timeoutMs Undefined: no limit. */
-  constructor(clock: Clock, timeoutMs: number | undefined) {
+  /**
+   * @param timeoutMs Undefined: no limit.
+   * @param onFull Hears that a loop without a limit keeps waiting for room at a server.
+   */
+  constructor(clock: Clock, timeoutMs: number | undefined, onFull?: (error: ProglogError) => void) {
+    this.#onFull = timeoutMs === undefined ? onFull : undefined;
     this.#clock = clock;
     this.timeoutMs = timeoutMs;
   }
@@ -42,8 +52,9 @@ export class WaitLimit {
    * explains more than the error of a node that is down.
    */
   failed(error: unknown): void {
-    if (!(error instanceof ProglogError) || this.#reason?.code === "cannot-confirm") return;
-    this.#reason = error;
+    if (!(error instanceof ProglogError)) return;
+    if (error.code === "overloaded" && (this.#refusals += 1) === refusalsMax) this.#onFull?.(error);
+    if (this.#reason?.code !== "cannot-confirm") this.#reason = error;
   }
 
   /** Stops measuring, because a record has arrived or the loop has ended. */
@@ -51,6 +62,7 @@ export class WaitLimit {
     this.#timer?.cancel();
     this.#timer = undefined;
     this.#reason = undefined;
+    this.#refusals = 0;
   }
 
   #error(next: number, timeoutMs: number): ProglogError {

@@ -53,3 +53,14 @@ export async function startOfLast(
   }
   return reached;
 }
+
+/**
+ * True if compaction may have removed a record before `to` in favour of a later one. A read that
+ * ends there then lacks a key that exists. The description must be from after the read.
+ */
+export function mayLackKeys(
+  { compact, compactedOffset = 0, endOffset }: Cleaned & Pick<LogDescription, "endOffset">,
+  to: number,
+): boolean {
+  return to < (compact === true ? endOffset : compactedOffset);
+}

@@ -49,11 +49,16 @@ export function* spansIn(records: Buffer, match: RecordMatch): Steps<Span[]> {
       }
       if (!text.endsBy(end)) continue;
     }
-    const last = spans.at(-1);
-    if (last?.end === start) [last.count, last.end] = [last.count + 1, end];
-    else spans.push({ ordinal, count: 1, start, end });
+    addToSpans(spans, { ordinal, count: 1, start, end });
   }
   return spans;
+}
+
+/** Adds later matches. They extend the last span if they follow it directly. */
+export function addToSpans(spans: Span[], span: Span): void {
+  const last = spans.at(-1);
+  if (last?.end === span.start) [last.count, last.end] = [last.count + span.count, span.end];
+  else spans.push(span);
 }
 
 /** True if every record matches. */
@@ -63,9 +68,15 @@ export function hasOnlyMatches(records: Buffer, match: RecordMatch): boolean {
 }
 
 function hasKey(records: Buffer, position: number, isWanted: (rawKey: string) => boolean): boolean {
-  if (((records[position + 4] ?? 0) & recordAttributes.hasKey) === 0) return false;
+  const key = rawKeyAt(records, position);
+  return key !== undefined && isWanted(key);
+}
+
+/** The raw key of the record at a position; undefined if it has none. */
+export function rawKeyAt(records: Buffer, position: number): string | undefined {
+  if (((records[position + 4] ?? 0) & recordAttributes.hasKey) === 0) return undefined;
   const start = position + recordHeaderBytes + 2;
-  return isWanted(records.toString("latin1", start, start + textBytesAt(records, start - 2)));
+  return records.toString("latin1", start, start + textBytesAt(records, start - 2));
 }
 
 /**

@@ -59,6 +59,7 @@ export interface RecordPage {
   /** Only for a search: the offsets at which this page starts, and before which the search ends. */
   readonly from?: number;
   readonly to?: number;
+  readonly keysMayBeMissing?: boolean;
 }
 
 /** Reads an answer that is a page. */

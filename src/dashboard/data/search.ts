@@ -49,6 +49,8 @@ export class RecordSearch {
   searched = 0;
   /** The number of matches, with those that were dropped. */
   matchCount = 0;
+  /** True if compaction may have replaced matches with records after the range. */
+  mayLackKeys = false;
   /** By the time of their append. */
   matches: readonly Match[] = [];
   #characters = 0;
@@ -110,7 +112,7 @@ export class RecordSearch {
   }
 
   #take({ log, to: asked }: Rest, text: string): void {
-    const { records, next, from, to } = pageOf(text);
+    const { records, next, from, to, keysMayBeMissing } = pageOf(text);
     if (next === null || from === undefined || to === undefined) {
       throw new Error("it doesn't say how far the search has come");
     }
@@ -120,6 +122,7 @@ export class RecordSearch {
     this.matchCount += found.length;
     this.#characters += sumOf(texts, ({ length }) => length);
     this.searched += Math.min(next, to) - from;
+    this.mayLackKeys ||= keysMayBeMissing === true;
     this.#rests.shift();
     // Compaction may replace a record with one beyond the end that the first page has found.
     if (next < to) this.#rests.push({ log, from: next, to: log.compact === true ? asked : to });

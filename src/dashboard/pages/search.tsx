@@ -173,6 +173,11 @@ function Results(props: InLogs & { readonly criteria: Criteria }): VNode {
           {!search.isDone && (
             <progress aria-label="Searched records" value={search.searched} max={search.total} />
           )}
+          {search.mayLackKeys && (
+            <p class="notice warn">
+              The log is compacted, so keys with a later record may be missing.
+            </p>
+          )}
           {problem && (
             <p class="notice warn" role="alert">
               <strong>The search has failed.</strong> {visible(problem.message, 500)}

@@ -228,6 +228,10 @@ export const schemas = {
       from: { ...integer, description: "In a search: the offset at which this page began" },
       to: { ...integer, description: "In a search: the offset before which the range ends" },
       done: { type: "boolean", description: "In a search: true if `next` has reached `to`" },
+      keysMayBeMissing: {
+        type: "boolean",
+        description: "On the last page before `to`: compaction may hide keys with later records",
+      },
     },
   },
   Leader: {

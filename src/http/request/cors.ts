@@ -14,6 +14,7 @@ const exposedHeaders = [
   "X-Proglog-Partitions",
   ...["X-Proglog-Key-Bytes", "X-Proglog-Header-List", "X-Proglog-Null", "X-Proglog-Produced-At-Ms"],
   "X-Proglog-Removed",
+  "X-Proglog-Keys-May-Be-Missing",
   "X-Proglog-Cluster-Id",
   "X-Proglog-Node-Id",
 ].join(", ");

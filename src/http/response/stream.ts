@@ -11,6 +11,8 @@ import { ProglogError } from "../../common/errors.js";
 import { decodeBatch, slicesOf } from "../../common/record.js";
 import type { RangeStart } from "../../service/api.js";
 import { offsetAt, streamTo } from "../../service/records/search.js";
+import { kindOfRead } from "../../service/records/stream-places.js";
+import type { StreamKind } from "../../service/records/stream-places.js";
 import { batchesOf, Round } from "../../service/records/tails.js";
 import type { Delivery } from "../../service/records/tails.js";
 import { clientGone, stopping } from "../exchange.js";
@@ -19,6 +21,7 @@ import { integer } from "../openapi/description.js";
 import { invalid } from "../request/json-body.js";
 import { parseInteger, Query } from "../request/query.js";
 import { traceIdOf } from "../request/request-span.js";
+import { mayMissKeys } from "../routes/missing-keys.js";
 import { rangeStart } from "../routes/range-start.js";
 import { eventBatches } from "./event-source.js";
 import type { EventSourceRequest, StreamStart } from "./event-source.js";
@@ -58,10 +61,11 @@ interface StreamSource {
 
 /** Answers with a stream; resolves when it has ended. */
 export async function serveStream(exchange: Exchange, type: StreamType): Promise<void> {
-  const { clock, streams, lane } = exchange.host;
+  const { clock, streams, streamPlaces, lane, isClosing } = exchange.host;
   const plan = planOf(exchange, type);
   const start = plan.isEventSource ? undefined : await plan.find();
-  const refusal = refusalOf(exchange);
+  const kind = kindOfRead(plan.request.follow, plan.request.match);
+  const refusal = takePlace(exchange, kind);
   if (refusal !== undefined) {
     if (!plan.isEventSource) throw refusal;
     sendProblem(exchange, refusal);
@@ -87,11 +91,12 @@ export async function serveStream(exchange: Exchange, type: StreamType): Promise
     await firstBatch(exchange, pending, plan.request.follow);
     if (!exchange.signal.aborted) await run(exchange, plan, { batches, pending, signal });
   } catch (error) {
-    const mayComeBack = plan.isEventSource && exchange.host.isClosing();
+    const mayComeBack = plan.isEventSource && isClosing();
     if (!mayComeBack || exchange.response.headersSent) throw error;
     sendProblem(exchange, stopping());
   } finally {
     streams.delete(stop);
+    streamPlaces.free(kind);
     exchange.signal.removeEventListener("abort", gone);
     // Abort first, because `return()` doesn't resolve while the generator waits for records.
     stop.abort(clientGone);
@@ -99,13 +104,15 @@ export async function serveStream(exchange: Exchange, type: StreamType): Promise
   }
 }
 
-function refusalOf({ host, visit }: Exchange): ProglogError | undefined {
-  const { options, streams, isClosing } = host;
-  if (isClosing()) return stopping();
-  if (streams.size < options.streamsMax) {
-    return visit.revoked ?? visit.takeShare("streams", options.streamsMax);
-  }
-  return new ProglogError("overloaded", "Too many streams are open on this node.");
+/** Takes a place for the stream. @returns The error for the caller, if it gets none. */
+function takePlace({ host, visit }: Exchange, kind: StreamKind): ProglogError | undefined {
+  const { streamsMax } = host.options;
+  if (host.isClosing()) return stopping();
+  return (
+    visit.revoked ??
+    visit.takeShare("streams", streamsMax) ??
+    host.streamPlaces.take(kind, streamsMax)
+  );
 }
 
 /**
@@ -136,6 +143,9 @@ function planOf(exchange: Exchange, type: StreamType): StreamPlan {
       await exchange.findLog();
       const { host, log, logId, logName, signal } = exchange;
       const end = to && (await offsetAt(log, to, { consistency: given.consistency(), signal }));
+      if (end !== undefined && (await mayMissKeys(exchange, end, "before"))) {
+        exchange.response.setHeader("X-Proglog-Keys-May-Be-Missing", "true");
+      }
       return {
         log,
         from: resumed ?? (await rangeStart(exchange, given)),

@@ -29,6 +29,7 @@ import {
   recordJsonInSteps,
 } from "../response/representation.js";
 import { serveStream } from "../response/stream.js";
+import { mayMissKeys } from "./missing-keys.js";
 import { rangeStart } from "./range-start.js";
 import type { Route } from "./route-table.js";
 
@@ -120,6 +121,10 @@ const read: Route = {
         "X-Proglog-Null": { description: "Bare bytes: true if the value is null", schema: text },
         "X-Proglog-Removed": { description: "Bare bytes: true for a stub", schema: text },
         "X-Proglog-Produced-At-Ms": { description: "Bare bytes: producedAtMs", schema: text },
+        "X-Proglog-Keys-May-Be-Missing": {
+          description: "A stream with to: true if compaction may hide keys that have later records",
+          schema: text,
+        },
         "X-Proglog-Headers-Omitted": {
           description: "Bare bytes: true if key and headers are too long for HTTP headers",
           schema: text,
@@ -241,9 +246,10 @@ async function servePage(exchange: Exchange): Promise<void> {
     const page = isSearch
       ? await searchPage(log, { ...request, to, beforeCold }, { clock, lane })
       : await log.list({ ...request, beforeCold });
-    exchange.sendJson(200, await lane.run(pageJson(ownPage(exchange, page)), signal), {
-      Vary: "Accept",
-    });
+    const cutAt = cutOf(page);
+    const isInDoubt = cutAt !== undefined && (await mayMissKeys(exchange, cutAt, "after"));
+    const body = await lane.run(pageJson(ownPage(exchange, page), isInDoubt), signal);
+    exchange.sendJson(200, body, { Vary: "Accept" });
   });
 }
 
@@ -280,7 +286,7 @@ function* answerRecord(exchange: Exchange, record: LogRecord): Steps<void> {
  * The service has limited the size of the encoded records, but escapes and base64 make the JSON
  * larger.
  */
-function* pageJson(page: ListPage | SearchPage): Steps<Buffer> {
+function* pageJson(page: ListPage | SearchPage, keysMayBeMissing: boolean): Steps<Buffer> {
   const parts: Buffer[] = [];
   let text = '{"messages":[';
   let { next } = page;
@@ -310,8 +316,13 @@ function* pageJson(page: ListPage | SearchPage): Steps<Buffer> {
     }
   }
   const places = `"startOffset":${String(page.startOffset)},"endOffset":${String(page.endOffset)}`;
-  const end = `${text}],${places},"next":${String(next)}${searchJson(page, next)}}`;
+  const doubt = keysMayBeMissing ? ',"keysMayBeMissing":true' : "";
+  const end = `${text}],${places},"next":${String(next)}${searchJson(page, next)}${doubt}}`;
   return yield* joinInSteps([...parts, Buffer.from(end)]);
+}
+
+function cutOf(page: ListPage | SearchPage): number | undefined {
+  return "range" in page ? page.cutAt : undefined;
 }
 
 /** The fields that say how far a search has come. */

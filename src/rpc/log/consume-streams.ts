@@ -32,6 +32,8 @@ import type { LogScope } from "../../security/log-scope.js";
 import type { LogService, StreamRequest } from "../../service/api.js";
 import type { LogFields } from "../../service/log-sources.js";
 import type { ReaderMemory } from "../../service/readers/reader-memory.js";
+import { kindOfRead } from "../../service/records/stream-places.js";
+import type { StreamKind } from "../../service/records/stream-places.js";
 import { batchesOf, Round } from "../../service/records/tails.js";
 import type { Delivery, Encoder, Tails } from "../../service/records/tails.js";
 import { encodeConsumedBatch } from "../../wire/log-codec.js";
@@ -315,6 +317,16 @@ function keysFrom({ key, keyPrefix, last }: ConsumeBatchesRequest): KeyMatch | u
   if (key === undefined) return keyPrefix === undefined ? undefined : { keyPrefix };
   if (keyPrefix === undefined) return { key, ...(last === undefined ? {} : { last }) };
   throw new ProglogError("invalid-request", "Give either key or key_prefix, not both.");
+}
+
+/** Which limit a call of ConsumeBatches counts against. */
+export function kindOfBatches({
+  request,
+}: {
+  readonly request: Decoded<ConsumeBatchesRequest>;
+}): StreamKind {
+  if (typeof request === "symbol") return "reads";
+  return kindOfRead(request.follow, request.key ?? request.keyPrefix ?? request.contains);
 }
 
 /** Handles ConsumeBatches: the batches as they are stored in the log. */

@@ -34,7 +34,7 @@ import { consistencyFrom, offsetFrom, recordToWire } from "../../wire/records.js
 import { addMethods } from "../operations.js";
 import { tolerant } from "../server/call-gate.js";
 import type { CallContext } from "../server/call-gate.js";
-import { consumeBatches, consumeStream } from "./consume-streams.js";
+import { consumeBatches, consumeStream, kindOfBatches } from "./consume-streams.js";
 import type { ConsumeParts } from "./consume-streams.js";
 import {
   appendRequestFrom,
@@ -124,7 +124,7 @@ export function addLogService(server: Server, parts: LogServiceParts): void {
   const { readerBytesMax } = options;
   const recordsIn = (log: LogFields, scope: LogScope): LogService => recordsOf(parts, log, scope);
   const lane = parts.budget.lane("grpc-reads");
-  const tails = new Tails(clock);
+  const tails = new Tails(clock, parts.budget.lane("reads"));
   const memory = new ReaderMemory(clock, options.readerMemoryBytes);
   const consumeParts: ConsumeParts = { recordsIn, clock, lane, tails, memory, readerBytesMax };
   addMethods(server, serverDefinition, {
@@ -137,17 +137,17 @@ export function addLogService(server: Server, parts: LogServiceParts): void {
     getServers: gate.unary("GetServers", async (): Promise<GetServersResponse> => ({
       servers: serversFrom(await cluster.status()),
     })),
-    consumeStream: gate.stream("ConsumeStream", consumeStream(consumeParts)),
-    consumeBatches: gate.stream("ConsumeBatches", consumeBatches(consumeParts)),
+    consumeStream: gate.stream("ConsumeStream", consumeStream(consumeParts), () => "followers"),
+    consumeBatches: gate.stream("ConsumeBatches", consumeBatches(consumeParts), kindOfBatches),
     produceStream: gate.stream(
       "ProduceStream",
       (call: ProduceStreamCall, context) => new ProduceStream(call, context, parts).run(),
-      true,
+      () => "appends",
     ),
     produceBatch: gate.stream(
       "ProduceBatch",
       (call: ProduceBatchCall, context) => new ProduceBatchStream(call, context, parts).run(),
-      true,
+      () => "appends",
     ),
   });
 }

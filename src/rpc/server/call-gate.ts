@@ -28,6 +28,8 @@ import type { Lane } from "../../common/work-budget.js";
 import type { Logger } from "../../observability/logger.js";
 import type { Span, Tracer } from "../../observability/tracing.js";
 import type { NodeIdentity } from "../../service/api.js";
+import { StreamPlaces } from "../../service/records/stream-places.js";
+import type { StreamKind, StreamRefusals } from "../../service/records/stream-places.js";
 import { forwardedKey, localKey } from "../../wire/node-connection.js";
 import type { RpcOptions } from "../options.js";
 import { Admissions } from "./access-check.js";
@@ -107,6 +109,7 @@ interface GateExtras {
   readonly tracer?: Tracer | undefined;
   /** If thousands of calls come at once, only some start or end in each turn of the event loop. */
   readonly lane?: Lane;
+  readonly streamRefusals?: StreamRefusals | undefined;
 }
 
 /** grpc-js reports the end of every call as a cancellation. A new error for each would be slow. */
@@ -120,8 +123,7 @@ export class CallGate {
   readonly #tracer: Tracer | undefined;
   readonly #lane: Lane | undefined;
   readonly #streams = new Set<AbortController>();
-  /** Number of open streams of each kind. No kind can crowd out another. */
-  readonly #streamCounts = { reads: 0, appends: 0, relays: 0 };
+  readonly #places: StreamPlaces;
   /** Number of open streams of services that `guard` wrapped. */
   #guardedStreams = 0;
   #callsInFlight = 0;
@@ -138,7 +140,7 @@ export class CallGate {
     options: RpcOptions,
     logger: Pick<Logger, "error">,
     identify: () => NodeIdentity,
-    { admissions = new Admissions({}), tracer, lane }: GateExtras = {},
+    { admissions = new Admissions({}), tracer, lane, streamRefusals }: GateExtras = {},
   ) {
     this.#options = options;
     this.#logger = logger;
@@ -146,6 +148,7 @@ export class CallGate {
     this.#admissions = admissions;
     this.#tracer = tracer;
     this.#lane = lane;
+    this.#places = new StreamPlaces(streamRefusals);
   }
 
   /** The number of open streams. */
@@ -258,17 +261,18 @@ export class CallGate {
     }
   }
 
-  /** @param appends True if the stream appends. These streams are counted separately. */
+  /** @param kindOf Says which limit a stream counts against. */
   stream<Call extends StreamCall>(
     method: string,
     handle: (call: Call, context: CallContext) => Promise<void>,
-    appends = false,
+    kindOf: (call: NoInfer<Call>) => StreamKind = () => "reads",
   ): (call: Call) => void {
     return (call) => {
       const controller = this.#controller(call);
+      const clientKind = kindOf(call);
+      const appends = clientKind === "appends";
       const span = appends ? undefined : traceCall(this.#tracer, call);
       const isRelay = appends && call.metadata.get(forwardedKey).length > 0;
-      const clientKind = appends ? "appends" : "reads";
       const kind = isRelay ? "relays" : clientKind;
       const context = this.#contextOf(call, controller.signal, span);
       context.visit.onRevoked = (reason) => controller.abort(reason);
@@ -276,13 +280,11 @@ export class CallGate {
         this.#closing.signal.throwIfAborted();
         checkCluster(call.metadata, this.#identify);
         const { streamsMax, relayStreamsMax } = this.#options;
-        if (this.#streamCounts[kind] >= (isRelay ? relayStreamsMax : streamsMax)) {
-          throw new ProglogError("overloaded", "The node has too many open streams.");
-        }
-        const refusal = context.visit.takeShare("streams", streamsMax);
+        const refusal =
+          context.visit.takeShare("streams", streamsMax) ??
+          this.#places.take(kind, isRelay ? relayStreamsMax : streamsMax);
         if (refusal !== undefined) throw refusal;
         this.#streams.add(controller);
-        this.#streamCounts[kind] += 1;
         await this.#inTurn(() => handle(call, context), context.signal);
       };
       void run()
@@ -303,7 +305,7 @@ export class CallGate {
           },
         )
         .finally(() => {
-          if (this.#streams.delete(controller)) this.#streamCounts[kind] -= 1;
+          if (this.#streams.delete(controller)) this.#places.free(kind);
         });
     };
   }

@@ -19,6 +19,7 @@ import type { Guard } from "../../security/visit.js";
 import type { ClusterService } from "../../service/api.js";
 import type { Context } from "../../service/handlers.js";
 import type { LogSources } from "../../service/log-sources.js";
+import type { StreamRefusals } from "../../service/records/stream-places.js";
 import type { ClusterBackups } from "../../service/logs/cluster-backups.js";
 import { formatAddress } from "../../wire/addresses.js";
 import type { Address } from "../../wire/addresses.js";
@@ -52,6 +53,8 @@ export interface RpcServerSettings extends LogSources, Guard {
   readonly tracer?: Tracer | undefined;
   /** Without it, the server only speaks plain text. */
   readonly tls?: TlsFiles | undefined;
+  /** Hears of streams beyond the limit. */
+  readonly streamRefusals?: StreamRefusals;
   /** Adds further services, such as Raft for the peers. */
   readonly addServices?: (server: Server) => void;
 }
@@ -82,6 +85,7 @@ export class RpcServer {
     const admissions = new Admissions(settings);
     const extras = {
       admissions,
+      streamRefusals: settings.streamRefusals,
       tracer: settings.tracer,
       lane: settings.budget.lane("grpc-calls"),
     };

@@ -22,7 +22,7 @@ import { explainDifferences } from "./difference-findings.js";
 import type { DifferenceFacts } from "./difference-findings.js";
 import { explainPlacement } from "./placement-findings.js";
 import type { PlacementFacts } from "./placement-findings.js";
-import { explainLoad } from "./load-findings.js";
+import { explainLoad, explainStreams } from "./load-findings.js";
 import type { LoadFacts } from "./load-findings.js";
 import type { ReaderFacts } from "./reader-facts.js";
 import { explainReaders } from "./reader-findings.js";
@@ -67,6 +67,7 @@ export interface ExplainFacts {
   readonly load: LoadFacts;
   readonly failingTasks?: readonly FailingTask[];
   readonly placement?: PlacementFacts;
+  readonly refusedStreams?: readonly string[] | undefined;
   /** Only the leader knows them. */
   readonly readers?: ReaderFacts | undefined;
   /** Only given on the leader. */
@@ -111,6 +112,7 @@ export function explainLocally(facts: ExplainFacts): Explanation {
       ? explainPlacement(facts.placement, node, facts.raft.role === "leader")
       : []),
     ...(facts.raft.role === "leader" ? explainLoad(facts.load, node) : []),
+    ...explainStreams(facts.refusedStreams ?? [], node),
     ...(facts.readers === undefined ? [] : explainReaders(facts.readers)),
     ...(facts.cleaning === undefined ? [] : explainCleaning(facts.cleaning)),
     ...(facts.bucket ? explainBucket(facts.bucket, node, facts.raft.role === "leader") : []),

@@ -44,6 +44,8 @@ export interface ExplainingParts {
   readonly damagedCount: () => number;
   /** The share of the recent time in which the event loop was busy. */
   readonly busyShare: () => number;
+  /** The kinds of streams that this node has refused recently. */
+  readonly refusedStreams?: () => readonly string[];
   readonly readers?: () => Promise<ReaderFacts | undefined>;
   readonly outsideZone?: () => PlacementFacts["outside"];
   readonly cleaning?: () => CleaningFacts;
@@ -121,6 +123,7 @@ export class Explaining {
       access: this.#parts.access?.(),
       load: { busyShare: this.#parts.busyShare(), keys: replica.keyMemory },
       placement: { diskSlowAgoMs: replica.diskSlowAgoMs, outside: this.#parts.outsideZone?.() },
+      refusedStreams: this.#parts.refusedStreams?.(),
       readers,
       failingTasks: replica.background.failing,
       cleaning: replica.isLeader ? this.#parts.cleaning?.() : undefined,

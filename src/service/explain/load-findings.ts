@@ -1,7 +1,7 @@
 /**
  * The findings about a load that is more than one cluster can take.
  *
- * Only the leader makes them, so that an explanation has each once, whichever node is asked.
+ * Only the leader makes those about appends, so that an explanation has each of them once.
  */
 import type { KeyMemory } from "../../machine/producers.js";
 import { loadWindowMs } from "../../observability/loop-load.js";
@@ -50,4 +50,13 @@ export function explainLoad({ busyShare, keys }: LoadFacts, leader: NamedMember)
     });
   }
   return findings;
+}
+
+/** Explains why loops wait. @param kinds The kinds of streams that the member has refused. */
+export function explainStreams(kinds: readonly string[], member: NamedMember): Finding[] {
+  if (kinds.length === 0) return [];
+  const detail = `${member.name} has too many open streams for ${kinds.join(" and ")}, so new ones wait.`;
+  const action =
+    "Raise --streams-max, and for HTTP also --http-connections-max. Or move readers to gateways.";
+  return [{ code: "streams-full", severity: "warning", member, detail, action }];
 }

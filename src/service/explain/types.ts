@@ -21,6 +21,7 @@ export const findingTable = {
   "leader-saturated": "the leader's event loop has been busy almost all the time",
   "leader-outside-zone": "the leader isn't in its --leader-zone, and the finding says why",
   "disk-slow": "a node's disk hangs or can't keep up, or did so in the last two minutes",
+  "streams-full": "a member has refused streams in the last minute, because too many were open",
   "keys-forgotten": "idempotency keys are forgotten after less than two minutes",
   "disk-low": "a node's disk is nearly full; if it is the leader, writes are refused",
   "data-damaged": "a node has damaged segments and is repairing them from other members",

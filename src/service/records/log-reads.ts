@@ -325,7 +325,7 @@ export class LogReads {
     signal: AbortSignal | undefined,
   ): AsyncGenerator<RecordBatch, void, undefined> {
     const limits = progress.isOwed ? { timeoutMs: progress.leftMs, signal } : { signal };
-    if ((await this.#waitForRecords(limits)) !== "timeout") return;
+    if (!progress.arrives(offset) && (await this.#waitForRecords(limits)) !== "timeout") return;
     yield progressTo(offset);
     progress.report(offset);
   }
@@ -435,11 +435,23 @@ class Progress {
   #offset: number | undefined;
   /** True if the stream is further than it has reported. */
   isOwed = false;
+  #owesArrival: boolean;
 
   constructor(clock: Clock, match: RecordMatch | undefined) {
     this.#clock = clock;
     this.#intervalMs = needsIndex(match) ? progressMs.byKey : progressMs.search;
     this.#reportedMs = clock.now();
+    this.#owesArrival = needsIndex(match);
+  }
+
+  /**
+   * Notes that the stream is at the end of the log. A follower of keys hears of the first time at
+   * once, so that it can move to a shared stream (key-tails.ts). @returns True if a report is due.
+   */
+  arrives(offset: number): boolean {
+    const isDue = this.#owesArrival && !this.isAt(offset);
+    this.#owesArrival = false;
+    return isDue;
   }
 
   /** Time until the next report is due. */

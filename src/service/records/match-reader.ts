@@ -32,7 +32,7 @@ const denseShare = 8;
 /** Number of records that one call reads with the help of the index. */
 const readsMax = 8;
 /** Number of records after which a call returns, even in the middle of a batch. */
-const scanCount = 1024;
+export const scanCount = 1024;
 /** The cost of a look-up in the index, and of looking at a record, in the units of `WorkBudget`. */
 const findWork = 50;
 const recordWork = 1 / 8;
@@ -75,13 +75,12 @@ export class MatchReader {
     await this.#parts.lane.take(1 + count * recordWork);
     const rest = batches.slice(taken);
     this.#rest = { batches: rest, to };
-    const pick = this.#parts.match.gaps === true ? gappedMatchesIn : matchesIn;
     const matches: RecordBatch[] = [];
     for (const batch of batches.slice(0, taken)) {
       const steps = spansIn(batch.records, this.#parts.match);
       let step = steps.next();
       for (; step.done !== true; step = steps.next()) await this.#parts.lane.take(step.value);
-      matches.push(...pick(batch, step.value));
+      matches.push(...pickMatches(batch, step.value, this.#parts.match));
     }
     return [...matches, progressTo(rest[0]?.offset ?? to)];
   }
@@ -137,6 +136,15 @@ function endOf(batches: readonly RecordBatch[]): number {
 function batchOf({ offset, timestampMs, records }: RecordBatch, span: Span): RecordBatch {
   const { ordinal, count, start, end } = span;
   return { offset: offset + ordinal, count, timestampMs, records: records.subarray(start, end) };
+}
+
+/** The matches among at most `scanCount` records, in the form that the reader accepts. */
+export function pickMatches(
+  batch: RecordBatch,
+  spans: readonly Span[],
+  { gaps }: RecordMatch,
+): RecordBatch[] {
+  return gaps === true ? gappedMatchesIn(batch, spans) : matchesIn(batch, spans);
 }
 
 /** The matching records of a batch, in as few batches without gaps as possible. */

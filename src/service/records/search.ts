@@ -27,6 +27,8 @@ const latest = { kind: "latest" } as const;
 export interface SearchPage extends ListPage {
   /** The range that was asked for, as offsets. It ends before `to`, and with the log. */
   readonly range: { readonly from: number; readonly to: number };
+  /** The end that the caller chose, if the page has reached it. */
+  readonly cutAt: number | undefined;
 }
 
 /** The offset at which a read from this place would start. */
@@ -69,16 +71,25 @@ export async function searchPage(
 ): Promise<SearchPage> {
   const from = await offsetAt(log, request.from, request);
   const wanted = request.to === undefined ? Infinity : await offsetAt(log, request.to, request);
-  const to = Math.max(from, Math.min(wanted, await offsetAt(log, latest, request)));
+  const findEnd = async (): Promise<number> =>
+    Math.max(from, Math.min(wanted, await offsetAt(log, latest, request)));
+  let to = await findEnd();
   const page = new PageFill(request);
   const deadlineMs = clock.now() + pageMs;
   // Only `earliest` may skip records that have been trimmed in the meantime.
   const start: RangeStart =
     request.from.kind === "earliest" ? request.from : { kind: "offset", offset: from };
-  const batches = from < to ? streamTo(log, { ...request, from: start, follow: false }, to) : [];
-  for await (const batch of batches) {
+  // The stream reads beyond `to` if compaction has replaced records with later ones meanwhile.
+  const asked = { ...request, from: start, follow: false };
+  let isStopped = false;
+  for await (const batch of from < to ? streamTo(log, asked, wanted) : []) {
     await lane.run(page.add([batch]));
-    if (page.isFull || clock.now() >= deadlineMs) break;
+    isStopped = page.isFull || clock.now() >= deadlineMs;
+    if (isStopped) break;
   }
-  return { records: page.records, next: page.next ?? from, ...log.bounds(), range: { from, to } };
+  const { records, next = from } = page;
+  // Only the end of that stream shows that nothing was replaced.
+  if (isStopped && next >= to && next < wanted) to = await findEnd();
+  const range = { from, to: Math.max(to, next) };
+  return { records, next, ...log.bounds(), range, cutAt: next >= wanted ? wanted : undefined };
 }

@@ -19,6 +19,7 @@ import { cutOut } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
 import type { LogService, StreamRequest } from "../api.js";
 import type { LogFields } from "../log-sources.js";
+import { KeyTails } from "./key-tails.js";
 
 /** A tail rests this many times as long as a round took. */
 const restFactor = 4;
@@ -251,9 +252,11 @@ interface Followed {
 export class Tails {
   readonly #clock: Clock;
   readonly #followed = new Map<string, Followed>();
+  readonly #ofKeys: KeyTails;
 
-  constructor(clock: Clock) {
+  constructor(clock: Clock, lane: Pick<Lane, "take">) {
     this.#clock = clock;
+    this.#ofKeys = new KeyTails({ clock, lane });
   }
 
   /**
@@ -266,9 +269,12 @@ export class Tails {
     log: LogService,
     request: StreamRequest,
   ): AsyncGenerator<Delivery, void, undefined> {
-    const canShare = request.follow && request.match === undefined;
-    if (!canShare) return log.stream(request);
-    return this.#follow(`${which.log ?? 0} ${which.logName ?? ""}`, log, request);
+    const { follow, match } = request;
+    if (!follow) return log.stream(request);
+    const id = `${which.log ?? 0} ${which.logName ?? ""}`;
+    if (match === undefined) return this.#follow(id, log, request);
+    const isByKey = ("key" in match || "keyPrefix" in match) && (match.contains ?? "") === "";
+    return isByKey ? this.#ofKeys.follow(id, log, { ...request, match }) : log.stream(request);
   }
 
   async *#follow(

@@ -407,12 +407,23 @@ describe("the number of streams", () => {
     const gateway = await startGateway({ streamsMax: 2 });
     const first = await call(gateway, "/Data", events);
     const second = await call(gateway, "/Data?follow=true", ndjson);
-    const refused = await call(gateway, "/Data", ndjson);
+    expect((await call(gateway, "/Data", ndjson)).status).toBe(200);
+    const follow = async (): Promise<Response> => call(gateway, "/Data?follow=true", ndjson);
+    const refused = await follow();
     expect(refused.headers.get("retry-after")).toBe("1");
     await expectProblem(refused, 429, "overloaded");
     await readerOf(first).cancel();
-    await expect.poll(async () => (await call(gateway, "/Data", ndjson)).status).toBe(200);
+    await expect.poll(async () => (await follow()).status).toBe(200);
     await readerOf(second).cancel();
+  });
+
+  test("leaves some connections to requests that don't follow", async () => {
+    const gateway = await startGateway({ connectionsMax: 16 });
+    const follow = async (): Promise<Response> => call(gateway, "/Data?follow=true", ndjson);
+    const open = await Promise.all(Array.from({ length: 14 }, follow));
+    await expectProblem(await follow(), 429, "overloaded");
+    expect((await call(gateway, "/Data", ndjson)).status).toBe(200);
+    for (const response of open) await readerOf(response).cancel();
   });
 
   test("stays within its limit if many streams wait for their log at the same time", async () => {

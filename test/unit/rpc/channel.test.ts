@@ -121,9 +121,12 @@ test("a stream over a member's limit is refused instead of waiting", async () =>
   const range = { offset: 0, consistency: "local" } as const;
   const streams = [1, 2, 3].map(() => new BatchReader(node, { ...range, follow: true }));
   await until("the streams are open", () => log.openStreams === streams.length);
+  const extra = new BatchReader(node, { ...range, follow: true });
+  await new Promise<void>((resolve) => void extra.onNext(resolve));
+  expect(() => extra.take()).toThrow(expect.objectContaining({ code: "overloaded" }));
   const page = new BatchReader(node, { ...range, follow: false });
   await new Promise<void>((resolve) => void page.onNext(resolve));
-  expect(() => page.take()).toThrow(expect.objectContaining({ code: "overloaded" }));
+  expect(page.take()).toBeUndefined();
 });
 
 test("an abort ends calls and streams at once, with its reason", async () => {

@@ -24,6 +24,7 @@ import type { ConsumedRecord } from "../../../client/grpc/record.js";
 import { containsBytesMax } from "../../../common/api/keys.js";
 import { partitionName, topicOf } from "../../../common/api/log-description.js";
 import { withDetails } from "../../../common/api/record-details.js";
+import { mayLackKeys } from "../../../common/api/record-count.js";
 import { isStub } from "../../../common/api/removal.js";
 import { present } from "../../../common/assert.js";
 import { ProglogError } from "../../../common/errors.js";
@@ -315,11 +316,11 @@ class Consumption {
     if (cut.length === 0 || this.#count >= limit) return;
     const waitMs = consistency === "local" ? leaderlessMs : timeoutMs;
     const logs = await logsWithHoles(topic, { ...this.#session, timeoutMs: waitMs });
-    const mayLackKeys = ({ partition = 0, bounds }: Range): boolean => {
+    const isInDoubt = ({ partition = 0, bounds }: Range): boolean => {
       const now = logs.get(partitionName(topic, partition));
-      return now?.compact === true && bounds !== undefined && now.endOffset > bounds.end;
+      return now !== undefined && bounds !== undefined && mayLackKeys(now, bounds.end);
     };
-    if (!cut.some(mayLackKeys)) return;
+    if (!cut.some(isInDoubt)) return;
     surroundings.complain("The log is compacted, so keys with a later record may be missing.");
   }
 

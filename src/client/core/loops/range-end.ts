@@ -4,12 +4,22 @@
  * Invariant: once the record before an offset has been yielded, the next one isn't even decoded. So
  * a typed loop can stop in front of an invalid value.
  */
+import { mayLackKeys } from "../../../common/api/record-count.js";
+import { hasCode } from "../errors.js";
 import type { Keyed } from "../keys/table.js";
+import type { LogLookup } from "../log-lookup.js";
+import type { From } from "../options/read-options.js";
+
+/** How long a loop that has all its records waits to hear whether the log is compacted. */
+const askMs = 2000;
 
 export class RangeEnd {
   isReached = false;
   readonly #offset: number;
   readonly #timestampMs: number;
+  /** The offset of the first record that was too late. */
+  #cutAt = Infinity;
+  #count = 0;
 
   constructor(to: number | Date) {
     this.#offset = typeof to === "number" ? to : Infinity;
@@ -26,9 +36,35 @@ export class RangeEnd {
   *cut<Item extends Keyed>(items: Iterable<Item>): Generator<Item, void> {
     for (const item of items) {
       this.isReached = item.offset >= this.#offset || item.timestampMs >= this.#timestampMs;
-      if (this.isReached) return;
+      if (this.isReached) {
+        this.#cutAt = item.offset;
+        return;
+      }
+      this.#count += 1;
       yield item;
       if (this.pass(item.offset + 1) === this.#offset) return;
+    }
+  }
+
+  /** Call this at the end. It warns if compaction may have hidden keys from the loop (ADR-0069). */
+  async warnIfCompacted(
+    log: LogLookup,
+    { from, signal }: { readonly from: From; readonly signal: AbortSignal },
+  ): Promise<void> {
+    const to = Math.min(this.#offset, this.#cutAt);
+    if (this.#count >= to - (typeof from === "number" ? Math.max(0, from) : 0)) return;
+    const { name, calls } = log;
+    const limits = { signal, deadlineMs: calls.parts.clock.now() + askMs };
+    const effect =
+      "a loop with the option to may lack keys that have a later record. " +
+      "To get every key, leave that option out.";
+    try {
+      const now = await calls.ask("findLog", { log: name }, limits);
+      if (mayLackKeys(now, to)) log.warn(`The log ${name} is compacted, so ${effect}`);
+    } catch (error) {
+      // Release 0.1.0 has neither this call nor compaction.
+      if (signal.aborted || hasCode(error, "not-found")) return;
+      log.warn(`No server has said whether the log ${name} is compacted. If it is, ${effect}`);
     }
   }
 }

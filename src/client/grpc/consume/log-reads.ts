@@ -23,6 +23,7 @@ import type { CallLimits, ClientChannels, ReadRequest, RecordCalls } from "../no
 import type { ResolvedOptions } from "../options.js";
 import { sharedStreams } from "../produce/shared-streams.js";
 import { Servers } from "../servers.js";
+import { LagCheck } from "./lag-check.js";
 
 export interface ReadParts {
   readonly servers: Servers;
@@ -85,6 +86,7 @@ export async function endOf(
 }
 
 export class LogReads {
+  readonly lag = new LagCheck();
   readonly parts: ReadParts;
 
   constructor(parts: ReadParts) {

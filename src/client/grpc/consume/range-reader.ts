@@ -249,8 +249,12 @@ export class RangeReader {
     const search = linkedAbort(signal);
     const stop = reader.onNext(() => search.end());
     try {
-      const missing = await this.#missing(address, search.signal);
-      this.#better = await this.#holders.find(others, missing, search.signal);
+      const holderOf = async (offset: number) => this.#holders.find(others, offset, search.signal);
+      const ownEnd = async () => this.#endAt(address, search.signal);
+      const { lag, parts } = this.#reads;
+      this.#better = await (this.#request.match === undefined
+        ? holderOf(this.#next)
+        : lag.betterThan(address, parts.clock, { next: this.#next, ownEnd, holderOf }));
       if (this.#better === undefined)
         await this.#resumption.tryCheck(this.#markReader(address, search.signal));
     } catch (error) {
@@ -262,19 +266,14 @@ export class RangeReader {
     }
   }
 
-  /**
-   * The first record that the node at this address may lack. Without `match`, that's the next
-   * record to return. With `match`, the node may already have many later records that don't match.
-   * In that case, the result is the end offset of the node's own log.
-   */
-  async #missing(address: string, signal: AbortSignal): Promise<number> {
-    if (this.#request.match === undefined) return this.#next;
+  /** Where the log ends at this node; undefined if it doesn't say. */
+  async #endAt(address: string, signal: AbortSignal): Promise<number | undefined> {
     const node = this.#reads.parts.channels.to(address);
     try {
       return await endOf(node, { consistency: "local" }, { timeoutMs: confirmMs, signal });
     } catch {
       signal.throwIfAborted();
-      return this.#next;
+      return undefined;
     }
   }
 

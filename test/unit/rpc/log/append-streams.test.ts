@@ -552,7 +552,7 @@ describe("the gate", () => {
       new Promise((resolve) => {
         end.signal.addEventListener("abort", () => resolve());
       });
-    gate.stream("Test", handler, appends)(call as never);
+    gate.stream("Test", handler, () => (appends ? "appends" : "reads"))(call as never);
     return { call, refusal, end: () => end.abort() };
   };
 

@@ -42,14 +42,19 @@ describe.each([
     for (let count = 0; count < 20; count += 1) await log.produce({ records });
     const clock = new HandClock();
     const readerBytesMax = 3 * records.length;
-    const shared = { lane: new WorkBudget(clock).lane("reads"), tails: new Tails(clock), memory: new ReaderMemory(clock) };
+    const shared = {
+      lane: new WorkBudget(clock).lane("reads"),
+      tails: new Tails(clock, { take: () => undefined }),
+      memory: new ReaderMemory(clock),
+    };
     const parts = { recordsIn: () => log, clock, ...shared, readerBytesMax };
     const gone = new AbortController();
     onTestFinished(() => gone.abort());
     const context = {
       signal: gone.signal,
       isForwarded: false,
-      isLocal: false, cut: () => undefined,
+      isLocal: false,
+      cut: () => undefined,
       scope: everyLog,
       visit: new Visit({}, "grpc", () => ""),
     };

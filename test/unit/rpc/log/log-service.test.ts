@@ -45,7 +45,8 @@ const invalidArgument = 3;
 /** What a handler gets with a client's call. */
 const marks = {
   isForwarded: false,
-  isLocal: false, cut: () => undefined,
+  isLocal: false,
+  cut: () => undefined,
   scope: everyLog,
   visit: new Visit({}, "grpc", () => ""),
 };
@@ -467,7 +468,8 @@ test("keys and headers count toward the limit of unread bytes", async () => {
     recordsIn: () => log,
     clock: systemClock,
     lane: new WorkBudget(systemClock).lane("reads"),
-    tails: new Tails(systemClock), memory: new ReaderMemory(systemClock),
+    tails: new Tails(systemClock, { take: () => undefined }),
+    memory: new ReaderMemory(systemClock),
     readerBytesMax: 300_000,
   };
   const gone = new AbortController();
@@ -501,7 +503,8 @@ test.each([consumeStream, consumeBatches])(
       recordsIn: () => log,
       clock: systemClock,
       lane: new WorkBudget(systemClock).lane("reads"),
-      tails: new Tails(systemClock), memory: new ReaderMemory(systemClock),
+      tails: new Tails(systemClock, { take: () => undefined }),
+      memory: new ReaderMemory(systemClock),
       readerBytesMax: 1,
     };
     const gone = new AbortController();
@@ -530,7 +533,8 @@ test.each([consumeStream, consumeBatches])(
       recordsIn: () => log,
       clock: systemClock,
       lane: new WorkBudget(systemClock).lane("reads"),
-      tails: new Tails(systemClock), memory: new ReaderMemory(systemClock),
+      tails: new Tails(systemClock, { take: () => undefined }),
+      memory: new ReaderMemory(systemClock),
       readerBytesMax: 1000,
     };
     const context = { signal: stop.signal, ...marks };

@@ -47,7 +47,7 @@ const upTo = (end: number): number[] => Array.from({ length: end }, (_, at) => a
 /** Starts readers, and appends the record after which they share the tail. */
 async function world(count: number) {
   const [log, clock] = [new MemoryLog(), new HandClock()];
-  const tails = new Tails(clock);
+  const tails = new Tails(clock, { take: () => undefined });
   const follow = (terms: Partial<StreamRequest> = {}, id = 0, source = log): Reader => {
     const reader = new Reader();
     const { signal } = reader.gone;
@@ -190,7 +190,7 @@ test.each([
   ["a hole", [3, "b"]],
   ["the stub at the log's end", [1]],
 ])("readers leave a tail that meets %s, and check their own purgeCount", async (_, parts) => {
-  const [log, tails] = [new MemoryLog(), new Tails(new HandClock())];
+  const [log, tails] = [new MemoryLog(), new Tails(new HandClock(), { take: () => undefined })];
   const holes = new HolesInLog(log).add("a");
   const readers = [0, undefined, undefined].map((purgeCount) => {
     const reader = new Reader();

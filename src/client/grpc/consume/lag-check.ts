@@ -1,0 +1,43 @@
+/**
+ * Finds out whether a silent stream with a filter is at a node that has fallen behind.
+ *
+ * That doesn't depend on the filter. So the loops of a log share a good result for a moment, and
+ * thousands of idle followers cost the node a few calls.
+ */
+import type { Clock } from "../../../common/clock.js";
+
+const trustMs = 500;
+
+/** What one loop asks the nodes. */
+export interface LagQuestions {
+  /** The loop's own place, which counts if its node doesn't answer. */
+  readonly next: number;
+  /** Where the log ends at the loop's node; undefined if it doesn't answer. */
+  readonly ownEnd: () => Promise<number | undefined>;
+  /** Another node that has the record at an offset. */
+  readonly holderOf: (offset: number) => Promise<string | undefined>;
+}
+
+export class LagCheck {
+  /** When each node was last found to keep up. */
+  readonly #levelMs = new Map<string, number>();
+
+  /** @returns A node at which the loop should continue, if there is one. */
+  async betterThan(
+    address: string,
+    clock: Pick<Clock, "now">,
+    ask: LagQuestions,
+  ): Promise<string | undefined> {
+    for (const [node, atMs] of this.#levelMs) {
+      if (clock.now() - atMs >= trustMs) this.#levelMs.delete(node);
+    }
+    if (this.#levelMs.has(address)) return undefined;
+    const end = await ask.ownEnd();
+    const holder = await ask.holderOf(end ?? ask.next);
+    if (end === undefined) return holder;
+    // In a busy log, the node that is asked later always has more.
+    if (holder !== undefined && ((await ask.ownEnd()) ?? end) <= end) return holder;
+    this.#levelMs.set(address, clock.now());
+    return undefined;
+  }
+}
