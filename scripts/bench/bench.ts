@@ -2,8 +2,8 @@
  * `npm run bench`: measures how fast three real nodes on this machine acknowledge records, and how
  * fast the machine itself is. docs/internals/performance.md explains the results.
  *
- * Only limits, growth, compaction, the bucket and queues can fail. Other figures hold only for
- * their machine.
+ * Only limits, growth, compaction, the bucket, queues and followers can fail. Other figures hold
+ * only for their machine.
  */
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
@@ -27,6 +27,7 @@ import { startAll, startNames, startOne } from "./points/starts.js";
 import type { Start } from "./points/starts.js";
 import { compareBullmq, redisMissing, redisVersion } from "./queues/bullmq.js";
 import { tryQueues } from "./queues/try-queues.js";
+import { tryFollowers } from "./sizes/followers.js";
 import { tryGrowth } from "./sizes/growth/try-growth.js";
 import { compareLogs } from "./sizes/many-logs.js";
 import { watchMemory } from "./sizes/memory.js";
@@ -108,6 +109,7 @@ async function measureWanted(options: BenchOptions, say: Say): Promise<object> {
   if (options.isGrowth || options.isCompaction || options.isBucket) return tryGrowth(options, say);
   if (options.isKafka) return compareKcat(options, say);
   if (options.isQueues) return tryQueues(options, say);
+  if (options.followers !== undefined) return tryFollowers(options.followers, options, say);
   if (peer === "nats" || peer === "redis") return comparePeer(peer, options, say);
   if (peer === "bullmq") {
     return withStage({ within }, async ({ cluster }) => compareBullmq(cluster, options, say));

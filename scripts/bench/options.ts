@@ -19,6 +19,7 @@ const help = `npm run bench -- [options]
   --quick          measure fewer points, in rounds of 1 s
   --records N      instead, append N records of 128 B, 1024 in flight, and report the memory
   --logs N         instead, compare N named logs with one
+  --followers N    instead, measure what N followers of different keys cost, and fail at a miss
   --tenfold        instead, compare the usual loads with ten times as much
   --growth         instead, measure the costs of large logs, and fail if one misses its aim
   --sizes N,N      with --growth: the records in a log (default 500000,5000000)
@@ -50,6 +51,7 @@ const flags = {
   "no-build": { type: "boolean", default: false },
   records: { type: "string" },
   logs: { type: "string" },
+  followers: { type: "string" },
   tenfold: { type: "boolean", default: false },
   growth: { type: "boolean", default: false },
   sizes: { type: "string", default: "500000,5000000" },
@@ -83,6 +85,7 @@ export interface BenchOptions {
   readonly rounds: number;
   readonly records: number | undefined;
   readonly logs: number | undefined;
+  readonly followers: number | undefined;
   readonly isTenfold: boolean;
   readonly isGrowth: boolean;
   readonly sizes: readonly number[];
@@ -126,6 +129,7 @@ export function readOptions(): BenchOptions | string {
     rounds: numberOf(values.rounds) ?? roundCount,
     records: numberOf(values.records),
     logs: numberOf(values.logs),
+    followers: numberOf(values.followers),
     isTenfold: values.tenfold,
     isGrowth: values.growth,
     sizes: countsOf("--sizes", values.sizes),
