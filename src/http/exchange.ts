@@ -188,7 +188,7 @@ export class Exchange {
     const { call, waitingCalls } = this.host;
     const { visit, span } = this;
     if (operations[name].kind === "write" && visit.revoked !== undefined) throw visit.revoked;
-    const scope = this.scopeOf(operations[name].right);
+    const scope = visit.pass.scopeOf(operations[name].right);
     const run = async (signal: AbortSignal): Promise<Out<N>> =>
       visit.run(name, request, async () => call(name, request, { scope, signal, span }));
     if (waitMsOf(name, request) === 0) return run(this.signal);
@@ -207,12 +207,13 @@ export class Exchange {
   }
 
   /**
-   * Checks that the caller has this right.
+   * Checks that the caller has this right, and hasn't lost it while its body arrived.
    *
    * @returns The logs for which the caller has the right.
    * @throws ProglogError `unauthenticated`, `permission-denied`.
    */
   scopeOf(needed: Right): LogScope {
+    if (this.visit.revoked !== undefined) throw this.visit.revoked;
     return this.visit.pass.scopeOf(needed);
   }
 

@@ -24,7 +24,7 @@ export const restRights: Decisions = {
     listCursors listDeadJobs listDelayedJobs listErasures listQueues listSchedules
     listWaitingJobs putCursor putLog putQueue putSchedule releaseCursor removeMember resetGroup
     retryDeadJobs runDelayedJobs settleJobs showCursor showJob showQueue showRights showTopic
-    takeJobs takeTicket transferLeader appendAtomic`,
+    takeJobs takeTicket transferLeader appendAtomic appendSeries`,
 };
 
 export const grpcRights: Decisions = {
@@ -38,7 +38,7 @@ export const grpcRights: Decisions = {
     GetOutcome GetQueue GetTopic GetWipeState GrowTopic Join Leave ListCursors ListErasures
     ListGroups ListJobs ListQueues ListSchedules Produce ProduceBatch ProduceStream
     PromoteMember PutLog PutQueue PutSchedule ReadSegment RemoveMember ResetGroup RunBucketTask
-    SettleJobs TakeJobs TakeTicket TransferLeader TrimPartition ProduceAtomic`,
+    SettleJobs TakeJobs TakeTicket TransferLeader TrimPartition ProduceAtomic ProduceSeries`,
 };
 
 /** SyncGroup, Heartbeat and LeaveGroup need a member's random id, which such a caller can't see. */
