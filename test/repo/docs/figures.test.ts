@@ -23,3 +23,10 @@ test("the README has the ratio of processed jobs", () => {
   const [ours = 0, theirs = 0] = rates;
   expect(read("README.md")).toContain(`${(ours / theirs).toFixed(1)} times as many jobs`);
 });
+
+test("the README has the figures for cloud disks", () => {
+  const medianMs = rowsOf(page, "time of a call, in ms")[0]?.[2] ?? "";
+  const rate = rowsOf(page, "calls per second")[0]?.[1] ?? "";
+  const text = read("README.md").replace(/\s+/g, " ");
+  expect(text).toContain(`takes ${medianMs} ms, and 256 appends in flight reach ${rate} a second`);
+});
