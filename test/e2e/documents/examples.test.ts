@@ -532,7 +532,10 @@ test("all programs are run, and a recipe or the index links to each", () => {
   expect(programs.filter((name) => !pages.includes(`examples/${name})`))).toEqual([]);
 });
 
-test.each(filesUnder("docs/recipes"))("%s shows its program as it is", (path) => {
+// The recipes for queues are snippets, which client-docs and nest-module run.
+const recipes = filesUnder("docs/recipes").filter((path) => !path.endsWith("/queue-recipes.md"));
+
+test.each(recipes)("%s shows its program as it is", (path) => {
   const text = read(path);
   const started = [...text.matchAll(/node (docs\/examples\/\S+)/g)].map(
     ([, program = ""]) => program,

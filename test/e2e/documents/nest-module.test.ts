@@ -59,7 +59,8 @@ test("the NestJS module runs a job, shows its state, and lets it end at shutdown
   onTestFinished(() => rmSync(directory, { recursive: true, force: true }));
 
   const { rpcAddr } = cluster.node(0);
-  const [, printed = ""] = /^```ts\n([^]*?)^```$/m.exec(read("docs/guide/queue-recipes.md")) ?? [];
+  const [, printed = ""] =
+    /^```ts\n([^]*?)^```$/m.exec(read("docs/recipes/queue-recipes.md")) ?? [];
   expect(printed).toContain("127.0.0.1:8400");
   const files = {
     "package.json": JSON.stringify({ type: "module" }),
