@@ -1,7 +1,8 @@
 /**
  * Where each entry of the Raft log is stored: the file, the position and the size, by index.
  *
- * The places are kept in a plain array, which is rebuilt from the files at every start.
+ * The places are rebuilt from the files at every start. Small appends leave a million of them, so
+ * they are kept outside the heap, which may grow to four times its content.
  *
  * Invariant: there is a place for every index from `firstIndex` to `lastIndex`.
  */
@@ -15,10 +16,17 @@ export interface EntryPlace {
   readonly term: number;
 }
 
+const pagePlaces = 1024;
+const fieldCount = 4;
+
+const pageOf = (index: number): number => Math.floor(index / pagePlaces);
+const startOf = (index: number): number => fieldCount * (index % pagePlaces);
+
 export class EntryPlaces {
-  #places: (EntryPlace | undefined)[] = [];
-  #head = 0;
+  /** By `pageOf`. */
+  readonly #pages = new Map<number, Float64Array>();
   #firstIndex = 1;
+  #lastIndex = 0;
 
   get firstIndex(): number {
     return this.#firstIndex;
@@ -26,16 +34,23 @@ export class EntryPlaces {
 
   /** firstIndex - 1 if there are no entries. */
   get lastIndex(): number {
-    return this.#firstIndex + this.#places.length - this.#head - 1;
+    return this.#lastIndex;
   }
 
   get isEmpty(): boolean {
-    return this.#places.length === this.#head;
+    return this.#lastIndex < this.#firstIndex;
   }
 
   at(index: number): EntryPlace | undefined {
-    if (index < this.#firstIndex) return undefined;
-    return this.#places[this.#head + index - this.#firstIndex];
+    if (index < this.#firstIndex || index > this.#lastIndex) return undefined;
+    const page = present(this.#pages.get(pageOf(index)), "places are dense");
+    const at = startOf(index);
+    return {
+      sequence: page[at] as number,
+      position: page[at + 1] as number,
+      bytes: page[at + 2] as number,
+      term: page[at + 3] as number,
+    };
   }
 
   /**
@@ -43,33 +58,35 @@ export class EntryPlaces {
    * entries after it.
    */
   set(index: number, place: EntryPlace): void {
-    if (this.isEmpty) this.#firstIndex = index;
+    if (this.isEmpty) {
+      this.#firstIndex = index;
+      this.#lastIndex = index - 1;
+    }
     assert(index >= this.#firstIndex && index <= this.lastIndex + 1, "entries follow each other");
     this.truncateSuffix(index);
-    this.#places.push(place);
+    const page = this.#pages.get(pageOf(index)) ?? new Float64Array(fieldCount * pagePlaces);
+    page.set([place.sequence, place.position, place.bytes, place.term], startOf(index));
+    this.#pages.set(pageOf(index), page);
+    this.#lastIndex = index;
   }
 
   truncateSuffix(from: number): void {
-    if (from > this.lastIndex) return;
-    this.#places.length = this.#head + Math.max(0, from - this.#firstIndex);
-    if (this.isEmpty) this.#clear();
+    if (from > this.#lastIndex) return;
+    this.#lastIndex = Math.max(from, this.#firstIndex) - 1;
+    this.#dropUnused();
   }
 
   truncatePrefix(upTo: number): void {
-    const count = Math.min(upTo, this.lastIndex) - this.#firstIndex + 1;
-    if (count <= 0) return;
-    this.#places.fill(undefined, this.#head, this.#head + count);
-    this.#head += count;
-    this.#firstIndex += count;
-    if (this.#head > 1024 && this.#head * 2 > this.#places.length) {
-      this.#places = this.#places.slice(this.#head);
-      this.#head = 0;
-    }
+    if (upTo < this.#firstIndex) return;
+    this.#firstIndex = Math.min(upTo, this.#lastIndex) + 1;
+    this.#dropUnused();
   }
 
-  #clear(): void {
-    this.#places = [];
-    this.#head = 0;
+  #dropUnused(): void {
+    for (const page of this.#pages.keys()) {
+      const isOutside = page < pageOf(this.#firstIndex) || page > pageOf(this.#lastIndex);
+      if (isOutside || this.isEmpty) this.#pages.delete(page);
+    }
   }
 
   /** The runs of entries with the same term, oldest first. */

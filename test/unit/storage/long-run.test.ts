@@ -49,7 +49,10 @@ test.each(lives)("%s take no memory", (_, start) => {
   const collect = runInNewContext("gc") as () => void;
   const heldBytes = (): number => {
     collect();
-    return process.memoryUsage().heapUsed;
+    // Buffers are freed by the time of the next collection.
+    collect();
+    const { heapUsed, arrayBuffers } = process.memoryUsage();
+    return heapUsed + arrayBuffers;
   };
   const handle = start();
   const beforeBytes = heldBytes();
@@ -58,6 +61,20 @@ test.each(lives)("%s take no memory", (_, start) => {
   // This call keeps `handle` and its data in memory until here.
   handle(1_000_001);
   expect(grownBytes).toBeLessThan(4_000_000);
+});
+
+test("the places of a million kept entries stay outside the heap", () => {
+  setFlagsFromString("--expose-gc");
+  const collect = runInNewContext("gc") as () => void;
+  const places = new EntryPlaces();
+  collect();
+  const beforeBytes = process.memoryUsage().heapUsed;
+  for (let nth = 1; nth <= 1_000_000; nth += 1) {
+    places.set(nth, { sequence: 1, position: nth, bytes: 64, term: 1 });
+  }
+  collect();
+  expect(process.memoryUsage().heapUsed - beforeBytes).toBeLessThan(4_000_000);
+  expect(places.at(1)?.position).toBe(1);
 });
 
 test("each small append is written after a moment, without a checkpoint", async () => {
