@@ -56,6 +56,8 @@ export interface HeldChannel {
   readonly capacity: () => number;
   /** True if the node has shown life within the last second. */
   readonly isMoving: () => boolean;
+  /** True if answers wait behind data that is still arriving. */
+  readonly isBacklogged?: () => boolean;
   /** Counts the bytes that the current connection has received. */
   readonly receivedBytes: () => number;
   /** Ends all calls and destroys the connection. Resolves when the sockets are closed. */
@@ -125,6 +127,7 @@ export function holdChannel(
     client,
     capacity: () => (watch?.hasGrown === true ? wideCallsMax : Infinity),
     isMoving: () => watch?.isMoving ?? false,
+    isBacklogged: () => watch?.isBacklogged ?? false,
     receivedBytes: () => watch?.receivedBytes ?? 0,
     drop: async () => {
       client.close();
@@ -134,14 +137,15 @@ export function holdChannel(
 }
 
 function watchTransport(transport: Transport, clock: Clock, limits: ChannelLimits): LinkWatch {
-  const { keepAliveMs = 5000, windowBytesMax = 0 } = limits;
+  const { keepAliveMs = 5000, windowBytes: firstBytes = windowBytes, windowBytesMax = 0 } = limits;
   const { session, activeCalls } = transport;
   return watchSession(session, clock, {
     checkMs: Math.min(keepAliveMs, checkMsMax),
     pingMs: keepAliveMs,
     timeoutMs: Math.max(2000, keepAliveMs),
-    windowBytes: limits.windowBytes ?? windowBytes,
-    windowBytesMax: () => (activeCalls.size <= wideCallsMax ? windowBytesMax : 0),
+    windowBytes: firstBytes,
+    windowBytesMax: () =>
+      activeCalls.size <= wideCallsMax ? windowBytesMax : Math.min(windowBytesMax, firstBytes),
     isInUse: () => activeCalls.size > 0,
     onDead: () => transport.handleDisconnect(),
   });

@@ -109,10 +109,10 @@ export class NodeConnection {
 
   /** Starts a stream on a connection that has room for it. */
   start<Call extends PooledCall>(
-    begin: (client: Client, metadata: Metadata) => Call,
+    begin: (client: Client, metadata: Metadata, channel: HeldChannel) => Call,
     marks?: CallMarks,
   ): Call {
-    return this.#calls.start(({ client }) => begin(client, this.#metadata(marks)));
+    return this.#calls.start((channel) => begin(channel.client, this.#metadata(marks), channel));
   }
 
   /** Runs an operation at the node. @throws ProglogError; the signal's reason. */

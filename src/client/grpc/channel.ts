@@ -88,13 +88,14 @@ class NodeChannel implements NodeCalls {
       purgeCount: purgeCount === undefined ? undefined : BigInt(purgeCount),
       ...match,
     };
-    const call = this.#readers.start((client, metadata) => {
+    return this.#readers.start((client, metadata, { isBacklogged }) => {
       setTrace(metadata, traceparent);
-      return client.makeServerStreamRequest(
+      const call = client.makeServerStreamRequest(
         ...([path, requestSerialize, decodeConsumedBatch, request, metadata] as const),
       );
+      const progress = { missingBytes: () => missingBytesOf(call), isBacklogged };
+      return Object.assign(holdOneMessage(call), progress);
     });
-    return Object.assign(holdOneMessage(call), { missingBytes: () => missingBytesOf(call) });
   }
 
   async read(asked: ReadRequest, limits: CallLimits): Promise<LogRecord> {

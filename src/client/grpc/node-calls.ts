@@ -49,6 +49,8 @@ export interface ProduceBatchCall extends StreamCall<BatchResponse | Together<Ba
 export interface ConsumeBatchesCall extends StreamCall<RecordBatch> {
   /** How many bytes are missing of the batch that is arriving; 0 between two batches. */
   missingBytes?(): number;
+  /** True if the next batch may wait behind those of other streams, on a thin link. */
+  readonly isBacklogged?: (() => boolean) | undefined;
   pause(): unknown;
   resume(): unknown;
   removeAllListeners(event: "data"): unknown;

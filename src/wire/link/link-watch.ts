@@ -39,6 +39,7 @@ export interface LinkRules {
   readonly timeoutMs: number;
   /** The window that the connection starts with. */
   readonly windowBytes: number;
+  /** 0 for a connection that isn't meant for much data. Its round trips aren't measured. */
   readonly windowBytesMax: () => number;
   /** A connection that isn't in use gets no pings. */
   readonly isInUse: () => boolean;
@@ -46,6 +47,7 @@ export interface LinkRules {
 }
 
 const backlogMsMax = 2000;
+const backloggedMs = 400;
 /** A window carries half its size in a round trip. So a full one grows fourfold. */
 const windowRoundTrips = 8;
 /** Longer than the time between two receipts of a node. */
@@ -65,7 +67,9 @@ export class LinkWatch {
   #receipts = { count: 0, bytes: 0 };
   #windowBytes: number;
   #roundTripMs = 0;
-  #isMeasuring = false;
+  /** When the ping that measures the round trip was sent, while it has no answer. */
+  #measuredMs: number | undefined;
+  #hasData = false;
 
   constructor(link: Link, clock: Clock, rules: LinkRules) {
     this.#link = link;
@@ -75,12 +79,18 @@ export class LinkWatch {
     this.#traffic = link.traffic();
     this.#checkedMs = clock.now();
     this.#timer = clock.setTimer(rules.checkMs, () => this.#check());
-    if (rules.windowBytesMax() > rules.windowBytes) this.#measure();
+    this.#measure();
   }
 
   /** True if the other side has shown life within the last second. */
   get isMoving(): boolean {
     return this.#silentMs < movingMs;
+  }
+
+  /** True while data arrives, and whatever follows it has to wait for a long time. */
+  get isBacklogged(): boolean {
+    const waitedMs = this.#checkedMs - (this.#measuredMs ?? Infinity);
+    return this.#hasData && Math.max(this.#roundTripMs, waitedMs) >= backloggedMs;
   }
 
   get hasGrown(): boolean {
@@ -110,7 +120,9 @@ export class LinkWatch {
       return;
     }
     this.#timer = this.#clock.setTimer(checkMs, () => this.#check());
-    if (traffic.receivedBytes - this.#receipts.bytes >= dataBytesMin) {
+    this.#hasData = traffic.receivedBytes - this.#receipts.bytes >= dataBytesMin;
+    if (this.#hasData) {
+      this.#measure();
       this.#grow(arrivedBytes / Math.max(checkMs, nowMs - this.#checkedMs));
       this.#receipts = { count: this.#receipts.count + 1, bytes: traffic.receivedBytes };
       this.#link.setConnectionWindow(this.#windowBytes + this.#receipts.count);
@@ -132,20 +144,19 @@ export class LinkWatch {
 
   #grow(bytesPerMs: number): void {
     const allowedBytes = Math.min(this.#rules.windowBytesMax(), bytesPerMs * backlogMsMax);
-    if (allowedBytes <= this.#windowBytes) return;
-    this.#measure();
     const neededBytes = bytesPerMs * windowRoundTrips * this.#roundTripMs;
-    if (neededBytes <= this.#windowBytes) return;
-    this.#windowBytes = Math.ceil(Math.min(allowedBytes, neededBytes));
+    const bytes = Math.ceil(Math.min(allowedBytes, neededBytes));
+    if (bytes <= this.#windowBytes) return;
+    this.#windowBytes = bytes;
     this.#link.setStreamWindow(this.#windowBytes);
   }
 
   #measure(): void {
-    if (this.#isMeasuring) return;
-    this.#isMeasuring = true;
+    if (this.#measuredMs !== undefined || this.#rules.windowBytesMax() === 0) return;
     const startMs = this.#clock.now();
+    this.#measuredMs = startMs;
     this.#link.ping(() => {
-      this.#isMeasuring = false;
+      this.#measuredMs = undefined;
       this.#roundTripMs = this.#clock.now() - startMs;
     });
   }

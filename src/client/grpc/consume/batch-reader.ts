@@ -68,11 +68,11 @@ export class BatchReader {
     };
   }
 
-  /** True if a part of the next batch has arrived since the last call. */
+  /** True if a part of the next batch, or of data in front of it, has arrived meanwhile. */
   hasAdvanced(): boolean {
     const before = this.#missingBytes;
     this.#missingBytes = this.#call.missingBytes?.() ?? 0;
-    return this.#missingBytes !== before;
+    return this.#missingBytes !== before || this.#call.isBacklogged?.() === true;
   }
 
   get hasNext(): boolean {

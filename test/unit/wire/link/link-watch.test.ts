@@ -86,3 +86,14 @@ test.each([
   );
   expect(seen.windowBytes).toBe(expected * mebibyte);
 });
+
+test.each([
+  [40, false],
+  [3000, true],
+])("with pings of %d ms, arriving data is a backlog: %s", (pingMs, expected) => {
+  const { traffic, watch, pass } = watched(pingMs);
+  pass(1000, () => (traffic.receivedBytes += 100));
+  expect(watch.isBacklogged).toBe(expected);
+  pass(500);
+  expect(watch.isBacklogged).toBe(false);
+});

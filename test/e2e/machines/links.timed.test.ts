@@ -33,6 +33,7 @@ async function clientOver(shape: LinkShape): Promise<{ client: Client; link: Lon
   const link = await linkTo(cluster.node(0).rpcAddr, shape);
   const client = new Client({ servers: [link.address], discovery: false, readTimeoutMs: 30_000 });
   ends.push(async () => client.close());
+  await client.cluster.status();
   return { client, link };
 }
 
@@ -100,6 +101,7 @@ describe.concurrent("over a thin link, a megabyte travels once", () => {
     const httpLink = await linkTo(cluster.node(0).httpAddr, thin);
     const http = new HttpClient({ servers: [`http://${httpLink.address}`], readTimeoutMs: 30_000 });
     ends.push(() => http.close());
+    await http.produce("connects");
     const [record] = await Promise.all([client.read(0), http.read(0)]);
     expect(value.equals(record.value)).toBe(true);
     expect(link.bytes.total).toBeLessThan(1.1e6);
@@ -119,13 +121,15 @@ describe.concurrent("over a thin link, a megabyte travels once", () => {
     const gateway = await GatewayProcess.start(cluster.directory, [cluster.node(0).rpcAddr], flags);
     ends.push(async () => gateway.close());
     await gateway.untilReady();
+    await until("a connection for reads", async () => gateway.answers("/Data?from=latest"));
     const headers = { "content-type": "application/octet-stream" };
     const answers = await Promise.all([
       fetch(`${gateway.httpUrl}/Data?offset=0`),
       fetch(`${gateway.httpUrl}/Data?from=0&limit=1`),
+      fetch(`${gateway.httpUrl}/Data?from=1&limit=1`),
       fetch(`${gateway.httpUrl}/Data`, { method: "POST", headers, body: value }),
     ]);
-    expect(answers.map(({ ok }) => ok)).toEqual([true, true, true]);
+    expect(answers.map(({ ok }) => ok)).toEqual([true, true, true, true]);
   });
 
   test("in entries, a snapshot and a repair", async () => {
