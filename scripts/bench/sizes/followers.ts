@@ -85,7 +85,11 @@ async function measure(protocol: Protocol, count: number, { within, timing }: Be
     let appends = 0;
     for (; performance.now() < endMs; appends += 1) await log.produce("word", { key: "busy" });
     const { cpuMicroseconds, residentBytes } = usageOf(pid);
-    return { us: Math.round((cpuMicroseconds - before.cpuMicroseconds) / appends), residentBytes };
+    return {
+      us: Math.round((cpuMicroseconds - before.cpuMicroseconds) / appends),
+      appends,
+      residentBytes,
+    };
   };
   let crowd: Crowd | undefined;
   try {
@@ -100,7 +104,7 @@ async function measure(protocol: Protocol, count: number, { within, timing }: Be
       Promise.resolve(crowd?.served === count || undefined),
     );
     const kibibytes = (many.residentBytes - one.residentBytes) / count / 1024;
-    return { protocol, oneUs: one.us, manyUs: many.us, kibibytes };
+    return { protocol, oneUs: one.us, manyUs: many.us, appends: many.appends, kibibytes };
   } finally {
     await Promise.all([crowd?.close(), client.close()]);
     await cluster.close();
@@ -120,7 +124,8 @@ export async function tryFollowers(
     if (!isMet) process.exitCode = 1;
     say(
       `${protocol}: an append takes ${row.oneUs} µs with one follower, and ${row.manyUs} µs with ` +
-        `${count}; a follower takes ${row.kibibytes.toFixed(1)} KiB${isMet ? "" : " (MISSED)"}`,
+        `${count} (${row.appends} appends); a follower takes ` +
+        `${row.kibibytes.toFixed(1)} KiB${isMet ? "" : " (MISSED)"}`,
     );
     followers.push({ ...row, isMet });
   }

@@ -1,5 +1,6 @@
 /**
  * Finds out whether a read with `to` must say that compaction may have hidden keys (ADR-0069).
+ * The answer errs towards yes, because no server remembers which record has replaced which.
  */
 import { mayLackKeys } from "../../common/api/record-count.js";
 import { ProglogError } from "../../common/errors.js";

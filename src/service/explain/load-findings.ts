@@ -55,7 +55,8 @@ export function explainLoad({ busyShare, keys }: LoadFacts, leader: NamedMember)
 /** Explains why loops wait. @param kinds The kinds of streams that the member has refused. */
 export function explainStreams(kinds: readonly string[], member: NamedMember): Finding[] {
   if (kinds.length === 0) return [];
-  const detail = `${member.name} has too many open streams for ${kinds.join(" and ")}, so new ones wait.`;
+  const which = kinds.join(" and ");
+  const detail = `${member.name} has too many open streams for ${which}, so new ones wait.`;
   const action =
     "Raise --streams-max, and for HTTP also --http-connections-max. Or move readers to gateways.";
   return [{ code: "streams-full", severity: "warning", member, detail, action }];

@@ -110,10 +110,17 @@ class Follower {
     const { batch, spans } = first;
     const { match } = this.request;
     this.#bytes -= batch.records.length;
-    if (batch.offset >= next) return pickMatches(batch, spans, match);
+    if (batch.offset >= next) return pickMatches(batch, spans, match).map(detached);
     const rest = cutOut(batch, next, Infinity);
     return rest === undefined ? [] : pickMatches(rest, finish(spansIn(rest.records, match)), match);
   }
+}
+
+/** An idle follower may keep its last records, which must not keep a large batch in memory. */
+function detached(batch: RecordBatch): RecordBatch {
+  const { records } = batch;
+  const isSmallPart = 8 * records.length < records.buffer.byteLength;
+  return isSmallPart ? { ...batch, records: Buffer.from(records) } : batch;
 }
 
 /** The followers of keys, or those of prefixes. */
