@@ -35,7 +35,7 @@ export class Isolation {
     return this.#running === undefined && this.#next === undefined;
   }
 
-  /** True if the queue may start a job that must run alone. Otherwise, tries to make room for it. */
+  /** True if the queue may start a job that must run alone. Otherwise, makes room for it. */
   mayStartAlone(queue: Leases): boolean {
     const nowMs = this.#clock.now();
     this.queues.add(queue);

@@ -32,7 +32,7 @@ export async function findJob(
     untried.state === "dead" && dispatcher.queue.jobs.isOpen(offset);
   const isOver = (): boolean => isUnreadDead() || hasEnded(dispatcher, offset);
   const { queue, parts } = dispatcher;
-  // The table keeps no outcomes of the jobs that a trim skips, but a call that waits sees it happen.
+  // The table keeps no outcomes of the jobs that a trim skips, but a waiting call sees it happen.
   const seen = { isOver: isOver(), isSkipped: false };
   const check = (): boolean => {
     if (seen.isOver || !isOver()) return seen.isOver;

@@ -8,7 +8,7 @@ import type { Clock } from "../../common/clock.js";
 
 const pauseMs = 1000;
 
-/** The reads of backlog.ts, the checks of newest.ts, and the entries of throttle.ts and crashes.ts. */
+/** The tasks of backlog.ts, newest.ts, throttle.ts and crashes.ts. */
 type Name =
   | "parked"
   | "open"

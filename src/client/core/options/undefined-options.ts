@@ -1,7 +1,7 @@
 /**
  * Warns of an option that is given as `undefined`, if that turns off a check or a filter. It's
- * usually a slip, as in `{ key: user.id }` without an id. But programs may mean it, so the call goes
- * on, and a client warns only once of each option.
+ * usually a slip, as in `{ key: user.id }` without an id. But programs may mean it, so the call
+ * goes on, and a client warns only once of each option.
  */
 import { callSafely, printError, printWarning } from "../../../common/callbacks.js";
 import type { Calls } from "../calls.js";
@@ -43,7 +43,8 @@ export function warnOfUndefined(calls: Calls, kind: keyof typeof effects, option
   const ofKind: Readonly<Record<string, string>> = effects[kind];
   for (const name in options) {
     if (Reflect.get(options, name) !== undefined || !Object.hasOwn(ofKind, name)) continue;
-    const message = `Option ${name} is undefined, so ${ofKind[name]}. If you mean that, leave it out.`;
+    const remedy = "If you mean that, leave it out.";
+    const message = `Option ${name} is undefined, so ${ofKind[name]}. ${remedy}`;
     const known = warned.get(calls) ?? new Set();
     if (known.has(message)) continue;
     warned.set(calls, known.add(message));

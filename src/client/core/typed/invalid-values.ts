@@ -26,8 +26,8 @@ type Untyped<Item> = Item extends { readonly data: infer Data }
 /** The option that only the loops of a typed log have. */
 export interface InvalidOptions<Item> {
   /**
-   * Only in a typed log: gets each record whose value doesn't fit. The loop awaits the function, and
-   * goes on unless it throws. Default: the loop ends with the error.
+   * Only in a typed log: gets each record whose value doesn't fit. The loop awaits the function,
+   * and goes on unless it throws. Default: the loop ends with the error.
    */
   readonly onInvalid?: ((error: ProglogError, record: Untyped<Item>) => unknown) | undefined;
 }

@@ -91,7 +91,7 @@ export class Progress {
     return dueMs <= ledger.wallMs;
   }
 
-  /** A queue may stand still in a pause, at the limit of parked jobs, and for a job to run alone. */
+  /** A queue may rest in a pause, at the limit of parked jobs, and for a job to run alone. */
   #mayRest(): boolean {
     const { ledger, world } = this.#scene;
     return (
