@@ -3,7 +3,7 @@
  *
  *     a segment that is on the disks        is uploaded again, and a new base follows
  *     a base, journal or a retired segment  is made needless by a new base
- *     an evicted segment                    is reported until it has an object (damage/kept-files.ts)
+ *     an evicted segment                    is reported, and left to damage/kept-files.ts
  *
  * Each object is judged by the state as it is now, because it may rightly have been deleted.
  */

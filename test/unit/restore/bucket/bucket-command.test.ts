@@ -172,7 +172,7 @@ test.each([
   expect(complaints.join()).not.toContain("secret");
 });
 
-test("check says how far the backup reaches, and fails if that is short of --to-entry", async () => {
+test("check says how far the backup reaches, and fails short of --to-entry", async () => {
   const source = await stopped();
   const { index: toEntry } = await source.restore({ isLocal: true });
   expect(await run(source, { action: "check", toEntry })).toMatchObject({ code: 0 });

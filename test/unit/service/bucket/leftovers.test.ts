@@ -1,4 +1,4 @@
-/** Uploads of earlier terms that the cluster has never recorded, and that another history may need. */
+/** Uploads of earlier terms that were never recorded, and that another history may need. */
 import { expect, test } from "vitest";
 
 import { contentsOf, withChecksum } from "../../../../src/storage/bucket/objects.js";
@@ -38,7 +38,7 @@ async function copyDuring(
   return names;
 }
 
-test("a copy keeps a segment that its original was uploading, until it erases the records", async () => {
+test("a copy keeps a segment that its original was uploading, until an erasure", async () => {
   const world = await startWithBucket(settings, noBackup);
   const names = await copyDuring(world, "segments/", async () => world.fill(4, "ada"));
   await world.cluster.advance(5000);
