@@ -390,7 +390,15 @@ export class Proposals {
       if (pending.deadline <= now) this.#finish(pending, error(pending));
       else if (!pending.isDone) next = Math.min(next, pending.deadline);
     };
-    for (const pending of this.#waiting) check(pending, () => refusalError("overloaded"));
+    // The rest of a series must not overtake its start, whose time ends a moment earlier.
+    const brokenLogs = new Set<number>();
+    for (const pending of this.#waiting.filter(({ isDone }) => !isDone)) {
+      const { log, producer } = pending.append;
+      check(pending, () => refusalError("overloaded"));
+      if (producer === undefined) continue;
+      if (pending.isDone) brokenLogs.add(log);
+      else if (brokenLogs.has(log)) this.#finish(pending, refusalError("overloaded"));
+    }
     for (const group of this.#placed.values()) {
       for (const pending of group.pending) check(pending, unknownOutcome);
     }

@@ -425,3 +425,14 @@ test("an entry is filled exactly up to its limit", () => {
     expect(proposals.take().map(({ data }) => readHeader(data, 0)?.count)).toEqual(counts);
   }
 });
+
+test("a producer's append doesn't overtake one whose time ran out before it was proposed", () => {
+  add("first", 1000, { producer: { id: "a", sequence: 1 } });
+  add("second", 1001, { producer: { id: "b", sequence: 1 } });
+  add("plain", 1001);
+  clock.advance(1000);
+  proposals.expire();
+  expect(answers).toMatchObject(
+    ["first", "second"].map((name) => ({ name, result: { code: "overloaded" } })),
+  );
+});
