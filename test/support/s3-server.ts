@@ -44,7 +44,7 @@ export const s3Environment = {
 
 const bucketName = "test";
 const portCount = 8;
-const isSeaweed = process.env["PROGLOG_TEST_S3"] === "seaweedfs";
+export const isSeaweed = process.env["PROGLOG_TEST_S3"] === "seaweedfs";
 const userCache = process.env["XDG_CACHE_HOME"] ?? join(homedir(), ".cache");
 const program = [join(userCache, "proglog/garage/bin"), process.env["PATH"] ?? ""]
   .flatMap((directories) => directories.split(delimiter))

@@ -16,7 +16,7 @@ import { freePort } from "../../support/cluster/ports.js";
 import { TcpProxy } from "../../support/cluster/tcp-proxy.js";
 import { cleanEnvironment } from "../../support/environment.js";
 import { skipWithout } from "../../support/needs.js";
-import { s3Environment, S3Server, whyNoS3Server } from "../../support/s3-server.js";
+import { isSeaweed, s3Environment, S3Server, whyNoS3Server } from "../../support/s3-server.js";
 
 const root = join(import.meta.dirname, "../../..");
 const { signal } = new AbortController();
@@ -119,7 +119,8 @@ test("wrong credentials are named but never shown, and right ones let the node c
   expect(outputOf(node)).toMatch(/^(?:\{.*\}\n)+$/);
 });
 
-test("a missing bucket is named, and the node catches up once it's created", async () => {
+test("a missing bucket is named, and the node catches up once it's created", async (context) => {
+  context.skip(isSeaweed, "SeaweedFS creates a missing bucket");
   const flags = ["--bucket", "s3://later", "--bucket-endpoint", server.endpoint];
   const cluster = await start(flags, s3Environment);
   expect(await complaintOf(cluster.node(0))).toContain("The bucket doesn't exist.");

@@ -7,6 +7,7 @@
 import { describe, expect, test } from "vitest";
 
 import { appendBytesMax, peerMessageBytesMax } from "../../../src/agent/node-core.js";
+import { memoryFor } from "../../../src/agent/options/memory.js";
 import { flagOf, nodeOptions } from "../../../src/agent/options/options.js";
 import { errorLineOf } from "../../../src/cli/proglog/error-line.js";
 import { errorTable, ProglogError } from "../../../src/common/errors.js";
@@ -57,7 +58,8 @@ const rpc = (...names: string[]): number[] => of("rpc/options", ...names);
 const groups = (...names: string[]): number[] => of("kafka/groups/coordinator", ...names);
 const kafka = (...names: string[]): number[] => of("kafka/connection", ...names);
 const queueTable = "machine/queues/queue-table";
-const [kafkaShared = 0, kafkaProduce = 0] = of("kafka/listener", "sharedBytes", "produceBytesMax");
+const kafkaShared = memoryFor("kafka", {});
+const [kafkaProduce = 0] = of("kafka/listener", "produceBytesMax");
 const u16Max = after("common/record", "u16Max = ");
 
 /** The figures of each row that names no option, by the start of its first cell. */
