@@ -186,6 +186,7 @@ const handlers: Handlers<NodeServices> = {
     const records = recordsOf(services, { log: request.logId, logName: request.log }, scope);
     return services.logs.series.produce(records, request, span);
   },
+  produceAtomics: async ({ logs }, { calls }, { signal }) => logs.atomic.produceEach(calls, signal),
   async outcome(services, request, { scope, isForwarded: forwarded = false }) {
     const records = recordsOf(services, request, scope);
     const { id, sequence } = request.producer;
@@ -209,6 +210,7 @@ const handlers: Handlers<NodeServices> = {
  */
 export function checkScope(request: In<Name>, scope: LogScope): void {
   if ("log" in request && typeof request.log === "string") scope.check(request.log);
+  if ("calls" in request) for (const call of request.calls) checkScope(call, scope);
   if ("parts" in request) for (const log of logsOfAtomic(request)) scope.check(log);
 }
 

@@ -1,7 +1,21 @@
 /** Converts an atomic append and its answer to the messages of `log.v1`, and back. */
-import { checkPartList, inPart } from "../common/api/atomic.js";
-import type { AtomicReceipt, AtomicRequest, RequestPart } from "../common/api/atomic.js";
-import type { AtomicPart, ProduceAtomicRequest, ProduceAtomicResponse } from "../gen/log/v1/log.js";
+import { atomicCallsMax, checkPartList, inPart } from "../common/api/atomic.js";
+import type {
+  AtomicAnswer,
+  AtomicCalls,
+  AtomicReceipt,
+  AtomicRequest,
+  RequestPart,
+} from "../common/api/atomic.js";
+import { ProglogError } from "../common/errors.js";
+import type {
+  AtomicPart,
+  ProduceAtomicRequest,
+  ProduceAtomicResponse,
+  ProduceAtomicsRequest,
+  ProduceAtomicsResponse,
+} from "../gen/log/v1/log.js";
+import { fromProduceError } from "./described-error.js";
 import { longFromWire, longToWire } from "./queues.js";
 import { offsetFrom } from "./records.js";
 
@@ -88,4 +102,36 @@ export function receiptFromWire(wire: ProduceAtomicResponse): AtomicReceipt {
     count,
   }));
   return { ...wire, results };
+}
+
+export function callsToWire({ calls }: AtomicCalls): ProduceAtomicsRequest {
+  return { calls: calls.map(requestToWire) };
+}
+
+/** @throws ProglogError `invalid-request` */
+export function callsFromWire({ calls }: ProduceAtomicsRequest): AtomicCalls {
+  if (calls.length <= atomicCallsMax) return { calls: calls.map(requestFromWire) };
+  throw new ProglogError("invalid-request", `A request may have at most ${atomicCallsMax} calls.`);
+}
+
+export function answersToWire(all: readonly AtomicAnswer[]): ProduceAtomicsResponse {
+  const answers = all.map((one) => {
+    if (!(one instanceof ProglogError)) return { receipt: receiptToWire(one), error: undefined };
+    const { code, message: detail, retryable, outcome } = one;
+    const fields: Record<string, string> = {};
+    for (const [name, value] of Object.entries(one.fields)) {
+      if (typeof value !== "object") fields[name] = String(value);
+    }
+    // Only the whole request can be told to go to another leader.
+    const error = { code, detail, retryable, outcome: outcome ?? "", fields, leader: undefined };
+    return { receipt: undefined, error };
+  });
+  return { answers };
+}
+
+export function answersFromWire({ answers }: ProduceAtomicsResponse): AtomicAnswer[] {
+  return answers.map(({ receipt, error }) => {
+    if (receipt !== undefined) return receiptFromWire(receipt);
+    return error ? fromProduceError(error) : new ProglogError("internal", "The answer is empty.");
+  });
 }

@@ -381,6 +381,11 @@ export const bindings: { readonly [N in Name]: Binding<In<N>, Out<N>> } = {
     [series.requestToWire, series.requestFromWire],
     [series.resultsToWire, series.resultsFromWire],
   ),
+  produceAtomics: bind(
+    log.produceAtomics,
+    [atomic.callsToWire, atomic.callsFromWire],
+    [atomic.answersToWire, atomic.answersFromWire],
+  ),
   outcome: bind(
     log.getOutcome,
     [

@@ -34,6 +34,7 @@ export interface CallOptions {
 export type ClientName = Exclude<
   Name,
   | "produceAtomic"
+  | "produceAtomics"
   | "produceSeries"
   | "leave"
   | "bucketReport"

@@ -11,6 +11,9 @@ import type { JobFinish } from "./queues.js";
 /** Maximum number of parts. */
 export const atomicPartsMax = 100;
 
+/** Maximum number of independent calls that share a request. */
+export const atomicCallsMax = 64;
+
 /** For the error of a second append with the same job or record in `after`. */
 export const secondAfterAdvice =
   "Only one append can have it in after. To append to several logs, use produceAtomic.";
@@ -48,6 +51,14 @@ export interface AtomicReceipt {
   /** True if the logs already had an append with this `idempotencyKey`. */
   readonly duplicate: boolean;
 }
+
+/** Independent calls that share a request. */
+export interface AtomicCalls {
+  readonly calls: readonly AtomicRequest[];
+}
+
+/** What became of one such call. */
+export type AtomicAnswer = AtomicReceipt | ProglogError;
 
 /** The logs that the caller must be allowed to write. */
 export function logsOfAtomic({ parts, cursor, job }: AtomicRequest): string[] {

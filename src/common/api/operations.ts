@@ -6,7 +6,7 @@
  * a missing row. Browsers load this file, so it must never import gRPC or a module of Node.
  */
 import { bytesOfAtomic } from "./atomic.js";
-import type { AtomicReceipt, AtomicRequest } from "./atomic.js";
+import type { AtomicAnswer, AtomicCalls, AtomicReceipt, AtomicRequest } from "./atomic.js";
 import type { BucketProgress, BucketReport, BucketTask } from "./bucket-calls.js";
 import type { AddedMember } from "./cluster-change.js";
 import type { ClusterStatus, Explanation } from "./cluster-status.js";
@@ -133,6 +133,7 @@ interface Shapes {
   deleteSchedule: [schedule.InSchedule & Ticketed, undefined];
   produceAtomic: [AtomicRequest, AtomicReceipt];
   produceSeries: [SeriesRequest, readonly SeriesResult[]];
+  produceAtomics: [AtomicCalls, readonly AtomicAnswer[]];
   outcome: [OutcomeRequest, AppendOutcome];
   status: [View, ClusterStatus];
   explain: [View, Explanation];
@@ -257,6 +258,13 @@ export const operations: { readonly [N in Name]: Operation<N> } = {
     isSlow: true,
     isNewer: true,
     appendBytes: bytesOfSeries,
+  },
+  produceAtomics: {
+    ...write,
+    repeat: "safe",
+    isSlow: true,
+    isNewer: true,
+    appendBytes: ({ calls }) => calls.reduce((sum, call) => sum + bytesOfAtomic(call), 0),
   },
   // Asking for an outcome may decide that the append is never applied.
   outcome: { ...read, right: "write", isSlow: true },

@@ -5,8 +5,10 @@
  * confirms that it still leads before its state makes it refuse an append. A part only reaches a
  * log with the name that it gives, because the caller's rights were checked by name.
  */
+import { setMaxListeners } from "node:events";
+
 import { checkPartList, checkTogether, inPart } from "../../common/api/atomic.js";
-import type { AtomicReceipt, AtomicRequest } from "../../common/api/atomic.js";
+import type { AtomicAnswer, AtomicReceipt, AtomicRequest } from "../../common/api/atomic.js";
 import { ProglogError } from "../../common/errors.js";
 import { formatFor } from "../../common/formats.js";
 import { countRecords } from "../../common/record.js";
@@ -88,6 +90,20 @@ export class AtomicAppends {
       if (typeof part !== "number") throw error;
       throw inPart(error, { part, log: request.parts[part]?.log });
     }
+  }
+
+  /** Runs independent calls at the same time. The error of one doesn't affect the others. */
+  async produceEach(
+    calls: readonly AtomicRequest[],
+    signal?: AbortSignal,
+  ): Promise<AtomicAnswer[]> {
+    // All of them may wait for their keys.
+    if (signal !== undefined) setMaxListeners(0, signal);
+    const asAnswer = (error: unknown): ProglogError => {
+      if (error instanceof ProglogError) return error;
+      throw error;
+    };
+    return Promise.all(calls.map(async (call) => this.produce(call, { signal }).catch(asAnswer)));
   }
 
   #checkParts({ parts }: AtomicRequest): void {

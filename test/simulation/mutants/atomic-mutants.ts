@@ -27,6 +27,14 @@ export const atomicMutants: readonly Mutant[] = [
     replace: "at = verdict === undefined ? at + 1 : at;",
   },
   {
+    name: "atomic-entry-checks-only-its-first-part",
+    rule: "R-L19",
+    why: "a transfer is applied although its second log has moved on",
+    file: "src/machine/state-machine.ts",
+    find: "for (const [part, { log, terms }] of parts.entries()) {",
+    replace: "for (const [part, { log, terms }] of parts.slice(0, 1).entries()) {",
+  },
+  {
     name: "atomic-part-without-conditions-is-not-followed",
     rule: "R-L19",
     why: "a key counts as unchanged although a part that writes it is under way",

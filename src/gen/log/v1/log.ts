@@ -762,6 +762,22 @@ export interface SeriesResult {
   duplicate: boolean;
 }
 
+export interface ProduceAtomicsRequest {
+  /** At most 64. They have no order. If one names a forbidden log, all are refused. */
+  calls: ProduceAtomicRequest[];
+}
+
+export interface ProduceAtomicsResponse {
+  /** One for each call, in order. */
+  answers: AtomicAnswer[];
+}
+
+/** Has exactly one of its fields. */
+export interface AtomicAnswer {
+  receipt: ProduceAtomicResponse | undefined;
+  error: ProduceError | undefined;
+}
+
 export interface GetOutcomeRequest {
   /** Who appended, as in ProduceRequest. */
   producerId: string;
@@ -5948,6 +5964,155 @@ export const SeriesResult: MessageFns<SeriesResult> = {
             }
 
             message.duplicate = reader.bool();
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseProduceAtomicsRequest(): ProduceAtomicsRequest {
+  return { calls: [] };
+}
+
+export const ProduceAtomicsRequest: MessageFns<ProduceAtomicsRequest> = {
+  encode(message: ProduceAtomicsRequest, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    for (const v of message.calls) {
+      ProduceAtomicRequest.encode(v!, writer.uint32(10).fork()).join();
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): ProduceAtomicsRequest {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseProduceAtomicsRequest();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.calls.push(ProduceAtomicRequest.decode(reader, reader.uint32()));
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseProduceAtomicsResponse(): ProduceAtomicsResponse {
+  return { answers: [] };
+}
+
+export const ProduceAtomicsResponse: MessageFns<ProduceAtomicsResponse> = {
+  encode(message: ProduceAtomicsResponse, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    for (const v of message.answers) {
+      AtomicAnswer.encode(v!, writer.uint32(10).fork()).join();
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): ProduceAtomicsResponse {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseProduceAtomicsResponse();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.answers.push(AtomicAnswer.decode(reader, reader.uint32()));
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseAtomicAnswer(): AtomicAnswer {
+  return { receipt: undefined, error: undefined };
+}
+
+export const AtomicAnswer: MessageFns<AtomicAnswer> = {
+  encode(message: AtomicAnswer, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.receipt !== undefined) {
+      ProduceAtomicResponse.encode(message.receipt, writer.uint32(10).fork()).join();
+    }
+    if (message.error !== undefined) {
+      ProduceError.encode(message.error, writer.uint32(18).fork()).join();
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): AtomicAnswer {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseAtomicAnswer();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.receipt = ProduceAtomicResponse.decode(reader, reader.uint32());
+            continue;
+          }
+          case 2: {
+            if (tag !== 18) {
+              break;
+            }
+
+            message.error = ProduceError.decode(reader, reader.uint32());
             continue;
           }
         }
@@ -12393,6 +12558,18 @@ export const LogService = {
       Buffer.from(ProduceSeriesResponse.encode(value).finish()),
     responseDeserialize: (value: Buffer): ProduceSeriesResponse => ProduceSeriesResponse.decode(value),
   },
+  /** Makes several independent calls of ProduceAtomic with one request, which is much cheaper. */
+  produceAtomics: {
+    path: "/log.v1.Log/ProduceAtomics" as const,
+    requestStream: false as const,
+    responseStream: false as const,
+    requestSerialize: (value: ProduceAtomicsRequest): Buffer =>
+      Buffer.from(ProduceAtomicsRequest.encode(value).finish()),
+    requestDeserialize: (value: Buffer): ProduceAtomicsRequest => ProduceAtomicsRequest.decode(value),
+    responseSerialize: (value: ProduceAtomicsResponse): Buffer =>
+      Buffer.from(ProduceAtomicsResponse.encode(value).finish()),
+    responseDeserialize: (value: Buffer): ProduceAtomicsResponse => ProduceAtomicsResponse.decode(value),
+  },
   /** Reads many records with each message, in the batches of the log. */
   consumeBatches: {
     path: "/log.v1.Log/ConsumeBatches" as const,
@@ -12763,6 +12940,8 @@ export interface LogServer extends UntypedServiceImplementation {
    * keep their order, even if the request is repeated.
    */
   produceSeries: handleUnaryCall<ProduceSeriesRequest, ProduceSeriesResponse>;
+  /** Makes several independent calls of ProduceAtomic with one request, which is much cheaper. */
+  produceAtomics: handleUnaryCall<ProduceAtomicsRequest, ProduceAtomicsResponse>;
   /** Reads many records with each message, in the batches of the log. */
   consumeBatches: handleServerStreamingCall<ConsumeBatchesRequest, ConsumeBatchesResponse>;
   /**
@@ -12951,6 +13130,22 @@ export interface LogClient extends Client {
     metadata: Metadata,
     options: Partial<CallOptions>,
     callback: (error: ServiceError | null, response: ProduceSeriesResponse) => void,
+  ): ClientUnaryCall;
+  /** Makes several independent calls of ProduceAtomic with one request, which is much cheaper. */
+  produceAtomics(
+    request: ProduceAtomicsRequest,
+    callback: (error: ServiceError | null, response: ProduceAtomicsResponse) => void,
+  ): ClientUnaryCall;
+  produceAtomics(
+    request: ProduceAtomicsRequest,
+    metadata: Metadata,
+    callback: (error: ServiceError | null, response: ProduceAtomicsResponse) => void,
+  ): ClientUnaryCall;
+  produceAtomics(
+    request: ProduceAtomicsRequest,
+    metadata: Metadata,
+    options: Partial<CallOptions>,
+    callback: (error: ServiceError | null, response: ProduceAtomicsResponse) => void,
   ): ClientUnaryCall;
   /** Reads many records with each message, in the batches of the log. */
   consumeBatches(

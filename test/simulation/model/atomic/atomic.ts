@@ -103,7 +103,12 @@ class Bank {
     const log = program.random.integer(0, 2);
     const first = this.#remarkOf(program, log);
     if (program.random.chance(0.7)) await this.#scene.writes.send(program, first);
-    else await this.#send(program, [first, this.#remarkOf(program, (log + 1) % 3)], []);
+    else await this.#race(program, [first, this.#remarkOf(program, (log + 1) % 3)]);
+  }
+
+  /** Sends remarks, and a transfer that arrives while they are under way. */
+  async #race(program: Program, remarks: readonly Write[]): Promise<void> {
+    await Promise.all([this.#send(program, remarks, []), this.transfer(program)]);
   }
 
   /** Sends an append together with a remark. */

@@ -279,3 +279,24 @@ test("a client warns of a check that undefined turns off", async () => {
   await client.produceAtomic([part], { after: undefined });
   expect(onWarning.mock.calls.join()).toMatch(/after is undefined.*expectedOffset is undefined/);
 });
+
+test("calls of one turn share a request, but not their fate", async () => {
+  const { client, core } = await start();
+  const log = client.log("a");
+  await log.endOffset();
+  const requests = vi.spyOn(core().logs.atomic, "produceEach");
+  const terms = [{}, { expectedOffset: 9 }, { ifUnchanged: { 7: 3 } }, {}];
+  const calls = terms.map(async (own) => client.produceAtomic([{ log, records: ["v"], ...own }]));
+  expect(await Promise.allSettled(calls)).toMatchObject([
+    { value: { results: [{ offset: 0 }] } },
+    { reason: refusedWith("expected-offset-mismatch") },
+    { reason: { code: "key-changed", fields: { key: "7", log: "a", part: 0 } } },
+    { value: { results: [{ offset: 1 }] } },
+  ]);
+  expect(requests).toHaveBeenCalledOnce();
+  const scope = new LogScope([{ shown: "The shop", logs: ["a"] }]);
+  const shared = { calls: [{ parts: [write("a")] }, { parts: both }] };
+  await expect(core().call("produceAtomics", shared, { scope })).rejects.toEqual(
+    refusedWith("permission-denied"),
+  );
+});

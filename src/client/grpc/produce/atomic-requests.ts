@@ -1,0 +1,69 @@
+/**
+ * Lets the atomic appends of one turn of the event loop share a request, which costs far more than
+ * an append. The calls stay independent, and each is tried again on its own.
+ *
+ * A request is answered when its slowest call has ended, and is refused as a whole if a right is
+ * missing. So only calls to the same logs, with about the same time limit, share one.
+ */
+import { unlessAborted } from "../../../common/abort.js";
+import { atomicCallsMax, bytesOfAtomic, logsOfAtomic } from "../../../common/api/atomic.js";
+import type { AtomicAnswer, AtomicReceipt, AtomicRequest } from "../../../common/api/atomic.js";
+import { sendUnlessOlder } from "../../../common/api/older-servers.js";
+import type { In, Limits, Name, Out } from "../../../common/api/operations.js";
+import type { Clock } from "../../../common/clock.js";
+import { ProglogError } from "../../../common/errors.js";
+import type { Try } from "../../core/retries.js";
+import type { ClientChannels } from "../node-calls.js";
+
+/** A larger call travels alone, so that a shared request stays quick on a thin link. */
+const sharedBytesMax = 4096;
+
+interface Group {
+  readonly calls: AtomicRequest[];
+  timeoutMs: number;
+  readonly answers: Promise<readonly AtomicAnswer[]>;
+}
+
+export class AtomicRequests {
+  readonly #channels: ClientChannels;
+  readonly #clock: Clock;
+  /** The groups that aren't sent yet, by what their calls have in common. */
+  readonly #open = new Map<string, Group>();
+
+  constructor(channels: ClientChannels, clock: Clock) {
+    this.#channels = channels;
+    this.#clock = clock;
+  }
+
+  /** Makes one try. @throws ProglogError; the signal's reason. */
+  async send(server: string, request: AtomicRequest, one: Try): Promise<AtomicReceipt> {
+    if (one.traceparent !== undefined || bytesOfAtomic(request) > sharedBytesMax) {
+      return this.#call(server, "produceAtomic", request, one);
+    }
+    const name = [server, Math.round(Math.log2(one.timeoutMs)), ...logsOfAtomic(request)].join();
+    const open = this.#open.get(name);
+    const group = open && open.calls.length < atomicCallsMax ? open : this.#start({ server, name });
+    const at = group.calls.push(request) - 1;
+    group.timeoutMs = Math.max(group.timeoutMs, one.timeoutMs);
+    const answer = (await unlessAborted(group.answers, one.signal))[at];
+    if (answer !== undefined && !(answer instanceof ProglogError)) return answer;
+    throw answer ?? new ProglogError("internal", "The call has no answer.");
+  }
+
+  #start({ server, name }: Readonly<Record<"server" | "name", string>>): Group {
+    const sendAll = async (): Promise<readonly AtomicAnswer[]> => {
+      await new Promise<void>((resolve) => this.#clock.defer(resolve));
+      this.#open.delete(name);
+      const { calls, timeoutMs } = group;
+      return this.#call(server, "produceAtomics", { calls }, { timeoutMs });
+    };
+    const group: Group = { calls: [], timeoutMs: 0, answers: sendAll() };
+    this.#open.set(name, group);
+    return group;
+  }
+
+  async #call<N extends Name>(to: string, name: N, request: In<N>, one: Limits): Promise<Out<N>> {
+    const node = this.#channels.to(to);
+    return sendUnlessOlder(name, request, async (...asked) => node.call(...asked, one));
+  }
+}
