@@ -247,7 +247,8 @@ export class Proposals {
       log = pending.append.log;
       const isFull = bytes > this.#limits.entryBytesMax || conditionBytes > conditionBytesMax;
       // An entry's appends are identified by their first record. A void append
-      // (machine/producers.ts) has no records, so it gets an entry of its own. So does an atomic one.
+      // (machine/producers.ts) has no records, so it gets an entry of its own.
+      // So does an atomic one.
       const isAlone = pending.append.count === 0 || pending.atomic !== undefined;
       if (group.length > 0 && (isFull || isAlone)) break;
       group.push(pending);

@@ -1,4 +1,7 @@
-/** Converts an atomic append and its answer to the messages of `log.v1`, and back. */
+/**
+ * Converts an atomic append and its answer to the messages of `log.v1`, and back.
+ * Records stay encoded. The leader checks them.
+ */
 import { atomicCallsMax, checkPartList, inPart } from "../common/api/atomic.js";
 import type {
   AtomicAnswer,

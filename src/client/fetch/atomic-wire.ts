@@ -1,4 +1,7 @@
-/** Encodes and sends the atomic appends of a client through `fetch` (docs/reference/http.md). */
+/**
+ * Encodes and sends the atomic appends of a client through `fetch` (docs/reference/http.md).
+ * Each try is one request. core/atomic/atomic-producer.ts decides about further tries.
+ */
 import type { AtomicReceipt, AtomicRequest, RequestPart } from "../../common/api/atomic.js";
 import { olderServerError } from "../../common/api/older-servers.js";
 import { ProglogError } from "../../common/errors.js";

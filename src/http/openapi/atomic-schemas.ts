@@ -1,4 +1,7 @@
-/** The schemas of an atomic append. Its fields are those of a plain append. */
+/**
+ * The schemas of an atomic append. Its fields are those of a plain append.
+ * The parser takes the names of the fields from here, so the two can't differ.
+ */
 import { atomicPartsMax } from "../../common/api/atomic.js";
 import { integer, logId, objectOf, text, timestamp } from "./description.js";
 import { schemas } from "./schemas.js";

@@ -1,4 +1,7 @@
-/** Encodes and sends the atomic appends of a client over gRPC. */
+/**
+ * Encodes and sends the atomic appends of a client over gRPC.
+ * core/atomic/atomic-producer.ts decides about further tries.
+ */
 import { encodeRecords } from "../../../common/record.js";
 import type { AtomicWire } from "../../core/atomic/atomic-producer.js";
 import { CursorRecord } from "../../core/cursors/cursor-record.js";
