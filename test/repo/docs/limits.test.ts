@@ -99,7 +99,7 @@ const figures: Readonly<Record<string, readonly number[]>> = {
   "time for open": [...new Set([...http("closeTimeoutMs"), ...rpc("closeTimeoutMs")])],
 
   "a JSON body": ["Math.max\\(", ".* \\+ "].map((start) => {
-    return after("agent/options/gateway-options", `bodyBytesMax: ${start}`);
+    return after("agent/options/gateway-options", `bodyBytesMax = ${start}`);
   }),
   "records in a batch": http("batchCountMax"),
   levels: of("http/request/json-scan", "jsonDepthMax"),
