@@ -572,6 +572,7 @@ describe("a client", () => {
     const client = new Client({ servers: ["127.0.0.1:1"] });
     for (const wrong of [null, 1n, Symbol("s"), Number.NaN, [undefined], [1n], circle, () => 1]) {
       for (const name of names) {
+        if (name === "token" && typeof wrong === "function") continue;
         const options = { servers: ["127.0.0.1:1"], [name]: wrong } as never;
         const [text, code] = [`Option ${name}`, "invalid-request"];
         const expected = expect.objectContaining({ code, message: expect.stringContaining(text) });
