@@ -51,5 +51,6 @@ async function textOf(source: AsyncIterable<Uint8Array>): Promise<string> {
     if (bytes > bytesMax) throw new Error("the content is larger than 1 MiB");
     chunks.push(chunk);
   }
-  return Buffer.concat(chunks).toString();
+  // The decoder drops a byte order mark.
+  return new TextDecoder().decode(Buffer.concat(chunks));
 }

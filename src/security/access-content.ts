@@ -48,6 +48,16 @@ const entryCountMax = 1024;
 const issuerCountMax = 32;
 /** RFC 7518 §3.2. */
 const secretBytesMin = 32;
+/**
+ * What people write in place of a secret: a public key, an address, a path or a placeholder. Taken
+ * as the key, it would let anyone who knows that text sign tokens.
+ */
+const knowablePatterns = [
+  /-----BEGIN |"kty"/,
+  /^[a-z]+:\/\//,
+  /^(?:\.{1,2}|\/(?:etc|home|mnt|opt|run|secrets|srv|var))\//,
+  /^(?:\$[A-Z\d_]+|\$\{.+\}|\$\(.+\)|\{\{.+\}\}|<.+>)$/,
+];
 
 /** @throws ProglogError `invalid-request` */
 export function readContent(content: unknown): Content {
@@ -124,6 +134,11 @@ function entryOf(entry: unknown, where: string, issuers: readonly IssuerEntry[])
 function claimsOf(claims: unknown, where: string): Fields {
   const isPlain = (value: unknown): boolean =>
     ["string", "number", "boolean"].includes(typeof value);
+  const isRounded = (value: unknown): boolean =>
+    typeof value === "number" && Math.abs(value) > Number.MAX_SAFE_INTEGER;
+  if (Object.values(fieldsOf(claims)).some(isRounded)) {
+    throw invalid(`has a claim in ${where} that is too long for a number. Put it in quotes`);
+  }
   if (isFields(claims) && Object.values(claims).every(isPlain)) return claims;
   throw invalid(
     `needs claims in ${where}, each with one text, number or boolean. ` +
@@ -138,18 +153,31 @@ function issuerOf(entry: unknown, where: string): IssuerEntry {
   }
   checkName(name, where);
   if (!isText(issuer) || !isText(audience)) {
-    throw invalid(`needs issuer and audience in ${where}, which its tokens have as iss and aud`);
+    throw invalid(
+      `needs issuer and audience in ${where}, which its tokens have as iss and aud. ` +
+        "Put a number in quotes",
+    );
   }
   if ((jwks === undefined) === (secret === undefined)) {
     throw invalid(`needs either jwks or secret in ${where}`);
   }
-  if (jwks === undefined) {
-    const isLong = isText(secret) && Buffer.byteLength(secret) >= secretBytesMin;
-    if (isLong) return { name, issuer, audience, secret };
-    throw invalid(`needs a text of at least ${secretBytesMin} bytes for secret in ${where}`);
-  }
+  if (jwks === undefined) return { name, issuer, audience, secret: secretOf(secret, where) };
   if (isText(jwks) && (!isAddress(jwks) || isSafe(jwks))) return { name, issuer, audience, jwks };
   throw invalid(`needs a path, or an https:// address without a password, for jwks in ${where}`);
+}
+
+function secretOf(secret: unknown, where: string): string {
+  if (!isText(secret) || Buffer.byteLength(secret) < secretBytesMin) {
+    throw invalid(`needs a text of at least ${secretBytesMin} bytes for secret in ${where}`);
+  }
+  if (knowablePatterns.some((pattern) => pattern.test(secret))) {
+    throw invalid(
+      `needs the secret itself in ${where}, not a placeholder, a path, an address or a public ` +
+        "key. For public keys, use jwks",
+    );
+  }
+  if (secret === secret.trim()) return secret;
+  throw invalid(`has a space or a line break around the secret in ${where}`);
 }
 
 /** True if `jwks` is an address, and not a file's path. */

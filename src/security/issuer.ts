@@ -35,10 +35,14 @@ export class Issuer {
   #dueMs = -Infinity;
   #askedMs = -Infinity;
 
-  constructor(entry: IssuerEntry, parts: IssuerParts) {
+  /** @param former It starts with the keys of the one that has the same `jwks`, if any. */
+  constructor(entry: IssuerEntry, parts: IssuerParts, former: readonly Issuer[]) {
     this.entry = entry;
     this.#parts = parts;
-    if ("secret" in entry) this.check = checkWithSecret(entry.secret);
+    this.check =
+      "secret" in entry
+        ? checkWithSecret(entry.secret)
+        : former.find((one) => "jwks" in one.entry && one.entry.jwks === entry.jwks)?.check;
   }
 
   refreshIfDue(): void {

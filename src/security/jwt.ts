@@ -9,7 +9,8 @@ type Claims = Readonly<Record<string, unknown>>;
 
 /** A token's claims, or what is wrong with it. With `mayBeNewKey`, newer keys could help. */
 export type Verdict =
-  { readonly claims: Claims } | { readonly flaw: string; readonly mayBeNewKey?: true };
+  | { readonly claims: Claims }
+  | { readonly flaw: string; readonly mayBeNewKey?: true; readonly isKeyUnknown?: true };
 
 interface Expected {
   readonly issuer: string;
@@ -36,8 +37,12 @@ export function checkWithSecret(secret: string): Check {
 /** @throws Error if this isn't a key set, or an empty one. */
 export function checkWithKeys(keySet: unknown): Check {
   const keys = createLocalJWKSet(keySet as JSONWebKeySet);
-  if ((keySet as JSONWebKeySet).keys.length === 0) throw new Error("The key set is empty.");
-  return checkWith(keys, ["RS256", "PS256", "ES256", "EdDSA"]);
+  const [first, ...others] = (keySet as JSONWebKeySet).keys;
+  if (first === undefined) throw new Error("The key set is empty.");
+  // A key that was converted from PEM has no id, but its tokens may name one.
+  const isNameless = first.kid === undefined && others.length === 0;
+  const find: JWTVerifyGetKey = isNameless ? async ({ alg }) => keys({ alg }) : keys;
+  return checkWith(find, ["RS256", "PS256", "ES256", "EdDSA"]);
 }
 
 function checkWith(keys: JWTVerifyGetKey, algorithms: string[]): Check {
@@ -58,7 +63,10 @@ function checkWith(keys: JWTVerifyGetKey, algorithms: string[]): Check {
         return { flaw: "must name its key with kid, because its issuer has several" };
       }
       // The library's own message may quote the token.
-      return { flaw: "isn't signed with a key of its issuer", mayBeNewKey: true };
+      const verdict = { flaw: "isn't signed with a key of its issuer", mayBeNewKey: true } as const;
+      return error instanceof errors.JWKSNoMatchingKey
+        ? { ...verdict, isKeyUnknown: true }
+        : verdict;
     }
   };
 }

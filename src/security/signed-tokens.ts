@@ -25,7 +25,8 @@ const checksMax = 16;
 /** How far the clocks of an issuer and a server may differ. */
 const toleranceMs = 30_000;
 const subjectLengthMax = 256;
-const dateMsMax = 8.64e15;
+/** Five minutes from now, given in milliseconds by mistake, lie far beyond this. */
+const dateMsMax = Date.UTC(10_000, 0);
 
 export class SignedTokens implements Verifier {
   readonly #parts: IssuerParts;
@@ -43,11 +44,11 @@ export class SignedTokens implements Verifier {
     return this.#issuers;
   }
 
-  /** An unchanged issuer keeps its keys, because its provider may be down just now. */
+  /** Keys stay while their `jwks` does, because the provider may be down just now. */
   trust(entries: readonly IssuerEntry[]): void {
     const former = new Map(this.#issuers.map((one) => [JSON.stringify(one.entry), one]));
     this.#issuers = entries.map(
-      (entry) => former.get(JSON.stringify(entry)) ?? new Issuer(entry, this.#parts),
+      (entry) => former.get(JSON.stringify(entry)) ?? new Issuer(entry, this.#parts, this.#issuers),
     );
     this.refreshIfDue();
   }
@@ -94,7 +95,9 @@ export class SignedTokens implements Verifier {
       if (verdict === undefined || "mayBeNewKey" in verdict) await issuer.askForKeys();
       if (check !== issuer.check)
         verdict = await this.#judge(token, issuer, (check = issuer.check));
-      if (verdict === undefined) lacksKeys = true;
+      // A refusal would end the caller's loops, although its token may be good.
+      const isInDoubt = issuer.failure !== undefined;
+      if (verdict === undefined || (isInDoubt && "isKeyUnknown" in verdict)) lacksKeys = true;
       else if ("flaw" in verdict) ({ flaw } = verdict);
       else return this.#signed(verdict.claims, issuer, check);
     }
@@ -114,7 +117,7 @@ export class SignedTokens implements Verifier {
     const { sub, exp, nbf = 0, proglog } = claims;
     const [startsMs, expiresMs] = [Number(nbf) * 1000, Number(exp) * 1000];
     if (![startsMs, expiresMs].every((ms) => Math.abs(ms) <= dateMsMax)) {
-      throw refused("has a claim exp or nbf that isn't a time");
+      throw refused("has a claim exp or nbf that isn't a time in seconds");
     }
     const subject = isText(sub) || typeof sub === "number" ? String(sub) : undefined;
     return {

@@ -85,7 +85,8 @@ test("keys come from an address or a file beside the access file, never from a t
     await scopeOf(await local.sign({}, { jku: `${provider.issuer.jwks}/own` })),
   ).toBeUndefined();
   expect(new Set(provider.paths)).toEqual(new Set(["/keys"]));
-  writeFileSync(join(directory, "keys.json"), JSON.stringify({ keys: [local.jwk] }));
+  // With a byte order mark, as some editors on Windows save it.
+  writeFileSync(join(directory, "keys.json"), `\ufeff${JSON.stringify({ keys: [local.jwk] })}`);
   await use("keys.json");
   expect(await scopeOf(await local.sign())).toBeDefined();
   await use("missing.json");

@@ -73,6 +73,7 @@ test.each<[string, string | Promise<string>]>([
   ["wrong claim exp", shopToken({ exp: "never" })],
   ["isn't a time", shopToken({ exp: 1e300 })],
   ["22:12:51.000Z, and this server's clock says 2023-11-14T22:13:21", shopToken({ exp: now - 30 })],
+  ["in seconds", shopToken({ exp: (now + 300) * 1000 })],
   ["is valid from", shopToken({ nbf: now + 31 })],
   ["over 8192", shopToken({ filler: "x".repeat(8192) })],
   ["isn't a JWT", "one.two.three"],
@@ -156,6 +157,54 @@ test("known keys work while the provider is down for an hour, even across a relo
   load([staff]);
   expect(await codeOf(first.sign())).toBe("ok");
   expect([readKeys.mock.calls.length, warn.mock.calls.length]).toEqual([8, 1]);
+});
+
+test("an issuer keeps its keys if its name and audience change while it's down", async () => {
+  const { codeOf, readKeys, load } = world();
+  const former = first.sign();
+  expect(await codeOf(former)).toBe("ok");
+  readKeys.mockRejectedValue(new Error("ECONNREFUSED"));
+  load([{ ...staff, issuer: "firm" }], [{ ...company, name: "firm", audience: "logs" }]);
+  expect(await codeOf(first.sign({ aud: "logs" }))).toBe("ok");
+  expect(await codeOf(former)).toBe("unauthenticated");
+  load([staff], [{ ...company, jwks: "https://b.example/keys" }]);
+  expect(await codeOf(former)).toBe("unavailable");
+});
+
+test("a caller with a new key is told to try again while the provider is down", async () => {
+  const { codeOf, readKeys, pass } = world();
+  await pass(0);
+  readKeys.mockRejectedValue(new Error("ECONNREFUSED"));
+  expect(await codeOf(second.sign())).toBe("unavailable");
+  expect(await codeOf(second.sign({}, { kid: "first" }))).toBe("unauthenticated");
+  readKeys.mockResolvedValue(JSON.stringify({ keys: [second.jwk] }));
+  await pass(30_000);
+  expect(await codeOf(second.sign())).toBe("ok");
+});
+
+test("a set's only key needs no kid, even if its tokens have one", async () => {
+  const { codeOf } = world([staff], [{ ...first.jwk, kid: undefined }]);
+  expect(await codeOf(first.sign())).toBe("ok");
+  expect(await codeOf(second.sign())).toBe("unauthenticated");
+});
+
+test.each([
+  "-----BEGIN PUBLIC KEY-----\nMFkwEwYHKoZIzj0CAQYIKoZI",
+  JSON.stringify(first.jwk),
+  "https://login.example.com/realms/shop/keys",
+  "/run/secrets/proglog/SHOP_SIGNING_SECRET",
+  "./secrets/proglog/shop-signing-secret.txt",
+  "${PROGLOG_SHOP_JWT_SIGNING_SECRET_KEY}",
+  "$PROGLOG_SHOP_JWT_SIGNING_SECRET_KEY",
+  "{{ .Values.proglog.shop.signingSecret }}",
+  "<put the output of openssl rand here>",
+])("refuses secret %#, which others can know", (secret) => {
+  expect(() => new Access(contentOf([], [{ ...shop, secret }]))).toThrow("the secret itself");
+});
+
+test.each(["/", "$", "{", "<"])("takes a random secret that starts with %s", (start) => {
+  const secret = `${start}k3/Zq8Lw0xT5vB1nYc7Hd2RfJ9mUa4EsG6pXo`;
+  expect(new Access(contentOf([], [{ ...shop, secret }])).rules.issuers).toHaveLength(1);
 });
 
 test("without any keys, callers are told to try again", async () => {
@@ -251,6 +300,8 @@ test.each([
   ["one of its issuers", { issuer: shop.secret }, {}],
   ["beside a token", { token: shop.secret }, {}],
   ["at least 32 bytes", {}, { secret: "short" }],
+  ["line break", {}, { secret: `${shop.secret}\n` }],
+  ["Put it in quotes", { claims: { sub: 1e20 } }, {}],
   ["issuer and audience", {}, { audience: undefined }],
   ["either jwks or secret", {}, { jwks: "keys.json" }],
   ["https://", {}, { secret: undefined, jwks: "http://127.0.0.1.example/keys" }],
