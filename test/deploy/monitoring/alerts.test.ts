@@ -58,6 +58,7 @@ const atRest: Series = {
   proglog_lag_seconds: ["0+0", "0.2+0", "0+0"],
   proglog_disk_is_low: everywhere("0+0"),
   proglog_segments_unrepaired: everywhere("0+0"),
+  proglog_access_problems: everywhere("0+0"),
   // Without TLS.
   proglog_certificate_expiry_timestamp_seconds: everywhere("0+0"),
   [appends("applied")]: ["0+6000", "0+0", "0+0"],
@@ -151,6 +152,10 @@ const situations: Readonly<
   "certificates expire within a week": {
     differs: { proglog_certificate_expiry_timestamp_seconds: everywhere("500000+0") },
     fires: { ProglogCertificateExpires: 3 },
+  },
+  "a node can't use its access file": {
+    differs: { proglog_access_problems: ["0+0", "1+0", "0+0"] },
+    fires: { ProglogAccessOutdated: 1 },
   },
   "certificates expire later": {
     differs: { proglog_certificate_expiry_timestamp_seconds: everywhere("5000000+0") },

@@ -85,6 +85,15 @@ groups:
           summary: The certificate of {{ $labels.instance }} expires within a week.
           description: Replace its files. The node notices that by itself.
           runbook_url: docs/troubleshooting.md#a-certificate-is-refused
+      - alert: ProglogAccessOutdated
+        expr: proglog_access_problems > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: The access file or an issuer's keys can't be used on {{ $labels.instance }}.
+          description: Removed tokens may still work. Its /cluster/explain says what is wrong.
+          runbook_url: docs/troubleshooting.md#a-token-is-refused-or-a-removed-one-still-works
       - alert: ProglogAppendsFail
         # Counts only these errors. The others are caused by the request, such as a condition that
         # doesn't hold.
