@@ -1,11 +1,13 @@
 /**
  * Finds the job that crashes its process, even if the leader dies with it (ADR-0067).
  *
+ * A job whose lease has expired is a suspect. Its last attempt runs alone (isolation.ts), so no
+ * other job's crash makes it dead. Leases that are lost with their leader take two more steps:
+ *
  * 1. A worker of an earlier term stays silent. Nobody knows what it held, so this leader notes the
  *    older jobs in the table before it gives them out.
  * 2. If that happens again, the next leader lets the noted leases expire (holders.ts). Their jobs
- *    lose an attempt, but never their last one, and are suspects.
- * 3. A suspect's last attempt runs alone (isolation.ts). If it's lost too, the job is dead.
+ *    lose an attempt, but only a suspect loses its last one.
  *
  * Invariant: a queue without a lost worker and without suspects proposes nothing here.
  * Tested in `test/unit/service/queues/crashes.test.ts`: "a healthy queue writes no notes".
@@ -14,16 +16,15 @@ import { formatFor } from "../../common/formats.js";
 import type { NotedJob } from "../../storage/checkpoint/rows.js";
 import type { BacklogParts } from "./backlog.js";
 import type { Holders } from "./holders.js";
-import type { Isolation } from "./isolation.js";
 import type { Lease, Worker } from "./leases.js";
 import { changeJobsMax } from "./parking.js";
 
 export interface CrashesParts extends Pick<BacklogParts, "replica" | "queue" | "change" | "tasks"> {
   readonly holders: Pick<Holders, "leases" | "areKnown">;
-  readonly isolation: Isolation;
 }
 
-/** The stored error that makes a job a suspect. */
+/** The stored errors that make a job a suspect. */
+export const expiryError = "The worker's lease has expired.";
 export const crashError =
   "The worker was lost together with the leader. Its process may have crashed.";
 /** The jobs that a lost worker held are the oldest, so a long backlog needn't be noted whole. */
@@ -41,20 +42,23 @@ export class Crashes {
 
   /** Call this if a worker of an earlier term hasn't said in time what it holds. */
   workerLost(): void {
-    const { replica, queue, isolation, holders } = this.#parts;
+    const { replica, queue } = this.#parts;
     if (replica.formats.applied < formatFor.notedJobs) return;
     this.#doubtfulTo = replica.logs.boundsOf(queue.log).endOffset;
     this.#notesLeft = notesMax;
-    isolation.queues.add(holders.leases);
   }
 
   isSuspect(offset: number): boolean {
     const { replica, queue } = this.#parts;
-    // A backup in an older format keeps the errors of its jobs.
+    const error = queue.jobs.parked(offset)?.error;
     return (
-      queue.jobs.parked(offset)?.error === crashError &&
+      (error === expiryError || error === crashError) &&
       replica.formats.applied >= formatFor.notedJobs
     );
+  }
+
+  mustRunAlone(offset: number, attempt: number): boolean {
+    return attempt >= this.#parts.queue.settings.attempts && this.isSuspect(offset);
   }
 
   /** Notes those of a worker's new leases that need it. @returns Undefined if none does. */

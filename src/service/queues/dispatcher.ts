@@ -29,12 +29,14 @@ import type { WaitLimits } from "../waiting.js";
 import { waitFor, waitForCall } from "../waiting.js";
 import type { BacklogParts } from "./backlog.js";
 import { Backlog } from "./backlog.js";
-import { crashError, Crashes } from "./crashes.js";
+import { crashError, Crashes, expiryError } from "./crashes.js";
 import { Holders, idleMsMax } from "./holders.js";
-import type { Isolation } from "./isolation.js";
+import type { Processes } from "./isolation.js";
+import { Isolation } from "./isolation.js";
 import { noKey } from "./job-keys.js";
 import { answerBytesMax } from "./job-records.js";
 import type { Lease, Worker } from "./leases.js";
+import type { KeyedJob } from "./lines.js";
 import { Newest } from "./newest.js";
 import { changeJobsMax } from "./parking.js";
 import { Tasks } from "./tasks.js";
@@ -47,7 +49,7 @@ export interface DispatcherParts extends Pick<
   readonly replica: Replica;
   readonly clock: Clock;
   readonly random: Random;
-  readonly isolation: Isolation;
+  readonly processes: Processes;
   readonly logger: Pick<Logger, "warn">;
   /** Confirms that this node still leads. @throws ProglogError */
   readonly confirmLead: () => Promise<void>;
@@ -67,7 +69,7 @@ interface Waiting {
 
 type Failure = Omit<api.Failure, "lease">;
 
-const expiry: Failure = { error: "The worker's lease has expired." };
+const expiry: Failure = { error: expiryError };
 const crash: Failure = { error: crashError };
 /** How often a queue asks again while a job must run alone. */
 const isolationMs = 100;
@@ -96,6 +98,7 @@ export class Dispatcher {
   readonly #throttle: Throttle;
   readonly #newest: Newest;
   readonly #crashes: Crashes;
+  readonly #isolation: Isolation;
   /** The calls that wait for a change, by the offset of their job. */
   readonly #watchers = new Map<number | undefined, Set<() => void>>();
   /** In the order of their calls. */
@@ -133,6 +136,7 @@ export class Dispatcher {
     });
     this.#throttle = new Throttle({ ...shared, holders: this.holders });
     this.#crashes = new Crashes({ ...shared, holders: this.holders });
+    this.#isolation = new Isolation({ ...shared, backlog: this.backlog });
     this.#newest = new Newest({ ...shared, backlog: this.backlog });
     this.#reorder();
     queue.onChange = (offset, isCancelled = false) =>
@@ -147,7 +151,7 @@ export class Dispatcher {
     this.#ended ??= error;
     this.queue.onChange = undefined;
     this.#tasks.close();
-    this.parts.isolation.queues.delete(this.holders.leases);
+    this.#isolation.close(this.holders.leases.values());
     this.backlog.lines.clear();
     for (const offset of this.#watchers.keys()) this.#tell(offset);
     this.#unsubscribe();
@@ -209,6 +213,7 @@ export class Dispatcher {
   #jobChanged(offset: number, isCancelled: boolean): void {
     const lease = this.holders.leases.get(offset);
     this.backlog.follow(offset, lease?.key);
+    this.#isolation.putBack(offset);
     if (lease !== undefined && isCancelled) {
       lease.over = "cancelled";
       const call = this.#waiting.get(lease.worker);
@@ -246,8 +251,11 @@ export class Dispatcher {
     this.backlog.reorder([...this.holders.leases.values()].flatMap(({ key }) => key ?? []));
   }
 
-  #leaseChanged({ offset, key, hash, untilMs }: Lease, change: 1 | -1): void {
+  #leaseChanged(lease: Lease, change: 1 | -1): void {
+    const { offset, attempt, key, hash, untilMs } = lease;
     const { lines } = this.backlog;
+    if (change > 0) this.#isolation.began(lease, this.#crashes.mustRunAlone(offset, attempt));
+    else this.#isolation.ended(lease);
     if (key !== undefined) lines.hold(key, change);
     else if (hash !== noKey) lines.holdHash(hash, change);
     this.#lookAt(change > 0 ? untilMs : this.parts.clock.now() + idleMsMax);
@@ -267,6 +275,8 @@ export class Dispatcher {
 
   #pump(): void {
     if (this.#waiting.size > 0 && !this.queue.settings.paused) this.#giveOut();
+    if (this.#waiting.size > 0 && this.#isolation.isWaiting)
+      this.#lookAt(this.parts.clock.now() + isolationMs);
     this.#crashes.tidy();
     this.#lookAt(this.#throttle.tidy());
     const dueMs = this.backlog.wake();
@@ -276,9 +286,10 @@ export class Dispatcher {
   /** Gives the jobs that may start to the waiting calls, one to each in turn. */
   #giveOut(): void {
     const nowMs = this.parts.clock.now();
-    const { isolation } = this.parts;
-    const held = this.holders.leases;
+    const isolation = this.#isolation;
     const wanting = [...this.#waiting].filter(([, { max }]) => max > 0);
+    const asking = wanting.map(([worker]) => worker);
+    isolation.review(asking);
     /** The calls that are too old for the job that is next. */
     let old: Waiting[] = [];
     let count = 0;
@@ -289,14 +300,14 @@ export class Dispatcher {
     if (countMax > 0 && this.#throttle.isOn)
       countMax = this.backlog.first === undefined ? 0 : this.#throttle.allow(countMax);
     for (const [worker, call] of wanting) {
-      const job = count < countMax ? this.#newest.first(countMax - count) : undefined;
+      const job = count < countMax ? this.#firstFor(asking, countMax - count) : undefined;
       if (job === undefined) break;
       const { attempts = 0, error } = this.queue.jobs.parked(job.offset) ?? {};
       const isLast = attempts + 1 >= this.queue.settings.attempts;
-      const isAlone = isLast && this.#crashes.isSuspect(job.offset);
-      if (!(isAlone ? isolation.mayStartAlone(held) : isolation.mayStart(held))) {
+      const isAlone = this.#crashes.mustRunAlone(job.offset, attempts + 1);
+      if (!(isAlone ? isolation.mayStartAlone(worker) : isolation.mayStart(worker))) {
         this.#lookAt(nowMs + isolationMs);
-        break;
+        continue;
       }
       // Other workers may not expect an early answer without jobs.
       if (isLast && call.isListing && nowMs - call.sinceMs > newCall.ms) {
@@ -309,7 +320,6 @@ export class Dispatcher {
       call.grantedMs = call.leases.length === 0 ? nowMs : call.grantedMs;
       const lease = this.holders.grant(worker, job, attempts + 1);
       lease.mayWait = mayWait;
-      if (isAlone) isolation.startedAlone(held, lease);
       call.leases.push(lease);
       if (call.leases.length < call.max) wanting.push([worker, call]);
     }
@@ -319,6 +329,17 @@ export class Dispatcher {
     for (const { end } of old.slice(-newCall.count)) end();
     for (const { leases, end } of this.#waiting.values()) if (leases.length > 0) end();
     if (count === pumpJobsMax) this.#lookAt(nowMs);
+  }
+
+  /** The next job, without those that must run alone while none of these workers is free. */
+  #firstFor(asking: readonly Worker[], wanted: number): KeyedJob | undefined {
+    for (let job = this.#newest.first(wanted); job; job = this.#newest.first(wanted)) {
+      const { attempts = 0 } = this.queue.jobs.parked(job.offset) ?? {};
+      if (!this.#crashes.mustRunAlone(job.offset, attempts + 1)) return job;
+      if (asking.some((worker) => this.#isolation.mayStartAlone(worker))) return job;
+      this.#isolation.setAside(job.offset, asking);
+    }
+    return undefined;
   }
 
   /** Waits until the workers have started or given back the jobs that they have taken. */
@@ -348,7 +369,7 @@ export class Dispatcher {
   async take(request: api.TakeRequest, signal: AbortSignal | undefined): Promise<api.Taken> {
     const { clock, replica } = this.parts;
     const startMs = clock.now();
-    const worker = this.holders.heard(request.worker);
+    const worker = this.holders.heard(request.worker, request.workerName);
     await this.holders.join(worker, request.workerName ?? request.worker);
     this.#checkOpen();
     const isCurrent = (request.turn ?? worker.turn) === worker.turn;

@@ -48,9 +48,9 @@ export class Holders {
   constructor(parts: HoldersParts) {
     this.#parts = parts;
     this.#term = parts.replica.leaseTermFloor + parts.replica.term;
-    for (const { worker, leaseMs } of parts.queue.workers.values()) {
+    for (const { worker, name, leaseMs } of parts.queue.workers.values()) {
       this.#awaited.set(worker, parts.clock.now() + leaseMs);
-      this.heard(worker).joined = Promise.resolve();
+      this.heard(worker, name).joined = Promise.resolve();
     }
   }
 
@@ -66,10 +66,17 @@ export class Holders {
   }
 
   /** Notes that a worker is alive. */
-  heard(id: string): Worker {
+  heard(id: string, name = id): Worker {
     const heardMs = this.#parts.clock.now();
-    const fresh = { id, joined: undefined, heardMs, leaseMsMax: Infinity };
-    const worker = this.#workers.get(id) ?? { ...fresh, leases: new Map(), turn: this.#nextTurn() };
+    const worker = this.#workers.get(id) ?? {
+      id,
+      process: /@(.+)/.exec(id)?.[1] ?? name,
+      leases: new Map(),
+      joined: undefined,
+      heardMs,
+      leaseMsMax: Infinity,
+      turn: this.#nextTurn(),
+    };
     worker.heardMs = heardMs;
     this.#workers.set(id, worker);
     return worker;

@@ -1,61 +1,168 @@
 /**
- * Lets a job that may crash its process run alone (crashes.ts). The leader can't tell which workers
- * share a process. So all queues take part that have lost a worker together with a leader.
+ * Lets a job that may crash its process run alone in one (crashes.ts).
+ *
+ * If no process is idle, the job is set aside, and its queue reserves the one with the fewest jobs.
+ * No queue gives that process another job. All other processes go on.
  *
  * Nobody is woken. A queue that has to wait asks again, and loses its turn if it stops asking.
  */
 import type { Clock } from "../../common/clock.js";
-import type { Lease } from "./leases.js";
+import type { Queue } from "../../machine/queues/queue-table.js";
+import type { Backlog } from "./backlog.js";
+import type { Lease, Worker } from "./leases.js";
 
-/** The leases of a queue, by offset. */
-type Leases = ReadonlyMap<number, Lease>;
+/** What the queues of a leader know together, by `Worker.process`. */
+export interface Processes {
+  readonly leaseCounts: Map<string, number>;
+  readonly reservations: Map<string, Reservation>;
+}
+
+interface Reservation {
+  readonly process: string;
+  readonly sinceMs: number;
+  untilMs: number;
+}
+
+export interface IsolationParts {
+  readonly clock: Clock;
+  readonly queue: Queue;
+  readonly backlog: Pick<Backlog, "keep">;
+  readonly processes: Processes;
+}
 
 /**
  * How long a job waits for others to end, and how long they then wait for it. Without a limit, a
- * job that waits for another job would stop its queues for good.
+ * job that waits for another job would stop its process for good.
  */
 const waitMsMax = 300_000;
 const turnMs = 1000;
 
 export class Isolation {
-  /** The queues that take part. */
-  readonly queues = new Set<Leases>();
-  readonly #clock: Clock;
-  #next: { readonly queue: Leases; readonly untilMs: number; askedMs: number } | undefined;
-  #running: { readonly queue: Leases; readonly untilMs: number; readonly lease: Lease } | undefined;
+  readonly #parts: IsolationParts;
+  /** By offset: the function that puts the job back. */
+  readonly #aside = new Map<number, () => void>();
+  readonly #running = new Map<Lease, Reservation>();
+  /** The process that is being emptied for this queue. */
+  #next: Reservation | undefined;
+  #isClosed = false;
 
-  constructor(clock: Clock) {
-    this.#clock = clock;
+  constructor(parts: IsolationParts) {
+    this.#parts = parts;
   }
 
-  /** True if the queue may start an ordinary job. */
-  mayStart(queue: Leases): boolean {
-    if (!this.queues.has(queue)) return true;
-    this.#forgetOld();
-    return this.#running === undefined && this.#next === undefined;
+  /** True if a job waits for a process. */
+  get isWaiting(): boolean {
+    return this.#aside.size > 0;
   }
 
-  /** True if the queue may start a job that must run alone. Otherwise, makes room for it. */
-  mayStartAlone(queue: Leases): boolean {
-    const nowMs = this.#clock.now();
-    this.queues.add(queue);
-    if (this.mayStart(queue)) this.#next = { queue, untilMs: nowMs + waitMsMax, askedMs: nowMs };
-    if (this.#next?.queue !== queue) return false;
-    this.#next.askedMs = nowMs;
-    return nowMs >= this.#next.untilMs || [...this.queues].every(({ size }) => size === 0);
+  /** True if the worker may get an ordinary job. */
+  mayStart({ process }: Worker): boolean {
+    return this.#reservationOf(process) === undefined;
   }
 
-  startedAlone(queue: Leases, lease: Lease): void {
-    this.#next = undefined;
-    this.#running = { queue, lease, untilMs: this.#clock.now() + waitMsMax };
+  /** True if the worker may get a job that must run alone. */
+  mayStartAlone(worker: Worker): boolean {
+    const reservation = this.#reservationOf(worker.process);
+    const isIdle = this.#countOf(worker) === 0;
+    if (reservation === undefined) return isIdle && this.#hasRoom;
+    if (reservation !== this.#next) return false;
+    return isIdle || this.#parts.clock.now() >= reservation.sinceMs + waitMsMax;
   }
 
-  #forgetOld(): void {
-    const nowMs = this.#clock.now();
-    if (this.#next !== undefined && nowMs > this.#next.askedMs + turnMs) this.#next = undefined;
-    if (this.#running === undefined) return;
-    const { queue, lease, untilMs } = this.#running;
-    const isHeld = this.queues.has(queue) && queue.get(lease.offset) === lease;
-    if (!isHeld || nowMs >= untilMs) this.#running = undefined;
+  /** Lets later jobs pass one that none of these workers can run alone. */
+  setAside(offset: number, asking: readonly Worker[]): void {
+    this.#aside.set(offset, this.#parts.backlog.keep([offset]));
+    this.#makeRoom(asking);
+  }
+
+  putBack(offset: number): void {
+    this.#aside.get(offset)?.();
+    this.#aside.delete(offset);
+  }
+
+  /** Puts a job back if one of these workers can now run it alone. */
+  review(asking: readonly Worker[]): void {
+    const [offset] = this.#aside.keys();
+    if (offset === undefined) return;
+    this.#makeRoom(asking);
+    if (asking.some((worker) => this.mayStartAlone(worker))) this.putBack(offset);
+  }
+
+  began(lease: Lease, isAlone: boolean): void {
+    if (this.#isClosed) return;
+    this.#count(lease.worker, 1);
+    if (!isAlone) return;
+    this.#free(this.#next);
+    this.#running.set(lease, this.#reserve(lease.worker, waitMsMax));
+  }
+
+  ended(lease: Lease): void {
+    if (this.#isClosed) return;
+    this.#count(lease.worker, -1);
+    this.#free(this.#running.get(lease));
+    this.#running.delete(lease);
+  }
+
+  /** @param leases Those that the queue still has. */
+  close(leases: Iterable<Lease>): void {
+    for (const lease of leases) this.ended(lease);
+    this.#free(this.#next);
+    this.#isClosed = true;
+  }
+
+  /** One crash can leave many suspects. They get at most half of a queue's workers. */
+  get #hasRoom(): boolean {
+    const { clock, queue } = this.#parts;
+    for (const [lease, reservation] of this.#running) {
+      if (reservation.untilMs > clock.now()) break;
+      this.#free(reservation);
+      this.#running.delete(lease);
+    }
+    return this.#running.size < Math.max(1, Math.floor(queue.workers.size / 2));
+  }
+
+  #makeRoom(asking: readonly Worker[]): void {
+    const next = this.#next;
+    if (next !== undefined && this.#reservationOf(next.process) === next) {
+      if (asking.some(({ process }) => process === next.process))
+        next.untilMs = this.#parts.clock.now() + turnMs;
+      return;
+    }
+    this.#free(next);
+    if (!this.#hasRoom) return;
+    const [emptiest] = asking
+      .filter((worker) => this.mayStart(worker))
+      .sort((one, other) => this.#countOf(one) - this.#countOf(other));
+    this.#next = emptiest && this.#reserve(emptiest, turnMs);
+  }
+
+  #reservationOf(process: string): Reservation | undefined {
+    const { processes, clock } = this.#parts;
+    const reservation = processes.reservations.get(process);
+    return reservation !== undefined && reservation.untilMs > clock.now() ? reservation : undefined;
+  }
+
+  #reserve({ process }: Worker, forMs: number): Reservation {
+    const sinceMs = this.#parts.clock.now();
+    const reservation = { process, sinceMs, untilMs: sinceMs + forMs };
+    this.#parts.processes.reservations.set(process, reservation);
+    return reservation;
+  }
+
+  #free(reservation: Reservation | undefined): void {
+    const { reservations } = this.#parts.processes;
+    if (reservation !== undefined && reservations.get(reservation.process) === reservation)
+      reservations.delete(reservation.process);
+  }
+
+  #countOf({ process }: Worker): number {
+    return this.#parts.processes.leaseCounts.get(process) ?? 0;
+  }
+
+  #count(worker: Worker, change: 1 | -1): void {
+    const { leaseCounts } = this.#parts.processes;
+    const count = this.#countOf(worker) + change;
+    if (count > 0) leaseCounts.set(worker.process, count);
+    else leaseCounts.delete(worker.process);
   }
 }

@@ -57,6 +57,8 @@ export interface Lease extends LeaseName {
 /** A worker, as the leader knows it. */
 export interface Worker {
   readonly id: string;
+  /** The same for workers that crash together: what follows `@` in the id, or else the name. */
+  readonly process: string;
   /** By their text. */
   readonly leases: Map<string, Lease>;
   /** Resolves when the worker's row is committed, so that every later leader waits for it. */

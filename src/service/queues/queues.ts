@@ -26,7 +26,7 @@ import { checkChange, checkPut, checkSelection, checkSettle, checkTake } from ".
 import type { DispatcherParts } from "./dispatcher.js";
 import { Dispatcher } from "./dispatcher.js";
 import { countJobs } from "./counts.js";
-import { Isolation } from "./isolation.js";
+import type { Processes } from "./isolation.js";
 import { afterChange, changeJobs, findJob, listJobs } from "./job-calls.js";
 import { JobIndex } from "./job-index.js";
 import { JobReader } from "./job-reader.js";
@@ -75,8 +75,8 @@ export class Queues {
       assert(this.#dispatchers.size === 0, "no dispatcher outlasts its term");
       const reader = new JobReader(parts);
       const [index, room] = [new JobIndex(replica, reader), { jobs: limits.aheadMax }];
-      const isolation = new Isolation(parts.clock);
-      this.#shared = { ...parts, limits, confirmLead, reader, index, room, isolation };
+      const processes: Processes = { leaseCounts: new Map(), reservations: new Map() };
+      this.#shared = { ...parts, limits, confirmLead, reader, index, room, processes };
       this.#term = term;
       signal.addEventListener("abort", () => this.#end());
       this.#start(replica.queues.all(), term);

@@ -107,9 +107,9 @@ export const crashMutants: readonly Mutant[] = [
     name: "queue-crash-suspect-not-alone",
     rule: "R-L6",
     why: "another job's crash can cost a suspect its last attempt",
-    file: "src/service/queues/dispatcher.ts",
-    find: "const isAlone = isLast &&",
-    replace: "const isAlone = false &&",
+    file: "src/service/queues/crashes.ts",
+    find: "return attempt >= this.#parts.queue.settings.attempts &&",
+    replace: "return attempt < 0 &&",
   },
   {
     name: "queue-outcome-forgotten",

@@ -213,7 +213,8 @@ export class Worker<Job extends AnyJob> implements Required<QueueWorker> {
         onSettled: () => this.#wake?.(),
         onCancelled: (held) => attempts.cancel(held),
       },
-      { ...queue, worker: calls.parts.random.uuid() },
+      // The id tells the leader which workers share a process, whatever their names.
+      { ...queue, worker: `${calls.parts.random.uuid()}@${records.reader.slice(-160)}` },
     );
     const attempts: Attempts<Job> = new Attempts({
       clock: this.#clock,

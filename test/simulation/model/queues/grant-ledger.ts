@@ -4,11 +4,12 @@
  */
 import { newerQueueDefaults } from "../../../../src/common/api/queues.js";
 import type { Taken } from "../../../../src/common/api/queues.js";
-import { crashError } from "../../../../src/service/queues/crashes.js";
+import { formatFor } from "../../../../src/common/formats.js";
 import { Dispatcher } from "../../../../src/service/queues/dispatcher.js";
 import { Holders } from "../../../../src/service/queues/holders.js";
 import type { Lease } from "../../../../src/service/queues/leases.js";
 import type { Simulation } from "../../../../src/testing/simulation.js";
+import { isSuspect } from "./queue-ledger.js";
 
 export interface Grant extends Pick<Lease, "queue" | "offset" | "term"> {
   /** Terms start again in a restored cluster. */
@@ -23,8 +24,10 @@ export interface Grant extends Pick<Lease, "queue" | "offset" | "term"> {
   readonly limits: typeof newerQueueDefaults;
   /** The queue's leases at its leader, including this one. */
   readonly leaseCount: number;
-  /** True if this leader has given one of them for the last attempt of a suspect of a crash. */
-  readonly hasSuspect: boolean;
+  /** True if it is for the last attempt of a suspect of a crash. */
+  readonly mustBeAlone: boolean;
+  /** True if its process has several of the queue's leases, and one of them must be alone. */
+  readonly isCrowded: boolean;
   /** The step at which the leader answered with it; Infinity if it never did. */
   answeredAt: number;
 }
@@ -71,7 +74,15 @@ export class GrantLedger {
     };
   }
 
-  #noteGrant({ queue, holders, parts }: Dispatcher, { text, offset, term }: Lease): void {
+  #noteGrant({ queue, holders, parts }: Dispatcher, lease: Lease): void {
+    const { text, offset, term, attempt, worker } = lease;
+    const mustBeAlone =
+      parts.replica.formats.applied >= formatFor.notedJobs &&
+      attempt >= queue.settings.attempts &&
+      isSuspect(queue.jobs.parked(offset));
+    const beside = [...holders.leases.values()].filter(
+      (one) => one !== lease && one.worker.process === worker.process,
+    );
     this.all.set(text, {
       queue: queue.queue,
       offset,
@@ -83,11 +94,9 @@ export class GrantLedger {
       trueMs: this.#simulation.nowMs,
       limits: { ...newerQueueDefaults, ...queue.settings },
       leaseCount: holders.leases.size,
-      hasSuspect: [...holders.leases.values()].some(
-        (one) =>
-          one.term === term &&
-          one.attempt >= queue.settings.attempts &&
-          queue.jobs.parked(one.offset)?.error === crashError,
+      mustBeAlone,
+      isCrowded: beside.some(
+        (one) => mustBeAlone || (one.term === term && this.all.get(one.text)?.mustBeAlone === true),
       ),
       answeredAt: Infinity,
     });

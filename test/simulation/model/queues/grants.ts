@@ -17,7 +17,7 @@ export function judgeGrants(scene: Scene, queue: TrueQueue): void {
     };
     if (activeMax > 0 && leaseCount > activeMax)
       violate("active-max", `as one of ${leaseCount}, but the limit is ${activeMax}`);
-    if (grant.hasSuspect && leaseCount > 1) violate("job-alone", "although a job must run alone");
+    if (grant.isCrowded) violate("job-alone", "although a job must run alone");
     const first = startsMax > 0 ? grants[nth - startsMax] : undefined;
     if (first !== undefined && isInPeriod(scene, queue, first, grant))
       violate("starts-max", `after ${startsMax} others in ${startsPerMs} ms, from ${first.at} on`);

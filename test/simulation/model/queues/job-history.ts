@@ -10,7 +10,7 @@ import type { Scene } from "../feature.js";
 import type { Handle } from "../handle.js";
 import type { TrueRecord } from "../ledger.js";
 import { judgeGrants } from "./grants.js";
-import { isEnd, isNoJob } from "./queue-ledger.js";
+import { isEnd, isNoJob, isSuspect } from "./queue-ledger.js";
 import type { JobEvent, TrueQueue } from "./queue-ledger.js";
 import { nameOf } from "./runs.js";
 import type { Run, Runs } from "./runs.js";
@@ -204,7 +204,7 @@ export class JobHistory {
     if (parked.error === crashError) {
       this.#scene.world.count(`jobs-crashed-${parked.state}`);
       // Only a suspect has run alone. Any other job keeps its last attempt.
-      if (isLast && before?.parked?.error !== crashError)
+      if (isLast && !isSuspect(before?.parked))
         return parked.state === "retry" && parked.attempts === attempt - 1;
     }
     if (parked.attempts === attempt - 1) {

@@ -2,9 +2,9 @@
  * Checks that a free worker gets a job that may start, and not much later than it is due. It
  * watches a queue while a quorum is healthy and a worker with enough slots is there.
  */
-import { crashError } from "../../../../src/service/queues/crashes.js";
 import type { Scene } from "../feature.js";
 import type { TrueRecord } from "../ledger.js";
+import { isSuspect } from "./queue-ledger.js";
 import type { TrueQueue } from "./queue-ledger.js";
 import type { Run, Runs } from "./runs.js";
 
@@ -99,7 +99,14 @@ export class Progress {
       ledger.queues
         .live()
         .some((queue) =>
-          queue.parked().some(({ state, error }) => state === "retry" && error === crashError),
+          queue
+            .parked()
+            .some(
+              (job) =>
+                job.state === "retry" &&
+                isSuspect(job) &&
+                job.attempts + 1 >= queue.row.settings.attempts,
+            ),
         ) ||
       ledger.queues.parkedCount >= (world.plan.limits.queues?.parkedMax ?? Infinity)
     );

@@ -5,6 +5,7 @@
 import type { JobOutcome, QueueSettings } from "../../../../src/common/api/queues.js";
 import { QueueTable } from "../../../../src/machine/queues/queue-table.js";
 import type { Queue, QueueChange } from "../../../../src/machine/queues/queue-table.js";
+import { crashError, expiryError } from "../../../../src/service/queues/crashes.js";
 import type { ParkedJob } from "../../../../src/storage/checkpoint/rows.js";
 import type { Moment, TrueLog, TrueRecord } from "../ledger.js";
 
@@ -87,6 +88,11 @@ export class TrueQueue {
 /** Returns true if the change has finished its job. */
 export function isEnd(event: JobEvent | undefined): boolean {
   return event !== undefined && (event.parked?.state ?? "dead") === "dead";
+}
+
+/** Returns true if the job's last attempt was lost with its worker. */
+export function isSuspect(job: ParkedJob | undefined): boolean {
+  return job?.error === crashError || job?.error === expiryError;
 }
 
 /** Returns true if queues pass over this offset at a step. */

@@ -1,7 +1,7 @@
-/** Jobs that crash a process in which both the node and the workers run. */
+/** Jobs that crash the process of their worker, with or without the leader. */
 import { expect, test, vi } from "vitest";
 
-import { crashError } from "../../../../src/service/queues/crashes.js";
+import { crashError, expiryError } from "../../../../src/service/queues/crashes.js";
 import { named, start } from "./world.js";
 
 type World = Awaited<ReturnType<typeof start>>;
@@ -27,7 +27,11 @@ async function startWithSuspect(): Promise<World> {
   return world;
 }
 
-test.each([1, 2, 4])("with %i attempts, only the jobs that crash become dead", async (attempts) => {
+test.each([
+  ...[1, 2, 4].map((attempts) => ({ attempts, withLeader: true })),
+  ...[2, 4].map((attempts) => ({ attempts, withLeader: false })),
+])("only the jobs that crash become dead: %j", async ({ attempts, withLeader }) => {
+  const error = withLeader ? crashError : expiryError;
   const world = await start({ ...quick, attempts });
   const places = [named, { ...named, name: "beside" }] as const;
   await world.run(world.queues().put({ ...places[1], settings: { ...quick, attempts } }));
@@ -39,14 +43,14 @@ test.each([1, 2, 4])("with %i attempts, only the jobs that crash become dead", a
     const held = [await take(places[0]), await take(places[1])] as const;
     if (held[0].some(({ record }) => [1, 5].includes(record.offset))) {
       life += 1;
-      await crash(world);
+      await (withLeader ? crash(world) : world.cluster.advance(1200));
       continue;
     }
     for (const at of [0, 1] as const)
       await world.settle({ ...places[at], done: held[at].map(({ lease }) => lease) }, worker);
   }
   expect((await world.list("dead")).jobs).toMatchObject(
-    [1, 5].map((offset) => ({ record: { offset }, attempt: attempts, error: crashError })),
+    [1, 5].map((offset) => ({ record: { offset }, attempt: attempts, error })),
   );
   expect(await world.status()).toMatchObject({ done: 4 });
   expect(await world.run(world.queues().status(places[1]))).toMatchObject({ done: 6 });
@@ -90,12 +94,60 @@ test("a note outlasts a checkpoint", async () => {
   expect(await world.status()).toMatchObject({ dead: 1 });
 });
 
-test("a job that runs alone holds up the others for at most five minutes", async () => {
+test("a job that runs alone holds up its process for at most five minutes", async () => {
   const world = await startWithSuspect();
   await world.set({ leaseMs: 600_000 });
   await world.add(null);
   expect(await world.take()).toEqual(["0/2"]);
   await world.cluster.advance(290_000);
-  expect(await world.take("b")).toEqual([]);
-  expect(await world.take("b", { waitMs: 20_000 })).toEqual(["1/1"]);
+  expect(await world.take("b@a")).toEqual([]);
+  expect(await world.take("b@a", { waitMs: 20_000 })).toEqual(["1/1"]);
+});
+
+test("a job whose only attempt has started doesn't run again after its lease", async () => {
+  const world = await start({ ...quick, attempts: 1 });
+  await world.add(null, null);
+  await world.take();
+  await world.cluster.advance(1200);
+  expect(await world.status()).toMatchObject({ dead: 2 });
+});
+
+test("a busy fleet empties one process for a suspect, and the others go on", async () => {
+  const world = await start({ ...quick, attempts: 2 });
+  const one = { max: 1 };
+  await world.add(null, null, null, null, null, null);
+  await world.take("lost", one);
+  await world.set({ leaseMs: 600_000 });
+  await world.take("a", one);
+  await world.take("b", one);
+  await world.cluster.advance(1200);
+  expect(await world.take("a")).toEqual([]);
+  expect(await world.take("b", one)).toEqual(["3/1"]);
+  await world.done(1);
+  expect(await world.take("a")).toEqual(["0/2"]);
+  expect(await world.take("c", { workerName: "a" })).toEqual([]);
+  expect(await world.take("b", one)).toEqual(["4/1"]);
+  await world.done(0);
+  expect(await world.take("a")).toEqual(["5/1"]);
+});
+
+test("many suspects leave half of the workers to other jobs", async () => {
+  const world = await start({ ...quick, attempts: 2 });
+  await world.add(null, null, null, null);
+  await world.take("lost", { max: 3 });
+  await world.cluster.advance(1200);
+  expect(await world.take("a")).toEqual(["0/2"]);
+  expect(await world.take("b")).toEqual(["3/1"]);
+});
+
+test("a job stays alone through an election", async () => {
+  const world = await start({ leaseMs: 5000, backoffMs: 0, attempts: 2 }, 3);
+  await world.add(null);
+  await world.take();
+  await world.cluster.advance(5200);
+  expect(await world.take()).toEqual(["0/2"]);
+  await world.newLeader();
+  await world.add(null);
+  expect(await world.take("a", { holding: [world.lease(0)] })).toEqual([]);
+  expect(await world.take("b")).toEqual(["1/1"]);
 });
