@@ -6,7 +6,9 @@
  *
  * Invariant: such an object stays while this history or its backup has that segment, and until the
  * backup of the writer's term has expired. Only a try that its writer has replaced goes at once.
- * Tested in `test/unit/service/bucket/leftovers.test.ts`.
+ * Tested in `test/unit/service/bucket/leftovers.test.ts`: "a copy keeps a segment that its original
+ * was uploading, until an erasure" and "the next leader deletes the tries that the last one has
+ * replaced".
  */
 import { checksumBytes, segmentOfObject } from "../../storage/bucket/objects.js";
 import type { Inventory } from "../../storage/bucket/restore-plan.js";

@@ -1,4 +1,7 @@
-/** The findings about a slow disk, and about a leader that isn't where it should be. */
+/**
+ * The findings about a slow disk, and about a leader that isn't where it should be. They belong
+ * together because a slow disk keeps a node from taking the lead for its zone.
+ */
 import { timeText } from "./types.js";
 import type { Finding, NamedMember } from "./types.js";
 
