@@ -27,6 +27,8 @@ import type { MembershipEvent } from "./service/api.js";
 /** Options that came after the release of the type `NodeOptions`, which can't require them. */
 type Later =
   | "metricsSeriesMax"
+  | "leaderZone"
+  | "memoryBytes"
   | "kafkaAddr"
   | "advertiseKafkaAddr"
   | "kafkaConnectionsMax"
