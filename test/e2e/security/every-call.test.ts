@@ -12,6 +12,7 @@ import { ClusterServiceService } from "../../../src/gen/cluster/v1/cluster.js";
 import {
   JobSelection,
   LogService,
+  ProduceAtomicRequest,
   QueueName,
   Record as WireRecord,
 } from "../../../src/gen/log/v1/log.js";
@@ -145,6 +146,12 @@ function messageOf(method: Method): Buffer {
     ResetGroup: { to: { $case: "edge", value: "earliest" } },
     ChangeJobs: { action: "drop" },
     ProduceAtomic: { parts: ["own", log].map((name) => ({ log: name, ...batch })) },
+    ProduceAtomics: {
+      calls: ["own", log].map((name) => ({
+        ...ProduceAtomicRequest.decode(Buffer.alloc(0)),
+        parts: [{ log: name, ...batch }],
+      })),
+    },
     ProduceBatch: batch,
   };
   return method.requestSerialize({
