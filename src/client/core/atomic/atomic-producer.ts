@@ -4,7 +4,7 @@
  * Invariants: a producer's id has one call under way, because unary calls overtake each other. A
  * call that may have been applied is sent again with the same sequence and `since`.
  */
-import { unlessAborted } from "../../../common/abort.js";
+import { linkedAbort, unlessAborted } from "../../../common/abort.js";
 import { bytesOfAtomic, inPart } from "../../../common/api/atomic.js";
 import type { AtomicReceipt, AtomicRequest, RequestPart } from "../../../common/api/atomic.js";
 import { operations } from "../../../common/api/operations.js";
@@ -206,14 +206,19 @@ export class AtomicProducer<Records extends { readonly length: number }> {
 async function findLog<Records>(
   { lookup, ...rest }: CheckedPart<Records>,
   part: number,
-  limits: Deadline,
+  shared: Deadline,
 ): Promise<RequestPart<Records>> {
+  // Node.js would warn of a leak if many parts listened to the call's signal.
+  const own = lookup.isSure && lookup.hold === undefined ? undefined : linkedAbort(shared.signal);
+  const limits = own === undefined ? shared : { ...shared, signal: own.signal };
   try {
     const logId = await lookup.find(limits, "linearizable", "append");
     while (lookup.hold !== undefined) await unlessAborted(lookup.hold, limits.signal);
     return { ...rest, logId };
   } catch (error) {
     throw limits.signal.aborted ? error : inPart(error, { part, log: lookup.name });
+  } finally {
+    own?.end();
   }
 }
 
