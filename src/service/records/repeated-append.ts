@@ -7,12 +7,23 @@
  * state machine adds nothing. If the records of the first append were trimmed, removed or evicted,
  * or can't be read on this node, they count as equal to the new records.
  */
+import { isDeepStrictEqual } from "node:util";
+
 import { ProglogError } from "../../common/errors.js";
-import { isHole, recordPosition } from "../../common/record.js";
+import {
+  batchWork,
+  decodeRecord,
+  isHole,
+  nextRecordPosition,
+  recordPosition,
+} from "../../common/record.js";
 import type { Append } from "../../machine/command.js";
 import { isGapless, keyPrefix } from "../../machine/producers.js";
 import type { Appended } from "../../replica/proposals.js";
 import type { LogHandle } from "./log-handle.js";
+
+/** Larger appends are only compared byte by byte, because decoding them would hold up the node. */
+const decodingWorkMax = 4096;
 
 /** @throws ProglogError `sequence-reused` if the log has other records under this sequence. */
 export async function checkRepeated(
@@ -23,7 +34,7 @@ export async function checkRepeated(
   // gapless-appends.ts compares the batches of Kafka's producers.
   if (isDuplicate !== true || producer === undefined || isGapless(producer.id)) return;
   const known = await recordsAt(log, offset, count).catch(() => undefined);
-  if (known === undefined || known.equals(records)) return;
+  if (known === undefined || areAlike({ known, records }, count)) return;
   const { id, sequence } = producer;
   const isKey = id.startsWith(keyPrefix);
   const name = isKey
@@ -32,6 +43,18 @@ export async function checkRepeated(
   const detail = `Another message with ${name} is at offset ${String(offset)}.`;
   const remedy = `Use another ${isKey ? "key" : "sequence"}.`;
   throw new ProglogError("sequence-reused", `${detail} ${remedy}`, { fields: { offset } });
+}
+
+/** The order of headers doesn't count, because some languages shuffle a map for each request. */
+function areAlike({ known, records }: Record<"known" | "records", Buffer>, count: number): boolean {
+  if (known.equals(records)) return true;
+  if (known.length !== records.length || batchWork({ count, records: known }) > decodingWorkMax)
+    return false;
+  for (let at = 0; at < known.length; at = nextRecordPosition(known, at)) {
+    if (nextRecordPosition(known, at) !== nextRecordPosition(records, at)) return false;
+    if (!isDeepStrictEqual(decodeRecord(known, at), decodeRecord(records, at))) return false;
+  }
+  return true;
 }
 
 /** The encoded records from an offset on; undefined if any of them was removed or evicted. */

@@ -3,7 +3,7 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { z } from "zod";
 
 import { partsOf } from "../../../../src/client/core/log-base.js";
@@ -49,6 +49,32 @@ async function start(kind = "Client") {
 }
 
 describe.each(["Client", "HttpClient"])("%s", (kind) => {
+  test("looks up many logs at once without a warning about listeners", async () => {
+    const { client } = await start(kind);
+    const warn = vi.spyOn(process, "emitWarning");
+    onTestFinished(() => warn.mockRestore());
+    const logs = Array.from({ length: 12 }, (_, at) =>
+      client.log(`${kind}-${at}`, { create: true }),
+    );
+    await client.produceAtomic(logs.map((log) => ({ log, records: ["x"] })));
+    expect(warn).not.toHaveBeenCalled();
+  });
+
+  test("recognizes a repeat whose headers have another order", async () => {
+    const { client, a } = await start(kind);
+    const once = { idempotencyKey: "once" };
+    const send = async (value: string, headers: Record<string, string>) =>
+      client.produceAtomic([{ log: a, records: ["first", { value, headers }] }], once);
+    await send("v", { x: "1", y: "2" });
+    const headers = { y: "2", x: "1" };
+    expect(await send("v", headers)).toMatchObject({ duplicate: true });
+    const plain = await a.produceBatch(["first", { value: "v", headers }], once);
+    expect(plain).toMatchObject({ duplicate: true });
+    const reused = { code: "sequence-reused" };
+    await expect(send("w", headers)).rejects.toMatchObject(reused);
+    await expect(send("v", { y: "1", x: "2" })).rejects.toMatchObject(reused);
+  });
+
   test("appends to typed, plain, new and default logs with one timestamp", async () => {
     const { client, names, b, source } = await start(kind);
     const typed = client.log(names.a, { schema: z.number() });
