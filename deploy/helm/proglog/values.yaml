@@ -114,7 +114,7 @@ antiAffinity:
   topologyKey: kubernetes.io/hostname
 
 # The zone of each pod, starting with pod 0. Only needed before Kubernetes 1.35, and only if there
-# are more nodes than voters (docs/operate/kubernetes.md).
+# are more nodes than voters or leaderZone is set (docs/operate/kubernetes.md).
 zones: []
 
 # A healthy voter in this zone leads, if there is one.

@@ -72,6 +72,7 @@ const valueSets: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
       tag: "rack=7",
     },
     zones: ["eu-1a", "eu-1b"],
+    leaderZone: "eu-1b",
     accessSecret: "tokens",
     "tls.secretName": "certificate",
     "formation.enabled": false,
@@ -355,6 +356,14 @@ describe("the set of nodes", () => {
       [environmentNameOf("voters")]: "3",
       [environmentNameOf("logLevel")]: "debug",
     });
+  });
+
+  test.each([
+    ["everything", "eu-1b"],
+    ["defaults", undefined],
+  ] as const)("with the values %s, gets the leader's zone %s", (values, zone) => {
+    const [node] = statefulSetOf(manifestsOf(values)).template.spec.containers;
+    expect(environmentOf(node)[environmentNameOf("leaderZone")]).toBe(zone);
   });
 
   test("gets its tags from the init container, which knows the zone of each pod", () => {

@@ -581,3 +581,24 @@ test("members that don't know keys never get a filtered read or a condition", as
   await log.produce({ ...append, ifUnchanged });
   expect(world.conditions).toEqual([ifUnchanged]);
 });
+
+test("reads avoid a follower that answers slowly", async () => {
+  const world = new GatewayWorld(3);
+  const slow = world.member(2);
+  let lostMs = 0;
+  const now = systemClock.now.bind(systemClock);
+  const to = world.to.bind(world);
+  vi.spyOn(world, "to").mockImplementation((address) => ({
+    ...to(address),
+    read: async (...request) => {
+      if (address === slow.rpcAddr) lostMs += 400;
+      return to(address).read(...request);
+    },
+  }));
+  const time = vi.spyOn(systemClock, "now").mockImplementation(() => now() + lostMs);
+  onTestFinished(() => time.mockRestore());
+  const { log } = await begin(world);
+  for (let count = 0; count < 40; count += 1) await log.read(1);
+  expect(slow.readCount).toBeGreaterThan(0);
+  expect(slow.readCount).toBeLessThan(10);
+});
