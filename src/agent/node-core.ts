@@ -669,7 +669,7 @@ export class NodeCore {
     const { role, configuration } = this.replica.status();
     if (role !== "leader" || configuration.voters.length < 2) return;
     try {
-      await this.replica.transfer(this.#leaderZone.successor());
+      await this.replica.transfer(await this.#leaderZone.successor());
     } catch (error) {
       const fields = { error: ProglogError.from(error).message };
       this.#parts.logger.warn(fields, "leadership-not-handed-over");

@@ -7,6 +7,7 @@
  * Invariant: the target would stay the leader, because its own option names its zone or is unset.
  * So leadership can't bounce between nodes whose options differ.
  */
+import { withTimeout } from "../common/abort.js";
 import { sleep } from "../common/clock.js";
 import type { Clock } from "../common/clock.js";
 import { ProglogError } from "../common/errors.js";
@@ -34,6 +35,8 @@ const intervalMs = 250;
 const steadyMs = 15_000;
 /** A target that has been steady for this long doesn't wait for the others any more. */
 const steadyAloneMs = 120_000;
+/** A failed handover pauses writes or causes an election. So the wait for the next doubles. */
+const retry = { firstMs: 60_000, maxMs: 3_600_000 };
 /** Round trips that differ by less than this count as equal. */
 const nearMs = 10;
 /** A member with one of these findings doesn't get the leadership. */
@@ -55,6 +58,8 @@ export class LeaderZone {
   #triedMs = -Infinity;
   /** Why the last attempt failed. */
   #obstacle: string | undefined;
+  /** The voters that this node has asked to take over, and hasn't seen leading since. */
+  readonly #asked = new Map<NodeId, { readonly atMs: number; readonly waitMs: number }>();
 
   constructor(parts: LeaderZoneParts) {
     this.#parts = parts;
@@ -72,14 +77,37 @@ export class LeaderZone {
   }
 
   /** Who should take over if this leader stops: a voter in the zone, or else a near one. */
-  successor(): NodeId | undefined {
+  async successor(): Promise<NodeId | undefined> {
     const { replica, roundTripMs } = this.#parts;
-    const all = replica.successors();
+    const all = await this.#withoutTroubled(replica.successors());
     const wanted = all.filter((id) => this.#isWanted(id));
     const choice = wanted.length > 0 && this.outside?.obstacle === undefined ? wanted : all;
     const msOf = (id: NodeId): number => roundTripMs(id) ?? Infinity;
     const nearestMs = Math.min(...choice.map(msOf));
     return choice.find((id) => msOf(id) <= nearestMs + nearMs);
+  }
+
+  /** Leaves out the voters in the zone that report trouble, or don't answer soon. */
+  async #withoutTroubled(ids: readonly NodeId[]): Promise<NodeId[]> {
+    const { replica, clock, electionTimeoutMs: timeoutMs } = this.#parts;
+    const limit = { clock, timeoutMs, timeoutError: () => new Error("no answer") };
+    const kept = ids.map(async (id) => {
+      const member = replica.addresses.heard(id);
+      if (member === undefined || !this.#isWanted(id)) return [id];
+      return withTimeout(limit, async () => this.#troubleOf(member)).then(
+        (trouble) => (trouble === undefined ? [id] : []),
+        () => [],
+      );
+    });
+    return (await Promise.all(kept)).flat();
+  }
+
+  /** The code of a finding that keeps a member from leading. @throws ProglogError */
+  async #troubleOf({ id, rpcAddr }: Introduction): Promise<string | undefined> {
+    const { peers } = this.#parts;
+    const options = { isForAnybody: true };
+    const { findings } = await peers.call(rpcAddr, "explain", { isLocal: true }, options);
+    return findings.find(({ code, member }) => member?.id === id && troubles.has(code))?.code;
   }
 
   #isWanted(id: NodeId): boolean {
@@ -98,6 +126,7 @@ export class LeaderZone {
 
   /** Hands over if the time has come. */
   async #check(): Promise<void> {
+    if (this.#asked.size > 0) this.#asked.delete(this.#parts.replica.status().leaderId ?? "");
     if (this.outside === undefined) return;
     const nowMs = this.#parts.clock.now();
     this.#follow(nowMs);
@@ -129,12 +158,14 @@ export class LeaderZone {
   }
 
   /** @returns Why the member doesn't take over. @throws ProglogError */
-  async #handOver({ id, name, rpcAddr }: Introduction): Promise<string | undefined> {
-    const { replica, peers, clock, logger, signal, electionTimeoutMs } = this.#parts;
-    const options = { isForAnybody: true };
-    const { findings } = await peers.call(rpcAddr, "explain", { isLocal: true }, options);
-    const trouble = findings.find(({ code, member }) => member?.id === id && troubles.has(code));
-    if (trouble !== undefined) return `${name} has the finding ${trouble.code}`;
+  async #handOver(member: Introduction): Promise<string | undefined> {
+    const { replica, clock, logger, signal, electionTimeoutMs } = this.#parts;
+    const { id, name } = member;
+    const asked = this.#asked.get(id);
+    if (asked !== undefined && clock.now() < asked.atMs + asked.waitMs)
+      return `${name} didn't take over when it was last asked`;
+    const trouble = await this.#troubleOf(member);
+    if (trouble !== undefined) return `${name} has the finding ${trouble}`;
     // In an idle cluster, nothing else would show that its disk hangs.
     const index = replica.appendNoop();
     await sleep(clock, electionTimeoutMs, signal);
@@ -142,6 +173,8 @@ export class LeaderZone {
     if (term !== this.#term) return undefined;
     const hasStored = followers.some((one) => one.id === id && one.matchIndex >= index);
     if (!hasStored) return `${name} didn't store an entry in time`;
+    const waitMs = asked === undefined ? retry.firstMs : Math.min(retry.maxMs, 2 * asked.waitMs);
+    this.#asked.set(id, { atMs: clock.now(), waitMs });
     await replica.transfer(id);
     logger.info({ memberId: id }, "leader-moved-to-zone");
     return undefined;

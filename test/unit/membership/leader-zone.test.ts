@@ -5,9 +5,9 @@ import { tunedCluster } from "../../support/tuned-cluster.js";
 
 /** Each text has one letter for each node. */
 async function zoned(zones: string, wishes: string) {
-  const cluster = await tunedCluster(3, (name) => {
+  const cluster = await tunedCluster(zones.length, (name) => {
     const at = Number(name.slice(1)) - 1;
-    return { tag: { zone: zones[at] ?? "" }, leaderZone: wishes[at] };
+    return { tag: { zone: zones[at] ?? "" }, leaderZone: wishes[at], diskFreeBytesMin: 2e6 };
   });
   const client = cluster.client();
   const findings = async () =>
@@ -58,6 +58,33 @@ test("a leader that stops hands over within the zone", async () => {
   await cluster.node("n1").stop();
   await cluster.advance(200);
   expect(leader()).toBe("n3 in term 3");
+});
+
+test("a leader that stops passes over a voter in the zone whose disk is low", async () => {
+  const { cluster, leader } = await zoned("aba", "aaa");
+  cluster.node("n3").fillDisk({ leaveBytes: 1e6 });
+  await cluster.advance(6000);
+  await cluster.node("n1").stop();
+  await cluster.advance(200);
+  expect(leader()).toBe("n2 in term 3");
+});
+
+test("doesn't keep handing over to a voter that can't win", async () => {
+  const { cluster } = await zoned("aaaac", "ccccc");
+  const [first, target] = [cluster.node("n1"), cluster.node("n5")];
+  for (const name of ["n2", "n3", "n4"]) {
+    cluster.cut(target, cluster.node(name));
+    cluster.cut(cluster.node(name), target);
+  }
+  await cluster.advance(20_000);
+  if (cluster.leader() !== first)
+    await cluster.client().cluster.transferLeader(first.life?.self.id);
+  const { term } = first.status();
+  expect(term).toBeGreaterThan(2);
+  await cluster.advance(25_000);
+  expect(first.status().term).toBe(term);
+  await cluster.advance(45_000);
+  expect(first.status().term).toBeGreaterThan(term);
 });
 
 test("waits while other voters restart", async () => {
