@@ -4,6 +4,7 @@
  * That doesn't depend on the filter. So the loops of a log share a good result for a moment, and
  * thousands of idle followers cost the node a few calls.
  */
+import { unlessAborted } from "../../../common/abort.js";
 import type { Clock } from "../../../common/clock.js";
 
 const trustMs = 500;
@@ -12,6 +13,8 @@ const trustMs = 500;
 export interface LagQuestions {
   /** The loop's own place, which counts if its node doesn't answer. */
   readonly next: number;
+  /** Ends the wait for the check of another loop. */
+  readonly signal: AbortSignal;
   /** Where the log ends at the loop's node; undefined if it doesn't answer. */
   readonly ownEnd: () => Promise<number | undefined>;
   /** Another node that has the record at an offset. */
@@ -21,9 +24,26 @@ export interface LagQuestions {
 export class LagCheck {
   /** When each node was last found to keep up. */
   readonly #levelMs = new Map<string, number>();
+  /** Loops that started together fall silent together, before any of them has a result. */
+  readonly #underway = new Map<string, Promise<unknown>>();
 
   /** @returns A node at which the loop should continue, if there is one. */
   async betterThan(
+    address: string,
+    clock: Pick<Clock, "now">,
+    ask: LagQuestions,
+  ): Promise<string | undefined> {
+    const other = this.#underway.get(address);
+    if (other !== undefined) await unlessAborted(other, ask.signal);
+    const own = this.#check(address, clock, ask);
+    if (!this.#underway.has(address)) {
+      const end = (): boolean => this.#underway.delete(address);
+      this.#underway.set(address, own.then(end, end));
+    }
+    return own;
+  }
+
+  async #check(
     address: string,
     clock: Pick<Clock, "now">,
     ask: LagQuestions,

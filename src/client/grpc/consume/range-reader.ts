@@ -254,7 +254,12 @@ export class RangeReader {
       const { lag, parts } = this.#reads;
       this.#better = await (this.#request.match === undefined
         ? holderOf(this.#next)
-        : lag.betterThan(address, parts.clock, { next: this.#next, ownEnd, holderOf }));
+        : lag.betterThan(address, parts.clock, {
+            next: this.#next,
+            signal: search.signal,
+            ownEnd,
+            holderOf,
+          }));
       if (this.#better === undefined)
         await this.#resumption.tryCheck(this.#markReader(address, search.signal));
     } catch (error) {
