@@ -492,7 +492,7 @@ export class StateMachine {
 
   /** Checks all parts before it changes anything, and checks nothing after that (ADR-0066). */
   #appendAll(decoded: readonly DecodedPart[], term: number): Applied {
-    const parts = decoded.map((part) => ({ ...part, terms: decodeConditions(part.conditions)[0] }));
+    const parts = decoded.map((part) => ({ terms: decodeConditions(part.conditions)[0], ...part }));
     const repeat = atomicRepeatOf(
       parts,
       ({ log, terms }) => terms?.producer && this.repeatOf(terms.producer, log),

@@ -507,7 +507,7 @@ function atomicAnswer(append: AtomicAppend, applied: Applied): Appended | Proglo
     const { offset, timestampMs } = present(applied.parts?.[at], "every part is applied");
     return count === 0 ? undefined : { offset, count, timestampMs };
   });
-  return { ...firstWithRecords(parts), parts };
+  return { parts, ...firstWithRecords(parts) };
 }
 
 /** The answer to an atomic append that added nothing. An error names the part that caused it. */

@@ -72,7 +72,9 @@ function partToWire(part: RequestPart): AtomicPart {
     lastOffset: longToWire(lastOffset),
   }));
   return {
-    ...part,
+    log: part.log,
+    logId: part.logId,
+    count: part.count,
     records: Buffer.from(buffer, byteOffset, length),
     expectedOffset: longToWire(part.expectedOffset),
     ifUnchanged: conditions && { conditions },
@@ -82,7 +84,10 @@ function partToWire(part: RequestPart): AtomicPart {
 function partFromWire(wire: AtomicPart, part: number): RequestPart {
   try {
     return {
-      ...wire,
+      log: wire.log,
+      logId: wire.logId,
+      records: wire.records,
+      count: wire.count,
       expectedOffset: longFromWire(wire.expectedOffset, "expected_offset"),
       ifUnchanged: wire.ifUnchanged?.conditions.map(({ key, lastOffset }) => ({
         key,
@@ -95,7 +100,10 @@ function partFromWire(wire: AtomicPart, part: number): RequestPart {
 }
 
 export function receiptToWire(receipt: AtomicReceipt): ProduceAtomicResponse {
-  const results = receipt.results.map((one) => ({ ...one, offset: longToWire(one.offset) }));
+  const results = receipt.results.map(({ offset, count }) => ({
+    offset: longToWire(offset),
+    count,
+  }));
   return { ...receipt, results };
 }
 

@@ -62,7 +62,7 @@ export type AtomicAnswer = AtomicReceipt | ProglogError;
 
 /** The logs that the caller must be allowed to write. */
 export function logsOfAtomic({ parts, cursor, job }: AtomicRequest): string[] {
-  return [...parts, cursor, job].flatMap((named) => named?.log ?? []);
+  return [...parts, cursor, job].map((named) => named?.log).filter((log) => log !== undefined);
 }
 
 /** Roughly the size of a request. */

@@ -37,7 +37,8 @@ import { addStages, appendAttributes } from "./record-span.js";
 import { checkRepeated } from "./repeated-append.js";
 
 /** A checked request. */
-interface Call extends AtomicRequest, Pick<ReadOptions, "signal" | "span"> {
+interface Call
+  extends Pick<AtomicRequest, "parts" | "cursor" | "job">, Pick<ReadOptions, "signal" | "span"> {
   readonly producer: ProducerSequence | undefined;
   readonly startMs: number;
   readonly timeoutMs: number;
@@ -65,7 +66,7 @@ export class AtomicAppends {
   async produce(request: AtomicRequest, { signal, span }: ReadOptions): Promise<AtomicReceipt> {
     const { replica, clock, options, onAppend } = this.#parts;
     const producer = producerFrom(request, namedProducer);
-    checkTerms({ ...request, producer });
+    checkTerms({ producer, ...request });
     this.#checkParts(request);
     if (!replica.isLeader) throw noLeaderError(replica);
     const count = request.parts.reduce((sum, part) => sum + part.count, 0);
@@ -73,14 +74,9 @@ export class AtomicAppends {
     const startMs = clock.now();
     const timeoutMs = timeoutOf(request, options);
     try {
-      const receipt = await this.#append({
-        ...request,
-        producer,
-        startMs,
-        timeoutMs,
-        signal,
-        span,
-      });
+      const { parts, cursor, job } = request;
+      const call = { parts, cursor, job, producer, startMs, timeoutMs, signal, span };
+      const receipt = await this.#append(call);
       onAppend?.((clock.now() - startMs) / 1000, "applied", count);
       return receipt;
     } catch (error) {
@@ -154,8 +150,15 @@ export class AtomicAppends {
       const handle = new LogHandle(this.#parts, log, name);
       // With a producer, a part without records would be a void append.
       const producer = count > 0 ? call.producer : undefined;
-      const terms = { expectedOffset, ifUnchanged, producer };
-      return { log, handle, records: bufferOf(records), count, ...terms };
+      return {
+        log,
+        handle,
+        records: bufferOf(records),
+        count,
+        expectedOffset,
+        ifUnchanged,
+        producer,
+      };
     });
   }
 
@@ -198,7 +201,7 @@ export class AtomicAppends {
     const job = jobStepOf(this.#parts, call);
     if (job instanceof ProglogError) return job;
     const cursor = cursorStepOf(this.#parts, call);
-    const parts = found.map((part, at) => (at === 0 ? { ...part, cursor, job } : part));
+    const parts = found.map((part, at) => (at === 0 ? { cursor, job, ...part } : part));
     const free = job && jobs?.().keep(job);
     return new Promise((resolve) => {
       const done: AppendDone = (result, times) => {

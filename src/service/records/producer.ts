@@ -109,7 +109,7 @@ export function producerFrom(
   read: (id: string, sequence: number) => ProducerSequence,
 ): ProducerSequence | undefined {
   if (idempotencyKey !== undefined) {
-    if (producerId === undefined) return { ...keyedProducer(idempotencyKey), since };
+    if (producerId === undefined) return { since, ...keyedProducer(idempotencyKey) };
     throw new ProglogError("invalid-request", "Give either producer_id or idempotency_key.");
   }
   if (producerId === undefined && sequence === undefined) return undefined;
@@ -120,7 +120,7 @@ export function producerFrom(
     throw new ProglogError("invalid-request", "A producer_id needs a sequence.");
   }
   const producer = read(producerId, sequence);
-  return since === undefined ? producer : { ...producer, since };
+  return since === undefined ? producer : { since, ...producer };
 }
 
 function checkSequence(sequence: number): void {
