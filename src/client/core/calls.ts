@@ -52,7 +52,7 @@ export interface Transport {
   /** Limits a worker's wait for jobs, if only a missing answer shows that a server has frozen. */
   readonly idleMs?: number;
   /** Chooses the servers for one call. */
-  route(): Route;
+  route(): Omit<Route, "check">;
   /** Makes one try. @throws ProglogError; the signal's reason. */
   call<N extends ClientName>(server: string, name: N, request: In<N>, one: Try): Promise<Out<N>>;
   /** Finds the id of a log, with retries. Unless the read is `local`, the leader confirms it. */
@@ -85,6 +85,7 @@ type OwnRules = Pick<Partial<Rules>, "repeat" | "tryMsMax">;
 export interface OpenCall {
   /** Aborts with the reason of the caller's signal, or with an error when the client is closed. */
   readonly signal: AbortSignal;
+  abort(reason: Error): void;
   end(): void;
 }
 
@@ -131,6 +132,7 @@ export class Calls {
     this.parts.hold?.take();
     return {
       signal: controller.signal,
+      abort: (reason) => controller.abort(reason),
       end: () => {
         forget();
         if (this.#controllers.delete(controller)) this.parts.hold?.give();

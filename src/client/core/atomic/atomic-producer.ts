@@ -3,6 +3,8 @@
  *
  * Invariants: a producer's id has one call under way, because unary calls overtake each other. A
  * call that may have been applied is sent again with the same sequence and `since`.
+ *
+ * Added fields come before a spread. After one, Node.js 20 makes each such object slow to use.
  */
 import { linkedAbort, unlessAborted } from "../../../common/abort.js";
 import { bytesOfAtomic, inPart } from "../../../common/api/atomic.js";
@@ -21,7 +23,7 @@ import { refuseUnknownOptions } from "../options/known-options.js";
 import { warnOfUndefined } from "../options/undefined-options.js";
 import { copiesMs } from "../producer-pool.js";
 import { withRetries } from "../retries.js";
-import type { Deadline, Try } from "../retries.js";
+import type { Deadline, Rules, Try } from "../retries.js";
 import { checkParts } from "./parts.js";
 import type { CheckedPart, Encode } from "./parts.js";
 
@@ -108,18 +110,17 @@ export class AtomicProducer<Records extends { readonly length: number }> {
     const sending = { parts, bytes: bytesOfAtomic({ parts }), mayBeApplied: false };
     this.#admit(sending.bytes);
     let last: ProglogError | undefined;
-    const late = new AbortController();
-    const timer = clock.setTimer(timeoutMs, () => late.abort(last ?? notInTime()));
     let open: OpenCall | undefined;
+    const timer = clock.setTimer(timeoutMs, () => open?.abort(last ?? notInTime()));
     try {
-      open = this.#calls.begin(signal, late.signal);
+      open = this.#calls.begin(signal);
       const limits = {
         signal: open.signal,
         deadlineMs: clock.now() + timeoutMs,
         traceparent: this.#wire.traceparent(),
         onFailure: (error: ProglogError) => void (last = error),
       };
-      const found = await Promise.all(parts.map(async (part, at) => findLog(part, at, limits)));
+      const found = await Promise.all(parts.map((part, at) => findLog(part, at, limits)));
       // This comes before the turn. Otherwise, later moves could take all producers.
       const step = move && (await unlessAborted(move, limits.signal));
       const request = { parts: found, idempotencyKey, ...fieldOf(step) };
@@ -162,8 +163,9 @@ export class AtomicProducer<Records extends { readonly length: number }> {
       try {
         while (receipt === undefined) {
           const named = { producerId: own.id, sequence: own.sequence++ };
-          const numbered = { ...request, ...(request.idempotencyKey === undefined && named) };
-          receipt = await this.#send(sending, { ...numbered, since: this.#position }, limits);
+          const producer = request.idempotencyKey === undefined && named;
+          const numbered = { since: this.#position, ...producer, ...request };
+          receipt = await this.#send(sending, numbered, limits);
         }
       } finally {
         this.#idle.push(own);
@@ -179,14 +181,15 @@ export class AtomicProducer<Records extends { readonly length: number }> {
     limits: Deadline,
   ): Promise<AtomicReceipt | undefined> {
     const { clock, transport } = this.#calls.parts;
-    const rules = { ...operations.produceAtomic, waitMs: Math.floor(sending.bytes / bytesPerMs) };
-    const route = { ...transport.route(), check: refuseFinal };
+    const row: Omit<Rules, "waitMs"> = operations.produceAtomic;
+    const rules = { waitMs: Math.floor(sending.bytes / bytesPerMs), ...row };
+    const route = { check: refuseFinal, ...transport.route() };
     const tryAt = async (server: string, one: Try): Promise<AtomicReceipt | undefined> => {
       const wasOpen = sending.mayBeApplied;
       sending.mayBeApplied = true;
       try {
         const timeoutMs = copiesMs(one.timeoutMs);
-        return await this.#wire.send(server, { ...request, timeoutMs }, one);
+        return await this.#wire.send(server, { timeoutMs, ...request }, one);
       } catch (error) {
         if (one.signal.aborted || !(error instanceof ProglogError)) throw error;
         const { position } = error.fields;
@@ -204,7 +207,7 @@ export class AtomicProducer<Records extends { readonly length: number }> {
 
 /** Looks up the log of a part, or creates it, and waits while its appends are held. */
 async function findLog<Records>(
-  { lookup, ...rest }: CheckedPart<Records>,
+  { lookup, log, records, count, expectedOffset, ifUnchanged }: CheckedPart<Records>,
   part: number,
   shared: Deadline,
 ): Promise<RequestPart<Records>> {
@@ -214,7 +217,7 @@ async function findLog<Records>(
   try {
     const logId = await lookup.find(limits, "linearizable", "append");
     while (lookup.hold !== undefined) await unlessAborted(lookup.hold, limits.signal);
-    return { ...rest, logId };
+    return { log, logId, records, count, expectedOffset, ifUnchanged };
   } catch (error) {
     throw limits.signal.aborted ? error : inPart(error, { part, log: lookup.name });
   } finally {
