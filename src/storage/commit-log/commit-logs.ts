@@ -522,7 +522,7 @@ export class CommitLogs {
     for (const log of waiting) {
       waiting.delete(log);
       try {
-        if (this.#isHurried) throw new Error("the node is stopping");
+        this.#endIfHurried();
         await this.#writable(log)?.sync();
         if (!isCrowded && !this.#isCrowded) continue;
         this.#writable(log)?.closeNewest();
@@ -596,7 +596,7 @@ export class CommitLogs {
 
   /** Prepares an `install`, which must follow. Nothing may be applied in between. */
   async addTail(tail: SegmentTail): Promise<void> {
-    if (this.#isHurried) throw new Error("the node is stopping");
+    this.#endIfHurried();
     const { log, baseOffset } = tail.ref;
     const held = this.stateOf(log).segments.findLast((ref) => ref.baseOffset === baseOffset);
     this.#shares.hasTails = true;
@@ -625,6 +625,7 @@ export class CommitLogs {
       const directory = logDirectory(row.log);
       const arrived = state.segments.filter((ref) => fetched.has(incomingName(ref)));
       if (arrived.length > 0) {
+        this.#endIfHurried();
         await disk.makeDirectory(directory);
         for (const ref of arrived) {
           await disk.rename(`${incoming}/${incomingName(ref)}`, segmentPath(ref));
@@ -640,6 +641,10 @@ export class CommitLogs {
     }
     this.removal.noteLeftovers();
     this.#shares.replacedCount += 1;
+  }
+
+  #endIfHurried(): void {
+    if (this.#isHurried) throw new Error("the node is stopping");
   }
 
   get isHurried(): boolean {

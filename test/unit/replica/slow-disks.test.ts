@@ -73,8 +73,9 @@ test("a snapshot writes at most twice what a member has missed", async () => {
     return "ok";
   };
   cluster.heal();
+  await cluster.until(() => coreOf(node).replica.snapshotCount === 1);
+  expect(written).toBe(2 * missedBytes);
   await client.produce("last", { w: "all" });
-  expect([coreOf(node).replica.snapshotCount, written]).toEqual([1, 2 * missedBytes]);
 });
 
 test("one snapshot is enough, although the leader takes checkpoints during it", async () => {
@@ -111,4 +112,27 @@ test("a stop doesn't wait for a sync of every log, and loses nothing", async () 
   node.healDisk();
   await node.restart();
   for (const log of logs) expect((await log.read(0)).value).toHaveLength(10);
+});
+
+test("a stop doesn't wait until a snapshot has moved the files of every log", async () => {
+  const cluster = await tunedCluster(3, shortLog);
+  const { client, fill } = logsOf(cluster, 30);
+  const node = cluster.node("n3");
+  cluster.partition([node]);
+  await cluster.advance(3000);
+  for (let count = 0; count < 4; count += 1) await fill(500);
+  await Promise.all([coreOf(cluster.node("n1")).replica.checkpoint(true), cluster.advance(2000)]);
+  let isInstalling = false;
+  diskOf(node).onCall = ({ operation, path }) => {
+    isInstalling ||= operation === "rename" && path.startsWith("incoming");
+    return isInstalling && operation === "syncDirectory" ? { delayMs: 400 } : "ok";
+  };
+  cluster.heal();
+  await cluster.until(() => isInstalling);
+  const startMs = cluster.nowMs;
+  await node.stop();
+  expect(cluster.nowMs - startMs).toBeLessThan(5000);
+  node.healDisk();
+  await node.restart();
+  await client.log("l29").produce("last", { w: "all" });
 });
