@@ -311,12 +311,8 @@ export class NodeCore {
       cluster: this.cluster,
       call: this.call,
       signal: this.#stopping.signal,
-      onFailed: (error) => {
-        this.#reportFailure(error);
-      },
-      onFounding: () => {
-        this.#reportFounding();
-      },
+      onFailed: (error) => this.#reportFailure(error),
+      onFounding: () => this.#reportFounding(),
     });
     this.#watch = this.#openWatch();
     this.#leaderZone = this.#openLeaderZone();

@@ -186,7 +186,7 @@ class Node implements RunningNode {
     this.#options = options;
     this.#logger = logger;
     this.#ports = ports;
-    this.#disk = new NodeDisk(options.dataDir);
+    this.#disk = new NodeDisk(options.dataDir, "write", undefined, ports.clock);
     const kafka = options.kafkaAddr === undefined ? 0 : options.kafkaConnectionsMax;
     const connections = { http: options.httpConnectionsMax, rpc: rpcConnectionsMax, kafka };
     this.#files = shareOpenFiles({ ...connections, logs: openLogsMax }, logger);

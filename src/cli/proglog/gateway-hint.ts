@@ -39,10 +39,11 @@ async function membersAt(
   { token, tls }: Secrets,
   signal: AbortSignal,
 ): Promise<string[]> {
+  const bearer = typeof token === "object" ? await token.token() : token;
   const options = {
     ...tls?.options,
     agent: false,
-    headers: token === undefined ? {} : { authorization: `Bearer ${token}` },
+    headers: bearer === undefined ? {} : { authorization: `Bearer ${bearer}` },
     signal,
   };
   const [get, scheme] = tls === undefined ? [getPlain, "http"] : [getSecure, "https"];

@@ -78,7 +78,10 @@ export class DiskWiper {
     const index = this.#wantedIndex;
     try {
       if (this.#index === 0) this.#index = await this.#readIndex();
-      if (this.#index >= index) return this.#task.succeeded();
+      if (this.#index >= index) {
+        this.#task.succeeded();
+        return;
+      }
       await this.#clearRaftLog(index);
       await this.#clearSegments(index);
       await this.#keys.wipe(this.#loop.applier.machine.cleaning.erasedLogs());

@@ -33,6 +33,7 @@ import { types } from "node:util";
 import { Level } from "level";
 
 import { assert, assertSafe } from "../../common/assert.js";
+import type { Clock } from "../../common/clock.js";
 import { assertDirectoryPath, assertFileName, assertFilePath } from "./disk-path.js";
 import { DiskError } from "./disk.js";
 import type { Disk, DiskCallback, DiskFault, DiskFile, DiskLock } from "./disk.js";
@@ -204,6 +205,7 @@ class NodeDiskFile implements DiskFile {
   readonly path: string;
   readonly #descriptor: number;
   readonly #lane: ReadTurns;
+  readonly #clock: Pick<Clock, "now">;
   /** The file is at least this large. */
   #bytesKnown = 0;
   /** The number of syncs since the last quick one. */
@@ -216,7 +218,8 @@ class NodeDiskFile implements DiskFile {
    */
   #syncError: DiskError | undefined;
 
-  constructor(path: string, descriptor: number, lane: ReadTurns) {
+  constructor(path: string, descriptor: number, lane: ReadTurns, clock: Pick<Clock, "now">) {
+    this.#clock = clock;
     this.#lane = lane;
     this.path = path;
     this.#descriptor = descriptor;
@@ -269,9 +272,9 @@ class NodeDiskFile implements DiskFile {
       return;
     }
     this.#inFlightCount += 1;
-    const startMs = performance.now();
+    const startMs = this.#clock.now();
     fs.fdatasync(this.#descriptor, (error) => {
-      this.#slowSyncs = performance.now() - startMs < quickSyncMs ? 0 : this.#slowSyncs + 1;
+      this.#slowSyncs = this.#clock.now() - startMs < quickSyncMs ? 0 : this.#slowSyncs + 1;
       // Even ENOSPC becomes `io`, because `full` would make the caller try again.
       if (error !== null) this.#syncError = new DiskError("io", "sync", this.path, error);
       this.#leave();
@@ -425,13 +428,21 @@ export class NodeDisk implements Disk {
   readonly #openFlags: number;
   readonly #assertFile: (path: string) => void;
   readonly #lane = new ReadTurns();
+  readonly #clock: Pick<Clock, "now">;
   #lock: NodeDiskLock | undefined;
 
   /**
    * @param use With "read", existing files are opened without asking for the right to write.
    * @param names With "any", files in the root can have names that a person has chosen.
+   * @param clock Times the syncs. Without one they count as quick, which suits an offline command.
    */
-  constructor(rootDirectory: string, use: "read" | "write" = "write", names?: "any") {
+  constructor(
+    rootDirectory: string,
+    use: "read" | "write" = "write",
+    names?: "any",
+    clock: Pick<Clock, "now"> = { now: () => 0 },
+  ) {
+    this.#clock = clock;
     this.#assertFile = names === "any" ? assertFileName : assertFilePath;
     this.rootDirectory = resolve(rootDirectory);
     this.#openFlags = use === "read" ? O_RDONLY : O_RDWR;
@@ -553,7 +564,7 @@ export class NodeDisk implements Disk {
         else reject(diskError(operation, path, error));
       });
     });
-    return new NodeDiskFile(path, descriptor, this.#lane);
+    return new NodeDiskFile(path, descriptor, this.#lane, this.#clock);
   }
 
   async #makeRoot(): Promise<void> {

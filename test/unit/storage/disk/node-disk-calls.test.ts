@@ -24,7 +24,7 @@ let file: DiskFile;
 
 beforeEach(async () => {
   directory = await mkdtemp(join(tmpdir(), "proglog-disk-"));
-  file = await new NodeDisk(directory).create("a");
+  file = await new NodeDisk(directory, "write", undefined, performance).create("a");
   await writeAll(file, 0, Buffer.from("0123456789"));
   await file.size();
   await syncTaking(0.1);
@@ -131,7 +131,7 @@ test("a short read continues until it has all bytes or the file ends", async () 
 });
 
 test("two reads of all files run at a time, and the others start in their order", async () => {
-  const disk = new NodeDisk(directory);
+  const disk = new NodeDisk(directory, "write", undefined, performance);
   const [one, other] = [await disk.open("a"), await disk.open("a")];
   const positions: unknown[] = [];
   const running: Done[] = [];
@@ -185,7 +185,7 @@ test("the names of a new root and of its new parents are synced, as is a directo
   vi.spyOn(handles, "sync").mockImplementation(async function (this: FileHandle) {
     synced.push((await this.stat()).ino);
   });
-  const disk = new NodeDisk(join(directory, "b/c/root"));
+  const disk = new NodeDisk(join(directory, "b/c/root"), "write", undefined, performance);
   await disk.makeDirectory("d");
   await disk.syncDirectory("d");
   const wanted = ["b/c", "b", "", "b/c/root/d"].map(
@@ -195,7 +195,7 @@ test("the names of a new root and of its new parents are synced, as is a directo
 });
 
 test("several calls can create the same directories at once", async () => {
-  const disk = new NodeDisk(join(directory, "root"));
+  const disk = new NodeDisk(join(directory, "root"), "write", undefined, performance);
   await Promise.all(["b/1", "b/2", "b/2"].map(async (path) => disk.makeDirectory(path)));
   expect(await disk.list("b")).toEqual(["1", "2"]);
 });
