@@ -6,11 +6,7 @@
  */
 import type { Entry } from "../raft/index.js";
 import { decodeEntry } from "../replica/entry-frame.js";
-import {
-  checkCovered,
-  checkFollows,
-  isOvertaken,
-} from "../storage/checkpoint/checkpoint-check.js";
+import { checkCovered, checkFollows, isOvertaken } from "../storage/checkpoint/checkpoint-check.js";
 import type { Checkpoint } from "../storage/checkpoint/checkpoint.js";
 import { DamageError } from "../storage/damage.js";
 import { readWholeFile } from "../storage/disk/disk.js";

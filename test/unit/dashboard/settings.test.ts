@@ -2,11 +2,7 @@
 import { expect, test } from "vitest";
 
 import { newerQueueDefaults, queueDefaults } from "../../../src/common/api/queues.js";
-import {
-  changedSettings,
-  logFields,
-  queueFields,
-} from "../../../src/dashboard/data/settings.js";
+import { changedSettings, logFields, queueFields } from "../../../src/dashboard/data/settings.js";
 
 const before = { retentionMs: 500, retentionBytes: 0, keys: false, attempts: 5 };
 
