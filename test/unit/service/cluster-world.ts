@@ -138,6 +138,8 @@ export class ClusterWorld {
       logs: { at: () => log ?? { startOffset: 3, endOffset: 8 } },
       timestampsAheadMs: 0,
       keys: { building: () => [] },
+      background: { failing: [] },
+      diskSlowAgoMs: Infinity,
       keyMemory: { count: 0, oldestAgeMs: 0, hasForgotten: false },
       nowMs: () => this.#clock.wallNow(),
       addresses: {

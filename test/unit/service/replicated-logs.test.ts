@@ -70,6 +70,13 @@ function recordsOf(...texts: string[]): { readonly records: Buffer } {
   return { records: encodeRecords(texts.map((text) => ({ value: Buffer.from(text) }))) };
 }
 
+/** Until the leader misses n3, it keeps the entries that would spare n3 a snapshot. */
+async function healOnceMissed(): Promise<void> {
+  const { lastIndex } = net.replica("n3").status();
+  await until(() => (net.replica("n1").status().snapshotIndex > lastIndex ? true : undefined));
+  net.heal();
+}
+
 async function textsIn(log: LogService): Promise<string[]> {
   const request = { from: { kind: "earliest" }, limit: 10_000, bytesMax: 1e7 } as const;
   const { records } = await log.list(request);
@@ -338,7 +345,7 @@ test("a snapshot can have logs without records", async () => {
   const long = "x".repeat(10_000);
   for (let at = 0; at < 40; at += 1)
     await leader.default.produce(recordsOf(`${String(at)}${long}`));
-  net.heal();
+  await healOnceMissed();
   await until(() => (net.replica("n3").logs.has(1) ? true : undefined));
   expect(net.snapshotParts).toBeGreaterThan(0);
   expect(net.replica("n3").logs.default.endOffset).toBe(40);
@@ -357,7 +364,7 @@ test("a reader that waits is told of records that come with a snapshot", async (
   // No entry after the snapshot changes the log.
   const long = "x".repeat(10_000);
   for (let at = 0; at < 40; at += 1) await leader.default.produce(recordsOf(long));
-  net.heal();
+  await healOnceMissed();
   expect((await first).value).toMatchObject({ offset: 0, count: 1 });
   expect(net.snapshotParts).toBeGreaterThan(0);
   await stream.return();
@@ -376,7 +383,7 @@ test("a node that was away gets all logs by a snapshot, and drops deleted ones",
   for (let at = 0; at < 40; at += 1) {
     for (const id of [0, 1, 3]) await leader.records(id).produce(recordsOf(`${String(at)}${long}`));
   }
-  net.heal();
+  await healOnceMissed();
   await until(() => {
     const { logs } = net.replica("n3");
     return logs.has(3) && logs.stateOf(3).endOffset === 40 ? true : undefined;
@@ -409,11 +416,12 @@ test("a node doesn't report its logs as unknown while it installs a snapshot", a
     return makeDirectory(name);
   };
   net.cut("n3");
-  const long = "x".repeat(10_000);
+  // A log is missing only while it gets new files, so this fills more than a segment.
+  const long = "x".repeat(30_000);
   for (let at = 0; at < 40; at += 1) {
     for (const id of [0, 1]) await leader.records(id).produce(recordsOf(`${String(at)}${long}`));
   }
-  net.heal();
+  await healOnceMissed();
   await until(() => (net.replica("n3").logs.has(1) ? undefined : true));
   const local = { from: { kind: "earliest" }, limit: 1, bytesMax: 1 } as const;
   const reading = behind.records(1).list({ ...local, consistency: "local" });

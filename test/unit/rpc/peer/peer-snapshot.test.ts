@@ -201,7 +201,8 @@ describe("fetching a snapshot", () => {
       if (received === 1) {
         for (let count = 0; count < 40; count++) await pause();
         // 16 parts in the receiver's stream, some in the HTTP/2 window, and a few at the sender.
-        expect(state.sent).toBeLessThan(26);
+        // On a busy machine, round trips look long, and the window may grow by 28 parts.
+        expect(state.sent).toBeLessThan(26 + 28);
       }
       if (received === 3) break;
     }

@@ -76,6 +76,8 @@ test("a node keeps the file of each object that it can't find", async () => {
   await world.cluster.advance(3000);
   world.store.lose(world.keyOf(world.names("segments/")[1] ?? ""));
   world.store.faults.clear();
+  // Otherwise the leader would upload that file again at once.
+  world.store.faults.set(world.cluster.leader()?.name ?? "", "down");
   await world.cluster.advance(10_000);
   expect(await world.storesOf(other)).toHaveLength(3);
   expect(await world.read(other)).toEqual(world.expected);
@@ -179,7 +181,10 @@ test("retention never reads the bucket, and objects stay while a base needs them
 describe.each([0, 60_000])("with --backup-keep-ms %i", (backupKeepMs) => {
   test("an erasure is done only when no object has the key", async () => {
     const settings = { ...local, keys: true, tombstoneMs: 0 };
-    const world = await startWithBucket(settings, { options: { backupKeepMs } });
+    // A resting cluster checks 1000 times less often. Bases that late would look like a wrong
+    // clock.
+    const bucketLimits = { lookMs: 20 };
+    const world = await startWithBucket(settings, { options: { backupKeepMs }, bucketLimits });
     for (let round = 0; round < 4; round += 1) {
       await world.fill(1, "ada-lovelace");
       await world.fill(3);
