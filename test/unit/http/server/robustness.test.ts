@@ -389,7 +389,10 @@ describe("an exchange", () => {
   const exchange = (isClosing: boolean): Exchange => {
     const request = { url: "/Data", headers: {}, method: "GET" };
     const parts = { request, response: { writableFinished: false }, expectsContinue: false };
-    return new Exchange({ isClosing: () => isClosing } as never, parts as never);
+    return new Exchange(
+      { isClosing: () => isClosing, options: nodeLimits } as never,
+      parts as never,
+    );
   };
 
   test("that is over gives an aborted signal to a route that asks for it late", () => {

@@ -48,8 +48,11 @@ test("runs one transfer at a time, however often the leader offers a newer snaps
   await leader.changeConfiguration({ type: "addLearner", member });
   await until(() => (running > 0 ? true : undefined));
   const { snapshotIndex } = leader.status();
+  // The leader drops no entries for as long as it hears the member.
+  net.cut(member.id);
   await write(leader, 400, 200);
   await until(() => (leader.status().snapshotIndex > snapshotIndex ? true : undefined));
+  net.heal();
   // The leader repeats its offer after each election timeout, so wait for longer than that.
   const { term } = leader.status();
   const until800 = performance.now() + 800;
