@@ -9,12 +9,7 @@ import { NodeDirectory } from "../../../src/agent/node-directory.js";
 import { recover } from "../../../src/restore/recover.js";
 import type { Recovered, RecoverParts } from "../../../src/restore/recover.js";
 import { Replay } from "../../../src/restore/replay.js";
-import {
-  compare,
-  isFurther,
-  parseSurveys,
-  surveyOf,
-} from "../../../src/restore/survivors.js";
+import { compare, isFurther, parseSurveys, surveyOf } from "../../../src/restore/survivors.js";
 import type { Survey } from "../../../src/restore/survivors.js";
 import { nodeOptions } from "../../../src/agent/options/options.js";
 import { verdictLines } from "../../../src/cli/proglog-node/recover-lines.js";

@@ -18,11 +18,7 @@ import { decodeBatch, encodeRecords } from "../../../src/common/record.js";
 import type { LogRecord, RecordBatch } from "../../../src/common/record.js";
 import { everyLog } from "../../../src/security/log-scope.js";
 import { ClusterBackups } from "../../../src/service/logs/cluster-backups.js";
-import {
-  backupHeaderBytes,
-  BackupReader,
-  BackupWriter,
-} from "../../../src/storage/backup-file.js";
+import { backupHeaderBytes, BackupReader, BackupWriter } from "../../../src/storage/backup-file.js";
 import type { SavedLog } from "../../../src/storage/backup-file.js";
 import { DamageError } from "../../../src/storage/damage.js";
 import { DiskError, readWholeFile, writeAll } from "../../../src/storage/disk/disk.js";

@@ -9,11 +9,7 @@ import { recover } from "../../../../src/restore/recover.js";
 import { restore } from "../../../../src/restore/restore.js";
 import { ClusterBackups } from "../../../../src/service/logs/cluster-backups.js";
 import { BackupReader } from "../../../../src/storage/backup-file.js";
-import {
-  contentsOf,
-  journalName,
-  withChecksum,
-} from "../../../../src/storage/bucket/objects.js";
+import { contentsOf, journalName, withChecksum } from "../../../../src/storage/bucket/objects.js";
 import { allSegments, isLocal } from "../../../../src/storage/checkpoint/checkpoint.js";
 import type { Checkpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
 import { replaceFile } from "../../../../src/storage/disk/disk.js";
