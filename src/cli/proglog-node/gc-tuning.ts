@@ -9,6 +9,7 @@
  * process, so an embedded node doesn't use it.
  */
 import { getHeapStatistics, setFlagsFromString } from "node:v8";
+import { runInNewContext } from "node:vm";
 
 import type { Clock } from "../../common/clock.js";
 
@@ -28,4 +29,36 @@ export function fitCollector(memoryBytes: number, clock: Clock): void {
   const percent = (100 * growthShare * memoryBytes) / getHeapStatistics().used_heap_size;
   settleCollector(Math.round(Math.max(least, Math.min(most, percent))));
   clock.setTimer(fitMs, () => fitCollector(memoryBytes, clock));
+}
+
+const tight = {
+  /** Memory is tight if the heap and the buffers take this share of `--memory-bytes`. */
+  usedShare: 0.3,
+  /** Buffers may then grow by this share between two collections. */
+  bufferShare: 1 / 16,
+  checkMs: 20,
+  /** Forced collections take at most about a tenth of the time. */
+  restFactor: 10,
+};
+
+/**
+ * Collects dead buffers early while memory is tight. V8 doesn't know the limit, and lets well over
+ * 100 MiB of them pile up under overload.
+ */
+export function collectBuffers(memoryBytes: number, clock: Clock): void {
+  setFlagsFromString("--expose-gc");
+  const collect = runInNewContext("gc") as () => void;
+  let leastBytes = 0;
+  const check = (): void => {
+    // Reading the resident size would need a free file descriptor.
+    const { external_memory: external, total_physical_size: heap } = getHeapStatistics();
+    const isTight = heap + external > tight.usedShare * memoryBytes;
+    const isPiling = external - leastBytes > tight.bufferShare * memoryBytes;
+    const startMs = clock.now();
+    if (isTight && isPiling) collect();
+    if (isPiling || external < leastBytes) leastBytes = external;
+    const restMs = tight.restFactor * (clock.now() - startMs);
+    clock.setTimer(isTight ? Math.max(tight.checkMs, restMs) : fitMs / 4, check);
+  };
+  check();
 }

@@ -11,7 +11,7 @@ import { createLogger, readableFormat } from "../../observability/process-logger
 import { exitCodes } from "../surroundings.js";
 import type { Surroundings } from "../surroundings.js";
 import { messageOf } from "../usage.js";
-import { fitCollector, settleCollector } from "./gc-tuning.js";
+import { collectBuffers, fitCollector, settleCollector } from "./gc-tuning.js";
 import { LogOutput } from "./log-output.js";
 import type { StopRequest } from "./stop-request.js";
 
@@ -66,7 +66,10 @@ export async function runService(service: Service, surroundings: Surroundings): 
     surroundings.exit(exitCodes.couldNotRun);
   });
   settleCollector();
-  if (service.memoryBytes > 0) fitCollector(service.memoryBytes, surroundings.clock);
+  if (service.memoryBytes > 0) {
+    fitCollector(service.memoryBytes, surroundings.clock);
+    collectBuffers(service.memoryBytes, surroundings.clock);
+  }
   const stop = surroundings.listenForStop();
   const ending = new Ending(service, logger, surroundings, stop);
   const code = await ending.run();

@@ -22,6 +22,16 @@ export function partsOf(call: Call): {
   return call as object;
 }
 
+/**
+ * Frees what has arrived of a message, and ignores the rest. Its stream closes only turns later.
+ */
+export function discardMessages(call: Call): void {
+  const { decoder } = partsOf(call);
+  if (decoder === undefined) return;
+  decoder.write = () => [];
+  Reflect.set(decoder, "readPartialMessage", []);
+}
+
 /** Lowers the message limit of one call. The second field limits decompressed messages. */
 export function boundMessages(call: Call, bytesMax: number): void {
   const { decoder } = partsOf(call);

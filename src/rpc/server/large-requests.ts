@@ -13,7 +13,7 @@ import type { ServerInterceptingCallInterface as Call } from "@grpc/grpc-js";
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import { statusFrom } from "./grpc-errors.js";
-import { partsOf } from "./grpc-internals.js";
+import { discardMessages, partsOf } from "./grpc-internals.js";
 
 /** The limit on calls is enough for smaller requests. */
 const largeBytesMin = 16 * 1024;
@@ -40,7 +40,7 @@ export class LargeRequests {
     decoder.write = (part) => {
       bytes += part.length;
       if (bytes >= largeBytesMin && !this.#makeRoom()) {
-        decoder.write = () => [];
+        discardMessages(call);
         const detail = "The node has too many bytes of requests under way.";
         call.sendStatus(statusFrom(new ProglogError("overloaded", detail)));
         return [];

@@ -10,13 +10,16 @@
  * rarely affects honest clients, because their messages are soon complete.
  */
 import { constants } from "node:http2";
-import type { ServerHttp2Stream } from "node:http2";
 
-import type { ServerInterceptingCall, ServerInterceptor } from "@grpc/grpc-js";
+import type {
+  ServerInterceptingCall,
+  ServerInterceptingCallInterface as Call,
+  ServerInterceptor,
+} from "@grpc/grpc-js";
 
 import type { Clock } from "../../common/clock.js";
 import { RaftService } from "../../gen/raft/v1/raft.js";
-import { liftDeadlineAtAnswer, partsOf } from "./grpc-internals.js";
+import { discardMessages, liftDeadlineAtAnswer, partsOf } from "./grpc-internals.js";
 import { LargeRequests } from "./large-requests.js";
 
 /** The memory that a part uses in addition to its bytes. A client may send single bytes. */
@@ -25,26 +28,27 @@ const partOverheadBytes = 256;
 /** The incomplete messages of a server's calls, in the order in which they started. */
 class PartialMessages {
   readonly #bytesMax: number;
-  readonly #held = new Map<ServerHttp2Stream, number>();
+  readonly #held = new Map<Call, number>();
   #bytes = 0;
 
   constructor(bytesMax: number) {
     this.#bytesMax = bytesMax;
   }
 
-  add(stream: ServerHttp2Stream, bytes: number): void {
-    this.#held.set(stream, (this.#held.get(stream) ?? 0) + bytes);
+  add(call: Call, bytes: number): void {
+    this.#held.set(call, (this.#held.get(call) ?? 0) + bytes);
     this.#bytes += bytes;
     for (const first of this.#held.keys()) {
       if (this.#bytes <= this.#bytesMax) return;
       this.drop(first);
-      first.close(constants.NGHTTP2_ENHANCE_YOUR_CALM);
+      discardMessages(first);
+      partsOf(first).stream?.close(constants.NGHTTP2_ENHANCE_YOUR_CALM);
     }
   }
 
-  drop(stream: ServerHttp2Stream): void {
-    this.#bytes -= this.#held.get(stream) ?? 0;
-    this.#held.delete(stream);
+  drop(call: Call): void {
+    this.#bytes -= this.#held.get(call) ?? 0;
+    this.#held.delete(call);
   }
 }
 
@@ -67,12 +71,12 @@ export function partialMessageInterceptor(bytesMax: number, clock: Clock): Serve
         const whole = write(part);
         bytes += part.length;
         for (const message of whole) bytes -= message.length;
-        if (whole.length > 0) partials.drop(stream);
+        if (whole.length > 0) partials.drop(call);
         // The rest of this part may be the start of the next message.
-        if (bytes > 0) partials.add(stream, Math.min(bytes, part.length) + partOverheadBytes);
+        if (bytes > 0) partials.add(call, Math.min(bytes, part.length) + partOverheadBytes);
         return whole;
       };
-      stream.once("close", () => partials.drop(stream));
+      stream.once("close", () => partials.drop(call));
     }
     if (!method.responseStream) requests.watch(call);
     // This returns the call itself, because a wrapper would make every message slower. The call has
