@@ -9,8 +9,8 @@ import { totalmem } from "node:os";
 import { mebibyte } from "./option-kinds.js";
 
 export const memoryBytesMin = 256 * mebibyte;
-/** For Node.js, the code and an idle node's heap. */
-const baseBytes = 128 * mebibyte;
+/** For Node.js, the code, the heap, and the buffers that await a collection. */
+const baseBytes = 256 * mebibyte;
 const partCount = 48;
 
 /** The parts of the memory that each use gets, and its size in MiB if there is plenty. */

@@ -8,7 +8,8 @@
  * between two collections, which costs about 50 MB of memory. The setting affects the whole
  * process, so an embedded node doesn't use it.
  */
-import { getHeapStatistics, setFlagsFromString } from "node:v8";
+import { subscribe } from "node:diagnostics_channel";
+import { getHeapSpaceStatistics, getHeapStatistics, setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 
 import type { Clock } from "../../common/clock.js";
@@ -16,6 +17,7 @@ import type { Clock } from "../../common/clock.js";
 const growthPercent = { least: 25, most: 300 };
 /** How much of `--memory-bytes` the heap may grow by. */
 const growthShare = 1 / 8;
+const youngShare = 1 / 32;
 const fitMs = 1000;
 
 /** Call this before the node starts. */
@@ -28,17 +30,22 @@ export function fitCollector(memoryBytes: number, clock: Clock): void {
   const { least, most } = growthPercent;
   const percent = (100 * growthShare * memoryBytes) / getHeapStatistics().used_heap_size;
   settleCollector(Math.round(Math.max(least, Math.min(most, percent))));
+  // From Node.js 24 on, the young generation alone would grow to 128 MiB.
+  const young = getHeapSpaceStatistics().find(({ space_name: name }) => name === "new_space");
+  const mayGrow = (young?.space_size ?? 0) < youngShare * memoryBytes;
+  setFlagsFromString(`--semi-space-growth-factor=${mayGrow ? 2 : 1}`);
   clock.setTimer(fitMs, () => fitCollector(memoryBytes, clock));
 }
 
 const tight = {
   /** Memory is tight if the heap and the buffers take this share of `--memory-bytes`. */
   usedShare: 0.3,
-  /** Buffers may then grow by this share between two collections. */
-  bufferShare: 1 / 16,
-  checkMs: 20,
-  /** Forced collections take at most about a tenth of the time. */
-  restFactor: 10,
+  /** Buffers may then change by this share between two collections. */
+  bufferShare: 1 / 64,
+  burstShare: 1 / 16,
+  checkMs: 10,
+  /** Regular collections take at most about a quarter of the time. */
+  restFactor: 3,
 };
 
 /**
@@ -48,17 +55,25 @@ const tight = {
 export function collectBuffers(memoryBytes: number, clock: Clock): void {
   setFlagsFromString("--expose-gc");
   const collect = runInNewContext("gc") as () => void;
-  let leastBytes = 0;
-  const check = (): void => {
+  let lastBytes = 0;
+  /** @returns True if memory is tight. */
+  const collectAfter = (share: number): boolean => {
     // Reading the resident size would need a free file descriptor.
     const { external_memory: external, total_physical_size: heap } = getHeapStatistics();
     const isTight = heap + external > tight.usedShare * memoryBytes;
-    const isPiling = external - leastBytes > tight.bufferShare * memoryBytes;
+    if (isTight && Math.abs(external - lastBytes) > share * memoryBytes) {
+      collect();
+      lastBytes = external;
+    }
+    return isTight;
+  };
+  const check = (): void => {
     const startMs = clock.now();
-    if (isTight && isPiling) collect();
-    if (isPiling || external < leastBytes) leastBytes = external;
+    const isTight = collectAfter(tight.bufferShare);
     const restMs = tight.restFactor * (clock.now() - startMs);
     clock.setTimer(isTight ? Math.max(tight.checkMs, restMs) : fitMs / 4, check);
   };
   check();
+  // Hundreds of refused requests can arrive in one turn, during which no timer fires.
+  subscribe("proglog:discarded", () => void collectAfter(tight.burstShare));
 }

@@ -22,7 +22,7 @@ function inContainer(argv: Record<string, string>) {
 test("the container's limit lowers the defaults, and options that are set by hand win", () => {
   expect(inContainer({ "bucket-cache-bytes": "100MiB" })).toMatchObject({
     memoryBytes: 512 * mebibyte,
-    pendingBytesMax: 24 * mebibyte,
+    pendingBytesMax: 16 * mebibyte,
     bucketCacheBytes: 100 * mebibyte,
   });
   for (const plenty of ["0", "64GiB"]) {
