@@ -12,6 +12,7 @@ import type { In, Name, Out } from "../common/api/operations.js";
 import { assert } from "../common/assert.js";
 import type { Caller } from "../common/caller.js";
 import type { Timer } from "../common/clock.js";
+import { noteDiscard } from "../common/discards.js";
 import { ProglogError } from "../common/errors.js";
 import { callWork } from "../common/work-budget.js";
 import { defaultLogName } from "../machine/log-table.js";
@@ -440,6 +441,7 @@ export class Exchange {
     };
     timer = this.host.clock.setTimer(lingerMs, end);
     request.on("data", (chunk: Buffer) => {
+      noteDiscard();
       bytes += chunk.length;
       if (bytes > lingerBytesMax) end();
     });

@@ -8,11 +8,11 @@
  * between two collections, which costs about 50 MB of memory. The setting affects the whole
  * process, so an embedded node doesn't use it.
  */
-import { subscribe } from "node:diagnostics_channel";
 import { getHeapSpaceStatistics, getHeapStatistics, setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 
 import type { Clock } from "../../common/clock.js";
+import { onDiscard } from "../../common/discards.js";
 
 const growthPercent = { least: 25, most: 300 };
 /** How much of `--memory-bytes` the heap may grow by. */
@@ -74,6 +74,5 @@ export function collectBuffers(memoryBytes: number, clock: Clock): void {
     clock.setTimer(isTight ? Math.max(tight.checkMs, restMs) : fitMs / 4, check);
   };
   check();
-  // Hundreds of refused requests can arrive in one turn, during which no timer fires.
-  subscribe("proglog:discarded", () => void collectAfter(tight.burstShare));
+  onDiscard(() => void collectAfter(tight.burstShare));
 }

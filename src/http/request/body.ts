@@ -4,6 +4,7 @@
  * Invariant: the budget counts the bytes that arrive, not those that Content-Length announces. The
  * bytes are given back when reading fails, or when the caller releases the body.
  */
+import { noteDiscard } from "../../common/discards.js";
 import { ProglogError } from "../../common/errors.js";
 import { ClientGoneError, type Exchange } from "../exchange.js";
 
@@ -65,6 +66,7 @@ export async function readBody(exchange: Exchange, bytesMax: number): Promise<Bo
   const [first] = chunks;
   const bytes = chunks.length === 1 && first !== undefined ? first : Buffer.concat(chunks, held);
   chunks = [];
+  if (bytes !== first) noteDiscard();
   return { bytes, release };
 }
 

@@ -2,15 +2,13 @@
  * Every use of a private field of grpc-js. Check this file when you upgrade grpc-js. If a later
  * version lacks a field, the server still works, but without the tuning or the limit.
  */
-import { channel } from "node:diagnostics_channel";
 import { constants } from "node:http2";
 import type { ServerHttp2Stream } from "node:http2";
 import { Server as NetServer } from "node:net";
 
 import type { Server, ServerInterceptingCallInterface as Call } from "@grpc/grpc-js";
 
-/** A process with a memory limit listens here (cli/proglog-node/gc-tuning.ts). */
-const discarded = channel("proglog:discarded");
+import { noteDiscard } from "../../common/discards.js";
 
 /** The part of a call that assembles messages. */
 interface Decoder {
@@ -33,11 +31,11 @@ export function discardMessages(call: Call): void {
   const { decoder } = partsOf(call);
   if (decoder === undefined) return;
   decoder.write = () => {
-    discarded.publish(undefined);
+    noteDiscard();
     return [];
   };
   Reflect.set(decoder, "readPartialMessage", []);
-  discarded.publish(undefined);
+  noteDiscard();
 }
 
 /** Lowers the message limit of one call. The second field limits decompressed messages. */

@@ -18,6 +18,7 @@ import type {
 } from "@grpc/grpc-js";
 
 import type { Clock } from "../../common/clock.js";
+import { noteDiscard } from "../../common/discards.js";
 import { RaftService } from "../../gen/raft/v1/raft.js";
 import { discardMessages, liftDeadlineAtAnswer, partsOf } from "./grpc-internals.js";
 import { LargeRequests } from "./large-requests.js";
@@ -70,6 +71,7 @@ export function partialMessageInterceptor(bytesMax: number, clock: Clock): Serve
       decoder.write = (part) => {
         const whole = write(part);
         bytes += part.length;
+        if (whole.length > 0 && bytes > part.length) noteDiscard();
         for (const message of whole) bytes -= message.length;
         if (whole.length > 0) partials.drop(call);
         // The rest of this part may be the start of the next message.
