@@ -34,6 +34,11 @@ export function discardMessages(call: Call): void {
     noteDiscard();
     return [];
   };
+  dropParts(decoder);
+}
+
+/** A decoder keeps the parts of its last message until the next one starts. */
+export function dropParts(decoder: Decoder): void {
   Reflect.set(decoder, "readPartialMessage", []);
   noteDiscard();
 }

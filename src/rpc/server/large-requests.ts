@@ -20,14 +20,14 @@ const largeBytesMin = 16 * 1024;
 const countedMs = 5000;
 
 export class LargeRequests {
-  readonly #clock: Pick<Clock, "now">;
+  readonly #clock: Pick<Clock, "now" | "defer">;
   readonly #held = new Map<
     ServerHttp2Stream,
     { readonly bytes: number; readonly sinceMs: number }
   >();
   #freeBytes: number;
 
-  constructor(bytesMax: number, clock: Pick<Clock, "now">) {
+  constructor(bytesMax: number, clock: Pick<Clock, "now" | "defer">) {
     this.#clock = clock;
     this.#freeBytes = bytesMax;
   }
@@ -50,7 +50,8 @@ export class LargeRequests {
         decoder.write = write;
         this.#freeBytes -= bytes;
         this.#held.set(stream, { bytes, sinceMs: this.#clock.now() });
-        stream.once("close", () => this.#drop(stream));
+        // Node.js keeps a closed stream, and so its request, until the end of the turn.
+        stream.once("close", () => this.#clock.defer(() => this.#drop(stream)));
       }
       return whole;
     };

@@ -18,9 +18,8 @@ import type {
 } from "@grpc/grpc-js";
 
 import type { Clock } from "../../common/clock.js";
-import { noteDiscard } from "../../common/discards.js";
 import { RaftService } from "../../gen/raft/v1/raft.js";
-import { discardMessages, liftDeadlineAtAnswer, partsOf } from "./grpc-internals.js";
+import { discardMessages, dropParts, liftDeadlineAtAnswer, partsOf } from "./grpc-internals.js";
 import { LargeRequests } from "./large-requests.js";
 
 /** The memory that a part uses in addition to its bytes. A client may send single bytes. */
@@ -71,8 +70,9 @@ export function partialMessageInterceptor(bytesMax: number, clock: Clock): Serve
       decoder.write = (part) => {
         const whole = write(part);
         bytes += part.length;
-        if (whole.length > 0 && bytes > part.length) noteDiscard();
+        const hasParts = bytes > part.length;
         for (const message of whole) bytes -= message.length;
+        if (hasParts && bytes === 0) dropParts(decoder);
         if (whole.length > 0) partials.drop(call);
         // The rest of this part may be the start of the next message.
         if (bytes > 0) partials.add(call, Math.min(bytes, part.length) + partOverheadBytes);
