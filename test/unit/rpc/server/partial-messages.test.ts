@@ -138,7 +138,9 @@ test("a message that arrives byte by byte counts with the memory of its parts", 
 
 test("whole requests that wait count too, but one that never ends gives way", () => {
   const clock = manualClock();
-  const intercept = partialMessageInterceptor(100_000, clock);
+  const deferred: (() => void)[] = [];
+  const defer = (run: () => void): void => void deferred.push(run);
+  const intercept = partialMessageInterceptor(100_000, { ...clock, defer });
   const send = (bytes: number) => {
     const state = { end: "" };
     const stream = Object.assign(new EventEmitter(), { close: () => (state.end = "cut") });
@@ -148,6 +150,9 @@ test("whole requests that wait count too, but one that never ends gives way", ()
     return Object.assign(state, { stream });
   };
   send(100_000).stream.emit("close");
+  // A closed request stays in memory until the end of the turn.
+  expect(send(50_000).end).toBe("refused");
+  for (const run of deferred) run();
   const calls = [send(100_000), send(50_000), send(100)];
   clock.advance(5000);
   calls.push(send(50_000));
