@@ -3,7 +3,7 @@
  * Hundreds of megabytes can arrive in one turn, so a process with a memory limit can't wait for a
  * timer to collect them.
  */
-import { channel } from "node:diagnostics_channel";
+import { channel, subscribe } from "node:diagnostics_channel";
 
 const discards = channel("proglog:discards");
 
@@ -12,5 +12,5 @@ export function noteDiscard(): void {
 }
 
 export function onDiscard(listener: () => void): void {
-  discards.subscribe(listener);
+  subscribe(discards.name, listener);
 }
