@@ -41,13 +41,18 @@ export async function remainsOf(parts: CopiesParts, ref: SegmentRef): Promise<Re
     if (intact.at(-1)?.equals(object.subarray(-checksumBytes)) === true) return undefined;
   }
   const copies = new Copies(parts, ref);
-  const plain = Buffer.alloc(ref.bytes);
+  let plain = Buffer.alloc(ref.bytes);
   await readInto(plain, copies.file(), wholeOf(ref));
   if (!isEvicted(ref) && (await lane.run(checksumOf(plain))) === ref.checksum) return undefined;
-  const own = await lane.run(gapsIn(ref, plain, [wholeOf(ref)]));
+  if (replica.logs.holds(ref)) {
+    plain = Buffer.concat([plain, await replica.logs.at(ref.log).readExcess(ref)]);
+  }
+  const own = await lane.run(gapsIn(ref, plain, [wholeOf(ref, plain.length)]));
   let gaps = own;
   const fill = async (read: ReadCopy): Promise<void> => {
-    for (const gap of gaps) await readInto(plain, read, gap);
+    for (const gap of gaps) {
+      await readInto(plain, read, { ...gap, endPosition: Math.min(gap.endPosition, ref.bytes) });
+    }
     gaps = await lane.run(gapsIn(ref, plain, gaps));
   };
   for (const member of members()) await fill(copies.file(member));
@@ -62,6 +67,7 @@ export async function remainsOf(parts: CopiesParts, ref: SegmentRef): Promise<Re
       gaps = [];
     } else await fill(read);
   }
+  if (gaps.length === 0) plain = plain.subarray(0, ref.bytes);
   if (gaps.length === 0 && (await lane.run(checksumOf(plain))) !== ref.checksum) {
     throw new Error(`The frames of ${segmentName(ref)} are valid, but its checksum is wrong.`);
   }

@@ -40,6 +40,7 @@ import type { RemoteSegments } from "./eviction/remote-segments.js";
 import { isRewrittenIn, segmentWith } from "./obsolete-files.js";
 import type { StoredSegment } from "./segment-ref.js";
 import { restoreSegments } from "./restore-segments.js";
+import { readableOf } from "./salvage.js";
 import { batchesOfSegment, SegmentReader, trimStart } from "./segment-reader.js";
 import { SegmentReplacer } from "./segment-replacement.js";
 import type { SegmentWriter } from "./segment-replacement.js";
@@ -794,6 +795,12 @@ export class CommitLog {
     } catch (error) {
       throw isTrimmedError(error) || !this.holds(segment) ? segmentTrimmed() : error;
     }
+  }
+
+  /** What a failed rewrite has left beyond the size of its segment. @throws DiskError */
+  async readExcess(id: SegmentId): Promise<Buffer> {
+    const segment = this.holds(id) ? this.#segmentAt(id.baseOffset) : undefined;
+    return segment === undefined ? Buffer.alloc(0) : readableOf(segment, segment.bytes);
   }
 
   #segmentAt(baseOffset: number): Segment | undefined {

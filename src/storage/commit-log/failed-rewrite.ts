@@ -3,7 +3,8 @@
  * have left the log by then, and their files will be deleted.
  *
  * Invariant: the result has no frame for the offsets that couldn't be read. So it counts as damaged
- * until an operator gives those up (ADR-0063).
+ * until an operator gives those up (ADR-0063). It has every other record, and may therefore be
+ * longer than its entry says: the header after a gap may be larger than what is lost.
  */
 import type { RecordBatch } from "../../common/record.js";
 import type { Segment, SegmentRef } from "./segment.js";
@@ -25,13 +26,9 @@ export async function remainsOfRewrite(
   }
   const count = batches.reduce((sum, batch) => sum + batch.count, 0);
   if (count === output.endOffset - output.baseOffset) return undefined;
-  for (;;) {
-    const frames = framesOf(batches, output, runs);
-    let excess = frames.reduce((sum, { length }) => sum + length, -output.bytes);
-    if (excess <= 0) return Buffer.concat(frames, output.bytes);
-    // The header after a gap may be larger than what is lost, and the entry has fixed the size.
-    while (excess > 0) excess -= batches.pop()?.records.length ?? excess;
-  }
+  const frames = framesOf(batches, output, runs);
+  const bytes = frames.reduce((sum, { length }) => sum + length, 0);
+  return Buffer.concat(frames, Math.max(bytes, output.bytes));
 }
 
 function framesOf(

@@ -30,8 +30,8 @@ export interface Loss {
   readonly firstMs: number;
 }
 
-export function wholeOf({ baseOffset, endOffset, bytes }: SegmentRef): Stretch {
-  return { from: baseOffset, to: endOffset, position: 0, endPosition: bytes };
+export function wholeOf(ref: SegmentRef, bytes = ref.bytes): Stretch {
+  return { from: ref.baseOffset, to: ref.endOffset, position: 0, endPosition: bytes };
 }
 
 /** For the `catch` of a `ReadCopy`. */
@@ -67,7 +67,7 @@ async function readStart(read: ReadCopy, position: number, tooMany: number): Ret
 export function* intactFrames(
   ref: SegmentRef,
   plain: Buffer,
-  stretch = wholeOf(ref),
+  stretch = wholeOf(ref, plain.length),
 ): Generator<LocatedFrame, void> {
   let { from: offset, position } = stretch;
   let latestMs = 0;
@@ -122,11 +122,19 @@ export async function* salvagedBatches(
   yield batchesAround(segment.ref, await readableOf(segment), loss);
 }
 
-/** The plain bytes of a segment, with zeros for those that can't be read. @throws DiskError */
-export async function readableOf(segment: Segment): Promise<Buffer> {
+/**
+ * The plain bytes of a segment from a position on, with zeros for those that can't be read. They
+ * include what a failed rewrite has left beyond the segment's size.
+ *
+ * @throws DiskError
+ */
+export async function readableOf(segment: Segment, from = 0): Promise<Buffer> {
   const { ref } = segment;
-  const plain = Buffer.alloc(ref.bytes);
-  const read: ReadCopy = async (...range) => segment.readRaw(...range).catch(unlessDamage);
-  await readInto(plain, read, wholeOf(ref));
+  const mayBeLonger = segment.generation > 0 && segment.isSealed && !segment.isEvicted;
+  const fileBytes = mayBeLonger ? await segment.size().catch(unlessDamage) : undefined;
+  const plain = Buffer.alloc(Math.max(ref.bytes, fileBytes ?? 0) - from);
+  const read: ReadCopy = async (position, bytes) =>
+    segment.readRaw(from + position, bytes).catch(unlessDamage);
+  await readInto(plain, read, wholeOf(ref, plain.length));
   return plain;
 }

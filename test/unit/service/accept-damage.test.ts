@@ -124,20 +124,28 @@ describe("a single node", () => {
     await world.log.stream("k4").append("again", { lastOffset: null });
   });
 
-  test.each([4, 5])("loses only offset %i if that is damaged during a rewrite", async (offset) => {
+  test.each([
+    ["in the middle", 3, 4],
+    ["at the end", 3, 5],
+    ["smaller than a header", 9, 11],
+  ])("loses only a record %s if that is damaged during a rewrite", async (_, first, offset) => {
     const world = await start(alone);
-    world.flip("n1", 3);
+    await world.add("k=tiny");
+    world.expected.push("11:k=tiny");
+    await world.fill(2);
+    await world.run(world.core().replica.checkpoint(true));
+    world.flip("n1", first);
     const { replica } = world.core();
     const change = replica.change.bind(replica);
     vi.spyOn(replica, "change").mockImplementation(async (table, wanted, weight) => {
-      if ("lost" in wanted) world.flip("n1", offset);
+      if ("lost" in wanted) world.flip("n1", offset, 70);
       return change(table, wanted, weight);
     });
     await world.accept();
     await world.restart();
     await expect(world.read()).rejects.toMatchObject({ code: "data-damaged" });
     expect(await world.accept()).toMatchObject({ code: 0 });
-    await world.expectWithout(3, offset);
+    await world.expectWithout(first, offset);
   });
 
   test("refuses a request that a later dry run has overtaken", async () => {
