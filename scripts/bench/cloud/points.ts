@@ -44,6 +44,14 @@ export const cloudPoints: readonly CloudPoint[] = [
     etcd: async ({ ask }, timing) => arrivals(rate, timing, async (nth) => ask(`${nth}`, small)),
   })),
   {
+    name: "50 a second, appendsInFlightMax 5",
+    floor: commit,
+    async proglog(client, timing) {
+      const producer = client.producer({ appendsInFlightMax: 5 });
+      return arrivals(50, timing, async () => producer.produce(small));
+    },
+  },
+  {
     name: "reads of a key, 200 a second",
     floor: { syncs: 0, roundTrips: 1 },
     async proglog(client, timing) {
