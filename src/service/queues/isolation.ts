@@ -21,6 +21,8 @@ interface Reservation {
   readonly process: string;
   readonly sinceMs: number;
   untilMs: number;
+  /** The leases that keep it. A leader may take over one of an earlier term while another runs. */
+  leaseCount: number;
 }
 
 export interface IsolationParts {
@@ -93,14 +95,21 @@ export class Isolation {
     this.#count(lease.worker, 1);
     if (!isAlone) return;
     this.#free(this.#next);
-    this.#running.set(lease, this.#reserve(lease.worker, waitMsMax));
+    const known = this.#reservationOf(lease.worker.process);
+    const isInUse = known !== undefined && known.leaseCount > 0;
+    const reservation = isInUse ? known : this.#reserve(lease.worker, waitMsMax);
+    reservation.leaseCount += 1;
+    this.#running.set(lease, reservation);
   }
 
   ended(lease: Lease): void {
     if (this.#isClosed) return;
     this.#count(lease.worker, -1);
-    this.#free(this.#running.get(lease));
+    const reservation = this.#running.get(lease);
+    if (reservation === undefined) return;
     this.#running.delete(lease);
+    reservation.leaseCount -= 1;
+    if (reservation.leaseCount === 0) this.#free(reservation);
   }
 
   /** @param leases Those that the queue still has. */
@@ -144,7 +153,7 @@ export class Isolation {
 
   #reserve({ process }: Worker, forMs: number): Reservation {
     const sinceMs = this.#parts.clock.now();
-    const reservation = { process, sinceMs, untilMs: sinceMs + forMs };
+    const reservation = { process, sinceMs, untilMs: sinceMs + forMs, leaseCount: 0 };
     this.#parts.processes.reservations.set(process, reservation);
     return reservation;
   }

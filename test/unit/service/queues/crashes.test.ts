@@ -151,3 +151,30 @@ test("a job stays alone through an election", async () => {
   expect(await world.take("a", { holding: [world.lease(0)] })).toEqual([]);
   expect(await world.take("b")).toEqual(["1/1"]);
 });
+
+test("a job stays alone when another queue gives up on a last attempt in its process", async () => {
+  const world = await start({ ...quick, attempts: 2 });
+  const beside = { name: "beside" };
+  const put = async (leaseMs: number) =>
+    world.run(
+      world.queues().put({ ...named, ...beside, settings: { ...quick, attempts: 2, leaseMs } }),
+    );
+  await put(1000);
+  await world.add(null);
+  await world.take("x");
+  await world.take("y", beside);
+  await world.cluster.advance(15_000);
+  await put(5000);
+  await world.set({ leaseMs: 60_000 });
+  expect(await world.take("lost@a", beside)).toEqual(["0/2"]);
+  await crash(world);
+  expect(await world.take()).toEqual(["0/2"]);
+  await world.cluster.advance(5000);
+  expect(await world.run(world.queues().status({ ...named, ...beside }))).toMatchObject({
+    dead: 1,
+  });
+  await world.add(null);
+  expect(await world.take("b@a")).toEqual([]);
+  await world.done(0);
+  expect(await world.take("b@a")).toEqual(["1/1"]);
+});
