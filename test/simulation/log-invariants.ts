@@ -24,7 +24,7 @@ export class LogInvariants {
   /** Checks the node that has just done a step. */
   check({ name, life }: SimulatedNode): void {
     const { namedLogs, hasNamedLogs } = this.#world;
-    if (life === undefined || !hasNamedLogs) return;
+    if (life === undefined) return;
     const { replica } = life.core;
     const { appliedIndex, logs, logTable } = replica;
     for (const log of namedLogs.values()) {
@@ -33,8 +33,11 @@ export class LogInvariants {
       log.startOffsetSeen = Math.max(log.startOffsetSeen, startOffset);
       log.endOffsetHeld = Math.max(log.endOffsetHeld, endOffset);
     }
+    // While a snapshot is being installed, the logs are ahead of the index. So a state counts only
+    // in the step that reaches its index, even if the first named log appears later.
     if (this.#seen.get(life) === appliedIndex) return;
     this.#seen.set(life, appliedIndex);
+    if (!hasNamedLogs) return;
     const hasRemoval = this.#world.plan.model?.removal !== undefined;
     const rows = [{ log: 0 }, ...logTable.rows()].map((row) => {
       const { startOffset, endOffset, segments } = logs.stateOf(row.log);
