@@ -139,6 +139,7 @@ export class Healing {
     signal.throwIfAborted();
     if (verdict === "intact") {
       if (notes.now.damaged?.includes(name) !== true) return;
+      await this.noteRetiredLosses();
       return notes.update(({ damaged = [] }) => ({
         damaged: damaged.filter((one) => one !== name),
       }));
@@ -155,6 +156,18 @@ export class Healing {
     if (index !== undefined) await this.#noteGap(index, name);
   }
 
+  /**
+   * Asks for a new base if a lost object has left its log, by a repair, a rewrite or a trim. It's
+   * no longer in `lost` then, but the backup up to that entry still needs it.
+   */
+  async noteRetiredLosses(): Promise<void> {
+    const { replica, notes } = this.#parts;
+    const { missing = [], damaged = [] } = notes.now;
+    const { retired } = replica.bucket;
+    const indexes = [...missing, ...damaged].map((name) => retired.get(name)?.index ?? 0);
+    await this.#noteGap(Math.max(0, ...indexes), undefined);
+  }
+
   async #noteDamaged(object: string, verdict: Verdict): Promise<void> {
     const { notes, logger } = this.#parts;
     if (!this.lost.includes(object)) {
@@ -162,6 +175,7 @@ export class Healing {
       if (verdict === "damaged") logger.error(fields, "bucket-object-missing");
       else logger.error({ object }, "bucket-object-unreadable");
     }
+    await this.noteRetiredLosses();
     // It goes to the end, so that each damaged object gets its turn to be read again.
     await notes.update(({ damaged = [] }) => {
       const others = damaged.filter((name) => name !== object && this.#holds(name));

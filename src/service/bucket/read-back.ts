@@ -24,7 +24,7 @@ import { readRange, verify } from "./verifying.js";
 import type { Verdict } from "./verifying.js";
 
 export interface ReadBackParts extends TermParts {
-  readonly healing: Pick<Healing, "judge" | "lost">;
+  readonly healing: Pick<Healing, "judge" | "lost" | "noteRetiredLosses">;
 }
 
 /** The first reads don't wait, so that a small backup is checked at once. */
@@ -146,6 +146,7 @@ export class ReadBack {
   /** A read-back ends only when what it has found is healed, as far as that is possible. */
   async #finish({ beganMs, index }: ReadBackRow): Promise<void> {
     const { notes, healing, logger } = this.#parts;
+    await healing.noteRetiredLosses();
     if (lacksBase(this.#parts)) return;
     const { gapIndex = 0, replacedIndex = 0 } = notes.now;
     const base = stateOf(this.#parts).bases.findLast((one) => one.index <= index);

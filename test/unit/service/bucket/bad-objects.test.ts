@@ -94,3 +94,21 @@ test("the last good base stays while a full bucket can't replace a lost one", as
   await runTask(source, "expire");
   expect(await (await source.revive({ isLocal: true })).texts()).toEqual(source.texts);
 });
+
+test("a read-back waits for a new base if an object that it found bad leaves its log", async () => {
+  const slow = { ...bucketLimits, readBackPauseMs: 300 };
+  const source = await startSource({ localBytes: 1 }, { bucketLimits: slow });
+  const { cluster, events } = source;
+  await source.fill(60);
+  await runTask(source, "base");
+  const [key = ""] = source.keys("segments/");
+  source.store.flip(key);
+  const long = { timeoutMs: 600_000 };
+  await cluster.until(() => source.core().bucket.facts().missingCount > 0, long);
+  const { appliedIndex } = source.core().replica;
+  const { length } = events;
+  await source.client.deleteLog("orders");
+  const hasEnded = () => events.slice(length).some(({ event }) => event === "backup-read-back");
+  await cluster.until(hasEnded, long);
+  expect(source.bases().at(-1)?.index).toBeGreaterThan(appliedIndex);
+});
