@@ -404,11 +404,11 @@ class Run {
   }
 
   async #awaitBucket(bucket: BucketRun, work: Promise<void>): Promise<void> {
-    await this.#await(work, () => `The bucket is healthy, but ${bucket.awaited}.`);
+    await this.#await(work, () => `The bucket is healthy, but ${bucket.awaited}.`, bucket);
   }
 
-  /** @param lack Describes the failure if the work doesn't end in time. */
-  async #await(work: Promise<void>, lack: () => string): Promise<void> {
+  /** @param lack Describes the failure if the work, or a stage of it, doesn't end in time. */
+  async #await(work: Promise<void>, lack: () => string, stages = { stageMs: 0 }): Promise<void> {
     const { simulation } = this.#world;
     const deadlineMs = simulation.nowMs + restMs;
     let isDone = false;
@@ -418,7 +418,7 @@ class Run {
       }),
     );
     await this.#advance(() => {
-      if (simulation.nowMs <= deadlineMs) return isDone;
+      if (simulation.nowMs <= Math.max(deadlineMs, stages.stageMs + restMs)) return isDone;
       return this.#world.violate("F4", lack());
     });
   }

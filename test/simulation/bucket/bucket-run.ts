@@ -40,6 +40,8 @@ export class BucketRun {
   objects: ClusterObjects;
   /** Describes what the run is waiting for. */
   awaited = "";
+  /** When the last stage began. */
+  stageMs = 0;
   /** In runs with decay, each with the bucket at its end. */
   readonly readBacks: (ReadBack & { readonly source: StillSource })[] = [];
   readonly #world: World;
@@ -140,6 +142,15 @@ export class BucketRun {
     if (isWrong) {
       this.#world.fail("bucket", `a node wrongly reports ${event} ${JSON.stringify(fields)}`);
     }
+  }
+
+  /**
+   * Starts the time limit anew. A check and a restore of a long journal take half a minute in a
+   * slow store with short pages, so several of them don't fit into one limit with a read-back.
+   */
+  beginStage(awaited: string): void {
+    this.awaited = awaited;
+    this.stageMs = this.#world.simulation.nowMs;
   }
 
   copyOfBucket(): StillSource {

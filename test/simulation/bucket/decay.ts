@@ -33,6 +33,7 @@ export async function decay(
     if (key !== undefined) source.site.spoil(key, "lose");
     await restores.checkAndProve(source);
   }
+  run.beginStage("the writes during the decay don't end");
   if (random.chance(0.3)) {
     site.capacityBytes = site.usedBytes + random.pick([0, 500, 5000]);
     world.inject("bucket-full", "", `${site.capacityBytes} bytes`);
@@ -76,7 +77,7 @@ async function readBackAfter(
   for (;;) {
     const readBack = run.readBacks.find((one) => one.index > index);
     if (readBack !== undefined) {
-      run.awaited = "a restore after a read-back doesn't end";
+      run.beginStage("a restore or a check after a read-back doesn't end");
       return readBack;
     }
     if (run.objects.state.bucket?.notes?.reading && random.chance(0.03)) killLeader(world);
