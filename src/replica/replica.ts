@@ -609,10 +609,10 @@ export class Replica {
     }
   }
 
-  /** Deletes the remains of unfinished snapshots if this node has caught up without them. */
+  /** Deletes the remains of snapshots if this node has caught up, or needs their room to do so. */
   tidy(): void {
     const isLevel = this.isLeader || (this.#loop.raft.leaderId !== null && this.lag.entries === 0);
-    if (isLevel && !this.#loop.isStopped) this.#loop.installing.tidy();
+    if ((isLevel || this.logs.isFull) && !this.#loop.isStopped) this.#loop.installing.tidy();
   }
 
   /** Tries again to delete the files of trimmed segments, if an earlier attempt failed. */

@@ -49,6 +49,7 @@ import type { Rewrite } from "./segment-rewrites.js";
 import {
   Segment,
   bytesIn,
+  draftOf,
   filesOf,
   firstLocalIn,
   isEvicted,
@@ -654,7 +655,8 @@ export class CommitLog {
     for (const segment of leaving) {
       this.#open.forget(segment);
       segment.retire();
-      for (const name of filesOf(segment)) {
+      // A crash may have left a draft.
+      for (const name of filesOf(segment).flatMap((file) => [draftOf(file), file])) {
         if (names.has(name)) await this.#disk.remove(`${directory}/${name}`);
       }
       this.#trimmed = this.#trimmed.filter((other) => other !== segment);
