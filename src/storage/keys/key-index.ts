@@ -22,7 +22,7 @@ import { KeyRun } from "./key-run.js";
 import type { RunFiles } from "./key-run.js";
 import { mergeable, nextSequence, openRuns, runName } from "./key-runs.js";
 import type { IndexedLog } from "./key-runs.js";
-import { holesIn, liveRows, rewrittenSince } from "./live-rows.js";
+import { holesIn, liveRows, logReplaced, rewrittenSince } from "./live-rows.js";
 import type { Covered } from "./live-rows.js";
 import { NotedLog } from "./noted-log.js";
 import { RecentKeys } from "./recent-keys.js";
@@ -201,9 +201,7 @@ export class KeyIndex {
    * @throws ProglogError `unavailable` if the log doesn't reach the offset any more.
    */
   async reach(offset: number): Promise<void> {
-    if (offset > this.#parts.log.endOffset) {
-      throw new ProglogError("unavailable", "The log is being deleted or replaced. Retry.");
-    }
+    if (offset > this.#parts.log.endOffset) throw logReplaced();
     let reached = (): void => undefined;
     try {
       await new Promise<void>((resolve, reject) => {
@@ -385,7 +383,8 @@ export class KeyIndex {
 
   async #purge(isThorough: boolean): Promise<void> {
     // Later rewrites and trims must not keep this call from ending, and must not hide a rewrite.
-    const { generation, startOffset, segments } = this.#parts.log;
+    const { generation, startOffset, endOffset, segments } = this.#parts.log;
+    if (endOffset === 0 && this.to > 0) throw logReplaced();
     const log = { generation, segments: [...segments] };
     const from = isThorough ? startOffset : 0;
     const isStale = (part: Covered): boolean =>

@@ -2,6 +2,7 @@
  * Leaves the rows of removed records out of a run (key-run.ts). The log says which records these
  * are: the holes in its segments of a later generation than the run's.
  */
+import { ProglogError } from "../../common/errors.js";
 import { isHole } from "../../common/record.js";
 import type { Lane } from "../../common/work-budget.js";
 import type { SegmentRef } from "../commit-log/segment.js";
@@ -33,6 +34,11 @@ export function rewrittenSince(
 
 function generationOf({ generation = 0 }: SegmentRef): number {
   return generation;
+}
+
+/** A log looks empty while a snapshot replaces it. That must not count as having no holes. */
+export function logReplaced(): ProglogError {
+  return new ProglogError("unavailable", "The log is being deleted or replaced. Retry.");
 }
 
 export interface Holes {
@@ -73,6 +79,7 @@ export async function holesIn(
         if (isHole(batch) && batch.offset < to) bounds.push(batch.offset, offset);
       }
     }
+    if (offset < to) throw logReplaced();
     count += bounds.length;
     if (bounds.length > 0) lists.push(bounds);
   }
