@@ -219,7 +219,9 @@ export class KeyGuard {
       const detail = "The append's keys couldn't be checked in time. It wasn't applied. Retry.";
       throw new ProglogError("unavailable", detail);
     }
-    const limits = () => ({ timeoutMs: Math.min(deadline - this.#clock.now(), lookMs), signal });
+    // A tiny fraction of a millisecond could pass without moving the clock.
+    const leftMs = (): number => Math.max(0.001, deadline - this.#clock.now());
+    const limits = () => ({ timeoutMs: Math.min(leftMs(), lookMs), signal });
     if (typeof blocker === "function") {
       await waitForCall(this.#clock, blocker, limits());
       return;
