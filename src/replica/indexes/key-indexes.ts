@@ -96,6 +96,8 @@ export class KeyIndexes {
   };
   /** The last call of `#dropUnkept`. */
   #dropping: Promise<unknown> | undefined;
+  /** The index whose files are being deleted. Its log may want a new one meanwhile. */
+  #removal: { readonly log: number; readonly done: Promise<void> } | undefined;
   #running: Promise<void> | undefined;
   readonly #closing = new AbortController();
 
@@ -191,6 +193,9 @@ export class KeyIndexes {
     const { disk, keeps } = this.#parts;
     const drop = async (): Promise<Set<number>> => {
       const stored = (this.#stored ??= new Set((await disk.list(keysDirectory)).map(Number)));
+      for (const [log, opening] of this.#opening) {
+        if (!keeps(log)) await opening.catch(() => undefined);
+      }
       for (const [log, { index }] of this.#opened) {
         if (keeps(log)) continue;
         this.#opened.delete(log);
@@ -199,7 +204,8 @@ export class KeyIndexes {
       }
       for (const log of stored) {
         if (keeps(log) || this.#opened.has(log)) continue;
-        await disk.removeTree(directoryOf(log));
+        this.#removal = { log, done: disk.removeTree(directoryOf(log)) };
+        await this.#removal.done.finally(() => (this.#removal = undefined));
         stored.delete(log);
         this.#complete.delete(log);
       }
@@ -354,6 +360,7 @@ export class KeyIndexes {
   async #open(log: number): Promise<KeyIndex> {
     if (this.#task.isStopped) throw new ProglogError("unavailable", "The node is stopping.");
     try {
+      if (this.#removal?.log === log) await this.#removal.done;
       const index = await this.#openIn(log, directoryOf(log), () => 0);
       this.#opened.set(log, { index, usedMs: this.#parts.clock.now() });
       if (this.#isRewritten(log)) this.#purgeLater(log);
