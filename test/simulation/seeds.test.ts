@@ -43,6 +43,17 @@ function diverse(runs: readonly SeedRun[], count: number): SeedRun[] {
   });
 }
 
+/** A change of timing can make a seed miss its case. */
+const rareCases = {
+  "a snapshot replaces a log while its index is purged": runOf("room", 2834847937),
+  "the remains of a snapshot fill the disk": runOf("room", 2834847543),
+  "a crash leaves the draft of a segment": runOf("room", 2834847576),
+  "an index is dropped while it opens": runOf("slow", 2834847445),
+  "an index opens while it is dropped": runOf("atomic", 2834847344),
+  "a wait for a key has almost no time left": runOf("slow", 2834847452),
+  "a kept file replaces an unreadable object": runOf("backup", 2834848297),
+};
+
 // One test and one process, because a process takes twice as long for its first ten runs.
 test("seeds with all faults, features and tiny limits pass", async () => {
   const runs = [
@@ -64,6 +75,7 @@ test("seeds with all faults, features and tiny limits pass", async () => {
     ...first(6, "atomic"),
     runOf("room", 4),
     ...first(3, "backup"),
+    ...Object.values(rareCases),
   ];
   const failures: string[] = [];
   const summary = await runMany(runs, { jobs: 1 }, ({ failure }) => {
