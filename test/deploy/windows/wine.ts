@@ -23,10 +23,15 @@ import { version as esbuildVersion } from "esbuild";
 
 const execute = promisify(execFile);
 const nodeVersion = "20.20.2";
+/**
+ * Windows needs one page at a fixed address, which Debian's Wine doesn't reserve. If Linux happens
+ * to put a process's heap there, the process doesn't start. So Wine runs without random addresses.
+ */
+const wine = ["setarch", "--addr-no-randomize", "wine"];
 
 /** Why this machine can't run Wine, or undefined if it can. */
 export function wineLack(): string | undefined {
-  const trials = ["wine --version", "ld --version", "unshare --net ip link set lo up"];
+  const trials = [`${wine.join(" ")} --version`, "ld --version", "unshare --net ip link set lo up"];
   const failing = trials.find((trial) => spawnSync(trial, { shell: true }).status !== 0);
   return failing === undefined ? undefined : `\`${failing}\` fails`;
 }
@@ -88,7 +93,7 @@ export class Wine {
     // Under Wine, Node.js can write to a file, but not to a pipe of Linux.
     const path = join(this.#directory, `output-${this.#runCount++}`);
     const file = openSync(path, "a");
-    const child = spawn("nsenter", [...this.#namespace, "wine", ...words], {
+    const child = spawn("nsenter", [...this.#namespace, ...wine, ...words], {
       cwd,
       env: this.#env,
       stdio: ["ignore", file, file],
