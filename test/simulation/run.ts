@@ -79,6 +79,7 @@ export interface RunReport {
  */
 const restMs = 120_000;
 const servedMin = 10;
+const finalReadsMax = 1000;
 
 export async function runSeed(options: RunOptions): Promise<RunReport> {
   const run = new Run(options);
@@ -603,7 +604,8 @@ class Run {
   }
 
   async #judgeModel(model: Model): Promise<void> {
-    for (let isStill = false; !isStill;) {
+    for (let isStill = false, tries = 0; !isStill; tries += 1) {
+      if (tries === finalReadsMax) this.#world.violate("F4", "The logs never stop changing.");
       await this.#settle("come to rest for the final check");
       const before = this.#bounds();
       const read = [];

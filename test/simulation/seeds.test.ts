@@ -52,6 +52,7 @@ const rareCases = {
   "an index opens while it is dropped": runOf("atomic", 2834847344),
   "a wait for a key has almost no time left": runOf("slow", 2834847452),
   "a kept file replaces an unreadable object": runOf("backup", 2834848297),
+  "a schedule is declared after the faults": runOf("schedules", 2834847303),
 };
 
 // One test and one process, because a process takes twice as long for its first ten runs.

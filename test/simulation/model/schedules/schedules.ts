@@ -34,6 +34,7 @@ export function schedules(scene: Scene): Feature {
       list: { weight: 2, run: onAny(async (...terms) => planner.list(...terms)) },
     },
     probe: async (program) => planner.probe(program),
+    finish: async (program) => planner.finish(program),
     judge: () => planner.judge(),
   };
 }
@@ -110,6 +111,12 @@ class Planner {
     );
     if (live.length === 0) this.#awaitedMs.clear();
     return live.length === 0;
+  }
+
+  /** A call that was under way during the probe can declare a schedule again. */
+  async finish(program: Program): Promise<string | undefined> {
+    if (this.#settings.calls.some(({ call }) => call.endedAt === Infinity)) return "a call is open";
+    return (await this.probe(program)) ? undefined : "a schedule is left";
   }
 
   /** True until the schedule has run in a healthy cluster, or if nothing about time is promised. */
