@@ -37,7 +37,6 @@ import { isDamage, isRepairable } from "../storage/damage.js";
 import { DiskError } from "../storage/disk/disk.js";
 import { NodeDisk } from "../storage/disk/node-disk.js";
 import { refuseLostIdentity } from "../storage/identity.js";
-import type { Address } from "../wire/addresses.js";
 import { openBucket } from "./bucket/open-bucket.js";
 import type { OpenBucket } from "./bucket/open-bucket.js";
 import { appendBytesMax, NodeCore, membershipLookMs, peerMessageBytesMax } from "./node-core.js";
@@ -48,6 +47,7 @@ import type { Servers } from "./node-metrics.js";
 import { isOutOfFiles, outOfFilesText, shareOpenFiles } from "./open-files.js";
 import type { FileShares } from "./open-files.js";
 import { advertised, bindable, listenAt, resolveAll } from "./options/addressing.js";
+import type { Bindable } from "./options/addressing.js";
 import { httpOptions } from "./options/gateway-options.js";
 import { memoryFor, rpcMemoryOf } from "./options/memory.js";
 import type { NodeOptions } from "./options/options.js";
@@ -69,9 +69,9 @@ interface Ports {
 
 /** Where a node listens. */
 interface Addresses {
-  readonly http: Address;
-  readonly rpc: Address;
-  readonly kafka: Address | undefined;
+  readonly http: Bindable;
+  readonly rpc: Bindable;
+  readonly kafka: Bindable | undefined;
 }
 
 /**
@@ -350,10 +350,15 @@ class Node implements RunningNode {
 
   async #addresses(): Promise<Addresses> {
     const { kafkaAddr } = this.#options;
+    const hold = async (text: string): Promise<Bindable> => {
+      const address = await bindable(text);
+      this.#undo.push(() => address.release?.());
+      return address;
+    };
     this.#at ??= {
-      http: await bindable(this.#options.httpAddr),
-      rpc: await bindable(this.#options.rpcAddr),
-      kafka: kafkaAddr === undefined ? undefined : await bindable(kafkaAddr),
+      http: await hold(this.#options.httpAddr),
+      rpc: await hold(this.#options.rpcAddr),
+      kafka: kafkaAddr === undefined ? undefined : await hold(kafkaAddr),
     };
     return this.#at;
   }
@@ -509,7 +514,7 @@ class Node implements RunningNode {
     return { http: httpServer, grpc: rpcServer };
   }
 
-  async #listenForKafka(core: NodeCore, metrics: Metrics, at: Address): Promise<KafkaReading> {
+  async #listenForKafka(core: NodeCore, metrics: Metrics, at: Bindable): Promise<KafkaReading> {
     const { KafkaListener } = await import("../kafka/listener.js");
     const { replica, history } = core;
     const options = this.#options;

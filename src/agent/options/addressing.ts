@@ -12,10 +12,15 @@ import { formatAddress, parseAddress, requireAddress } from "../../wire/addresse
 import type { Address } from "../../wire/addresses.js";
 import { StartError } from "../start-error.js";
 
+/** An address to listen on. If the system has chosen its port, the port is held until then. */
+export interface Bindable extends Address {
+  readonly release?: () => void;
+}
+
 /** The ports, names and interfaces of the host. */
 export interface Host {
-  /** Binds a port and releases it. Port 0 takes any free port. Rejects if that's impossible. */
-  readonly tryPort: (host: string, port: number) => Promise<number>;
+  /** Binds any free port. Rejects if that's impossible. */
+  readonly holdPort: (host: string) => Promise<Bindable>;
   /** The addresses of one family that the host's name resolves to. */
   readonly named: (family: 4 | 6) => Promise<readonly string[]>;
   /** The addresses of all network interfaces. */
@@ -23,15 +28,14 @@ export interface Host {
 }
 
 const thisHost: Host = {
-  tryPort: async (host, port) =>
+  holdPort: async (host) =>
     new Promise((resolve, reject) => {
-      const probe = createServer();
-      probe.once("error", reject);
-      probe.listen(port, host, () => {
-        const bound = probe.address();
-        probe.close(() => {
-          resolve(typeof bound === "object" && bound !== null ? bound.port : 0);
-        });
+      const holder = createServer((socket) => socket.destroy());
+      holder.on("error", reject);
+      holder.listen(0, host, () => {
+        const bound = holder.address();
+        const port = typeof bound === "object" && bound !== null ? bound.port : 0;
+        resolve({ host, port, release: () => void holder.close() });
       });
     }),
   named: async (family) => {
@@ -56,24 +60,23 @@ const linkLocalPattern = /^(?:169\.254\.|fe[89ab])/i;
 /**
  * Parses an address to listen on, and adapts it to this host.
  *
- * - Port 0 becomes a port that is free now. The port must be known before the servers listen,
- *   because the first entry of a cluster's Raft log contains the port.
+ * - Port 0 becomes a free port. The port must be known before the servers listen, because the first
+ *   entry of a cluster's Raft log contains it. Release it if it doesn't go to `listenAt`.
  * - `[::]`, which covers IPv6 and IPv4, becomes `0.0.0.0` on a host without IPv6.
  * - `0.0.0.0` becomes `[::]` on a host that others can only reach over IPv6.
  */
-export async function bindable(text: string, host = thisHost): Promise<Address> {
+export async function bindable(text: string, host = thisHost): Promise<Bindable> {
   const given = parseAddress(text);
   if (given === undefined) return requireAddress(text, "the address to listen on");
   const address = { ...given, host: await bindableHost(given.host, host) };
-  return address.port === 0 ? { ...address, port: await host.tryPort(address.host, 0) } : address;
+  return address.port === 0 ? host.holdPort(address.host) : address;
 }
 
 async function bindableHost(given: string, host: Host): Promise<string> {
   if (given === allIPv6) {
-    return host.tryPort(allIPv6, 0).then(
-      () => allIPv6,
-      () => allIPv4,
-    );
+    const trial = await host.holdPort(allIPv6).catch(() => undefined);
+    trial?.release?.();
+    return trial === undefined ? allIPv4 : allIPv6;
   }
   if (given !== allIPv4 || (await outerAddress(host, 4)) !== undefined) return given;
   return (await outerAddress(host, 6)) === undefined ? given : allIPv6;
@@ -82,9 +85,10 @@ async function bindableHost(given: string, host: Host): Promise<string> {
 /** Starts a server. @throws StartError that names the flag to change. */
 export async function listenAt<T>(
   flag: string,
-  { host, port }: Address,
+  { host, port, release }: Bindable,
   listen: (host: string, port: number) => Promise<T>,
 ): Promise<T> {
+  release?.();
   try {
     return await listen(host, port);
   } catch (error) {

@@ -1,9 +1,12 @@
 /**
  * Where a node listens and what it tells others, on hosts with different networks.
  */
-import { expect, test } from "vitest";
+import { once } from "node:events";
+import { createServer } from "node:net";
 
-import { advertised, bindable } from "../../../../src/agent/options/addressing.js";
+import { expect, onTestFinished, test } from "vitest";
+
+import { advertised, bindable, listenAt } from "../../../../src/agent/options/addressing.js";
 import type { Host } from "../../../../src/agent/options/addressing.js";
 
 interface Network {
@@ -15,9 +18,9 @@ interface Network {
 
 function hostOf({ named = [], interfaces, hasIPv6 = true }: Network): Host {
   return {
-    tryPort: async (host, port) => {
+    holdPort: async (host) => {
       if (host.includes(":") && !hasIPv6) throw new Error("EAFNOSUPPORT");
-      return port === 0 ? 4711 : port;
+      return { host, port: 4711 };
     },
     named: async (family) => named.filter((address) => address.includes(":") === (family === 6)),
     interfaces: () => interfaces,
@@ -71,4 +74,15 @@ test("a node replaces port 0 with a free port, and refuses text that isn't an ad
   const host = hostOf({ interfaces: loopback });
   expect(await bindable("[::1]:0", host)).toEqual({ host: "::1", port: 4711 });
   await expect(bindable("8400", host)).rejects.toThrow("Write host:port");
+});
+
+test("nobody else can take the chosen port before the node listens on it", async () => {
+  const listen = async (host: string, port: number): Promise<void> => {
+    const server = createServer().listen(port, host);
+    onTestFinished(() => void server.close());
+    await once(server, "listening");
+  };
+  const at = await bindable("127.0.0.1:0");
+  await expect(listen(at.host, at.port)).rejects.toThrow("EADDRINUSE");
+  await listenAt("--http-addr", at, listen);
 });
