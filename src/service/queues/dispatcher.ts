@@ -240,6 +240,7 @@ export class Dispatcher {
       const count = skipped - before.skipped;
       logger.warn({ log: replica.logTable.nameOf(log), queue: name, count }, "jobs-skipped");
     }
+    if (skipped > before.skipped || settings !== before.settings) this.#isolation.putAllBack();
     // A trim finishes jobs, and so may the queue's first options.
     for (const offset of this.#watchers.keys()) this.#tell(offset);
     if (settings.order !== before.settings.order) this.#reorder();

@@ -82,6 +82,11 @@ export class Isolation {
     this.#aside.delete(offset);
   }
 
+  /** Call this after a trim or new settings. A job that must still wait is set aside again. */
+  putAllBack(): void {
+    for (const offset of this.#aside.keys()) this.putBack(offset);
+  }
+
   /** Puts a job back if one of these workers can now run it alone. */
   review(asking: readonly Worker[]): void {
     const [offset] = this.#aside.keys();

@@ -131,6 +131,22 @@ test("a busy fleet empties one process for a suspect, and the others go on", asy
   expect(await world.take("a")).toEqual(["5/1"]);
 });
 
+test.each([
+  ["is trimmed", ["2/1"]],
+  ["gets more attempts", ["0/2", "2/1"]],
+])("no process is emptied for a suspect that %s", async (change, taken) => {
+  const world = await start({ ...quick, attempts: 2 });
+  await world.add(null, null, null);
+  await world.take("lost", { max: 1 });
+  await world.set({ leaseMs: 600_000 });
+  await world.take("a", { max: 1 });
+  await world.cluster.advance(1200);
+  expect(await world.take("a")).toEqual([]);
+  if (change === "is trimmed") await world.run(world.core().replica.trim([[1, 1]]));
+  else await world.set({ attempts: 5 });
+  expect(await world.take("a", { waitMs: 5000 })).toEqual(taken);
+});
+
 test("many suspects leave half of the workers to other jobs", async () => {
   const world = await start({ ...quick, attempts: 2 });
   await world.add(null, null, null, null);
