@@ -111,13 +111,14 @@ export class Leases<Job extends AnyJob> {
     const { clock } = this.calls.parts;
     this.#look?.timer.cancel();
     const dueMs = Math.max(atMs, clock.now());
-    const timer = clock.setTimer(Math.max(1, Math.ceil(atMs - clock.now())), () => {
+    const timer = clock.setTimer(Math.max(1, Math.floor(atMs - clock.now())), () => {
       this.#look = undefined;
       const nowMs = clock.now();
       this.#lateMs = nowMs - dueMs;
       let nextMs = nowMs + this.leaseMs * renewShare;
       for (const held of this.all) {
-        if (held.untilMs <= nowMs) this.#lose(held);
+        // Timers count whole milliseconds, so the next one would be too late.
+        if (held.untilMs < nowMs + 1) this.#lose(held);
         else nextMs = Math.min(nextMs, held.untilMs);
       }
       this.#parts.onSettled();
