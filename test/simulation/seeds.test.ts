@@ -53,6 +53,8 @@ const rareCases = {
   "a wait for a key has almost no time left": runOf("slow", 2834847452),
   "a kept file replaces an unreadable object": runOf("backup", 2834848297),
   "a schedule is declared after the faults": runOf("schedules", 2834847303),
+  "an index opens while it is closed": runOf("model", 4010037986),
+  "a lease ends between two milliseconds": runOf("crashes", 4010038001),
 };
 
 // One test and one process, because a process takes twice as long for its first ten runs.

@@ -96,7 +96,7 @@ export class KeyIndexes {
   };
   /** The last call of `#dropUnkept`. */
   #dropping: Promise<unknown> | undefined;
-  /** The index whose files are being deleted. Its log may want a new one meanwhile. */
+  /** The index that is being closed or deleted. Its log may want a new one meanwhile. */
   #removal: { readonly log: number; readonly done: Promise<void> } | undefined;
   #running: Promise<void> | undefined;
   readonly #closing = new AbortController();
@@ -191,6 +191,10 @@ export class KeyIndexes {
   /** Closes and deletes the indexes that no log keeps any more. @returns The other stored ones. */
   async #dropUnkept(): Promise<Set<number>> {
     const { disk, keeps } = this.#parts;
+    const removing = async (log: number, done: Promise<void>): Promise<void> => {
+      this.#removal = { log, done };
+      await done.finally(() => (this.#removal = undefined));
+    };
     const drop = async (): Promise<Set<number>> => {
       const stored = (this.#stored ??= new Set((await disk.list(keysDirectory)).map(Number)));
       for (const [log, opening] of this.#opening) {
@@ -199,13 +203,12 @@ export class KeyIndexes {
       for (const [log, { index }] of this.#opened) {
         if (keeps(log)) continue;
         this.#opened.delete(log);
-        await index.close();
+        await removing(log, index.close());
         stored.add(log);
       }
       for (const log of stored) {
         if (keeps(log) || this.#opened.has(log)) continue;
-        this.#removal = { log, done: disk.removeTree(directoryOf(log)) };
-        await this.#removal.done.finally(() => (this.#removal = undefined));
+        await removing(log, disk.removeTree(directoryOf(log)));
         stored.delete(log);
         this.#complete.delete(log);
       }
