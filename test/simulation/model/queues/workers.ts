@@ -92,6 +92,7 @@ export class Worker {
     const abort = (): void => {
       if (this.#running.has(run)) this.#note(`must give up job ${job.offset}`);
       this.#letGo(run);
+      if (job.signal.reason instanceof DOMException) withoutStack(job.signal.reason);
     };
     job.signal.addEventListener("abort", abort);
     if (job.signal.aborted) abort();
