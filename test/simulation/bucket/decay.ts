@@ -75,7 +75,7 @@ async function readBackAfter(
 ): Promise<BucketRun["readBacks"][number]> {
   run.awaited = `no read-back ends that began after entry ${index}`;
   for (;;) {
-    const readBack = run.readBacks.find((one) => one.index > index);
+    const readBack = run.readBacks.find((one) => one.index > index && !isOvertaken(one));
     if (readBack !== undefined) {
       run.beginStage("a restore or a check after a read-back doesn't end");
       return readBack;
@@ -83,6 +83,16 @@ async function readBackAfter(
     if (run.objects.state.bucket?.notes?.reading && random.chance(0.03)) killLeader(world);
     await scribe.pause(100);
   }
+}
+
+/**
+ * True if a lost segment has left its log, by a trim for example, while the read-back was under
+ * way. Its verdict was right, but the state no longer shows why. So the next read-back decides.
+ */
+function isOvertaken({ isWhole, index, source }: BucketRun["readBacks"][number]): boolean {
+  const { clusterId, retired } = source.state;
+  const isSpoiled = (name: string): boolean => source.site.spoiled.has(`${clusterId}/${name}`);
+  return !isWhole && retired.some((object) => object.index > index && isSpoiled(object.name));
 }
 
 /** The run's operator starts it again. */

@@ -2,6 +2,7 @@
  * Checks that a free worker gets a job that may start, and not much later than it is due. It
  * watches a queue while a quorum is healthy and a worker with enough slots is there.
  */
+import { hashOf, keyIdOf } from "../../../../src/service/queues/job-keys.js";
 import type { Scene } from "../feature.js";
 import type { TrueRecord } from "../ledger.js";
 import { isSuspect } from "./queue-ledger.js";
@@ -38,7 +39,7 @@ export class Progress {
   look(heldKey: string | undefined): boolean {
     const { ledger, world } = this.#scene;
     const queue = this.#queue;
-    const next = this.#next().filter(({ key }) => key === undefined || key !== heldKey);
+    const next = this.#next().filter(({ key }) => !this.#isHeldUp(key, heldKey));
     const due = this.#mayRest() ? [] : next.filter((record) => this.#isDue(record));
     const before = this.#hasUsedLimit() ? new Map<TrueRecord, number>() : this.#sinceMs;
     this.#sinceMs = new Map(due.map((record) => [record, before.get(record) ?? ledger.wallMs]));
@@ -49,6 +50,21 @@ export class Progress {
       world.violate("job-late", `a free worker hasn't got ${job} for ${lateMsMax} ms${held}`);
     }
     return next.length > 0 && !this.#mayRest();
+  }
+
+  /** Of a lease from an earlier term, a leader knows only the key's hash (ADR-0037). */
+  #isHeldUp(key: string | undefined, heldKey: string | undefined): boolean {
+    if (key === undefined || heldKey === undefined) return false;
+    if (key === heldKey) return true;
+    if (hashOf(keyIdOf({ key })) !== hashOf(keyIdOf({ key: heldKey }))) return false;
+    const { leaseTermFloor = 0, term = 0 } = this.#scene.world.leader()?.life?.core.replica ?? {};
+    return this.#runs.all.some(
+      ({ queue, record, heldUntil, grant }) =>
+        queue === this.#queue &&
+        record.key === heldKey &&
+        heldUntil === Infinity &&
+        grant.term < leaseTermFloor + term,
+    );
   }
 
   /** True if another job has started since the last look, and a limit may make the rest wait. */
