@@ -71,8 +71,8 @@ export const queueMutants: readonly Mutant[] = [
     rule: "R-L5",
     why: "a worker that is cut off doesn't abort its handlers, although their jobs run elsewhere",
     file: "src/client/core/queues/leases.ts",
-    find: "if (held.untilMs <= nowMs) this.#lose(held);",
-    replace: "if (held.untilMs <= nowMs) continue;",
+    find: "if (held.untilMs < nowMs + 1) this.#lose(held);",
+    replace: "if (held.untilMs < nowMs + 1) continue;",
   },
   {
     name: "queue-worker-lists-no-leases",
