@@ -34,7 +34,7 @@ export interface IsolationParts {
 
 /**
  * How long a job waits for others to end, and how long they then wait for it. Without a limit, a
- * job that waits for another job would stop its process for good.
+ * job that waits for another job would stop its process forever.
  */
 const waitMsMax = 300_000;
 const turnMs = 1000;
