@@ -32,7 +32,8 @@ const thisHost: Host = {
     new Promise((resolve, reject) => {
       const holder = createServer((socket) => socket.destroy());
       holder.on("error", reject);
-      holder.listen(0, host, () => {
+      // Without `exclusive`, all workers of `node:cluster` would get the same port.
+      holder.listen({ host, port: 0, exclusive: true }, () => {
         const bound = holder.address();
         const port = typeof bound === "object" && bound !== null ? bound.port : 0;
         resolve({ host, port, release: () => void holder.close() });

@@ -1,8 +1,11 @@
 /**
  * Where a node listens and what it tells others, on hosts with different networks.
  */
+import { execFile } from "node:child_process";
 import { once } from "node:events";
 import { createServer } from "node:net";
+import { join } from "node:path";
+import { promisify } from "node:util";
 
 import { expect, onTestFinished, test } from "vitest";
 
@@ -86,3 +89,9 @@ test("nobody else can take the chosen port before the node listens on it", async
   await expect(listen(at.host, at.port)).rejects.toThrow("EADDRINUSE");
   await listenAt("--http-addr", at, listen);
 });
+
+test("workers of node:cluster get different ports", async () => {
+  const program = join(import.meta.dirname, "cluster-ports.mjs");
+  const { stdout } = await promisify(execFile)(process.execPath, ["--import", "tsx", program]);
+  expect(new Set(stdout.split(" ")).size).toBe(2);
+}, 60_000);
