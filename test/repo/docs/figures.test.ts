@@ -24,6 +24,16 @@ test("the README has the ratio of processed jobs", () => {
   expect(read("README.md")).toContain(`${(ours / theirs).toFixed(1)} times as many jobs`);
 });
 
+test("the README has each ratio for many small clients", () => {
+  const measured = rowsOf(page, "200 clients").map(([name, , peer, , ratio]) => [
+    name,
+    peer,
+    ratio,
+  ]);
+  expect(measured).not.toEqual([]);
+  expect(rowsOf("README.md", "200 clients")).toEqual(measured);
+});
+
 test("the README has the figures for cloud disks", () => {
   const medianMs = rowsOf(page, "time of a call, in ms")[0]?.[2] ?? "";
   const rate = rowsOf(page, "calls per second")[0]?.[1] ?? "";
