@@ -227,7 +227,7 @@ export class NodeCore {
   /** Runs an operation here, or relays it to the leader. */
   readonly call: Call<Context>;
   /** The name of the log with this number, if this node knows the log. */
-  readonly logNameOf = (log: number): string | undefined => this.replica.logTable.nameOf(log);
+  readonly logNameOf = (log: number): string | undefined => this.replica.state.logTable.nameOf(log);
   /** Sends snapshots to peers. */
   readonly snapshots: SnapshotSending;
   /** The members, the time at which each got its role, and the latest membership events. */
@@ -305,7 +305,7 @@ export class NodeCore {
     this.cluster = this.#openCluster(votes);
     const otherLeader = (): LeaderHint | undefined =>
       replica.isLeader ? undefined : leaderHint(replica);
-    const isOutvoted = (): boolean => replica.isOutvoted;
+    const isOutvoted = (): boolean => replica.serving.isOutvoted;
     this.call = nodeCall(this, { otherLeader, isOutvoted, peers: parts.peers });
     this.#membership = new OwnMembership({
       ...parts,
@@ -627,7 +627,7 @@ export class NodeCore {
     this.#trims = new LogTrims(
       replica.logs,
       { now: () => clock.now(), wallNow: () => replica.nowMs() },
-      (log) => replica.queues.firstKept(log),
+      (log) => replica.state.queues.firstKept(log),
     );
     const retention = new Retention({
       replica,
@@ -762,7 +762,8 @@ async function openNodeReplica(parts: NodeCoreParts, bucket: NodeBucket): Promis
 }
 
 function checkCluster(replica: Replica, clusterId: string | null): void {
-  if (replica.clusterId === "" || clusterId === null || clusterId === replica.clusterId) return;
-  const what = `the identity names cluster ${clusterId}, the log ${replica.clusterId}`;
+  if (replica.state.clusterId === "" || clusterId === null || clusterId === replica.state.clusterId)
+    return;
+  const what = `the identity names cluster ${clusterId}, the log ${replica.state.clusterId}`;
   throw new DamageError("identity.json", 0, what);
 }

@@ -28,8 +28,8 @@ export function readingOf(
   const { replica, history, damagedCount } = core;
   const { term, role, leaderId, commitIndex, lastIndex } = replica.status();
   const { startOffset, endOffset } = replica.logs.at(0);
-  const { appliedIndex, raftLogBytes, pendingAppendBytes, isDiskLow, diskFreeBytes } = replica;
-  const { keyMemory } = replica;
+  const { appliedIndex, pendingAppendBytes, disk } = replica;
+  const keyMemory = replica.state.keyMemory(replica.nowMs());
   return {
     term,
     commitIndex,
@@ -37,14 +37,14 @@ export function readingOf(
     startOffset,
     endOffset,
     appliedIndex,
-    raftLogBytes,
-    recordBytes: replica.logBytes,
-    diskFreeBytes,
+    raftLogBytes: disk.raftLogBytes,
+    recordBytes: replica.logs.bytes,
+    diskFreeBytes: disk.freeBytes,
     pendingAppendBytes,
-    isDiskLow,
+    isDiskLow: disk.isLow,
     damagedCount,
     membersDiffer: core.comparing.difference !== undefined,
-    isOutvoted: replica.isOutvoted,
+    isOutvoted: replica.serving.isOutvoted,
     comparedIndex: core.comparing.comparedIndex,
     uncompressedBytes: core.uncompressedBytes,
     unindexedCount: replica.keys.building().reduce((sum, { lag }) => sum + lag, 0),
@@ -59,7 +59,7 @@ export function readingOf(
     aliveMemberCount: history.aliveCount,
     lagMs: core.catchUp.lagMs,
     followers: followersOf(core),
-    scheduleCount: replica.schedules.size,
+    scheduleCount: replica.state.schedules.size,
     scheduleOverdueMs: core.schedules.latest?.lateMs ?? 0,
     ...cleaningReadingOf(core),
     bucket: bucketReadingOf(core),
@@ -118,7 +118,7 @@ export async function boundedReadingOf(
     queues = readings;
   });
   await waitFor(clock, reading, { timeoutMs: queuesWaitMs });
-  const unreadQueueCount = Math.max(0, replica.queues.all().length - queues.length);
+  const unreadQueueCount = Math.max(0, replica.state.queues.all().length - queues.length);
   const ofQueues = { queues, unreadQueueCount };
   return lane.run(boundedText({ seriesMax, ...ofQueues, ...(await lane.run(readLogs(replica))) }));
 }
@@ -130,12 +130,12 @@ function* readLogs(
   const logs = new Map<number, LogReading & { readonly startOffset: number }>();
   for (const id of replica.logs.all()) {
     yield 0.2;
-    const log = replica.logTable.nameOf(id);
+    const log = replica.state.logTable.nameOf(id);
     if (log === undefined || !replica.logs.has(id)) continue;
     logs.set(id, { log, ...replica.logs.boundsOf(id), bytes: replica.logs.localBytesOf(id) });
   }
-  yield replica.cursors.size / 20;
-  const cursors = replica.cursors.rows().flatMap(({ log: id, name, offset }) => {
+  yield replica.state.cursors.size / 20;
+  const cursors = replica.state.cursors.rows().flatMap(({ log: id, name, offset }) => {
     const found = logs.get(id);
     return found === undefined
       ? []

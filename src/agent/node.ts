@@ -27,7 +27,7 @@ import { segmentHandler, segmentSource } from "../rpc/peer/segment-wire.js";
 import { snapshotHandler, snapshotSource } from "../rpc/peer/snapshot-wire.js";
 import { RpcServer } from "../rpc/server/server.js";
 import type { ClusterStatus, MembershipEvent } from "../service/api.js";
-import { onLeaderLost } from "../service/leader.js";
+import { leaderEpochOf, onLeaderLost } from "../service/leader.js";
 import { ClusterBackups } from "../service/logs/cluster-backups.js";
 import { formatVersionMax } from "../storage/checkpoint/checkpoint.js";
 import { LevelCheckpointStore } from "../storage/checkpoint/level-checkpoint.js";
@@ -519,14 +519,14 @@ class Node implements RunningNode {
     const { KafkaListener } = await import("../kafka/listener.js");
     const { replica, history } = core;
     const options = this.#options;
-    const isLeader = (): boolean => replica.isLeader && !replica.isOutvoted;
+    const isLeader = (): boolean => replica.isLeader && !replica.serving.isOutvoted;
     const listener = new KafkaListener({
       ...this.#ports,
       services: core,
       members: {
         cluster: core.cluster,
         isLeader,
-        term: () => replica.leaderEpoch,
+        term: () => leaderEpochOf(replica),
         format: () => replica.formats.applied,
         kafkaAddrOf: (id) => (id === this.id ? this : replica.addresses.heard(id))?.kafkaAddr,
         hasFailed: (id) => history.since(id)?.alive === false,
@@ -538,7 +538,7 @@ class Node implements RunningNode {
       connectionsMax: this.#files.kafka,
       sharedBytes: memoryFor("kafka", options),
       isInTouch: () => isLeader() || core.cluster.readiness().ready,
-      isOutvoted: () => replica.isOutvoted,
+      isOutvoted: () => replica.serving.isOutvoted,
       electionTimeoutMs: options.electionTimeoutMs,
       logger: this.#logger,
       tracer: this.#tracer,

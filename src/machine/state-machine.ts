@@ -119,6 +119,9 @@ interface Place {
   readonly position: number | undefined;
 }
 
+/** The machine without the means to change it. */
+export type MachineState = Omit<StateMachine, "apply" | "capture">;
+
 const nothingApplied: Applied = {};
 
 export class StateMachine {
@@ -220,7 +223,8 @@ export class StateMachine {
     return this.#timestampMs;
   }
 
-  get table(): Omit<LogTable, "apply"> {
+  /** The names and settings of the logs. */
+  get logTable(): Omit<LogTable, "apply"> {
     return this.#table;
   }
 
@@ -248,6 +252,7 @@ export class StateMachine {
     return this.#schedules;
   }
 
+  /** The compactions and erasures of all logs. */
   get cleaning(): Omit<CleaningTable, "apply" | "begin" | "wantWipe" | "dropLog" | "count"> {
     return this.#cleaning;
   }
@@ -261,6 +266,7 @@ export class StateMachine {
     return this.#segmentBytes;
   }
 
+  /** The members of Kafka's consumer groups. */
   get groups(): Pick<GroupTable, "all" | "generationFloor"> {
     return this.#groups;
   }
@@ -272,6 +278,7 @@ export class StateMachine {
     return this.#producers.settlementOf({ id: idIn(log, id), sequence });
   }
 
+  /** What the entries applied so far say about one of Kafka's producers. */
   standingOf({ id }: ProducerSequence, log: number): Standing {
     const isDeleted = (other: number): boolean => !this.#logs.has(other);
     return this.#producers.standingOf(idIn(log, id), isDeleted, this.restored?.position);

@@ -183,7 +183,7 @@ export class OwnMembership {
    */
   #openFormation(): Formation | undefined {
     const { directory, options, clock, random, self, resolve, peers, logger } = this.#parts;
-    const isFresh = this.#clusterId === null && this.#parts.replica.clusterId === "";
+    const isFresh = this.#clusterId === null && this.#parts.replica.state.clusterId === "";
     if (!options.formation || options.join.length === 0 || !isFresh) return undefined;
     return new Formation({
       clock,
@@ -257,7 +257,7 @@ export class OwnMembership {
    */
   async #ask(signal = this.#parts.signal): Promise<Joined> {
     const { clock, random, self, peers, resolve, logger, options } = this.#parts;
-    const { clusterId } = this.#parts.replica;
+    const { clusterId } = this.#parts.replica.state;
     const joined = await join({
       clock,
       random,
@@ -323,7 +323,7 @@ export class OwnMembership {
     let withoutLeaderCount = 0;
     const run = (): void => {
       if (this.#isEnding) return;
-      this.#parts.replica.tidy();
+      this.#parts.replica.disk.tidy();
       withoutLeaderCount =
         this.#parts.replica.status().leaderId === null ? withoutLeaderCount + 1 : 0;
       this.#announce(withoutLeaderCount >= leaderlessLooksMin)

@@ -79,6 +79,12 @@ export class Formats {
     this.#expect(format);
   }
 
+  /** Calls `raise`, and then `require`. @throws ProglogError as they do. */
+  async ensure(format: number): Promise<void> {
+    await this.raise();
+    this.require(format);
+  }
+
   /** Names a member that might not know a format. */
   #refusal(wanted: number): ProglogError | undefined {
     const { raft, addresses } = this.#loop;

@@ -2,9 +2,9 @@
  * A replica: one node's copy of the log, as services and the node see it.
  *
  * It answers questions from the current state, and hands appends, reads and changes to the loop
- * (loop.ts), which runs the Raft core.
+ * (loop.ts), which runs the Raft core. It has no member for a single table or feature: services
+ * read a table through `state`, and write it with `change`.
  */
-import type { WipeState } from "../common/api/removal.js";
 import { present } from "../common/assert.js";
 import { ProglogError } from "../common/errors.js";
 import { formatFor } from "../common/formats.js";
@@ -12,8 +12,7 @@ import type { WorkBudget } from "../common/work-budget.js";
 import { encodeCommand, recordBytesOf } from "../machine/command.js";
 import type { Append, AtomicAppend } from "../machine/command.js";
 import type { LogChanges, LogTrim } from "../machine/log-table.js";
-import type { KeyMemory, ProducerSequence, Settlement, Standing } from "../machine/producers.js";
-import type { Applied, Repeat, StateMachine } from "../machine/state-machine.js";
+import type { Applied, MachineState } from "../machine/state-machine.js";
 import { tableEntries } from "../machine/table.js";
 import type { AnswerOf, ChangeOf, TableName } from "../machine/table.js";
 import { hasQuorum } from "../raft/index.js";
@@ -36,6 +35,8 @@ import { cannotConfirm } from "./reads.js";
 import { outvoted, refusalError, stopping } from "./refusals.js";
 import { answerSegment } from "./repair/segment-exchange.js";
 import type { SegmentAnswer, SegmentRequest } from "./repair/segment-exchange.js";
+import { ReplicaDisk } from "./replica-disk.js";
+import { Serving } from "./serving.js";
 import { SegmentTimes } from "./indexes/segment-times.js";
 import type { SnapshotPort } from "./snapshot/snapshot-installing.js";
 import type { SnapshotPart, SnapshotRequest } from "./snapshot/snapshot-parts.js";
@@ -59,11 +60,11 @@ interface Batch {
 
 /** Keeps an entry quick to apply. */
 const entryWeightMax = 2000;
-/** Beside a new segment, its index and the checkpoint need room. */
-const rewriteMargin = 1.25;
 
 export class Replica {
   readonly formats: Formats;
+  readonly disk: ReplicaDisk;
+  readonly serving = new Serving(() => this.#stopServing());
   /** Resolves if the node must stop: the disk has failed, or an invariant is broken. */
   readonly failed: Promise<Error>;
   /** Appends that wait for more durable copies than their commit needed. */
@@ -97,9 +98,6 @@ export class Replica {
   readonly #logChanges = new Set<LogChanges>();
   /** Changes of logs whose outcome was unknown in this term are at or below this index. */
   #unsure = { term: 0, index: 0 };
-  #isOutvoted = false;
-  /** The other members that have stopped serving, and so shouldn't lead. */
-  readonly #outvotedIds = new Set<NodeId>();
 
   constructor(parts: ReplicaParts) {
     this.#parts = parts;
@@ -117,13 +115,14 @@ export class Replica {
     this.keys = new KeyIndexes({
       ...parts,
       background: this.background,
-      kept: () => this.logTable.withKeys(),
-      keeps: (log) => this.logTable.settingsOf(log)?.keys === true,
+      kept: () => this.state.logTable.withKeys(),
+      keeps: (log) => this.state.logTable.settingsOf(log)?.keys === true,
     });
     this.times = new SegmentTimes({ ...parts, background: this.background });
     this.#wiper = new DiskWiper(parts, this.#loop, this.keys);
+    this.disk = new ReplicaDisk(parts, this.#loop, this.#wiper);
     this.#leading = new Leading(() =>
-      this.isLeader && this.hasAppliedInTerm && !this.#isOutvoted ? this.term : undefined,
+      this.isLeader && this.hasAppliedInTerm && !this.serving.isOutvoted ? this.term : undefined,
     );
     // These are the first listeners, so all others find a leader's work started or ended.
     this.onChange(() => this.#leading.follow());
@@ -138,32 +137,16 @@ export class Replica {
     this.#wiper.follow();
   }
 
-  /** True if a majority has another state than this node, which has therefore stopped serving. */
-  get isOutvoted(): boolean {
-    return this.#isOutvoted;
-  }
-
-  /**
-   * From now on, this node proposes nothing but changes of the members, and gives its data to
-   * nobody. It still stores and applies entries, and votes.
-   */
-  stopServing(): void {
-    this.#isOutvoted = true;
+  #stopServing(): void {
     this.#loop.installing.refuse();
     this.#leading.follow();
     for (const waiting of [...this.#loop.logListeners.values()])
       for (const tell of [...waiting]) tell();
   }
 
-  /** @throws ProglogError `unavailable` if this node has stopped serving. */
-  checkServing(): void {
-    if (this.#isOutvoted) throw outvoted();
-  }
-
-  /** Notes whether another member has stopped serving. */
-  noteOutvoted(id: NodeId, isOutvoted: boolean): void {
-    if (isOutvoted) this.#outvotedIds.add(id);
-    else this.#outvotedIds.delete(id);
+  /** The tables, as of the entries applied here. Don't keep them: a snapshot replaces them. */
+  get state(): MachineState {
+    return this.#loop.applier.machine;
   }
 
   /** How long commits wait, and who has failed as the leader. */
@@ -188,7 +171,7 @@ export class Replica {
 
   /** Streams a snapshot to a peer, from the newest checkpoint. @throws ProglogError */
   async *snapshot(request: SnapshotRequest): AsyncGenerator<SnapshotPart, void, undefined> {
-    this.checkServing();
+    this.serving.check();
     // A node that hasn't applied `indexMin` has no checkpoint that helps the peer.
     const canServe = this.appliedIndex >= request.indexMin;
     const checkpoint = canServe
@@ -204,7 +187,7 @@ export class Replica {
 
   /** Reads a part of a sealed segment for a peer. @throws DamageError, ProglogError */
   async segment(request: SegmentRequest): Promise<SegmentAnswer> {
-    this.checkServing();
+    this.serving.check();
     return answerSegment(this.#parts.logs, request);
   }
 
@@ -218,16 +201,11 @@ export class Replica {
     return this.#loop.installing.areTablesBehind;
   }
 
-  /** The names and settings of the logs. */
-  get logTable(): StateMachine["table"] {
-    return this.#loop.applier.machine.table;
-  }
-
   /** True if no entry in this leader's log will still change the settings of a log. */
   isSettled(log: number): boolean {
     const { term, index } = this.#unsure;
     const isSure = term !== this.term || this.appliedIndex >= index;
-    const first = this.logTable.firstPartitionOf(log);
+    const first = this.state.logTable.firstPartitionOf(log);
     const isChanging = [...this.#logChanges].some(({ change }) =>
       change?.some((one) => one.log === first),
     );
@@ -256,99 +234,9 @@ export class Replica {
     return this.#loop.raft.role === "leader";
   }
 
-  /** The queues of all logs. */
-  get queues(): StateMachine["queues"] {
-    return this.#loop.applier.machine.queues;
-  }
-
-  /** The schedules of all logs. */
-  get schedules(): StateMachine["schedules"] {
-    return this.#loop.applier.machine.schedules;
-  }
-
-  /** The compactions and erasures of all logs. */
-  get cleaning(): StateMachine["cleaning"] {
-    return this.#loop.applier.machine.cleaning;
-  }
-
-  /** What the cluster has in its bucket. */
-  get bucket(): StateMachine["bucket"] {
-    return this.#loop.applier.machine.bucket;
-  }
-
   /** The entries that the bucket's journal still lacks. */
   get journal(): ReplicaLoop["journal"] {
     return this.#loop.journal;
-  }
-
-  /** How far this node has cleared its disk of removed records. @throws DiskError */
-  async wipeState(): Promise<WipeState> {
-    return { id: this.status().id, ...(await this.#wiper.state()) };
-  }
-
-  get segmentBytes(): number {
-    return this.#loop.applier.machine.segmentBytes;
-  }
-
-  /** The members of Kafka's consumer groups. */
-  get groups(): StateMachine["groups"] {
-    return this.#loop.applier.machine.groups;
-  }
-
-  /** The cursors of all logs. */
-  get cursors(): StateMachine["cursors"] {
-    return this.#loop.applier.machine.cursors;
-  }
-
-  /** The cluster's id according to the log; empty until the founder's settings are applied. */
-  get clusterId(): string {
-    return this.#loop.applier.machine.clusterId;
-  }
-
-  /**
-   * What became of a producer's append, judged by the entries applied here.
-   */
-  settlementOf(producer: ProducerSequence, log: number): Settlement {
-    return this.#loop.applier.machine.settlementOf(producer, log);
-  }
-
-  /** What the entries applied here say about one of Kafka's producers. */
-  standingOf(producer: ProducerSequence, log: number): Standing {
-    return this.#loop.applier.machine.standingOf(producer, log);
-  }
-
-  /** The idempotency keys of the entries applied here. */
-  get keyMemory(): KeyMemory {
-    return this.#loop.applier.machine.keyMemory(this.nowMs());
-  }
-
-  /**
-   * What leases add to a term, so that they differ from those of a lost cluster. It is 0 in a
-   * cluster that was restored before format 5, whose older members add nothing.
-   */
-  get leaseTermFloor(): number {
-    const { restored } = this.#loop.applier.machine;
-    return restored?.fromClusterId === undefined ? 0 : restored.leaderEpoch;
-  }
-
-  /** The clusters that this one was recovered from, newest first. */
-  get recoveredFrom(): readonly string[] | undefined {
-    return this.#loop.applier.machine.restored?.recoveredFrom;
-  }
-
-  /** Kafka's leader epoch. Unlike the term, it also rises over a restore. */
-  get leaderEpoch(): number {
-    return (this.#loop.applier.machine.restored?.leaderEpoch ?? 0) + this.term;
-  }
-
-  /** Why an append isn't new, judged by the entries applied here; undefined if it's new. */
-  repeatOf(producer: ProducerSequence, log: number): Repeat | undefined {
-    return this.#loop.applier.machine.repeatOf(producer, log);
-  }
-
-  /** The number of records that all logs together have ever had. */
-  get position(): number {
-    return this.#loop.applier.machine.position;
   }
 
   /** True if this node has applied an entry of this term, and so all entries of earlier terms. */
@@ -370,38 +258,9 @@ export class Replica {
     return proposals.unappliedCount(raft.term) >= applier.machine.producerCountMin;
   }
 
-  get raftLogBytes(): number {
-    return this.#parts.raftLog.bytes;
-  }
-
-  /** Size of the records of all logs on disk. */
-  get logBytes(): number {
-    return this.#parts.logs.bytes;
-  }
-
-  /** Free bytes of the disk at the last check; undefined before the first one. */
-  get diskFreeBytes(): number | undefined {
-    return this.#loop.diskWatch.freeBytes;
-  }
-
   /** Bytes of appends that wait for their answer. */
   get pendingAppendBytes(): number {
     return this.#loop.proposals.pendingBytes;
-  }
-
-  /** True while the disk has no room for the Raft log's next file. */
-  get isRaftLogFull(): boolean {
-    return this.#parts.raftLog.isFull;
-  }
-
-  get isDiskLow(): boolean {
-    const { logs, raftLog } = this.#parts;
-    return this.#loop.diskWatch.isLow || logs.isFull || raftLog.isFull;
-  }
-
-  /** How long ago this node's disk was last too slow; Infinity if it never was. */
-  get diskSlowAgoMs(): number {
-    return this.#loop.diskPace.slowAgoMs;
   }
 
   /** The cluster's time, for every decision that depends on a date (watch/cluster-time.ts). */
@@ -481,11 +340,11 @@ export class Replica {
   ): void {
     if (this.#loop.isStopped) {
       done(stopping());
-    } else if (this.#isOutvoted) {
+    } else if (this.serving.isOutvoted) {
       done(outvoted());
     } else if (!this.isLeader) {
       done(refusalError("not-leader"));
-    } else if (this.isDiskLow) {
+    } else if (this.disk.isLow) {
       done(
         new ProglogError("disk-full", "The leader's disk is full. Free some space, then retry."),
       );
@@ -555,7 +414,7 @@ export class Replica {
    * @throws ProglogError
    */
   async transfer(target = this.#servingVoter()): Promise<void> {
-    if (target !== undefined && this.#outvotedIds.has(target)) {
+    if (target !== undefined && this.serving.outvotedIds.has(target)) {
       const detail = "That member can't lead, because its state differs from that of most members.";
       throw new ProglogError("unsafe-change", detail, { retryable: false });
     }
@@ -577,7 +436,8 @@ export class Replica {
     const { configuration, followers } = this.status();
     return followers
       .filter(
-        ({ id, isConnected, keepsUp }) => isConnected && keepsUp && !this.#outvotedIds.has(id),
+        ({ id, isConnected, keepsUp }) =>
+          isConnected && keepsUp && !this.serving.outvotedIds.has(id),
       )
       .filter(({ id }) => configuration.voters.some((voter) => voter.id === id))
       .sort((one, other) => other.matchIndex - one.matchIndex)
@@ -586,11 +446,11 @@ export class Replica {
 
   /** The best successor that isn't outvoted; undefined if the core can choose any. */
   #servingVoter(): NodeId | undefined {
-    if (this.#outvotedIds.size === 0) return undefined;
+    if (this.serving.outvotedIds.size === 0) return undefined;
     const { configuration, followers } = this.status();
     const fit = followers.filter(
       ({ id }) =>
-        !this.#outvotedIds.has(id) &&
+        !this.serving.outvotedIds.has(id) &&
         this.isHeard(id) &&
         configuration.voters.some((voter) => voter.id === id),
     );
@@ -627,38 +487,6 @@ export class Replica {
     } finally {
       this.#logChanges.delete(changes);
     }
-  }
-
-  /** Deletes the remains of snapshots if this node has caught up, or needs their room to do so. */
-  tidy(): void {
-    const isLevel = this.isLeader || (this.#loop.raft.leaderId !== null && this.lag.entries === 0);
-    if ((isLevel || this.logs.isFull) && !this.#loop.isStopped) this.#loop.installing.tidy();
-  }
-
-  /** Tries again to delete the files of trimmed segments, if an earlier attempt failed. */
-  retryRemoval(): void {
-    const { logs } = this.#parts;
-    if (this.#loop.isStopped || !logs.hasTrimmed) return;
-    this.#loop.checkpointer.free(async () => logs.removal.retry(this.isDiskLow));
-    this.#loop.checkpointer.trimmed();
-  }
-
-  /**
-   * Waits until a rewrite with a new segment of this size wouldn't hold up later entries here.
-   *
-   * @returns False if the disk has no room for it. @throws DiskError
-   */
-  async makeRoomFor(bytes: number): Promise<boolean> {
-    const { disk, logs } = this.#parts;
-    const hasRoom = async (): Promise<boolean> => (await disk.freeBytes()) >= rewriteMargin * bytes;
-    if (this.#loop.rewriteRoom.fits(bytes) && (await hasRoom())) return true;
-    if (logs.hasTrimmed && !this.#loop.isStopped) await this.#loop.checkpointer.tidy();
-    return hasRoom();
-  }
-
-  /** True if this node leads, and a member has been silent for no longer than a restart takes. */
-  get isAnybodyRestarting(): boolean {
-    return this.#wiper.isAnybodyRestarting;
   }
 
   /**
@@ -699,7 +527,7 @@ export class Replica {
   }
 
   async #command(kind: FrameKind, value: object): Promise<Applied | undefined> {
-    this.checkServing();
+    this.serving.check();
     const data = encodeCommand(kind, value, this.nowMs());
     return this.#request((id) => ({ type: "propose", proposals: [{ id, data }] }));
   }

@@ -71,3 +71,8 @@ export function notLeaderError(leader: LeaderHint): ProglogError {
     fields: { leader },
   });
 }
+
+/** Kafka's leader epoch. Unlike the term, it also rises over a restore. */
+export function leaderEpochOf({ state, term }: Replica): number {
+  return (state.restored?.leaderEpoch ?? 0) + term;
+}

@@ -86,7 +86,8 @@ export class Tickets {
     book.issued += 1;
     const ticket = `${book.prefix}${book.issued}`;
     if (log === undefined) return ticket;
-    const { logTable, logs, hasAppliedInTerm } = this.#replica;
+    const { logs, hasAppliedInTerm } = this.#replica;
+    const { logTable } = this.#replica.state;
     if (!hasAppliedInTerm) {
       throw new ProglogError("no-leader", "The new leader hasn't caught up yet. Retry.");
     }
@@ -97,7 +98,7 @@ export class Tickets {
   /** Where the request's log ended when its ticket was taken; Infinity if that isn't noted. */
   endOffsetOf({ log, ticket = "" }: In<"changeJobs">): number {
     const [, id, endOffset] = /_(\d+)_(\d+)$/.exec(ticket) ?? [];
-    return Number(id) === this.#replica.logTable.find(log) ? Number(endOffset) : Infinity;
+    return Number(id) === this.#replica.state.logTable.find(log) ? Number(endOffset) : Infinity;
   }
 
   /**
@@ -146,7 +147,8 @@ export class Tickets {
 
   /** @throws ProglogError unless this node leads. */
   #currentBook(): Book {
-    const { isLeader, clusterId, term } = this.#replica;
+    const { isLeader, term } = this.#replica;
+    const { clusterId } = this.#replica.state;
     if (!isLeader) throw noLeaderError(this.#replica);
     const prefix = `${clusterId}.${term}.`;
     if (this.#book?.prefix !== prefix) {

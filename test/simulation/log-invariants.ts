@@ -26,7 +26,8 @@ export class LogInvariants {
     const { namedLogs, hasNamedLogs } = this.#world;
     if (life === undefined) return;
     const { replica } = life.core;
-    const { appliedIndex, logs, logTable } = replica;
+    const { appliedIndex, logs } = replica;
+    const { logTable } = replica.state;
     for (const log of namedLogs.values()) {
       if (!logs.has(log.id)) continue;
       const { startOffset, endOffset } = logs.stateOf(log.id);
@@ -49,13 +50,13 @@ export class LogInvariants {
     compare("logs", rows);
     for (const tableName of tableNames) {
       // The replica's types hide these methods from the services.
-      const table = replica[tableName] as unknown as Table<never, unknown>;
+      const table = replica.state[tableName] as unknown as Table<never, unknown>;
       compare(tableName, [table.capture(), table.floors?.()]);
     }
     // These come from indexes, which a node that loads a checkpoint builds again.
-    const names = rows.map(({ log }) => replica.schedules.namesOf(log));
+    const names = rows.map(({ log }) => replica.state.schedules.namesOf(log));
     compare("names of schedules", names);
-    const jobs = replica.queues
+    const jobs = replica.state.queues
       .all()
       .map(({ jobs: pages }) => [
         pages,

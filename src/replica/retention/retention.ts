@@ -13,8 +13,9 @@ import type { Kept, LogTrims } from "./log-trims.js";
 const entryLogsMax = 500;
 
 export interface RetentionParts {
-  readonly replica: Pick<Replica, "isLeader" | "isSettled" | "trim" | "retryRemoval"> & {
-    readonly logTable: Pick<Replica["logTable"], "all" | "settingsOf">;
+  readonly replica: Pick<Replica, "isLeader" | "isSettled" | "trim"> & {
+    readonly disk: Pick<Replica["disk"], "retryRemoval">;
+    readonly state: { readonly logTable: Pick<Replica["state"]["logTable"], "all" | "settingsOf"> };
   };
   readonly trims: Pick<LogTrims, "wanted">;
   readonly background: Background;
@@ -48,7 +49,7 @@ export class Retention {
   get #mayTrim(): boolean {
     const { replica } = this.#parts;
     if (!replica.isLeader) return false;
-    return replica.logTable.all().some((log) => {
+    return replica.state.logTable.all().some((log) => {
       const { retentionBytes, retentionMs } = this.#keptBy(log);
       return retentionBytes !== 0 || retentionMs !== 0;
     });
@@ -58,23 +59,23 @@ export class Retention {
   #keptBy(log: number): Kept {
     const { replica, options } = this.#parts;
     const { retentionBytes = options.retentionBytes, retentionMs = options.retentionMs } =
-      replica.logTable.settingsOf(log) ?? options;
+      replica.state.logTable.settingsOf(log) ?? options;
     return { log, retentionBytes, retentionMs };
   }
 
   async #check(): Promise<void> {
     const { replica, trims } = this.#parts;
-    replica.retryRemoval();
+    replica.disk.retryRemoval();
     if (!replica.isLeader) return;
     const settings = new Map(
-      replica.logTable.all().map((log) => [log, replica.logTable.settingsOf(log)]),
+      replica.state.logTable.all().map((log) => [log, replica.state.logTable.settingsOf(log)]),
     );
     const wanted = await trims.wanted(Array.from(settings.keys(), (log) => this.#keptBy(log)));
     for (let at = 0; at < wanted.length; at += entryLogsMax) {
       // A trim must not follow an entry that tells the cluster to keep the records.
       const trim = wanted
         .slice(at, at + entryLogsMax)
-        .filter(([log]) => replica.logTable.settingsOf(log) === settings.get(log))
+        .filter(([log]) => replica.state.logTable.settingsOf(log) === settings.get(log))
         .filter(([log]) => replica.isSettled(log));
       await this.#trim(trim);
     }

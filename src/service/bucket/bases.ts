@@ -37,7 +37,7 @@ export function basePeriodMs({ limits, keepMs }: Keep): number {
 
 /** True if a backup is kept, but no base leads up to the newest entries. */
 export function lacksBase(parts: TermParts): boolean {
-  const { journal, bases = [] } = parts.replica.bucket.state ?? {};
+  const { journal, bases = [] } = parts.replica.state.bucket.state ?? {};
   const { gapIndex = 0, replacedIndex = 0 } = parts.notes.now;
   const indexMin = Math.max(journal?.startIndex ?? Infinity, gapIndex, replacedIndex);
   return keepMsOf(parts) > 0 && (bases.at(-1)?.index ?? -1) < indexMin;
@@ -119,7 +119,7 @@ async function writeBase(parts: BasesParts, base: BaseRow, state: Checkpoint): P
   const waiting: Buffer[] = [];
   let [partCount, waitingBytes] = [0, 0];
   const flush = async (): Promise<void> => {
-    if (replica.isDiskLow && replica.logs.hasTrimmed) {
+    if (replica.disk.isLow && replica.logs.hasTrimmed) {
       throw new ProglogError(
         "disk-full",
         "The disk is too full to keep deleted records for a base.",

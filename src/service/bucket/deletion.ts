@@ -139,7 +139,7 @@ export class Deletion {
     const { replica, limits, signal } = this.#parts;
     signal.throwIfAborted();
     const [floor, nowMs] = [floorOf(stateOf(this.#parts)), replica.nowMs()];
-    const due = [...replica.bucket.retired.values()].filter(
+    const due = [...replica.state.bucket.retired.values()].filter(
       ({ index, atMs }) => index <= floor && this.#dates.believed(atMs) + limits.retiredMs <= nowMs,
     );
     return due.map(({ name }) => name);
@@ -152,7 +152,7 @@ export class Deletion {
     // If a deletion fails, the next leader must know the object as a leftover of its own history.
     if (!notes.isCommittedWriter) return [];
     const [floor, beforeMs] = [floorOf(state), replica.nowMs() - limits.retiredMs];
-    const rows = [...replica.bucket.retired.values()].filter(
+    const rows = [...replica.state.bucket.retired.values()].filter(
       ({ name, index, atMs }) =>
         index > floor && this.#dates.believed(atMs) <= beforeMs && notes.originOf(name) === "own",
     );
@@ -165,7 +165,7 @@ export class Deletion {
     const { replica, journal } = this.#parts;
     const state = stateOf(this.#parts);
     let index = Math.min(replica.appliedIndex, floorOf(state));
-    for (const row of replica.bucket.retired.values()) {
+    for (const row of replica.state.bucket.retired.values()) {
       if (deleted?.has(row.name) !== true) index = Math.min(index, row.index - 1);
     }
     return state.journal === undefined ? index : Math.min(index, journal.index);
@@ -173,7 +173,7 @@ export class Deletion {
 
   /** A wipe follows the last step of each erasure, so later entries don't matter to any. */
   #helpsErasure(): boolean {
-    const { cleaning } = this.#parts.replica;
+    const { cleaning } = this.#parts.replica.state;
     if (cleaning.unfinishedCount === 0) return false;
     const reached = Math.max(this.#triedIndex, stateOf(this.#parts).cleanIndex);
     return Math.min(this.#reachableIndex(), cleaning.wipes.index) > reached;
@@ -232,14 +232,16 @@ export class Deletion {
   /** The highest `cleanIndex` while the store keeps this object. */
   #cleanIndexWith(name: string): number {
     if (/^(?:probes|markers)\//.test(name)) return Infinity;
-    const retired = this.#parts.replica.bucket.retired.get(name);
+    const retired = this.#parts.replica.state.bucket.retired.get(name);
     return retired === undefined ? (journalRangeOf(name)?.first ?? 0) : retired.index - 1;
   }
 
   /** No erasure reaches the objects of a former cluster, or of one that was restored from this. */
   async #noteNeighbors(): Promise<void> {
     const { replica, access, notes, signal } = this.#parts;
-    const hasErased = replica.logs.all().some((log) => replica.cleaning.erasuresOf(log).size > 0);
+    const hasErased = replica.logs
+      .all()
+      .some((log) => replica.state.cleaning.erasuresOf(log).size > 0);
     if (!hasErased && (notes.now.neighbors ?? []).length === 0) return;
     try {
       const neighbors = await access.neighbors(signal);

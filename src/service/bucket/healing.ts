@@ -129,7 +129,7 @@ export class Healing {
     if (local !== undefined && local.isEvicted !== true) await offloading.lose(local);
     // The segment may have been evicted or removed just now.
     if (this.#namedBy(name) !== undefined) return this.#noteDamaged(name, verdict);
-    const retired = replica.bucket.retired.get(name);
+    const retired = replica.state.bucket.retired.get(name);
     // A restore takes any object of a segment, so the older bases work again after the upload.
     if (retired !== undefined && this.#holds(name)) return notes.replaced(retired.index);
     const base = basePartOf(name);
@@ -144,7 +144,7 @@ export class Healing {
   async noteRetiredLosses(): Promise<void> {
     const { replica, notes } = this.#parts;
     const { missing = [], damaged = [] } = notes.now;
-    const { retired } = replica.bucket;
+    const { retired } = replica.state.bucket;
     const indexes = [...missing, ...damaged].map((name) => retired.get(name)?.index ?? 0);
     await this.#noteGap(Math.max(0, ...indexes), undefined);
   }

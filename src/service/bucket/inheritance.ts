@@ -61,7 +61,10 @@ export class Inheritance {
   #needed(): Set<string> {
     const { replica, signal } = this.#parts;
     signal.throwIfAborted();
-    return new Set([...storedSegments(replica.logs).keys(), ...replica.bucket.retired.keys()]);
+    return new Set([
+      ...storedSegments(replica.logs).keys(),
+      ...replica.state.bucket.retired.keys(),
+    ]);
   }
 
   async #lacking(): Promise<Set<string>> {

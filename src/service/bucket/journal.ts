@@ -86,7 +86,7 @@ export class Journal {
   /** Works out the lag that counts if `find` doesn't succeed soon. @throws DiskError */
   async estimateLag(): Promise<void> {
     const { replica, limits } = this.#parts;
-    const { journal, bases = [] } = replica.bucket.state ?? {};
+    const { journal, bases = [] } = replica.state.bucket.state ?? {};
     if (journal === undefined) return;
     const sinceMs = await this.timeAfter(Math.max(journal.shippedIndex, bases.at(-1)?.index ?? 0));
     this.#doubt = { sinceMs, countsFromMs: this.#startMs + findLooksMax * limits.lookMs };
@@ -228,7 +228,9 @@ export class Journal {
   }
 
   get isKept(): boolean {
-    return keepMsOf(this.#parts) > 0 && this.#parts.replica.bucket.state?.journal !== undefined;
+    return (
+      keepMsOf(this.#parts) > 0 && this.#parts.replica.state.bucket.state?.journal !== undefined
+    );
   }
 
   /** Uploads an object. @throws BucketError, DiskError, ProglogError */
@@ -278,7 +280,7 @@ export class Journal {
     const { replica, limits } = this.#parts;
     const { index } = this;
     const { shippedIndex = 0 } = stateOf(this.#parts).journal ?? {};
-    const wipeIndex = replica.cleaning.wipes.index;
+    const wipeIndex = replica.state.cleaning.wipes.index;
     const isMuch =
       this.#unmarked.bytes >= limits.markBytes || this.#unmarked.count >= limits.markCount;
     if (!isMuch && !(shippedIndex < wipeIndex && wipeIndex <= index)) return;

@@ -9,7 +9,7 @@ import type { BucketNotes } from "../../storage/checkpoint/checkpoint.js";
 import type { CommitLogs } from "../../storage/commit-log/commit-logs.js";
 import type { SegmentRef } from "../../storage/commit-log/segment.js";
 
-type Tables = Pick<Replica, "bucket" | "logs">;
+type Tables = Pick<Replica, "state" | "logs">;
 
 /** The segment that names an object, if a log still has it. */
 export function segmentNaming(logs: CommitLogs, name: string): SegmentRef | undefined {
@@ -19,7 +19,7 @@ export function segmentNaming(logs: CommitLogs, name: string): SegmentRef | unde
 }
 
 /** True if the oldest base doesn't need this segment's object. */
-export function mayBeInBackup({ bucket }: Tables, { stored }: SegmentRef): boolean {
+export function mayBeInBackup({ state: { bucket } }: Tables, { stored }: SegmentRef): boolean {
   const [oldest] = bucket.state?.bases ?? [];
   if (oldest === undefined) return false;
   if (stored === undefined) return true;

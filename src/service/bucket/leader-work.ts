@@ -148,7 +148,7 @@ export class BucketLeaderWork {
   get checks(): CheckFacts {
     const { replica, notes } = this.#parts;
     const { gapIndex = 0, replacedIndex = 0, strangers, neighbors = [], read, wholeMs } = notes.now;
-    const { bases = [] } = replica.bucket.state ?? {};
+    const { bases = [] } = replica.state.bucket.state ?? {};
     const sound = bases.find(({ index }) => index >= gapIndex);
     return {
       lost: this.#healing.lost,
@@ -242,12 +242,11 @@ export class BucketLeaderWork {
     const { replica, access, notes, logger } = this.#parts;
     const { address } = access;
     if (!this.#hasEstimated) await this.#estimateLag();
-    if (replica.bucket.state?.address === undefined) {
+    if (replica.state.bucket.state?.address === undefined) {
       // A wrong address must not be recorded.
       if (!access.hasWritten) return;
       await this.#inheritance.checkAddress();
-      await replica.formats.raise();
-      replica.formats.require(formatFor.bucket);
+      await replica.formats.ensure(formatFor.bucket);
       const isNew = await change(this.#parts, { type: "attach", address });
       if (isNew) logger.info({ bucket: address }, "bucket-attached");
     }
@@ -264,7 +263,7 @@ export class BucketLeaderWork {
 
   /** The backup may have been behind before this term. */
   async #estimateLag(): Promise<void> {
-    const { journal, bases = [] } = this.#parts.replica.bucket.state ?? {};
+    const { journal, bases = [] } = this.#parts.replica.state.bucket.state ?? {};
     await this.journal.estimateLag();
     if (journal !== undefined && this.lacksBase) {
       this.#hadBaseMs = await this.journal.timeAfter(bases.at(-1)?.index ?? journal.startIndex);

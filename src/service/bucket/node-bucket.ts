@@ -73,7 +73,7 @@ export class NodeBucket {
     this.#parts = parts;
     const { bucket } = parts;
     if (bucket === undefined) return;
-    const clusterId = (): string => this.#opened.clusterId;
+    const clusterId = (): string => this.#opened.state.clusterId;
     const access = new BucketAccess({ ...parts, bucket, clusterId });
     this.#access = access;
     this.reads = new ObjectReads({
@@ -137,7 +137,7 @@ export class NodeBucket {
   }
 
   #tellProblem(): void {
-    const { state } = this.#opened.bucket;
+    const { state } = this.#opened.state.bucket;
     const address = state?.address;
     const differs = address !== undefined && address !== this.#access?.address;
     const problem = differs ? "differs" : isForked(state) ? "forked" : undefined;
@@ -159,7 +159,7 @@ export class NodeBucket {
   /** Tries each kind of call: at the start, and after a failure that no other call clears. */
   async #probe(access: BucketAccess): Promise<void> {
     const { limits } = this.#parts;
-    if (this.#opened.clusterId === "" || this.#told === "differs") return;
+    if (this.#opened.state.clusterId === "" || this.#told === "differs") return;
     // The right to delete may be withheld on purpose, so those tries get rarer.
     const refusedMs = access.refusesOnlyDeletions ? (access.failure?.forMs ?? 0) : 0;
     const pauseMs = Math.max(3 * limits.retryMsMax, Math.min(refusedMs / 2, limits.retiredMs));
@@ -177,8 +177,9 @@ export class NodeBucket {
     signal: AbortSignal,
   ): Promise<Buffer> {
     const replica = this.#opened;
-    if (replica.clusterId === "") throw new ProglogError("unavailable", "The node is catching up.");
-    const ids = [replica.clusterId, ...(replica.bucket.state?.sources ?? [])];
+    if (replica.state.clusterId === "")
+      throw new ProglogError("unavailable", "The node is catching up.");
+    const ids = [replica.state.clusterId, ...(replica.state.bucket.state?.sources ?? [])];
     for (const id of ids) {
       try {
         const bytes = await access.get(name, range, signal, id);
@@ -222,7 +223,7 @@ export class NodeBucket {
    * because a leader with a wrong endpoint fills the wrong store too. @throws BucketError
    */
   readonly isStoreOf = async (name: string, signal: AbortSignal): Promise<boolean> => {
-    const { clusterId: own, bucket } = this.#opened;
+    const { clusterId: own, bucket } = this.#opened.state;
     const writer = markOf(name)?.writer;
     for (const clusterId of [own, ...(bucket.state?.sources ?? [])]) {
       for (const folder of ["segments/", "journal/"]) {
@@ -241,7 +242,8 @@ export class NodeBucket {
   };
 
   facts(): BucketFacts {
-    const { bucket, logs } = this.#opened;
+    const { logs } = this.#opened;
+    const { bucket } = this.#opened.state;
     const { address: clusterAddress, sources } = bucket.state ?? {};
     const work = this.#work;
     const checks = work?.checks;

@@ -38,11 +38,11 @@ export class Notes {
 
   constructor(parts: NotesParts) {
     this.#parts = parts;
-    this.#writerId = newWriterId(parts.replica.clusterId, parts.random);
+    this.#writerId = newWriterId(parts.replica.state.clusterId, parts.random);
   }
 
   get now(): BucketNotes {
-    return { ...this.#parts.replica.bucket.state?.notes, ...this.#unsaved };
+    return { ...this.#parts.replica.state.bucket.state?.notes, ...this.#unsaved };
   }
 
   /**
@@ -65,7 +65,7 @@ export class Notes {
       this.#unsaved = notes;
       return;
     }
-    const saved = replica.bucket.state?.notes ?? {};
+    const saved = replica.state.bucket.state?.notes ?? {};
     const isSame = (field: keyof BucketNotes): boolean =>
       JSON.stringify(notes[field]) === JSON.stringify(saved[field]);
     if (!(Object.keys(notes) as (keyof BucketNotes)[]).every(isSame)) {
@@ -88,7 +88,7 @@ export class Notes {
 
   /** True once later leaders know this one's marks. */
   get isCommittedWriter(): boolean {
-    return this.#parts.replica.bucket.state?.notes?.writers?.at(-1)?.id === this.#writerId;
+    return this.#parts.replica.state.bucket.state?.notes?.writers?.at(-1)?.id === this.#writerId;
   }
 
   /** Asks for a base after this entry, because the earlier ones name an object that is lost. */
@@ -117,7 +117,7 @@ export class Notes {
   /** Adds to the name of a journal's object which history its first entry goes on from. */
   linked(name: string, first: number): string {
     const { replica } = this.#parts;
-    const { writers = [] } = replica.bucket.state?.notes ?? {};
+    const { writers = [] } = replica.state.bucket.state?.notes ?? {};
     // The entry that notes the last of them may come after `first`.
     const ids = writers
       .filter(({ index }) => index < first)
@@ -135,7 +135,7 @@ export class Notes {
   }
 
   originOf(name: string): Origin {
-    const { clusterId, bucket } = this.#parts.replica;
+    const { clusterId, bucket } = this.#parts.replica.state;
     const strangers = bucket.state?.notes?.strangers;
     // The entries that have shown it may have left the Raft log since.
     if (strangers?.isForeign === true && strangers.names.includes(name)) return "foreign";

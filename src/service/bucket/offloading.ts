@@ -108,7 +108,7 @@ export class Offloading {
   ): Promise<boolean> {
     const { replica, access, notes, term, random, compress, signal } = this.#parts;
     const name = notes.marked(segmentObjectName(ref, term, random), replica.appliedIndex);
-    const hasKeys = replica.logTable.settingsOf(ref.log)?.keys === true;
+    const hasKeys = replica.state.logTable.settingsOf(ref.log)?.keys === true;
     const { stored, buffers } = await buildSegmentObject({
       ...{ name, ref, plain, hasKeys, compress },
       pause: async (work) => {
@@ -155,7 +155,8 @@ export class Offloading {
   /** A log's oldest local segment, if it's beyond the log's limits. */
   #nextToEvict(log: number): SegmentRef | undefined {
     const { replica, signal } = this.#parts;
-    const { logs, logTable } = replica;
+    const { logs } = replica;
+    const { logTable } = replica.state;
     signal.throwIfAborted();
     const { localBytes = 0, localMs = 0, compact } = logTable.settingsOf(log) ?? {};
     if (localBytes + localMs === 0 || compact === true) return undefined;

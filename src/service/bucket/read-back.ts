@@ -113,7 +113,7 @@ export class ReadBack {
       const isKept = state.bases.some((one) => one.index === base.index && one.term === base.term);
       return isKept && base.index >= from && base.index <= index;
     }
-    if (!isNamed && (replica.bucket.retired.get(name)?.index ?? 0) <= from) return false;
+    if (!isNamed && (replica.state.bucket.retired.get(name)?.index ?? 0) <= from) return false;
     return notes.originOf(name) !== "own" || (markOf(name)?.index ?? 0) <= index;
   }
 

@@ -73,7 +73,7 @@ export async function survey(parts: SurveyParts): Promise<Survey> {
     lastIndex: journal.index,
     segments: [...storedSegments(replica.logs).values()].flatMap(({ stored }) => stored ?? []),
   };
-  const retired = [...replica.bucket.retired.keys()];
+  const retired = [...replica.state.bucket.retired.keys()];
   const floor = floorOf(stateOf(parts));
   const inventory = new Inventory();
   const found: Unneeded = { needless: [], foreign: [], leftovers: [] };
@@ -97,7 +97,10 @@ export async function survey(parts: SurveyParts): Promise<Survey> {
   // After this entry, whatever was proposed for these objects is applied, or never will be. And
   // none of them is from a later leader, because this one has led since before the listing.
   await change(parts, { type: "barrier" });
-  const known = new Set([...storedSegments(replica.logs).keys(), ...replica.bucket.retired.keys()]);
+  const known = new Set([
+    ...storedSegments(replica.logs).keys(),
+    ...replica.state.bucket.retired.keys(),
+  ]);
   const unnamed = settled.filter((name) => !known.has(name));
   sortOut(parts, unnamed, found);
   const leftovers = withTwins(found.leftovers, known, inventory);

@@ -48,7 +48,7 @@ export async function change(
 }
 
 export function stateOf({ replica }: TermParts): BucketState {
-  return present(replica.bucket.state, "a leader records the bucket before it uses it");
+  return present(replica.state.bucket.state, "a leader records the bucket before it uses it");
 }
 
 /** How far back a restore can go. 0 keeps no backup. */

@@ -33,7 +33,7 @@ export function isInterimVersion(
 
 /** The interim versions among these objects, in the logs that don't offload. */
 export function interimVersions(
-  { logs, logTable }: Replica,
+  { logs, state: { logTable } }: Replica,
   rows: readonly RetiredRow[],
   baseIndexes: readonly number[],
 ): string[] {

@@ -13,7 +13,7 @@ import type { Logger } from "../../observability/logger.js";
 import { unknownLog } from "../../replica/refusals.js";
 import type { Replica } from "../../replica/replica.js";
 import type { ErasureRow } from "../../storage/checkpoint/rows.js";
-import { noLeaderError, notApplied } from "../leader.js";
+import { noLeaderError } from "../leader.js";
 import type { ReplicatedLogs } from "../logs/replicated-logs.js";
 import type { PeerCalls } from "../peer-calls.js";
 import { requireKeys } from "../records/key-guard.js";
@@ -83,7 +83,7 @@ export class Cleaning {
 
   #start(signal: AbortSignal): void {
     const { replica, logger } = this.#parts;
-    const { cleaning, logTable } = replica;
+    const { cleaning, logTable } = replica.state;
     const dates = new Dates(() => replica.nowMs());
     const rewriter = new Rewriter({ ...this.#parts, signal });
     const partsFor = (name: string, { isByLog = true } = {}) => {
@@ -113,10 +113,7 @@ export class Cleaning {
   /** Confirms that this node leads, and finds the log. @throws ProglogError */
   async #lead(request: api.CompactRequest): Promise<{ log: number; work: Work }> {
     const { replica, logs } = this.#parts;
-    if (!replica.isLeader) throw noLeaderError(replica);
-    await logs.catchUp();
-    await logs.confirmLead();
-    const { id } = await logs.find(request.log, request.logId).catch(notApplied);
+    const { id } = await logs.findAsLeader(request);
     if (this.#work === undefined) throw noLeaderError(replica);
     return { log: id, work: this.#work };
   }
@@ -150,7 +147,7 @@ export class Cleaning {
       log,
       work: { compactor },
     } = led;
-    const isOff = (): boolean => !replica.cleaning.settingsOf(log).compact;
+    const isOff = (): boolean => !replica.state.cleaning.settingsOf(log).compact;
     if (isOff()) throw notCompacted();
     const end = await compactor.endOf(log).catch((cause: unknown) => {
       throw new ProglogError("unavailable", "The leader can't read the log now.", { cause });
@@ -167,13 +164,12 @@ export class Cleaning {
   /** @throws ProglogError `keys-not-kept`; `unsafe-change` while a member runs an older release. */
   async erase(request: api.EraseRequest): Promise<api.Erasure> {
     const { replica, logs } = this.#parts;
-    const { cleaning, logTable } = replica;
+    const { cleaning, logTable } = replica.state;
     const key = Buffer.from(request.key);
     if (key.length > keyBytesMax) throw invalid(`A key has at most ${keyBytesMax} bytes.`);
     const { log, work } = await this.#lead(request);
     requireKeys(replica, log);
-    await replica.formats.raise();
-    replica.formats.require(formatFor.holes);
+    await replica.formats.ensure(formatFor.holes);
     // Nobody knows in which partition producers have put the key.
     const others = logTable.partitionsOf(log).slice(1);
     checkRoom(replica, log, others.length + 1);
@@ -205,14 +201,15 @@ export class Cleaning {
     const led = await this.#lead(request);
     const { log, work } = led;
     const rowsFrom = (): ErasureRow[] =>
-      [...replica.cleaning.erasuresOf(log).values()].filter(({ offset }) => offset >= from);
+      [...replica.state.cleaning.erasuresOf(log).values()].filter(({ offset }) => offset >= from);
     const [first] = rowsFrom();
-    if (!isPassive && replica.cleaning.unfinishedCount > 0) work.wipes.hurry();
+    if (!isPassive && replica.state.cleaning.unfinishedCount > 0) work.wipes.hurry();
     // States change only with the end of a wipe.
-    const { doneIndex } = replica.cleaning.wipes;
+    const { doneIndex } = replica.state.cleaning.wipes;
     const isOpen =
       first !== undefined && describeErasures(replica, work, log)(first).state !== "done";
-    const hasChanged = (): boolean => !isOpen || replica.cleaning.wipes.doneIndex !== doneIndex;
+    const hasChanged = (): boolean =>
+      !isOpen || replica.state.cleaning.wipes.doneIndex !== doneIndex;
     await this.#until(led, hasChanged, { waitMs, signal });
     const rows = rowsFrom();
     const describe = describeErasures(replica, work, log);
@@ -222,12 +219,13 @@ export class Cleaning {
   }
 
   async wipeState(): Promise<api.WipeState> {
-    return this.#parts.replica.wipeState();
+    return this.#parts.replica.disk.wipeState();
   }
 
   facts(): CleaningFacts {
     const { replica } = this.#parts;
-    const { cleaning, logTable, logs } = replica;
+    const { logs } = replica;
+    const { cleaning, logTable } = replica.state;
     const isCompacted = (log: number): boolean =>
       logTable.settingsOf(log)?.compact === true && logs.has(log);
     const compacted = logTable
@@ -249,8 +247,8 @@ export class Cleaning {
   /** A new log stores a copy of the node's limits, so only their values show where they're from. */
   #hasNodeRetention(log: number): boolean {
     const { replica, options } = this.#parts;
-    if (replica.logTable.firstPartitionOf(log) !== log) return false;
-    const own = replica.logTable.settingsOf(log);
+    if (replica.state.logTable.firstPartitionOf(log) !== log) return false;
+    const own = replica.state.logTable.settingsOf(log);
     const isInherited = (name: keyof typeof options, kafkaName: string): boolean =>
       options[name] > 0 &&
       (own?.[name] ?? options[name]) === options[name] &&
@@ -266,7 +264,11 @@ export class Cleaning {
  *
  * @throws ProglogError `overloaded`
  */
-function checkRoom({ cleaning, logTable }: Replica, log: number, addedCount: number): void {
+function checkRoom(
+  { state: { cleaning, logTable } }: Replica,
+  log: number,
+  addedCount: number,
+): void {
   const allCount = cleaning.unfinishedCount + addedCount;
   if (allCount <= unfinishedMax) return;
   const partitions = new Set([log, ...logTable.partitionsOf(logTable.firstPartitionOf(log))]);

@@ -59,7 +59,10 @@ const marksShare = 1 / 4;
 const passesMax = 32;
 
 /** The settings that Kafka's clients have given to the topic of a log. */
-export function configOf({ logTable }: Replica, log: number): Readonly<Record<string, string>> {
+export function configOf(
+  { state: { logTable } }: Replica,
+  log: number,
+): Readonly<Record<string, string>> {
   return logTable.settingsOf(logTable.firstPartitionOf(log))?.config ?? {};
 }
 
@@ -68,8 +71,8 @@ export function expiredPasses(
   { replica, dates }: Pick<PassParts, "replica" | "dates">,
   log: number,
 ): CompactionRow["passes"] {
-  const { tombstoneMs } = replica.cleaning.settingsOf(log);
-  const { passes } = replica.cleaning.compactionOf(log);
+  const { tombstoneMs } = replica.state.cleaning.settingsOf(log);
+  const { passes } = replica.state.cleaning.compactionOf(log);
   const live = passes.findIndex(({ atMs }) => dates.expiryOf(atMs, tombstoneMs) > dates.nowMs());
   return live < 0 ? passes : passes.slice(0, live);
 }
@@ -90,7 +93,8 @@ export class CompactionPass {
   readonly #kept = { lowest: Infinity, highest: -1 };
 
   constructor(parts: PassParts, log: number) {
-    const { cleaning, logs } = parts.replica;
+    const { logs } = parts.replica;
+    const { cleaning } = parts.replica.state;
     this.#parts = parts;
     this.#log = log;
     this.#row = cleaning.compactionOf(log);
@@ -167,7 +171,8 @@ export class CompactionPass {
     visit: (offset: number, records: Buffer, position: number) => boolean,
   ): Promise<number> {
     const { replica, rewriter } = this.#parts;
-    const { logs, cleaning } = replica;
+    const { logs } = replica;
+    const { cleaning } = replica.state;
     const log = this.#log;
     let offset = from;
     let end = to;
@@ -189,7 +194,7 @@ export class CompactionPass {
   }
 
   #judge(keys: KeyOffsets, below: Record<"offset" | "expiredBelow", number>) {
-    const { cleaning } = this.#parts.replica;
+    const { cleaning } = this.#parts.replica.state;
     const [kept, erasures] = [this.#kept, new Set(cleaning.erasuresOf(this.#log).keys())];
     return (offset: number, records: Buffer, position: number): Verdict => {
       if (offset >= below.offset || !hasKeyAt(records, position)) return "keep";

@@ -95,7 +95,7 @@ export class Compactor {
   /** Call this for each log at the start, and when its settings have changed or it is deleted. */
   follow(log: number): void {
     const { replica } = this.#parts;
-    if (replica.cleaning.settingsOf(log).compact) {
+    if (replica.state.cleaning.settingsOf(log).compact) {
       const appended = (): void => this.#chores.plan(log, intervalMs);
       if (!this.#watched.has(log)) this.#watched.set(log, replica.onApplied(appended, log));
       this.#chores.plan(log, 0);
@@ -108,7 +108,7 @@ export class Compactor {
   /** The offset below which a log's records are old enough to be compacted. */
   async endOf(log: number): Promise<number> {
     const { replica, dates } = this.#parts;
-    const { compactAfterMs } = replica.cleaning.settingsOf(log);
+    const { compactAfterMs } = replica.state.cleaning.settingsOf(log);
     if (compactAfterMs === 0) return replica.logs.boundsOf(log).endOffset;
     const end = await replica.logs.at(log).offsetAt(dates.nowMs() - compactAfterMs + 1);
     if (replica.timestampsAheadMs > 0) return Math.max(end, this.#agedEnd(log, compactAfterMs));
@@ -139,7 +139,7 @@ export class Compactor {
 
   /** True if nothing below an offset waits for a pass. */
   isDone(log: number, offset: number): boolean {
-    const { tombstoneOffset } = this.#parts.replica.cleaning.compactionOf(log);
+    const { tombstoneOffset } = this.#parts.replica.state.cleaning.compactionOf(log);
     const hasExpired = tombstoneOffset < offset && expiredPasses(this.#parts, log).length > 0;
     return this.#dirtyFrom(log) >= offset && !hasExpired;
   }
@@ -160,7 +160,8 @@ export class Compactor {
   }
 
   #dirtyFrom(log: number): number {
-    const { cleaning, logs } = this.#parts.replica;
+    const { logs } = this.#parts.replica;
+    const { cleaning } = this.#parts.replica.state;
     return Math.max(cleaning.compactionOf(log).offset, logs.boundsOf(log).startOffset);
   }
 
@@ -177,10 +178,10 @@ export class Compactor {
 
   async #compactIfDue(log: number): Promise<number> {
     const { replica, dates } = this.#parts;
-    const settings = replica.cleaning.settingsOf(log);
+    const settings = replica.state.cleaning.settingsOf(log);
     const end = await this.endOf(log);
     const dirtyMs = await this.#untilDirtyAreDue(log, end);
-    if (!replica.cleaning.hasSettings(log, settings)) throw new SettingsChanged();
+    if (!replica.state.cleaning.hasSettings(log, settings)) throw new SettingsChanged();
     if (dirtyMs <= 0 && !this.#goals.has(log)) this.ask(log, end);
     // The log's `compactAfterMs` may have been raised since the goal was set.
     const to = Math.min(this.#goals.get(log)?.to ?? 0, end);
@@ -195,7 +196,7 @@ export class Compactor {
       end < replica.logs.boundsOf(log).endOffset
     )
       this.#goals.delete(log);
-    const [first] = replica.cleaning.compactionOf(log).passes;
+    const [first] = replica.state.cleaning.compactionOf(log).passes;
     const expiryMs =
       first === undefined ? Infinity : dates.expiryOf(first.atMs, settings.tombstoneMs);
     return Math.max(intervalMs / 10, Math.min(dirtyMs, expiryMs - dates.nowMs()));
@@ -206,12 +207,12 @@ export class Compactor {
     const { replica, dates } = this.#parts;
     const from = this.#dirtyFrom(log);
     const { endOffset } = replica.logs.boundsOf(log);
-    const { compactAfterMs } = replica.cleaning.settingsOf(log);
+    const { compactAfterMs } = replica.state.cleaning.settingsOf(log);
     const agingMs = end < endOffset ? Math.max(intervalMs, compactAfterMs / 16) : Infinity;
     if (from >= end) return agingMs;
     const bytes = bytesBetween(replica, log, from, end);
     const isHalf = bytes >= bytesBetween(replica, log, 0, from);
-    if (isHalf && bytes >= Math.min(dirtyBytesMin, replica.segmentBytes)) return 0;
+    if (isHalf && bytes >= Math.min(dirtyBytesMin, replica.state.segmentBytes)) return 0;
     if (this.#oldest.get(log)?.offset !== from) {
       const [first] = await replica.logs.at(log).read(from, 1);
       this.#oldest.set(log, { offset: from, atMs: first?.timestampMs ?? dates.nowMs() });
@@ -231,8 +232,11 @@ export class Compactor {
     const pass = new CompactionPass(this.#parts, log);
     this.#passes.set(log, pass);
     await pass.run(to).finally(() => this.#passes.delete(log));
-    const { offset } = replica.cleaning.compactionOf(log);
+    const { offset } = replica.state.cleaning.compactionOf(log);
     const [bytes, ms] = [replica.logs.bytesOf(log), Math.round(clock.now() - startMs)];
-    logger.info({ log: replica.logTable.nameOf(log), offset, before, bytes, ms }, "log-compacted");
+    logger.info(
+      { log: replica.state.logTable.nameOf(log), offset, before, bytes, ms },
+      "log-compacted",
+    );
   }
 }

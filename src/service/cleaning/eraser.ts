@@ -79,14 +79,14 @@ export class Eraser {
     this.#chores = new Chores({
       ...parts,
       concurrency: passesMax,
-      groupOf: (log) => parts.replica.logTable.firstPartitionOf(log),
+      groupOf: (log) => parts.replica.state.logTable.firstPartitionOf(log),
       run: async (log) => this.#check(log),
     });
   }
 
   /** Call this for each log at the start, and when it has a new erasure or other settings. */
   follow(log: number): void {
-    if (this.#parts.replica.cleaning.erasuresOf(log).size > 0) this.#chores.plan(log, 0);
+    if (this.#parts.replica.state.cleaning.erasuresOf(log).size > 0) this.#chores.plan(log, 0);
     else this.#recent.delete(log);
   }
 
@@ -98,7 +98,7 @@ export class Eraser {
   /** When the tombstone of an erasure may go; Infinity while its records are still there. */
   expiryOf({ log, removed }: ErasureRow): number {
     const { replica, dates } = this.#parts;
-    const { tombstoneMs } = replica.cleaning.settingsOf(log);
+    const { tombstoneMs } = replica.state.cleaning.settingsOf(log);
     return removed === undefined ? Infinity : dates.expiryOf(removed.atMs, tombstoneMs);
   }
 
@@ -106,7 +106,9 @@ export class Eraser {
   async #check(log: number): Promise<number> {
     const { replica, dates } = this.#parts;
     const open = (): ErasureRow[] =>
-      [...replica.cleaning.erasuresOf(log).values()].filter(({ purged }) => purged === undefined);
+      [...replica.state.cleaning.erasuresOf(log).values()].filter(
+        ({ purged }) => purged === undefined,
+      );
     const fresh = (): ErasureRow[] =>
       open()
         .filter(({ removed }) => removed === undefined)
@@ -163,11 +165,11 @@ export class Eraser {
     const bytes = written.reduce((sum, segment) => sum + segment.bytes, before);
     this.#recent.set(log, { bytes, endMs: dates.nowMs() });
     await rewriter.change({ type: "removed", log, offsets });
-    logger.info({ log: replica.logTable.nameOf(log), count: offsets.length }, "keys-erased");
+    logger.info({ log: replica.state.logTable.nameOf(log), count: offsets.length }, "keys-erased");
   }
 
   #choiceFor(log: number, { keys, trimmedOffset }: Wanted): Choice {
-    const tombstones = new Set(this.#parts.replica.cleaning.erasuresOf(log).keys());
+    const tombstones = new Set(this.#parts.replica.state.cleaning.erasuresOf(log).keys());
     const judge = (offset: number, records: Buffer, position: number): Verdict => {
       const isOfKey = hasKeyAt(records, position) && keys.get(records, position) > offset;
       return (isOfKey || offset < trimmedOffset) && !tombstones.has(offset) ? "remove" : "keep";
@@ -265,7 +267,7 @@ export class Eraser {
     const { log } = pass;
     const expired = new Set(rows.map(({ offset }) => offset));
     const places = rows.map(({ offset }) => ({ from: offset, to: offset + 1 }));
-    const { tombstoneMs } = replica.cleaning.settingsOf(log);
+    const { tombstoneMs } = replica.state.cleaning.settingsOf(log);
     const judge = (offset: number): Verdict => (expired.has(offset) ? "purge" : "keep");
     for (let from = 0; ;) {
       const failed = await this.#rewrite(pass, places, { settings: { tombstoneMs }, judge }, from);

@@ -35,7 +35,7 @@ export interface ErasingFacts {
 
 /** What keeps older objects in the bucket until an operator acts. */
 function obstaclesIn(replica: Replica): string[] {
-  const notes = replica.bucket.state?.notes;
+  const notes = replica.state.bucket.state?.notes;
   const { names = [] } = notes?.strangers ?? {};
   const others = names.map((name) => `the removal of ${name}, which a copy may have written`);
   const lost = lostButInBackup(replica, notes);
@@ -46,7 +46,7 @@ function obstaclesIn(replica: Replica): string[] {
 
 /** The step that an erasure needs for its next state, and since when that is due. */
 function nextStep(
-  { cleaning, bucket }: Replica,
+  { state: { cleaning, bucket } }: Replica,
   { eraser, wipes, dates }: LeaderView,
   row: ErasureRow,
   obstacles: readonly string[],
@@ -87,7 +87,7 @@ export function describeErasures(
   view: LeaderView,
   log: number,
 ): (row: ErasureRow) => Erasure {
-  const { cleaning, logTable } = replica;
+  const { cleaning, logTable } = replica.state;
   const firsts = new Map<Erasure["state"], ErasureRow>();
   for (const other of logTable.partitionsOf(log).slice(1)) {
     for (const row of cleaning.erasuresOf(other).values()) {
@@ -116,7 +116,7 @@ export function describeErasures(
  * first. As with its state, the earlier erasures in a topic's other partitions count too.
  */
 export function cursorsBefore(
-  { cleaning, cursors, logTable }: Replica,
+  { state: { cleaning, cursors, logTable } }: Replica,
   log: number,
 ): (row: ErasureRow) => Pick<Erasure, "unseenBy"> {
   const logs = [log, ...logTable.partitionsOf(log).slice(1)];
@@ -163,7 +163,7 @@ export function erasingFacts(
   view: LeaderView | undefined,
   log: number,
 ): ErasingFacts | undefined {
-  const { cleaning, logTable } = replica;
+  const { cleaning, logTable } = replica.state;
   const rows = cleaning.unfinishedOf(log);
   if (rows.length === 0) return undefined;
   // Erasures take each step in their order, so the first one in each state has waited longest.

@@ -163,7 +163,8 @@ export class Rewriter {
 
   async #rewriteAt(log: number, offset: number, choice: Choice): Promise<number> {
     const { replica } = this.#parts;
-    const { logs, cleaning } = replica;
+    const { logs } = replica;
+    const { cleaning } = replica.state;
     if (!logs.has(log)) throw unknownLog("The log was deleted.");
     if (!cleaning.hasSettings(log, choice.settings)) throw new SettingsChanged();
     const { segments, endOffset } = logs.stateOf(log);
@@ -173,7 +174,7 @@ export class Rewriter {
       await this.change({ type: "seal", log });
       return offset;
     }
-    let inputs = withSmallBefore(segments, last, replica.segmentBytes);
+    let inputs = withSmallBefore(segments, last, replica.state.segmentBytes);
     const planned = await this.#plan(inputs, choice)
       .catch(async (error: unknown) => {
         // The damage may be in a segment that would only have been merged.
@@ -219,8 +220,8 @@ export class Rewriter {
     const { log, baseOffset, isEvicted } = present(inputs[0], "a rewrite has an input");
     // Above every generation that was proposed before, even if its entry isn't applied yet.
     const generation = replica.status().lastIndex + 1;
-    const firstJob = replica.queues.firstKept(log);
-    const queueCount = replica.queues.countOf(log);
+    const firstJob = replica.state.queues.firstKept(log);
+    const queueCount = replica.state.queues.countOf(log);
     const runs: number[] = [];
     let [runEnd, jobChanges, isWhole] = [baseOffset, 0, true];
     let purgedOffset: number | undefined;
@@ -271,7 +272,7 @@ export class Rewriter {
     const { replica, signal } = this.#parts;
     let isApplied = false;
     await this.#writing.run(signal, async () => {
-      if (!(await replica.makeRoomFor(change.result.bytes))) {
+      if (!(await replica.disk.makeRoomFor(change.result.bytes))) {
         throw new ProglogError("disk-full", "The leader's disk has no room for a new segment.");
       }
       isApplied = await this.change(change);

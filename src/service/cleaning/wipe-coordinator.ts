@@ -58,7 +58,7 @@ export class WipeCoordinator {
 
   /** Call this at the start, and when something was removed. */
   follow(): void {
-    if (this.#parts.replica.cleaning.wipes.wantedMs !== undefined || this.#isAwaited) {
+    if (this.#parts.replica.state.cleaning.wipes.wantedMs !== undefined || this.#isAwaited) {
       this.#chores.plan(0, 0);
     }
   }
@@ -74,13 +74,13 @@ export class WipeCoordinator {
   /** When the next wipe is due if nobody waits, by the cluster's time. */
   get dueMs(): number {
     const { replica, dates } = this.#parts;
-    const { wantedMs } = replica.cleaning.wipes;
+    const { wantedMs } = replica.state.cleaning.wipes;
     return wantedMs === undefined ? Infinity : dates.believed(wantedMs) + delayMs;
   }
 
   /** True if an erasure needs to know when the last wipe has ended. */
   get #isAwaited(): boolean {
-    const { cleaning } = this.#parts.replica;
+    const { cleaning } = this.#parts.replica.state;
     const { index, doneIndex } = cleaning.wipes;
     return index > doneIndex && cleaning.unfinishedCount > 0;
   }
@@ -104,7 +104,7 @@ export class WipeCoordinator {
   #waitsForRestart(): boolean {
     const { replica, clock } = this.#parts;
     this.#dueSinceMs ??= clock.now();
-    if (!replica.isAnybodyRestarting || clock.now() - this.#dueSinceMs > restartMs.most)
+    if (!replica.disk.isAnybodyRestarting || clock.now() - this.#dueSinceMs > restartMs.most)
       return false;
     const { id: own, configuration } = replica.status();
     this.laggards = [...configuration.voters, ...configuration.learners]
@@ -129,7 +129,7 @@ export class WipeCoordinator {
     );
     const indexOf = (state: WipeState | undefined): number =>
       state === undefined || state.obstacle === "damaged" ? 0 : state.index;
-    const { index: wanted, doneIndex } = replica.cleaning.wipes;
+    const { index: wanted, doneIndex } = replica.state.cleaning.wipes;
     this.laggards = answers
       .filter(({ state }) => indexOf(state) < wanted)
       .map(({ member, state }) => `member ${member.name}: ${reasonOf(state)}`);
@@ -145,7 +145,7 @@ export class WipeCoordinator {
     const { rpcAddr } = replica.addresses.current(member);
     const asking =
       member.id === replica.status().id
-        ? replica.wipeState()
+        ? replica.disk.wipeState()
         : peers.call(rpcAddr, "wipeState", {}, { signal });
     const state = await asking.catch(() => undefined);
     return state?.id === member.id ? state : undefined;

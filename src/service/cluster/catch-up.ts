@@ -71,7 +71,7 @@ export class CatchUp {
       const needed = `it needs a snapshot of ${Math.ceil(neededBytes / mebibyte)} MiB`;
       return `${needed}, and its disk has only ${Math.floor(freeBytes / mebibyte)} MiB free`;
     }
-    return replica.logs.isFull || (isBehind && replica.isRaftLogFull)
+    return replica.logs.isFull || (isBehind && replica.disk.isRaftLogFull)
       ? "its disk is full"
       : undefined;
   }

@@ -78,7 +78,7 @@ export class Cluster implements ClusterService, ClusterChanges {
     const { replica, clock, peers } = parts;
     this.#departures = new Departures(clock);
     this.#leaderStatus = new LeaderStatus(peers, clock);
-    this.formerMembers = new FormerMembers(clock, () => replica.recoveredFrom);
+    this.formerMembers = new FormerMembers(clock, () => replica.state.restored?.recoveredFrom);
     this.#explaining = new Explaining({
       replica,
       clock,
@@ -134,19 +134,19 @@ export class Cluster implements ClusterService, ClusterChanges {
       term: raft.term,
       leader: leaderHint(replica) ?? null,
       quorum: hasQuorum,
-      readOnly: !hasQuorum || (replica.isLeader && replica.isDiskLow),
+      readOnly: !hasQuorum || (replica.isLeader && replica.disk.isLow),
       commitIndex: raft.commitIndex,
       appliedIndex: replica.appliedIndex,
       startOffset,
       endOffset,
-      position: replica.position,
+      position: replica.state.position,
       source: replica.isLeader ? "leader" : "local",
       members: this.#members(),
     };
   }
 
   get #recovery(): Pick<ClusterStatus, "recoveredFrom"> {
-    const { recoveredFrom } = this.#parts.replica;
+    const recoveredFrom = this.#parts.replica.state.restored?.recoveredFrom;
     return recoveredFrom === undefined ? {} : { recoveredFrom };
   }
 
@@ -205,7 +205,7 @@ export class Cluster implements ClusterService, ClusterChanges {
       { name: "caught-up", ok: isCaughtUp && obstacle === undefined, detail: obstacle ?? lag },
     ];
     const detail = "its state differs from that of most members";
-    if (replica.isOutvoted) checks.push({ name: "same-state", ok: false, detail });
+    if (replica.serving.isOutvoted) checks.push({ name: "same-state", ok: false, detail });
     return { ready: checks.every((check) => check.ok), checks, ...this.#recovery };
   }
 

@@ -130,7 +130,8 @@ export class Comparing {
       });
       await waitFor(clock, working, { timeoutMs: digestWaitMs });
     }
-    const { clusterId, appliedIndex, isOutvoted } = replica;
+    const { isOutvoted } = replica.serving;
+    const { clusterId, appliedIndex } = replica.state;
     return {
       id: replica.status().id,
       clusterId,
@@ -228,7 +229,7 @@ export class Comparing {
     for (const { id, isOutvoted } of answers) {
       if (isOutvoted || outvoted.has(id)) this.#stoppedIds.add(id);
       else this.#stoppedIds.delete(id);
-      if (id !== own) replica.noteOutvoted(id, this.#stoppedIds.has(id));
+      if (id !== own) replica.serving.noteOutvoted(id, this.#stoppedIds.has(id));
     }
     if (difference === undefined) {
       // A difference doesn't end just because one of its sides is down.
@@ -267,7 +268,7 @@ export class Comparing {
 
   /** There may be many logs, so their checksums are sent only if some of them differ. */
   async #differingLogs({ index, answers }: Survey): Promise<string[]> {
-    const { logTable } = this.#parts.replica;
+    const { logTable } = this.#parts.replica.state;
     const detailed = await this.#ask(membersOf(answers), { index, wantsLogs: true });
     const logs = differing(detailed.map((one) => one.logs).filter((all) => "0" in all));
     const named = logs
@@ -295,7 +296,7 @@ export class Comparing {
           ? this.#answer(request)
           : peers.call(replica.addresses.current(member).rpcAddr, "compareState", request);
       const answer = await asking.catch(() => undefined);
-      const isMeant = answer?.id === member.id && answer.clusterId === replica.clusterId;
+      const isMeant = answer?.id === member.id && answer.clusterId === replica.state.clusterId;
       return isMeant && answer.format === formatVersionMax ? [{ ...answer, member }] : [];
     };
     return (await Promise.all(members.map(ask))).flat();
@@ -314,7 +315,7 @@ export class Comparing {
     const { replica, logger } = this.#parts;
     this.#outvoted = difference;
     logger.error({ index: difference.index, parts: difference.parts }, "state-outvoted");
-    replica.stopServing();
+    replica.serving.stop();
     replica.onChange(() => void this.#handOver());
     void this.#handOver();
   }

@@ -79,7 +79,7 @@ export class Cursors implements CursorsService {
     // Without a leader, no cursor moves, and operators still want to see them.
     if (leaderHint(replica) !== undefined) await logs.confirm();
     const { id } = await logs.find(log, logId);
-    const rows = replica.cursors.rows().filter((row) => row.log === id);
+    const rows = replica.state.cursors.rows().filter((row) => row.log === id);
     return rows.map((row) => this.#describe(log, row));
   }
 
@@ -88,9 +88,9 @@ export class Cursors implements CursorsService {
     const { after = "", limit = 1000 } = request;
     checkRange("limit", limit);
     if (leaderHint(replica) !== undefined) await logs.confirm();
-    const all = replica.cursors
+    const all = replica.state.cursors
       .rows()
-      .map((row) => ({ row, name: row.name, log: replica.logTable.nameOf(row.log) ?? "" }))
+      .map((row) => ({ row, name: row.name, log: replica.state.logTable.nameOf(row.log) ?? "" }))
       .filter(({ log }) => isVisible(log));
     const { page, next } = pageAfter(all, after, limit);
     return { cursors: page.map(({ log, row }) => this.#describe(log, row)), next };
@@ -102,7 +102,7 @@ export class Cursors implements CursorsService {
     // Cursors move, and the name may belong to another log by now.
     await logs.confirm();
     const { id } = await logs.find(log, logId);
-    const row = replica.cursors.find(id, name);
+    const row = replica.state.cursors.find(id, name);
     if (row === undefined) throw cursorError({ row, fault: "unknown" });
     return this.#describe(log, row);
   }
@@ -170,7 +170,7 @@ export class Cursors implements CursorsService {
     const { replica, logs } = this.#parts;
     for (let isConfirmed = false; ; isConfirmed = true) {
       const { id: log } = await logs.find(request.log, request.logId).catch(notApplied);
-      const row = replica.cursors.find(log, request.name);
+      const row = replica.state.cursors.find(log, request.name);
       const known = request.id === undefined || row?.cursor === request.id ? row : undefined;
       if (known !== undefined || isConfirmed) return { log, known };
       await logs.confirmLead();
@@ -184,7 +184,7 @@ export class Cursors implements CursorsService {
   async #renew(cursor: number, epoch: number, leaseMs: number | undefined): Promise<CursorRow> {
     const { replica, logs } = this.#parts;
     await logs.confirmLead();
-    const row = replica.cursors.row(cursor);
+    const row = replica.state.cursors.row(cursor);
     if (row === undefined) throw cursorError({ row, fault: "unknown" });
     if (!isHeldWith(epoch, row) || this.#isSilent(row)) throw cursorError({ row, fault: "taken" });
     // The next leader knows only the stored lease.
@@ -224,9 +224,9 @@ export class Cursors implements CursorsService {
     const key = `${String(change.log)}/${change.name}`;
     const other = this.#creating.get(key);
     const creatingCount = this.#creating.size + this.groups.creatingCount;
-    if (other === undefined && replica.cursors.size + creatingCount >= cursorsMax) {
+    if (other === undefined && replica.state.cursors.size + creatingCount >= cursorsMax) {
       const detail = `The cluster has reached its limit of ${String(cursorsMax)} cursors.`;
-      const retryable = replica.cursors.size < cursorsMax;
+      const retryable = replica.state.cursors.size < cursorsMax;
       throw new ProglogError("overloaded", `${detail} Delete some first.`, { retryable });
     }
     const creating = this.#apply(change);
@@ -252,7 +252,7 @@ export class Cursors implements CursorsService {
     line.push(place);
     try {
       for (;;) {
-        const row = replica.cursors.row(cursor);
+        const row = replica.state.cursors.row(cursor);
         if (row === undefined) throw cursorError({ row, fault: "unknown" });
         if (row.holder === "" && line[0] === place) {
           const claim = { type: "claim", cursor, holder, epoch: row.epoch } as const;
@@ -269,7 +269,7 @@ export class Cursors implements CursorsService {
         this.#watch();
         const timeoutMs = deadline - clock.now();
         const isFree = (): boolean => {
-          const now = replica.cursors.row(cursor);
+          const now = replica.state.cursors.row(cursor);
           return now === undefined || (now.holder === "" && line[0] === place);
         };
         const subscribe = (listener: () => void): (() => void) => {
@@ -292,7 +292,7 @@ export class Cursors implements CursorsService {
         if (end === "timeout") {
           await this.#parts.logs.confirmLead();
           if (isFree()) continue;
-          throw cursorError({ row: replica.cursors.row(cursor), fault: "taken" });
+          throw cursorError({ row: replica.state.cursors.row(cursor), fault: "taken" });
         }
       }
     } finally {
@@ -343,11 +343,11 @@ export class Cursors implements CursorsService {
   }
 
   #held(): CursorRow[] {
-    return this.#parts.replica.cursors.rows().filter(({ holder }) => holder !== "");
+    return this.#parts.replica.state.cursors.rows().filter(({ holder }) => holder !== "");
   }
 
   #releaseSilent(): void {
-    const { cursors } = this.#parts.replica;
+    const { cursors } = this.#parts.replica.state;
     for (const cursor of this.#heard.keys()) {
       if (cursors.row(cursor) === undefined) this.#heard.delete(cursor);
     }

@@ -104,7 +104,7 @@ export class GroupMembers {
 
   /** A new group's first generation is higher than this. */
   get generationFloor(): number {
-    return this.#replica.groups.generationFloor;
+    return this.#replica.state.groups.generationFloor;
   }
 
   /** As `Replica.whileLeading`. */
@@ -128,7 +128,7 @@ export class GroupMembers {
   }
 
   all(): StoredGroup[] {
-    return this.#replica.groups.all();
+    return this.#replica.state.groups.all();
   }
 
   /**

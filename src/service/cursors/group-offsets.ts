@@ -70,7 +70,7 @@ export class GroupOffsets {
 
   /** How many cursors the commits that are under way may create. */
   get creatingCount(): number {
-    const { cursors } = this.#parts.replica;
+    const { cursors } = this.#parts.replica.state;
     return [...this.#underWay.keys()].flatMap(({ name, offsets }) =>
       offsets.filter(([log]) => cursors.find(log, name) === undefined),
     ).length;
@@ -79,7 +79,7 @@ export class GroupOffsets {
   /** True if this many more cursors can be created, besides those that are under way. */
   hasRoomFor(count: number): boolean {
     const { replica, cursorsMax } = this.#parts;
-    return count === 0 || replica.cursors.size + this.creatingCount + count <= cursorsMax;
+    return count === 0 || replica.state.cursors.size + this.creatingCount + count <= cursorsMax;
   }
 
   /**
@@ -97,18 +97,19 @@ export class GroupOffsets {
     const { replica, logs, cursorsMax } = this.#parts;
     if (!replica.isLeader) throw noLeaderError(replica);
     await logs.catchUp();
-    await replica.formats.raise();
-    replica.formats.require(formatFor.topics);
+    await replica.formats.ensure(formatFor.topics);
     const faultOf = ({ log, note }: GroupOffset): OffsetFault | undefined => {
       if (Buffer.byteLength(note) > noteBytesMax) return "note-too-large";
-      return replica.logTable.find(log) === undefined ? "unknown" : undefined;
+      return replica.state.logTable.find(log) === undefined ? "unknown" : undefined;
     };
     if (offsets.some((one) => faultOf(one) === "unknown")) await logs.confirmLead();
     allow();
     const faults = offsets.map(faultOf);
     const rows = offsets
       .filter((_, at) => faults[at] === undefined)
-      .map(({ log, offset, note }) => [replica.logTable.find(log) ?? 0, offset, note] as const);
+      .map(
+        ({ log, offset, note }) => [replica.state.logTable.find(log) ?? 0, offset, note] as const,
+      );
     if (rows.length === 0) return faults;
     const bytes = Buffer.byteLength(JSON.stringify(rows));
     if (bytes > commitBytesMax) return faults.map((fault) => fault ?? "commit-too-large");
@@ -137,7 +138,7 @@ export class GroupOffsets {
 
   /** Returns a function that looks up the group's offset in a log. */
   finder(group: string): (log: string) => StoredOffset | undefined {
-    const { cursors, logTable } = this.#parts.replica;
+    const { cursors, logTable } = this.#parts.replica.state;
     const name = isGroupName(group) ? cursorNameOf(group) : "";
     return (log) => {
       const row = cursors.find(logTable.find(log) ?? -1, name);
@@ -148,7 +149,7 @@ export class GroupOffsets {
   /** All cursors, by the group that would use them. */
   all(): Map<string, StoredOffset[]> {
     const byName = new Map<string, StoredOffset[]>();
-    for (const row of this.#parts.replica.cursors.rows()) {
+    for (const row of this.#parts.replica.state.cursors.rows()) {
       const offsets = byName.get(row.name) ?? [];
       offsets.push(this.#stored(row));
       byName.set(row.name, offsets);
@@ -159,7 +160,7 @@ export class GroupOffsets {
   #stored({ cursor, log, offset, commit, holder }: CursorRow): StoredOffset {
     return {
       cursor,
-      log: this.#parts.replica.logTable.nameOf(log) ?? "",
+      log: this.#parts.replica.state.logTable.nameOf(log) ?? "",
       ...(commit ?? { offset, note: "" }),
       isCommitted: commit !== undefined,
       isClaimed: holder !== "",
@@ -184,7 +185,7 @@ export class GroupOffsets {
   ): Promise<void> {
     const { replica } = this.#parts;
     const names = new Set(Array.from(inUse, cursorNameOf));
-    const rows = replica.cursors.rows().filter(({ usedMs }) => usedMs !== undefined);
+    const rows = replica.state.cursors.rows().filter(({ usedMs }) => usedMs !== undefined);
     const kept = rows.filter(({ name }) => names.has(name));
     const keeps = kept.map(({ cursor }): CursorChange => ({ type: "keep", cursor }));
     // An older format can't tell a group that was idle from a cluster that was stopped.
@@ -192,7 +193,7 @@ export class GroupOffsets {
     const nowMs = replica.nowMs();
     await this.#change([{ type: "look", nowMs, gapMsMax: missedLooksMax * lookMs }, ...keeps]);
     const beforeMs = nowMs - unusedMs;
-    const unused = replica.cursors.rows().filter((row) => isUnused(row, beforeMs));
+    const unused = replica.state.cursors.rows().filter((row) => isUnused(row, beforeMs));
     await this.#change(unused.map(({ cursor }) => ({ type: "expire", cursor, beforeMs })));
   }
 

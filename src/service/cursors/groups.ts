@@ -106,13 +106,13 @@ export class Groups {
   async #confirm(): Promise<void> {
     const { replica, offsets } = this.#parts;
     await offsets.confirm();
-    await replica.budget.lane("reads").take(replica.cursors.size * cursorWork);
+    await replica.budget.lane("reads").take(replica.state.cursors.size * cursorWork);
     if (!replica.isLeader) throw noLeaderError(replica);
   }
 
   #rowsByName(): Map<string, CursorRow[]> {
     const byName = new Map<string, CursorRow[]>();
-    for (const row of this.#parts.replica.cursors.rows()) {
+    for (const row of this.#parts.replica.state.cursors.rows()) {
       const rows = byName.get(row.name) ?? [];
       rows.push(row);
       byName.set(row.name, rows);
@@ -122,7 +122,8 @@ export class Groups {
 
   /** Undefined if there is no such group, as far as this caller can see. */
   #summaryOf({ name, rows, attendance }: Known, sight: Sight): GroupSummary | undefined {
-    const { logTable, logs } = this.#parts.replica;
+    const { logs } = this.#parts.replica;
+    const { logTable } = this.#parts.replica.state;
     const topicAt = ({ log }: CursorRow): string => topicOf(logTable.nameOf(log) ?? "");
     const seats = attendance?.seats ?? [];
     const used = new Set([
@@ -157,7 +158,7 @@ export class Groups {
       const ends = replica.logs.boundsOf(id);
       const log = partitionName(topic, partition);
       const place = { topic, partition, log, endOffset: ends.endOffset };
-      const row = replica.cursors.find(id, name);
+      const row = replica.state.cursors.find(id, name);
       if (row === undefined) return { ...place, offset: null, lag: null, movedAt: null };
       const movedAt = new Date(row.movedMs).toISOString();
       return { ...place, offset: row.offset, ...unreadAt(row.offset, ends), movedAt };

@@ -78,7 +78,7 @@ export class Copies {
   /** The segment's object, and earlier uploads that haven't been deleted yet. */
   objectNames(): string[] {
     const { stored } = this.#ref;
-    const earlier = [...this.#parts.replica.bucket.retired.keys()].filter((name) => {
+    const earlier = [...this.#parts.replica.state.bucket.retired.keys()].filter((name) => {
       const id = segmentOfObject(name);
       return id !== undefined && segmentPath(id) === segmentPath(this.#ref);
     });

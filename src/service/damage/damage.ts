@@ -9,7 +9,7 @@ import type { Timer } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import { formatFor } from "../../common/formats.js";
 import { RateLimit } from "../../replica/rate-limit.js";
-import { noLeaderError, notApplied } from "../leader.js";
+import { noLeaderError } from "../leader.js";
 import type { ReplicatedLogs } from "../logs/replicated-logs.js";
 import { waitFor } from "../waiting.js";
 import { healFromKeptFiles } from "./kept-files.js";
@@ -53,13 +53,9 @@ export class Damage {
   async accept(request: AcceptDamageRequest, signal?: AbortSignal): Promise<DamageReport> {
     const { replica, logs, clock } = this.#parts;
     const { dryRun = false, force = false } = request;
-    if (!replica.isLeader) throw noLeaderError(replica);
-    await logs.catchUp();
-    await logs.confirmLead();
-    const { id: log } = await logs.find(request.log).catch(notApplied);
+    const { id: log } = await logs.findAsLeader({ log: request.log });
     if (!dryRun && request.run === undefined) {
-      await replica.formats.raise();
-      replica.formats.require(formatFor.losses);
+      await replica.formats.ensure(formatFor.losses);
     }
     const run =
       request.run === undefined ? this.#start({ log, dryRun, force }) : this.#runs.get(request.run);

@@ -15,10 +15,10 @@ import type { SearchParts } from "./search.js";
 /** Works until the signal aborts. Only format 5 has the notes, and the rewrite that this needs. */
 export function healFromKeptFiles(parts: SearchParts): void {
   const { replica, signal } = parts;
-  let triedMs = replica.bucket.state?.sweptMs;
+  let triedMs = replica.state.bucket.state?.sweptMs;
   let isBusy = false;
   const unsubscribe = replica.onApplied(() => {
-    const sweptMs = replica.bucket.state?.sweptMs;
+    const sweptMs = replica.state.bucket.state?.sweptMs;
     if (isBusy || sweptMs === triedMs) return;
     triedMs = sweptMs;
     isBusy = true;
@@ -30,7 +30,7 @@ export function healFromKeptFiles(parts: SearchParts): void {
 /** Never rejects. */
 async function healAll(parts: SearchParts): Promise<void> {
   const { replica, logger, signal } = parts;
-  const { missing = [], damaged = [] } = replica.bucket.state?.notes ?? {};
+  const { missing = [], damaged = [] } = replica.state.bucket.state?.notes ?? {};
   const lost = new Set([...missing, ...damaged]);
   if (lost.size === 0) return;
   for (const [object, ref] of storedSegments(replica.logs)) {

@@ -40,7 +40,7 @@ export async function replaceWith(parts: ReplacingParts, remains: Remains): Prom
       propose({ ...change, stored }),
     );
   }
-  if ((replica.diskFreeBytes ?? Infinity) < 2 * ref.bytes) {
+  if ((replica.disk.freeBytes ?? Infinity) < 2 * ref.bytes) {
     throw new ProglogError("disk-full", "The leader's disk has no room for a new segment.");
   }
   if (isBetter) await replaceFile(replica, remains);

@@ -123,7 +123,7 @@ export class DamageSearch {
       if (isNewest) await replica.change("cleaning", { type: "seal", log }, Infinity);
       if (isNewest || !(await replaceWith(this.#parts, remains))) return false;
       this.#hasChanged = true;
-      const name = replica.logTable.nameOf(log);
+      const name = replica.state.logTable.nameOf(log);
       for (const { from, to } of gaps) logger.warn({ log: name, from, to }, "records-given-up");
     }
     extend(this.#lost, gaps);
@@ -134,7 +134,7 @@ export class DamageSearch {
   }
 
   #warningsFor({ ref: { log }, gaps }: Remains): string[] {
-    const { cleaning } = this.#parts.replica;
+    const { cleaning } = this.#parts.replica.state;
     return cleaning
       .unfinishedOf(log)
       .filter(

@@ -120,13 +120,13 @@ export class Explaining {
       addresses,
       status: status(),
       raft: replica.status(),
-      isDiskLow: replica.isDiskLow,
+      isDiskLow: replica.disk.isLow,
       damagedCount: damagedCount(),
       certificate: this.#parts.certificate?.(),
       access: this.#parts.access?.(),
-      load: { busyShare: this.#parts.busyShare(), keys: replica.keyMemory },
+      load: { busyShare: this.#parts.busyShare(), keys: replica.state.keyMemory(replica.nowMs()) },
       placement: {
-        diskSlowAgoMs: replica.diskSlowAgoMs,
+        diskSlowAgoMs: replica.disk.slowAgoMs,
         failure: replica.leadWatch.failureOf(replica.status().id),
         outside: this.#parts.outsideZone?.(),
       },
@@ -139,7 +139,7 @@ export class Explaining {
       differences: this.#parts.differences?.(),
       unindexed: replica.keys
         .building()
-        .map(({ log, lag }) => ({ lag, log: replica.logTable.nameOf(log) ?? "" })),
+        .map(({ log, lag }) => ({ lag, log: replica.state.logTable.nameOf(log) ?? "" })),
       obstacle,
       catchUpCount: isDone ? 0 : entriesLeft,
       clockOffMs: clock.wallNow() - replica.nowMs(),
@@ -149,7 +149,7 @@ export class Explaining {
   }
 
   #bucket(): BucketView | undefined {
-    const { logTable } = this.#parts.replica;
+    const { logTable } = this.#parts.replica.state;
     const facts = this.#parts.bucket?.();
     if (facts === undefined) return undefined;
     const limited = logTable.all().flatMap((id) => {

@@ -62,7 +62,9 @@ export async function readerFacts(parts: ReaderParts): Promise<ReaderFacts | und
   const { replica, clock, queues } = parts;
   const isLeading = (): boolean => replica.isLeader && replica.hasAppliedInTerm;
   if (!isLeading()) return undefined;
-  const earlier = new Map(replica.cursors.rows().map(({ log }) => [log, endsOf(replica, log)]));
+  const earlier = new Map(
+    replica.state.cursors.rows().map(({ log }) => [log, endsOf(replica, log)]),
+  );
   const startMs = clock.now();
   let readings: readonly QueueStatus[] | undefined;
   const reading = queues.readings(readCountMax).then(
@@ -73,7 +75,7 @@ export async function readerFacts(parts: ReaderParts): Promise<ReaderFacts | und
   await Promise.all([waitFor(clock, reading, { timeoutMs: readMsMax }), sleep(clock, rateMs)]);
   if (!isLeading()) return undefined;
   const seconds = (clock.now() - startMs) / 1000;
-  const { logTable } = replica;
+  const { logTable } = replica.state;
   const watched = watchedQueues(parts, readings ?? []);
   return {
     readers: readersOf(
@@ -94,13 +96,13 @@ export async function readerFacts(parts: ReaderParts): Promise<ReaderFacts | und
 function readersOf(replica: Replica, rateOf: (log: number, end: number) => number): Reader[] {
   const cursors: Reader[] = [];
   const groups = new Map<string, Reader>();
-  for (const row of replica.cursors.rows()) {
+  for (const row of replica.state.cursors.rows()) {
     const ends = endsOf(replica, row.log);
     const { lag, deleted = 0 } = unreadAt(row.offset, ends);
     const rate = rateOf(row.log, ends.endOffset);
     const name = committerOf(row);
     if (name === undefined) {
-      const log = replica.logTable.nameOf(row.log) ?? "";
+      const log = replica.state.logTable.nameOf(row.log) ?? "";
       cursors.push({ log, name: row.name, lag, deleted, rate });
       continue;
     }
@@ -121,14 +123,14 @@ function watchedQueues(
   readings: readonly QueueStatus[],
 ): ReaderFacts["queues"] {
   const byId = new Map(readings.map((reading) => [reading.id, reading]));
-  return replica.queues.all().map((row) => {
+  return replica.state.queues.all().map((row) => {
     const { queue, log, name, settings, jobs, reserved } = row;
     const skipped = lostCountOf(row);
     const { paused, activeMax = 0, startsMax = 0 } = settings;
     const { waiting = 0, active = 0, oldestMs = 0, workers = [] } = byId.get(queue) ?? {};
     const expired = expiredBelow(log);
     return {
-      ...{ log: replica.logTable.nameOf(log) ?? "", name, paused, activeMax, startsMax },
+      ...{ log: replica.state.logTable.nameOf(log) ?? "", name, paused, activeMax, startsMax },
       ...{ dead: jobs.deadCount, skipped, waiting, active, oldestMs, workers },
       // The leader keeps the starts of the last period reserved, and few others.
       hasStartsLeft: (reserved ?? 0) < fullShare * startsMax,

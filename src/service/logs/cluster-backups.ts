@@ -32,7 +32,9 @@ const pieceBytesMax = 1024 * 1024;
 const stallMsMax = 5 * 60_000;
 
 export interface ClusterBackupsParts {
-  readonly replica: Pick<Replica, "confirm" | "appliedIndex" | "logs" | "isDiskLow" | "budget">;
+  readonly replica: Pick<Replica, "confirm" | "appliedIndex" | "logs" | "budget"> & {
+    readonly disk: Pick<Replica["disk"], "isLow">;
+  };
   readonly sending: Pick<SnapshotSending, "send">;
   readonly clock: Clock;
   readonly random: Random;
@@ -102,7 +104,7 @@ export class ClusterBackups {
 
   async #hand(sink: BackupSink, piece: Buffer): Promise<void> {
     const { replica, clock } = this.#parts;
-    if (replica.isDiskLow && replica.logs.hasTrimmed) throw tooFull();
+    if (replica.disk.isLow && replica.logs.hasTrimmed) throw tooFull();
     const stalled = new AbortController();
     const timer = clock.setTimer(stallMsMax, () => {
       stalled.abort(new ProglogError("unavailable", "The backup wasn't read for five minutes."));

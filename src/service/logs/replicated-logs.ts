@@ -76,7 +76,7 @@ export class ReplicatedLogs implements LogsService, LogChanges {
 
   async list({ prefix = "", after = "", limit }: LogsRequest): Promise<LogsPage> {
     for (;;) {
-      const { logTable } = this.#parts.replica;
+      const { logTable } = this.#parts.replica.state;
       const wanted = logTable
         .all()
         .flatMap((log) => logTable.nameOf(log) ?? [])
@@ -91,14 +91,15 @@ export class ReplicatedLogs implements LogsService, LogChanges {
   }
 
   idOf(name: string): number | undefined {
-    const { logTable, logs } = this.#parts.replica;
+    const { logs } = this.#parts.replica;
+    const { logTable } = this.#parts.replica.state;
     const id = logTable.find(name);
     // While a snapshot is being installed, the table still has the earlier logs.
     return id !== undefined && logs.has(id) ? id : undefined;
   }
 
   partitionsOf(name: string): number | undefined {
-    const { logTable } = this.#parts.replica;
+    const { logTable } = this.#parts.replica.state;
     const { partitions = 1 } = logTable.settingsOf(logTable.find(topicOf(name)) ?? -1) ?? {};
     return partitions > 1 ? partitions : undefined;
   }
@@ -106,7 +107,8 @@ export class ReplicatedLogs implements LogsService, LogChanges {
   /** The log as this node knows it. */
   describe(name: string): LogDescription | undefined {
     const { replica, retention } = this.#parts;
-    const { logTable, logs } = replica;
+    const { logs } = replica;
+    const { logTable } = replica.state;
     const id = this.idOf(name);
     if (id === undefined) return undefined;
     const settings = { ...retention, ...logTable.settingsOf(id) };
@@ -133,7 +135,8 @@ export class ReplicatedLogs implements LogsService, LogChanges {
 
   /** What a description says about offloading: nothing, for a log that nobody has asked it of. */
   #localPartOf(log: number): Partial<LogDescription> {
-    const { logs, logTable } = this.#parts.replica;
+    const { logs } = this.#parts.replica;
+    const { logTable } = this.#parts.replica.state;
     const { localBytes, localMs } = logTable.settingsOf(log) ?? {};
     const localOffset = logs.localOffsetOf(log);
     const isAllLocal = localOffset <= logs.boundsOf(log).startOffset;
@@ -143,7 +146,7 @@ export class ReplicatedLogs implements LogsService, LogChanges {
 
   /** What a description says about compaction and erasure. */
   #removalOf(log: number): Partial<LogDescription> {
-    const { cleaning, logTable } = this.#parts.replica;
+    const { cleaning, logTable } = this.#parts.replica.state;
     const { compact } = logTable.settingsOf(log) ?? {};
     const { offset: compactedOffset, purgedOffset, purgeCount } = cleaning.compactionOf(log);
     const erasing = cleaning.unfinishedOf(log).length;
@@ -174,7 +177,7 @@ export class ReplicatedLogs implements LogsService, LogChanges {
     const { replica } = this.#parts;
     if (!replica.isLeader) throw noLeaderError(replica);
     await this.catchUp();
-    const isFull = replica.logTable.size >= this.#parts.logsMax;
+    const isFull = replica.state.logTable.size >= this.#parts.logsMax;
     if (isFull || ifNew || this.#has(name, settings)) await this.confirmLead();
     if (!this.#has(name, settings)) await replica.formats.raise();
     const format = formatForSettings(settings);
@@ -201,7 +204,7 @@ export class ReplicatedLogs implements LogsService, LogChanges {
 
   /** @throws ProglogError `unsafe-change` if a partition of the topic has a queue. */
   checkCompactable(log: number, outcome: Outcome = "not_applied"): void {
-    const { queues, logTable } = this.#parts.replica;
+    const { queues, logTable } = this.#parts.replica.state;
     const partitions = new Set(logTable.partitionsOf(log));
     const queue = queues.all().find((one) => partitions.has(one.log));
     if (queue === undefined) return;
@@ -211,7 +214,7 @@ export class ReplicatedLogs implements LogsService, LogChanges {
 
   /** @throws ProglogError `unsafe-change` if a queue needs the log's index by key. */
   #checkKeysUnused(log: number): void {
-    const queues = this.#parts.replica.queues.all();
+    const queues = this.#parts.replica.state.queues.all();
     const user = queues.find((queue) => queue.log === log && queue.settings.only === "newest");
     if (user === undefined) return;
     const detail = `Queue ${user.name} needs keys. Change its setting only to all, or delete it.`;
@@ -231,7 +234,7 @@ export class ReplicatedLogs implements LogsService, LogChanges {
    * default log only gets from this node's options doesn't count, because options can change.
    */
   #has(name: string, settings: LogSettings): boolean {
-    const { logTable } = this.#parts.replica;
+    const { logTable } = this.#parts.replica.state;
     const stored = logTable.settingsOf(logTable.find(name) ?? -1);
     const isStored = (setting: SettingName): boolean =>
       settings[setting] === undefined || settings[setting] === (stored?.[setting] ?? false);
@@ -247,7 +250,7 @@ export class ReplicatedLogs implements LogsService, LogChanges {
     const { replica, retention } = this.#parts;
     const create = [{ name, ...retention, ...pickSettings(settings), ...topic }];
     return this.add(name, {
-      count: () => (replica.logTable.find(name) === undefined ? (topic.partitions ?? 1) : 0),
+      count: () => (replica.state.logTable.find(name) === undefined ? (topic.partitions ?? 1) : 0),
       make: async () => replica.changeLogs({ create }),
     });
   }
@@ -264,7 +267,8 @@ export class ReplicatedLogs implements LogsService, LogChanges {
     { count, make }: { readonly count: () => number; readonly make: () => Promise<void> },
   ): Promise<boolean> {
     const { replica, logsMax } = this.#parts;
-    const fits = (): boolean => replica.logTable.size + this.#creatingCount + count() <= logsMax;
+    const fits = (): boolean =>
+      replica.state.logTable.size + this.#creatingCount + count() <= logsMax;
     while (count() > 0 && (this.#creating.has(name) || !fits())) {
       if (this.#creating.size === 0) {
         const full = `The cluster would exceed its limit of ${String(logsMax)} named logs.`;
@@ -303,6 +307,18 @@ export class ReplicatedLogs implements LogsService, LogChanges {
     await replica.formats.raise();
     // The entry names the log by its id, so it can't delete a later log with the same name.
     return replica.changeLogs({ delete: [id] });
+  }
+
+  /** Confirms that this node leads, and finds the log of a change. @throws ProglogError */
+  async findAsLeader(request: {
+    readonly log: string;
+    readonly logId?: number | undefined;
+  }): Promise<LogDescription> {
+    const { replica } = this.#parts;
+    if (!replica.isLeader) throw noLeaderError(replica);
+    await this.catchUp();
+    await this.confirmLead();
+    return this.find(request.log, request.logId).catch(notApplied);
   }
 
   /**

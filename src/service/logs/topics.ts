@@ -76,12 +76,12 @@ export class Topics {
   }
 
   all(): Topic[] {
-    const { logTable } = this.#replica;
+    const { logTable } = this.#replica.state;
     return logTable.all().flatMap((log) => this.get(logTable.nameOf(log) ?? "") ?? []);
   }
 
   get(name: string): Topic | undefined {
-    const { logTable } = this.#replica;
+    const { logTable } = this.#replica.state;
     const log = this.logOf(name, 0);
     if (log === undefined) return undefined;
     const stored = { ...this.defaults, ...logTable.settingsOf(log) };
@@ -95,7 +95,7 @@ export class Topics {
     const { prefix = "", limit } = request;
     checkRange("limit", limit);
     await this.#installed();
-    const { logTable } = this.#replica;
+    const { logTable } = this.#replica.state;
     const names = logTable
       .all()
       .flatMap((log) => logTable.nameOf(log) ?? [])
@@ -120,7 +120,7 @@ export class Topics {
   /** While a snapshot is being installed, the table still has the earlier logs. Waits for that. */
   async #installed(): Promise<void> {
     const replica = this.#replica;
-    while (!replica.logTable.all().every((log) => replica.logs.has(log)))
+    while (!replica.state.logTable.all().every((log) => replica.logs.has(log)))
       await this.#logs.confirm();
   }
 
@@ -147,11 +147,11 @@ export class Topics {
   /** The id of a partition's log. */
   logOf(topic: string, partition: number): number | undefined {
     if (topic.includes("~")) return undefined;
-    return this.#replica.logTable.find(partitionName(topic, partition));
+    return this.#replica.state.logTable.find(partitionName(topic, partition));
   }
 
   partitionOf(log: number): { readonly topic: string; readonly partition: number } | undefined {
-    const name = this.#replica.logTable.nameOf(log);
+    const name = this.#replica.state.logTable.nameOf(log);
     if (name === undefined) return undefined;
     return { topic: topicOf(name), partition: partitionOf(name) };
   }
@@ -187,12 +187,7 @@ export class Topics {
   async ready(): Promise<void> {
     if (this.isReady) return;
     await this.#lead();
-    await this.#raise();
-  }
-
-  async #raise(): Promise<void> {
-    await this.#replica.formats.raise();
-    this.#replica.formats.require(formatFor.topics);
+    await this.#replica.formats.ensure(formatFor.topics);
   }
 
   async #lead(): Promise<void> {
@@ -216,7 +211,7 @@ export class Topics {
     await this.#lead();
     if (this.get(name) !== undefined) return false;
     if (isTrial) return this.#logs.add(name, { count: () => partitions, make: nothing });
-    await this.#raise();
+    await this.#replica.formats.ensure(formatFor.topics);
     return this.#logs.create(name, this.#storable(settings), { partitions, config });
   }
 
@@ -224,7 +219,7 @@ export class Topics {
   async grow(name: string, partitions: number, { isTrial = false }: Trial = {}): Promise<void> {
     await this.#lead();
     checkCount(partitions, this.#changeable(name).partitions.length);
-    if (!isTrial) await this.#raise();
+    if (!isTrial) await this.#replica.formats.ensure(formatFor.topics);
     const grow = async (): Promise<void> =>
       this.#replica.changeLogs({ change: [{ log: this.#changeable(name).log, partitions }] });
     await this.#logs.add(name, {
@@ -245,7 +240,7 @@ export class Topics {
     { isTrial = false }: Trial = {},
   ): Promise<void> {
     await this.#lead();
-    if (!isTrial) await this.#raise();
+    if (!isTrial) await this.#replica.formats.ensure(formatFor.topics);
     while (this.#changing.has(name)) await this.#changing.get(name)?.catch(nothing);
     const { log, ...topic } = this.#changeable(name);
     const { config, ...wanted } = checked(edit(topic));

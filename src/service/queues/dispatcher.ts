@@ -234,7 +234,7 @@ export class Dispatcher {
   #queueChanged(): void {
     const { replica, logger } = this.parts;
     const { queue, log, name, settings, skipped, erased } = this.queue;
-    if (replica.queues.get(queue) === undefined) {
+    if (replica.state.queues.get(queue) === undefined) {
       this.close(jobError("unknown-queue"));
       return;
     }
@@ -244,7 +244,7 @@ export class Dispatcher {
       this.backlog.trimmed(replica.logs.boundsOf(log).startOffset);
       this.#singles.clear();
       const count = skipped - before.skipped;
-      logger.warn({ log: replica.logTable.nameOf(log), queue: name, count }, "jobs-skipped");
+      logger.warn({ log: replica.state.logTable.nameOf(log), queue: name, count }, "jobs-skipped");
     }
     if (skipped > before.skipped || settings !== before.settings) this.isolation.putAllBack();
     // A trim finishes jobs, and so may the queue's first options.

@@ -19,7 +19,7 @@ import type { KeyId } from "./job-keys.js";
 import { hashOf } from "./job-keys.js";
 import type { KeyedJob } from "./lines.js";
 import type { Lease, LeaseName, Worker } from "./leases.js";
-import { isNewer, leaseText, parseLease } from "./leases.js";
+import { isNewer, leaseTermFloor, leaseText, parseLease } from "./leases.js";
 
 export interface HoldersParts extends Pick<BacklogParts, "replica" | "clock" | "queue" | "change"> {
   /** Called when a lease has begun (1) or ended (-1). */
@@ -47,7 +47,7 @@ export class Holders {
 
   constructor(parts: HoldersParts) {
     this.#parts = parts;
-    this.#term = parts.replica.leaseTermFloor + parts.replica.term;
+    this.#term = leaseTermFloor(parts.replica.state) + parts.replica.term;
     for (const { worker, name, leaseMs } of parts.queue.workers.values()) {
       this.#awaited.set(worker, parts.clock.now() + leaseMs);
       this.heard(worker, name).joined = Promise.resolve();
@@ -223,13 +223,13 @@ export class Holders {
     const known = this.leases.get(name.offset);
     if (name.queue !== queue.queue || name.term >= this.#term) return false;
     // A lost cluster may have had another job at this offset.
-    if (name.term < replica.leaseTermFloor) return false;
+    if (name.term < leaseTermFloor(replica.state)) return false;
     if (known !== undefined && (known.settling !== undefined || !isNewer(name, known)))
       return false;
     const { startOffset, endOffset } = replica.logs.boundsOf(queue.log);
     // A job that was skipped or cancelled while it ran holds up its key until it ends.
     if (name.offset < startOffset || this.#isFinished(name.offset)) return true;
-    return name.offset < endOffset && replica.queues.faultOf(name) === undefined;
+    return name.offset < endOffset && replica.state.queues.faultOf(name) === undefined;
   }
 
   /** True for a job that is finished, and wasn't skipped. */

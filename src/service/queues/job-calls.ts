@@ -96,7 +96,7 @@ export async function listFinished(
     for await (const records of reader.records(queue.log, offsets)) found.push(...records);
     for (const record of found.filter(isJob).reverse()) {
       if (jobs.length === limit || bytes > answerBytesMax) return { jobs, next: record.offset + 1 };
-      jobs.push({ record, outcome: replica.queues.outcomeOf(queue, record.offset) });
+      jobs.push({ record, outcome: replica.state.queues.outcomeOf(queue, record.offset) });
       bytes += recordBytes(record);
     }
   }

@@ -42,7 +42,7 @@ export function describeJob(dispatcher: Dispatcher, untried: ParkedJob): api.Job
   const nowMs = parts.replica.nowMs();
   const known = stateOf(dispatcher, offset, nowMs);
   if (known === "finished") {
-    const outcome = parts.replica.queues.outcomeOf(queue, offset);
+    const outcome = parts.replica.state.queues.outcomeOf(queue, offset);
     return { offset, state: known, outcome, attempt: 0, error: null };
   }
   const job = queue.jobs.parked(offset) ?? untried;

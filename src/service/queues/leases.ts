@@ -6,14 +6,23 @@
  */
 import type { JobRules } from "../../common/api/job-options.js";
 import type { JobStep } from "../../machine/queues/queue-table.js";
+import type { MachineState } from "../../machine/state-machine.js";
 import type { KeyId } from "./job-keys.js";
 
 export interface LeaseName extends JobStep {
   /** Of the job's key. */
   readonly hash: number;
-  /** Its leader's term plus `Replica#leaseTermFloor`, and the lease's number in that term. */
+  /** Its leader's term plus `leaseTermFloor`, and the lease's number in that term. */
   readonly term: number;
   readonly serial: number;
+}
+
+/**
+ * What leases add to a term, so that they differ from those of a lost cluster. It is 0 in a
+ * cluster that was restored before format 5, whose older members add nothing.
+ */
+export function leaseTermFloor({ restored }: MachineState): number {
+  return restored?.fromClusterId === undefined ? 0 : restored.leaderEpoch;
 }
 
 export function leaseText({ queue, offset, attempt, hash, term, serial }: LeaseName): string {

@@ -52,7 +52,7 @@ export class Parking {
   /** How many more jobs the cluster may park. */
   get room(): number {
     const { replica, limits } = this.#parts;
-    return Math.max(0, limits.parkedMax - replica.queues.parkedCount);
+    return Math.max(0, limits.parkedMax - replica.state.queues.parkedCount);
   }
 
   /**
@@ -64,7 +64,7 @@ export class Parking {
   isOverShare(unread: number): boolean {
     const { replica, queue, limits } = this.#parts;
     const { parkedMax, pagesMax = defaultPagesMax } = limits;
-    const { parkedCount, pageCount, size } = replica.queues;
+    const { parkedCount, pageCount, size } = replica.state.queues;
     if (parkedCount > parkedMax && queue.jobs.parkedCount * size > parkedMax) return true;
     if (pageCount <= pagesMax) return false;
     const pagesAhead = Math.min(queue.jobs.pageCount, pageOf(unread - queue.jobs.floor));
@@ -74,7 +74,7 @@ export class Parking {
   /** How full the table is, or this queue's share of it if that is less. 1 is the limit. */
   get fullness(): number {
     const { replica, queue, limits } = this.#parts;
-    const { pageCount, size } = replica.queues;
+    const { pageCount, size } = replica.state.queues;
     return Math.min(pageCount, queue.jobs.pageCount * size) / (limits.pagesMax ?? defaultPagesMax);
   }
 

@@ -91,7 +91,7 @@ export class Queues {
       this.#shared = { ...parts, limits, confirmLead, reader, index, room, processes, progress };
       this.#term = term;
       signal.addEventListener("abort", () => this.#end());
-      this.#start(replica.queues.all(), term);
+      this.#start(replica.state.queues.all(), term);
     });
   }
 
@@ -119,7 +119,7 @@ export class Queues {
   }
 
   #dispatcherOf(number: number | undefined): Dispatcher | undefined {
-    const queue = this.#parts.replica.queues.get(number ?? 0);
+    const queue = this.#parts.replica.state.queues.get(number ?? 0);
     if (queue === undefined || this.#shared === undefined) return undefined;
     const known = this.#dispatchers.get(queue.queue);
     if (known !== undefined) return known;
@@ -141,8 +141,9 @@ export class Queues {
     const { replica, logs } = this.#parts;
     for (let isConfirmed = false; ; isConfirmed = true) {
       await this.#lead();
-      const number = replica.logTable.find(log) ?? -1;
-      const queue = number === (logId ?? number) ? replica.queues.find(number, name) : undefined;
+      const number = replica.state.logTable.find(log) ?? -1;
+      const queue =
+        number === (logId ?? number) ? replica.state.queues.find(number, name) : undefined;
       const found =
         queue?.queue === (id ?? queue?.queue) ? this.#dispatcherOf(queue?.queue) : undefined;
       if (found !== undefined) return found;
@@ -164,7 +165,7 @@ export class Queues {
     const { id: log, endOffset } = await logs.find(request.log, request.logId).catch(notApplied);
     const hasOptions = request.from !== undefined || Object.keys(given).length > 0;
     let isNew = false;
-    if (request.id === undefined && replica.queues.find(log, name) === undefined) {
+    if (request.id === undefined && replica.state.queues.find(log, name) === undefined) {
       const first = from === "latest" ? endOffset : offsetOf(from, endOffset);
       this.#refuseCompacted(log);
       await replica.formats.raise();
@@ -210,7 +211,7 @@ export class Queues {
   }
 
   #refuseCompacted(log: number): void {
-    if (this.#parts.replica.logTable.settingsOf(log)?.compact !== true) return;
+    if (this.#parts.replica.state.logTable.settingsOf(log)?.compact !== true) return;
     const detail = "The log is compacted, which would remove jobs. Turn its setting compact off.";
     throw new ProglogError("unsafe-change", detail, { retryable: false });
   }
@@ -249,7 +250,7 @@ export class Queues {
   }
 
   #all(): { readonly dispatcher: Dispatcher; readonly log: string; readonly name: string }[] {
-    const { queues, logTable } = this.#parts.replica;
+    const { queues, logTable } = this.#parts.replica.state;
     const dispatchers =
       this.#starting === undefined
         ? queues.all().map(({ queue }) => this.#dispatcherOf(queue))
@@ -405,12 +406,12 @@ export class Queues {
   async checkJobOptions(): Promise<undefined> {
     if (this.#parts.replica.formats.applied >= formatFor.jobOptions) return;
     await this.#lead();
-    await this.#require(formatFor.jobOptions);
+    await this.#parts.replica.formats.ensure(formatFor.jobOptions);
   }
 
   /** Undefined if this leader knows no such queue. */
   idsIn(log: number, name: string): JobIds | undefined {
-    const dispatcher = this.#dispatcherOf(this.#parts.replica.queues.find(log, name)?.queue);
+    const dispatcher = this.#dispatcherOf(this.#parts.replica.state.queues.find(log, name)?.queue);
     return dispatcher && idsIn(dispatcher);
   }
 
@@ -432,15 +433,8 @@ export class Queues {
     checkChange(request);
     const dispatcher = await this.#selecting(request);
     if (request.state !== "dead" && request.state !== "delayed")
-      await this.#require(formatFor.newerQueues);
+      await this.#parts.replica.formats.ensure(formatFor.newerQueues);
     return { count: await changeJobs(dispatcher, request, endOffset) };
-  }
-
-  /** @throws ProglogError `unsafe-change` while a member runs an older release. */
-  async #require(format: number): Promise<void> {
-    const { formats } = this.#parts.replica;
-    await formats.raise();
-    formats.require(format);
   }
 
   /** The settings to store. @throws ProglogError if the log or the cluster can't keep them. */
@@ -449,13 +443,13 @@ export class Queues {
     given: Partial<api.QueueSettings>,
   ): Promise<Partial<api.QueueSettings>> {
     const { replica } = this.#parts;
-    if (given.priorities === true) await this.#require(formatFor.jobOptions);
+    if (given.priorities === true) await this.#parts.replica.formats.ensure(formatFor.jobOptions);
     const hasPriorities = replica.formats.applied >= formatFor.jobOptions;
     const all = Object.entries(given).filter(([name]) => hasPriorities || name !== "priorities");
     const defaultOf = (name: string): unknown => Reflect.get(newerQueueDefaults, name);
     if (given.only === "newest") requireKeys(replica, log);
     if (all.some(([name, value]) => value !== (defaultOf(name) ?? value)))
-      await this.#require(formatFor.newerQueues);
+      await this.#parts.replica.formats.ensure(formatFor.newerQueues);
     if (replica.formats.applied >= formatFor.newerQueues) return Object.fromEntries(all);
     return Object.fromEntries(all.filter(([name]) => defaultOf(name) === undefined));
   }
@@ -478,7 +472,7 @@ export class Queues {
 
   /** What an append's entry needs to finish a job, or why it can't. The answer may be outdated. */
   stepOf({ log, queue: name, lease }: api.JobFinish): JobStep | ProglogError {
-    const { queues, logTable } = this.#parts.replica;
+    const { queues, logTable } = this.#parts.replica.state;
     const dispatcher = this.#dispatcherOf(queues.find(logTable.find(log) ?? -1, name)?.queue);
     if (dispatcher === undefined) return jobError("unknown-queue");
     const step = parseLease(lease);

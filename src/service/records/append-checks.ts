@@ -92,7 +92,7 @@ export function cursorStepOf(
 ): CursorStep | undefined {
   if (cursor === undefined) return undefined;
   const { log, name, id, from, to, epoch = 0 } = cursor;
-  const row = replica.cursors.find(replica.logTable.find(log) ?? -1, name);
+  const row = replica.state.cursors.find(replica.state.logTable.find(log) ?? -1, name);
   const isMeant = row !== undefined && (id ?? row.cursor) === row.cursor;
   return isMeant ? { cursor: row.cursor, from, to, epoch } : undefined;
 }

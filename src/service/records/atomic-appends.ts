@@ -124,8 +124,7 @@ export class AtomicAppends {
     const { replica } = this.#parts;
     // A new leader may not know the format yet, or may see a deleted log under a name.
     if (!replica.hasAppliedInTerm) await this.#confirm(call);
-    await replica.formats.raise();
-    replica.formats.require(formatFor.atomicAppends);
+    await replica.formats.ensure(formatFor.atomicAppends);
     let parts = this.#find(call);
     let known = this.#repeatOf(parts);
     if (known === undefined && this.#refusalOf(call, parts) !== undefined) {
@@ -146,7 +145,7 @@ export class AtomicAppends {
 
   #find(call: Call): Found[] {
     return call.parts.map(({ log: name, logId, records, count, expectedOffset, ifUnchanged }) => {
-      const log = logId ?? this.#parts.replica.logTable.find(name) ?? noLog;
+      const log = logId ?? this.#parts.replica.state.logTable.find(name) ?? noLog;
       const handle = new LogHandle(this.#parts, log, name);
       // With a producer, a part without records would be a void append.
       const producer = count > 0 ? call.producer : undefined;
@@ -166,7 +165,9 @@ export class AtomicAppends {
   #repeatOf(parts: readonly Found[]): Appended | ProglogError | undefined {
     const { replica } = this.#parts;
     const repeat = atomicRepeatOf(parts, ({ log, handle, producer }) =>
-      log === noLog || handle.isOther ? undefined : producer && replica.repeatOf(producer, log),
+      log === noLog || handle.isOther
+        ? undefined
+        : producer && replica.state.repeatOf(producer, log),
     );
     return repeat && dropAnswer({ parts }, repeat);
   }

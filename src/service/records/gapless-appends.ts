@@ -72,7 +72,7 @@ export class GaplessAppends {
 
   orderOf(batch: GaplessBatch): Order {
     const { log, producer } = batch;
-    const { appends, mayBeForgotten } = this.#replica.standingOf(producer, log);
+    const { appends, mayBeForgotten } = this.#replica.state.standingOf(producer, log);
     const last = appends.at(-1);
     const ahead = last && distance({ from: last.sequence, to: producer.sequence }) - last.count;
     if (ahead !== undefined && ahead <= 0) return "due";
@@ -80,11 +80,13 @@ export class GaplessAppends {
   }
 
   #maySkip(batch: GaplessBatch): boolean {
-    return this.#replica.standingOf(batch.producer, batch.log).mayBeLost || this.#isMarked(batch);
+    return (
+      this.#replica.state.standingOf(batch.producer, batch.log).mayBeLost || this.#isMarked(batch)
+    );
   }
 
   #isMarked({ log, producer }: GaplessBatch): boolean {
-    return this.#replica.standingOf(markOf(producer), log).appends.length > 0;
+    return this.#replica.state.standingOf(markOf(producer), log).appends.length > 0;
   }
 
   /** Notes that a producer has lost count, with a void append that later leaders see too. */
@@ -104,7 +106,7 @@ export class GaplessAppends {
    */
   async compare(batch: GaplessBatch): Promise<Compared> {
     const { formats } = this.#replica;
-    if (this.#replica.standingOf(batch.producer, batch.log).mayBeLost) await formats.raise();
+    if (this.#replica.state.standingOf(batch.producer, batch.log).mayBeLost) await formats.raise();
     const held: Appended[] = [];
     let rest: GaplessBatch | undefined = batch;
     while (rest !== undefined) {
@@ -143,7 +145,7 @@ export class GaplessAppends {
 
   /** Finds or appends the first records of a batch. Undefined if their sequence is free. */
   async #settleStart(batch: GaplessBatch): Promise<Appended | undefined> {
-    const { appends } = this.#replica.standingOf(batch.producer, batch.log);
+    const { appends } = this.#replica.state.standingOf(batch.producer, batch.log);
     const into = ({ sequence }: Remembered): number =>
       distance({ from: sequence, to: batch.producer.sequence });
     const original = appends.find((one) => into(one) >= 0 && into(one) < one.count);

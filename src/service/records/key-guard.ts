@@ -88,7 +88,7 @@ interface Check {
   refusal?: ProglogError;
 }
 
-type Settings = Replica["logTable"]["defaultRetention"];
+type Settings = Replica["state"]["logTable"]["defaultRetention"];
 
 /** A waiting append is checked again after this time, because leadership may have been lost. */
 const lookMs = 200;
@@ -226,7 +226,7 @@ export class KeyGuard {
     const ids = this.#idsOf(check);
     if (check.queue !== undefined && ids === undefined) return jobError("unknown-queue");
     if (ids !== undefined && replica.formats.applied < formatFor.jobOptions)
-      return replica.formats.raise().then(() => replica.formats.require(formatFor.jobOptions));
+      return replica.formats.ensure(formatFor.jobOptions);
     const whole = replica.keys.find(log);
     if (whole === undefined) return replica.keys.open(log);
     const { later } = replica.keys;
@@ -430,7 +430,7 @@ export function keepsKeys(replica: Replica, log: number): boolean {
 }
 
 /** The log's settings. A change makes a new object, so it's enough to compare the objects. */
-function settingsOf({ logTable }: Replica, log: number): Settings | undefined {
+function settingsOf({ state: { logTable } }: Replica, log: number): Settings | undefined {
   return logTable.settingsOf(log);
 }
 

@@ -62,7 +62,7 @@ export class LogAppends {
   async produce(request: CommittedAppend, options?: ProduceOptions): Promise<AppendReceipt>;
   async produce(request: AppendRequest, options?: ProduceOptions): Promise<AppendAnswer>;
   async produce(request: AppendRequest, options: ProduceOptions = {}): Promise<AppendAnswer> {
-    this.#replica.checkServing();
+    this.#replica.serving.check();
     const count = this.#check(request);
     const log = this.#log.id;
     request.span?.set(appendAttributes(this.#log.name, count));
@@ -141,7 +141,7 @@ export class LogAppends {
   /** The answer to an append that isn't new, as far as the applied entries show. */
   #repeatOf({ producer }: AppendRequest): Appended | ProglogError | undefined {
     if (producer === undefined || this.#log.isOther) return undefined;
-    const repeat = this.#replica.repeatOf(producer, this.#log.id);
+    const repeat = this.#replica.state.repeatOf(producer, this.#log.id);
     return repeat === undefined ? undefined : repeatAnswer(repeat);
   }
 

@@ -65,7 +65,7 @@ export class LogHandle {
 
   /** The name of the log, if this node knows it. */
   get name(): string | undefined {
-    return this.#replica.logTable.nameOf(this.id);
+    return this.#replica.state.logTable.nameOf(this.id);
   }
 
   get end(): number {
@@ -91,7 +91,7 @@ export class LogHandle {
    */
   async find({ signal, span }: ReadOptions): Promise<void> {
     span?.set(readAttributes(this.name));
-    this.#replica.checkServing();
+    this.#replica.serving.check();
     if (!this.isGone) return;
     await this.confirm(signal, span);
     this.refuseUnknown();
@@ -102,7 +102,7 @@ export class LogHandle {
    *   `unavailable` if this node has stopped serving.
    */
   refuseUnknown(): void {
-    this.#replica.checkServing();
+    this.#replica.serving.check();
     if (!this.isGone) return;
     this.requireTables();
     throw unknownLog("The log was deleted, or never existed.");
@@ -122,7 +122,7 @@ export class LogHandle {
 
   /** Waits until this node has everything that was acknowledged before the call. */
   async confirm(signal?: AbortSignal, span?: Span): Promise<void> {
-    this.#replica.checkServing();
+    this.#replica.serving.check();
     const confirming = span?.start("confirmed");
     if (signal?.aborted !== true) {
       const timeoutMs = this.#parts.options.requestTimeoutMs;

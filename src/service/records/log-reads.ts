@@ -94,7 +94,8 @@ export class LogReads {
     // them only a comparison.
     const subscribe = (listener: () => void): (() => void) =>
       this.#replica.onApplied(() => {
-        if (this.#replica.isOutvoted || this.#log.isGone || offset < this.#log.end) listener();
+        if (this.#replica.serving.isOutvoted || this.#log.isGone || offset < this.#log.end)
+          listener();
       }, this.#log.id);
     await waitForCall(this.#parts.clock, subscribe, { timeoutMs: waitMs, signal });
   }
@@ -169,7 +170,7 @@ export class LogReads {
    * @throws ProglogError `tombstones-purged` if it never will, as after a restore.
    */
   async #catchUpWith({ purgeCount = 0, signal }: StreamRequest | ListRequest): Promise<void> {
-    const own = (): CompactionRow => this.#replica.cleaning.compactionOf(this.#log.id);
+    const own = (): CompactionRow => this.#replica.state.cleaning.compactionOf(this.#log.id);
     if (own().purgeCount < purgeCount) await this.confirm(signal);
     if (own().purgeCount < purgeCount) throw tombstonesPurged(own());
   }
@@ -178,7 +179,7 @@ export class LogReads {
   #checkPurged({ purgeCount: known }: StreamRequest | ListRequest, offset: number): void {
     if (known === undefined) return;
     this.#log.requireTables();
-    const row = this.#replica.cleaning.compactionOf(this.#log.id);
+    const row = this.#replica.state.cleaning.compactionOf(this.#log.id);
     if (row.purgeCount > known && row.purgedOffset > offset) throw tombstonesPurged(row);
   }
 
@@ -426,7 +427,8 @@ export class LogReads {
 
   position(): ReturnType<LogService["position"]> {
     const { endOffset } = this.bounds();
-    const { term, position } = this.#replica;
+    const { term } = this.#replica;
+    const { position } = this.#replica.state;
     return { nodeName: this.#parts.nodeName, term, endOffset, position };
   }
 }

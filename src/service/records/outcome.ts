@@ -24,7 +24,7 @@ export function knownOutcome(
   producer: ProducerSequence,
   log: number,
 ): AppendOutcome | undefined {
-  return outcomeOf(replica.settlementOf(producer, log));
+  return outcomeOf(replica.state.settlementOf(producer, log));
 }
 
 /**
@@ -48,7 +48,7 @@ export async function decidedOutcome(
   }
   const known = knownOutcome(replica, producer, log);
   if (known !== undefined) return known;
-  const isCertain = replica.settlementOf(producer, log) !== "uncertain";
+  const isCertain = replica.state.settlementOf(producer, log) !== "uncertain";
   if (isCertain && replica.mayForgetUnapplied) {
     throw new ProglogError(
       "overloaded",

@@ -46,7 +46,7 @@ export class SeriesAppends {
       const result = this.#produce(log, append, nth === 0 ? span : undefined);
       const isProposed = replica.pendingAppendBytes > pendingAppendBytes;
       if (isProposed || append.ifUnchanged !== undefined) return result;
-      isBroken = replica.repeatOf(append.producer, request.logId)?.type !== "duplicate";
+      isBroken = replica.state.repeatOf(append.producer, request.logId)?.type !== "duplicate";
       return result;
     });
     return Promise.all(results);

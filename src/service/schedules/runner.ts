@@ -59,7 +59,7 @@ export class Runner {
 
   /** @param signal Aborts when the term ends. */
   constructor(parts: RunnerParts, signal: AbortSignal) {
-    const { schedules } = parts.replica;
+    const { schedules } = parts.replica.state;
     this.#parts = parts;
     this.#signal = signal;
     this.#startMs = parts.clock.now();
@@ -89,7 +89,7 @@ export class Runner {
   }
 
   #isCurrent(row: ScheduleRow): boolean {
-    return this.#parts.replica.schedules.get(row.schedule) === row;
+    return this.#parts.replica.state.schedules.get(row.schedule) === row;
   }
 
   #plan(row: ScheduleRow): void {
@@ -150,7 +150,7 @@ export class Runner {
       const { schedule, rule, nextMs: fromMs, last } = row;
       const afterMs = Math.max(fromMs, replica.nowMs(), last?.atMs ?? 0);
       const step = { schedule, fromMs, toMs: rules.next(rule, afterMs, fromMs) };
-      if (replica.schedules.canRun(step)) {
+      if (replica.state.schedules.canRun(step)) {
         await logs
           .records(row.log)
           .produce({ records: recordOf(row), schedule: step, forwarded: true });
@@ -169,7 +169,10 @@ export class Runner {
     const { replica, logger } = this.#parts;
     const error = ProglogError.from(cause).message;
     if (this.failure === undefined && !this.#signal.aborted)
-      logger.warn({ log: replica.logTable.nameOf(log), schedule: name, error }, "schedule-failed");
+      logger.warn(
+        { log: replica.state.logTable.nameOf(log), schedule: name, error },
+        "schedule-failed",
+      );
     this.failure = error;
   }
 
@@ -182,7 +185,7 @@ export class Runner {
     this.#moving?.abort();
     const { signal } = (this.#moving = new AbortController());
     let moves: Promise<unknown>[] = [];
-    for (const { schedule, rule, nextMs: fromMs, last } of replica.schedules.rows()) {
+    for (const { schedule, rule, nextMs: fromMs, last } of replica.state.schedules.rows()) {
       const afterMs = Math.max(replica.nowMs() + toleranceMs, last?.atMs ?? 0);
       const turn = replica.budget.lane("schedules").take(rules.workOf(rule, afterMs));
       if (turn !== undefined) await turn;

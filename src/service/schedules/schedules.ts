@@ -12,7 +12,7 @@ import { parseJson } from "../../common/text/parse-json.js";
 import { isSame, scheduleBytesMax, scheduleCountMax } from "../../machine/schedule-table.js";
 import { unknownLog } from "../../replica/refusals.js";
 import type { ScheduleRow } from "../../storage/checkpoint/rows.js";
-import { leaderHint, noLeaderError, notApplied } from "../leader.js";
+import { leaderHint } from "../leader.js";
 import type { ReplicatedLogs } from "../logs/replicated-logs.js";
 import { checkName } from "../logs/replicated-logs.js";
 import { Rules } from "./rules.js";
@@ -60,7 +60,7 @@ export class Schedules {
     const { replica } = this.#parts;
     const row = this.#runner?.oldestDue;
     if (row === undefined) return undefined;
-    const log = replica.logTable.nameOf(row.log) ?? "";
+    const log = replica.state.logTable.nameOf(row.log) ?? "";
     return {
       log,
       name: row.name,
@@ -77,8 +77,8 @@ export class Schedules {
     const record = this.#recordOf(request);
     await replica.budget.lane("schedules").take(2 + this.#rules.workOf(request, replica.nowMs()));
     const rule = this.#rules.check(request, replica.nowMs());
-    const log = await this.#lead(request);
-    const known = replica.schedules.find(log, name);
+    const { id: log } = await this.#parts.logs.findAsLeader(request);
+    const known = replica.state.schedules.find(log, name);
     // Every process may declare its schedules at its start, so that takes no entry.
     if (known?.log === log && known.name === name && isSame(known, { log, name, rule, record }))
       return { schedule: describe(request.log, known), isNew: false };
@@ -121,8 +121,8 @@ export class Schedules {
     const { replica } = this.#parts;
     const { name } = request;
     checkName(name, "schedule");
-    const log = await this.#lead(request);
-    const isKnown = replica.schedules.find(log, name) !== undefined;
+    const { id: log } = await this.#parts.logs.findAsLeader(request);
+    const isKnown = replica.state.schedules.find(log, name) !== undefined;
     if (isKnown) await this.#beforeChange();
     if (isKnown && (await replica.change("schedules", { type: "delete", log, name })).before)
       return;
@@ -133,16 +133,7 @@ export class Schedules {
   async #beforeChange(): Promise<void> {
     const { replica } = this.#parts;
     await replica.formats.raise();
-    if (replica.schedules.needsRepair) replica.formats.require(formatFor.uniqueSchedules);
-  }
-
-  /** Confirms that this node leads, and finds the log. @throws ProglogError */
-  async #lead({ log, logId }: api.InSchedule): Promise<number> {
-    const { replica, logs } = this.#parts;
-    if (!replica.isLeader) throw noLeaderError(replica);
-    await logs.catchUp();
-    await logs.confirmLead();
-    return (await logs.find(log, logId).catch(notApplied)).id;
+    if (replica.state.schedules.needsRepair) replica.formats.require(formatFor.uniqueSchedules);
   }
 
   /** @throws ProglogError */
@@ -154,15 +145,15 @@ export class Schedules {
     if (leaderHint(replica) !== undefined) await logs.confirm();
     const { id: log } = await logs.find(request.log, request.logId);
     if (request.name !== undefined) {
-      const row = replica.schedules.find(log, request.name);
+      const row = replica.state.schedules.find(log, request.name);
       const schedules = row ? [{ ...describe(request.log, row), content: contentOf(row) }] : [];
       return { schedules, next: null };
     }
-    await replica.budget.lane("schedules").take(Math.min(limit, replica.schedules.size) / 2);
-    const names = replica.schedules.namesOf(log);
+    await replica.budget.lane("schedules").take(Math.min(limit, replica.state.schedules.size) / 2);
+    const names = replica.state.schedules.namesOf(log);
     const first = names.findLastIndex((name) => name <= after) + 1;
     const page = names.slice(first, first + limit);
-    const rows = page.flatMap((name) => replica.schedules.find(log, name) ?? []);
+    const rows = page.flatMap((name) => replica.state.schedules.find(log, name) ?? []);
     const next = first + limit < names.length ? (page.at(-1) ?? null) : null;
     return { schedules: rows.map((row) => describe(request.log, row)), next };
   }

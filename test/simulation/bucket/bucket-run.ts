@@ -87,7 +87,7 @@ export class BucketRun {
     const apply = (machine: StateMachine, input: Input): ReturnType<typeof watched> => {
       if (this.#world.isRecovering) return watched.call(machine, input);
       const cluster = this.#clusters.find(({ nodes }) =>
-        nodes.some(({ life }) => life?.core.replica.bucket === machine.bucket),
+        nodes.some(({ life }) => life?.core.replica.state.bucket === machine.bucket),
       );
       const applied = (cluster === this.objects ? watched : plainApply).call(machine, input);
       this.#copy?.note(machine);

@@ -42,7 +42,7 @@ export class Copy {
 
   /** Call this after any state machine has applied an entry. */
   note(machine: StateMachine): void {
-    if (!this.#nodes.some(({ life }) => life?.core.replica.bucket === machine.bucket)) return;
+    if (!this.#nodes.some(({ life }) => life?.core.replica.state.bucket === machine.bucket)) return;
     this.#prints.set(machine.appliedIndex, printOf(machine.capture()));
   }
 

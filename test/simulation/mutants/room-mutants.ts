@@ -6,8 +6,8 @@ export const roomMutants: readonly Mutant[] = [
     name: "room-removal-waits-for-a-checkpoint",
     rule: "R-S11",
     why: "a member that has filled its disk during a transfer never catches up",
-    file: "src/replica/replica.ts",
-    find: "this.#loop.checkpointer.free(async () => logs.removal.retry(this.isDiskLow));",
+    file: "src/replica/replica-disk.ts",
+    find: "this.#loop.checkpointer.free(async () => logs.removal.retry(this.isLow));",
     replace: "",
   },
   {

@@ -83,7 +83,7 @@ export class SimulatedPipe {
   /** Checks the target as a node holds it in the end. */
   judge({ node, records }: FinalLog, log: ObservedLog): void {
     if (log !== this.#target) return;
-    const { cursors, logTable } = this.#world.leader()?.life?.core.replica ?? {};
+    const { cursors, logTable } = this.#world.leader()?.life?.core.replica.state ?? {};
     const offset = cursors?.find(logTable?.find(sourceName) ?? 0, cursorName)?.offset ?? 0;
     if (offset !== records.length) {
       this.#violate(node, `has ${records.length} outputs, but the cursor stands at ${offset}`);

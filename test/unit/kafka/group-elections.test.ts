@@ -61,7 +61,7 @@ async function assignmentOf(member: Joined): Promise<string> {
 function storedIds(): string[] {
   return net
     .replica(leaderId)
-    .groups.all()
+    .state.groups.all()
     .flatMap(({ members }) => [...members.keys()]);
 }
 
@@ -108,7 +108,7 @@ describe("after an election", () => {
     expect(await node.commit(outside, [1])).toEqual([codes.unknownMemberId]);
     expect(storedIds()).toEqual([second.memberId]);
     await node.advance(1000);
-    await until(() => (net.replica(leaderId).groups.all().length === 0 ? true : undefined));
+    await until(() => (net.replica(leaderId).state.groups.all().length === 0 ? true : undefined));
     await handOver();
     expect(await node.groups("ListGroups")).toEqual([]);
     expect(await node.pair()).toMatchObject([{ generation: 2 }, { generation: 2 }]);
@@ -179,7 +179,7 @@ test("a group survives a restart of all nodes", async () => {
 test("a group's rows come back from a snapshot or a backup", async () => {
   await startWithTopic();
   await node.pair();
-  const stored = net.replica(leaderId).groups.all();
+  const stored = net.replica(leaderId).state.groups.all();
   const table = new GroupTable(emptyCheckpoint);
   for (const { row, members } of stored) table.apply({ ...row, members: [...members.values()] });
   const floors = { epoch: 0, position: 0, queue: 0, generation: 3, lookedMs: 5 };

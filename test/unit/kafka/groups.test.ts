@@ -218,7 +218,7 @@ describe("offsets", () => {
     for (const offset of [0, 0, 0]) {
       await node.cursors.change({ type: "put", log: "t", name: "own", offset, reset: true });
     }
-    return replica.cursors.rows().map(({ name }) => name);
+    return replica.state.cursors.rows().map(({ name }) => name);
   }
 
   test("expire after seven days, unless the group has members or didn't create them", async () => {

@@ -79,7 +79,7 @@ describe.each([false, true])("with restarts: %s", (restarts) => {
     apply(encodeLogChanges({ create: [{ ...topic, partitions: 2 }] }, 1));
     apply(encodeLogChanges({ change: [{ log: 1, partitions: 3 }] }, 1));
     apply(encodeLogChanges({ change: [{ log: 1, partitions: 2 }], delete: [2] }, 1));
-    expect(machine().table.settingsOf(1)).toEqual({ ...topic, log: 1, partitions: 3 });
+    expect(machine().logTable.settingsOf(1)).toEqual({ ...topic, log: 1, partitions: 3 });
     expect(apply(encodeLogChanges({ delete: [1] }, 1)).changed).toEqual([1, 2, 3]);
   });
 

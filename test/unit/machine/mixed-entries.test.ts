@@ -165,12 +165,12 @@ test("a change of logs that has no effect doesn't hold up the later ones of its 
   const trim = [2, 1].map((log) => [log, 1] as const);
   const { changed } = apply(encodeLogChanges({ create, change, delete: [9, 2, 2, 3], trim }, 3));
   expect(changed).toEqual([2, 3, 1]);
-  expect([...machine.table.rows()]).toEqual([
+  expect([...machine.logTable.rows()]).toEqual([
     { log: 1, name: "a", retentionBytes: 0, retentionMs: 0 },
     { log: 4, name: "d", retentionBytes: 0, retentionMs: 2 },
     { log: 5, name: "e", retentionBytes: 70, retentionMs: 4 },
   ]);
-  expect(machine.table.defaultRetention).toEqual({});
+  expect(machine.logTable.defaultRetention).toEqual({});
   expect(logs.all().slice(1)).toEqual([1, 4, 5]);
   expect(logs.stateOf(1)).toMatchObject({ startOffset: 1, endOffset: 2 });
 });
@@ -183,7 +183,7 @@ test("a log whose keys are turned off has no index, and an earlier checkpoint st
   turn(true, 0, 1, 2);
   const { named } = machine.capture();
   turn(false, 0, 1);
-  expect(machine.table.withKeys()).toEqual([2]);
+  expect(machine.logTable.withKeys()).toEqual([2]);
   expect(named?.defaultRetention).toEqual({ keys: true });
 });
 

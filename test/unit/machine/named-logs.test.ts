@@ -247,8 +247,12 @@ test("a changed log has all its new and old settings, and a checkpoint keeps tho
   ];
   expect(rowsOf(before)).toEqual([a, b]);
   expect(rowsOf(node.machine.capture())).toEqual([{ ...a, retentionMs: 7 }, b]);
-  expect(node.machine.table.withKeys()).toEqual([0, 1]);
-  expect(["a", "b", "c"].map((name) => node.machine.table.find(name))).toEqual([1, 2, undefined]);
+  expect(node.machine.logTable.withKeys()).toEqual([0, 1]);
+  expect(["a", "b", "c"].map((name) => node.machine.logTable.find(name))).toEqual([
+    1,
+    2,
+    undefined,
+  ]);
 });
 
 test("named logs don't change the files of the default log", async () => {

@@ -100,7 +100,7 @@ test.each([...entries.keys()])(
       }
       const index = before + 1;
       const applied = machine.apply({ index, term: 1, kind: "command", frame: encode(index) });
-      const { format, timestampMs, table } = machine;
+      const { format, timestampMs, logTable: table } = machine;
       const rows = [...table.rows()];
       const state = {
         ...{ applied, format, timestampMs, defaultRetention: table.defaultRetention },

@@ -117,7 +117,7 @@ export class MembershipWorld {
 
   #replica(): object {
     const replica = {
-      clusterId: this.logClusterId,
+      state: { clusterId: this.logClusterId },
       status: () => {
         const { voters, learners, leaderId } = this;
         return { configuration: { voters, learners }, leaderId, lastIndex: 0 };
@@ -127,7 +127,7 @@ export class MembershipWorld {
         this.listeners.add(listener);
         return () => this.listeners.delete(listener);
       },
-      tidy: () => void (this.tidyCount += 1),
+      disk: { tidy: () => void (this.tidyCount += 1) },
     };
     return Object.defineProperties(replica, { isLeader: { get: () => this.leaderId === "a" } });
   }

@@ -77,7 +77,7 @@ async function works(disk: SimulatedDisk, what: string): Promise<void> {
     replica.propose({ log: 0, records, count: 1 }, 5000, resolve);
   });
   expect(result, what).toMatchObject({ offset: 0 });
-  expect(replica.clusterId, what).toBe("c1");
+  expect(replica.state.clusterId, what).toBe("c1");
   expect(replica.status().configuration.voters, what).toEqual([member]);
   await replica.close();
 }

@@ -496,17 +496,17 @@ test("a full disk refuses appends, but not the trims that free it", async () => 
 test("deletes the remains of snapshot transfers only once it has caught up with a leader", async () => {
   const bench = new Bench();
   const { replica } = bench;
-  replica.tidy();
+  replica.disk.tidy();
   expect(bench.discards).toBe(0);
   bench.receive({ ...fromLeader("b", 0), commitIndex: 5 } as Message);
-  replica.tidy();
+  replica.disk.tidy();
   expect(bench.discards).toBe(0);
   const entries = [1, 2, 3, 4, 5].map((index): Entry => {
     return { index, term: 9, kind: "noop", data: Buffer.alloc(0) };
   });
   bench.receive({ ...fromLeader("b", 0, entries), commitIndex: 5 } as Message);
   await settled();
-  replica.tidy();
+  replica.disk.tidy();
   expect([replica.appliedIndex, bench.discards]).toEqual([5, 1]);
   await replica.close();
 });
@@ -659,7 +659,7 @@ test("a caller that retries a refused append without a pause doesn't block the e
 test("takes a checkpoint to delete trimmed files only if there are some, and the node runs", async () => {
   const bench = new Bench();
   const savedAfterRetry = async (): Promise<number> => {
-    bench.replica.retryRemoval();
+    bench.replica.disk.retryRemoval();
     await settled();
     return bench.savedIndex;
   };
@@ -678,7 +678,7 @@ test("a node whose disk has failed takes no last checkpoint, and deletes nothing
   const bench = new Bench();
   await bench.lead();
   bench.replica.ioFailed(new Error("a sync has failed"));
-  bench.replica.tidy();
+  bench.replica.disk.tidy();
   await bench.replica.close();
   expect([bench.savedIndex, bench.discards]).toEqual([0, 0]);
 });

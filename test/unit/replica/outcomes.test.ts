@@ -221,12 +221,12 @@ test("507: a leader whose disk is almost full refuses writes, but not reads and 
   expect(await append(leader, ["before"])).toMatchObject({ offset: 0 });
   const disk = net.disk(leader.status().id);
   disk.capacityBytes = 0;
-  await until(() => (leader.isDiskLow ? true : undefined));
+  await until(() => (leader.disk.isLow ? true : undefined));
   expect(await append(leader, ["x"])).toMatchObject({ code: "disk-full", outcome: "not_applied" });
   await leader.confirm();
   expect(leader.isLeader).toBe(true);
   disk.capacityBytes = Number.MAX_SAFE_INTEGER;
-  await until(() => (leader.isDiskLow ? undefined : true));
+  await until(() => (leader.disk.isLow ? undefined : true));
   expect(await append(leader, ["after"])).toMatchObject({ offset: 1 });
 });
 

@@ -4,7 +4,8 @@
 import { afterEach, expect, test } from "vitest";
 
 import { ProglogError } from "../../../src/common/errors.js";
-import type { Replica } from "../../../src/replica/replica.js";
+import { tableEntries } from "../../../src/machine/table.js";
+import { Replica } from "../../../src/replica/replica.js";
 import { ReplicaNet, append, texts, until } from "./replica-net.js";
 
 let net: ReplicaNet;
@@ -18,6 +19,16 @@ async function three(seed: number, options = {}): Promise<void> {
   net = new ReplicaNet(3, seed, options);
   await net.startVoters();
 }
+
+test("a replica has at most 50 public members, and none for a table", async () => {
+  net = new ReplicaNet(1, 1);
+  const replica = await net.start("n1");
+  const members = [replica, Replica.prototype]
+    .flatMap((holder) => Object.getOwnPropertyNames(holder))
+    .filter((name) => name !== "constructor");
+  expect(members.length).toBeLessThanOrEqual(50);
+  expect(members.filter((name) => name in tableEntries)).toEqual([]);
+});
 
 test("a single node assigns consecutive offsets, and remembers them after a power cut", async () => {
   net = new ReplicaNet(1, 1);
@@ -130,7 +141,7 @@ test("§7: a new node takes a snapshot if the log can't serve it any more, and g
   expect(await append(leader, ["after"])).toMatchObject({ offset: 400 });
   await until(() => (learner.logs.default.endOffset === 401 ? true : undefined));
   expect(await texts(learner)).toEqual(await texts(leader));
-  expect(learner.clusterId).toBe("c1");
+  expect(learner.state.clusterId).toBe("c1");
   net.crash(member.id);
   const again = await net.start(member.id);
   await until(() => (again.logs.default.endOffset === 401 ? true : undefined));

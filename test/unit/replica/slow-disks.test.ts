@@ -66,7 +66,8 @@ test("a snapshot writes at most twice what a member has missed", async () => {
   await Promise.all([coreOf(node).replica.checkpoint(true), cluster.advance(4000)]);
   for (let count = 0; count < 4; count += 1) await fill(2000);
   await Promise.all([coreOf(cluster.node("n1")).replica.checkpoint(true), cluster.advance(1000)]);
-  const missedBytes = coreOf(cluster.node("n1")).replica.logBytes - coreOf(node).replica.logBytes;
+  const missedBytes =
+    coreOf(cluster.node("n1")).replica.logs.bytes - coreOf(node).replica.logs.bytes;
   let written = 0;
   diskOf(node).onCall = ({ operation, path, bytes = 0 }) => {
     if (operation === "write" && /^(?:incoming|logs)/.test(path)) written += bytes;

@@ -75,7 +75,7 @@ async function fillTables(made: BucketCluster, name: string): Promise<void> {
   await keys.compact();
   await keys.erase("a");
   const replica = replicaOf(made);
-  const { cleaning } = replica;
+  const { cleaning } = replica.state;
   await cluster.until(() => cleaning.capture().erasures.every(({ removed }) => removed));
 
   // Only a log that is offloaded has objects, which its deletion retires.
@@ -84,12 +84,14 @@ async function fillTables(made: BucketCluster, name: string): Promise<void> {
   await cluster.advance(2000);
   await client.deleteLog("offloaded");
 
-  const id = present(replica.logTable.find(name), "the log exists");
+  const id = present(replica.state.logTable.find(name), "the log exists");
   await time.wait(replica.changeLogs({ change: [{ log: id, partitions: 2 }] }));
-  const row = present(replica.queues.find(id, name), "the queue exists");
+  const row = present(replica.state.queues.find(id, name), "the queue exists");
   await time.wait(replica.change("queues", { type: "join", queue: row.queue, worker: name, name }));
   for (const step of [1, 2]) {
-    await time.wait(replica.change("groups", groupOf(name, replica.groups.generationFloor + step)));
+    await time.wait(
+      replica.change("groups", groupOf(name, replica.state.groups.generationFloor + step)),
+    );
   }
 }
 

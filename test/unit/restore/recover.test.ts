@@ -429,7 +429,9 @@ describe("an entry that can't be applied", () => {
     const { simulation, nodes } = worldOf([first]);
     nodes[0]?.start();
     await simulation.run(() => simulation.nowMs > 2000);
-    expect(await nodes[0]?.life?.core.replica.wipeState()).toMatchObject({ obstacle: "damaged" });
+    expect(await nodes[0]?.life?.core.replica.disk.wipeState()).toMatchObject({
+      obstacle: "damaged",
+    });
     const disk = first.fork("kill");
     const beforeEntry = await plant(disk, [badFrame()]);
     await recovered(disk, { beforeEntry, random: new SeededRandom(10) });

@@ -420,7 +420,7 @@ describe("a backup of a cluster", () => {
           return replica.appliedIndex;
         },
         logs: replica.logs,
-        isDiskLow,
+        disk: { isLow: isDiskLow },
       },
       sending: snapshots,
       clock: life.process,
@@ -432,7 +432,7 @@ describe("a backup of a cluster", () => {
   async function dropRecords({ life }: Started): Promise<void> {
     const { replica } = life.core;
     const [doomed = 0, orders = 0] = ["doomed", "orders"].map((name) =>
-      replica.logTable.find(name),
+      replica.state.logTable.find(name),
     );
     await replica.trim([[0, 11]]);
     await replica.changeLogs({ delete: [doomed], trim: [[orders, 12]] });
@@ -595,7 +595,8 @@ describe("a log that is added to a restored directory", () => {
   const orders = [batchAt(7, 2, 500), batchAt(9, 3, 2000)];
 
   async function recordsIn({ life }: Started, name: string): Promise<LogRecord[]> {
-    const { logTable, logs } = life.core.replica;
+    const { logs } = life.core.replica;
+    const { logTable } = life.core.replica.state;
     const log = logs.at(logTable.find(name) ?? -1);
     const found: LogRecord[] = [];
     for (let offset = log.startOffset; offset < log.endOffset;) {
@@ -621,7 +622,7 @@ describe("a log that is added to a restored directory", () => {
     );
     expect(await recordsIn(started, "payments")).toEqual(saved);
     const { logs, replica } = started.life.core;
-    const id = replica.logTable.find("orders") ?? 0;
+    const id = replica.state.logTable.find("orders") ?? 0;
     expect(id).toBeGreaterThan(2 ** 16);
     expect(await logs.list({ limit: 9 })).toMatchObject({
       logs: [
@@ -690,7 +691,7 @@ describe("a log that is added to a restored directory", () => {
       fork.onCall = undefined;
       const started = await startOn(fork);
       expect(await recordsOf(started)).toEqual(saved);
-      const isThere = started.life.core.replica.logTable.find("orders") !== undefined;
+      const isThere = started.life.core.replica.state.logTable.find("orders") !== undefined;
       if (isThere) expect(await recordsIn(started, "orders")).toHaveLength(5);
       found[isThere ? "whole" : "without"] += 1;
     }

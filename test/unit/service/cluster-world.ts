@@ -140,9 +140,9 @@ export class ClusterWorld {
       timestampsAheadMs: 0,
       keys: { building: () => [] },
       background: { failing: [] },
-      diskSlowAgoMs: Infinity,
       leadWatch: { commits: { waitMs: 0, slowLeaderCount: 0 }, failureOf: () => undefined },
-      keyMemory: { count: 0, oldestAgeMs: 0, hasForgotten: false },
+      state: { keyMemory: () => ({ count: 0, oldestAgeMs: 0, hasForgotten: false }) },
+      serving: { isOutvoted: false },
       nowMs: () => this.#clock.wallNow(),
       addresses: {
         current: (member: Member) => this.heard.get(member.id) ?? member,
@@ -157,7 +157,7 @@ export class ClusterWorld {
     };
     Object.defineProperties(replica, {
       isLeader: { get: () => this.leaderId === this.self.id },
-      isDiskLow: { get: () => this.isDiskLow },
+      disk: { get: () => ({ isLow: this.isDiskLow, slowAgoMs: Infinity }) },
       appliedIndex: { get: () => this.appliedIndex },
       formats: { get: () => ({ needed: this.format }) },
       hasAppliedInTerm: { get: () => this.commitIndex > 0 },

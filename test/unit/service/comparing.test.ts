@@ -54,12 +54,14 @@ async function start(nodes = 3, intervalMs = compareMs) {
       return findings.filter(({ code }) => code === "members-differ");
     },
     stopped: () =>
-      cluster.nodes.filter((node) => node.life?.core.replica.isOutvoted).map(({ name }) => name),
+      cluster.nodes
+        .filter((node) => node.life?.core.replica.serving.isOutvoted)
+        .map(({ name }) => name),
   };
 }
 
 function addCursor(node: TestNode | undefined, name = "ghost"): void {
-  (coreOf(node).replica.cursors as CursorTable).apply(
+  (coreOf(node).replica.state.cursors as CursorTable).apply(
     { type: "create", log: 0, name, offset: 0 },
     1,
   );
@@ -98,7 +100,9 @@ test("an outvoted follower stops serving, even after a restart, but still votes"
 
 test("an outvoted leader hands over, and the finding names the log", async () => {
   const { cluster, leader, compare, findings, stopped } = await start();
-  (coreOf(leader).replica.logTable as LogTable).apply({ change: [{ log: 1, retentionMs: 1e9 }] });
+  (coreOf(leader).replica.state.logTable as LogTable).apply({
+    change: [{ log: 1, retentionMs: 1e9 }],
+  });
   await compare();
   expect(stopped()).toEqual([leader.name]);
   expect(cluster.leader()?.name).toMatch(/n[23]/);
@@ -122,7 +126,7 @@ test("a member that is kept after its difference has ended can lead again", asyn
   const { id = "" } = follower.life?.self ?? {};
   for (const nodes of [[follower], cluster.nodes]) {
     for (const { replica } of nodes.map(coreOf)) {
-      (replica.logTable as LogTable).apply({ change: [{ log: 1, retentionMs: 1e9 }] });
+      (replica.state.logTable as LogTable).apply({ change: [{ log: 1, retentionMs: 1e9 }] });
     }
     await compare();
     expect(stopped()).toEqual([follower.name]);
@@ -149,7 +153,7 @@ test("no snapshot replaces the state of an outvoted member", async () => {
       .replica.status()
       .followers.map(({ state }) => state),
   ).toContain("snapshot");
-  expect(coreOf(follower).replica.cursors.size).toBe(1);
+  expect(coreOf(follower).replica.state.cursors.size).toBe(1);
 });
 
 test("a member is compared soon after its start, and after a snapshot", async () => {

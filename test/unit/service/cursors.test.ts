@@ -509,7 +509,9 @@ test.each([undefined, 10_000, 90_000])(
       }
       clock.advance(1.1 * lastsMs);
       await expect(renew()).rejects.toMatchObject({ code: "cursor-taken" });
-      await until(() => (net.replica("n1").cursors.rows()[0]?.holder === "" ? true : undefined));
+      await until(() =>
+        net.replica("n1").state.cursors.rows()[0]?.holder === "" ? true : undefined,
+      );
     }
   },
 );
@@ -533,8 +535,8 @@ test("a node that has just become leader again accepts requests that depend on e
       if (!replica.isLeader) return;
       end();
       // At this moment, the node hasn't applied any of these entries yet.
-      expect([replica.logs.has(1), replica.cursors.size]).toEqual([false, 0]);
-      expect(replica.logTable.defaultRetention?.keys).toBeUndefined();
+      expect([replica.logs.has(1), replica.state.cursors.size]).toEqual([false, 0]);
+      expect(replica.state.logTable.defaultRetention?.keys).toBeUndefined();
       const renewal = cursors.change({ ...billing, type: "claim", holder: "one", epoch });
       const move = { ...billing, from: 0, to: 1, epoch };
       const append = logs.default.produce({ ...recordsOf("b"), cursor: move });
@@ -572,7 +574,7 @@ test("a node that has just become leader again refuses a reader that has lost it
       if (!replica.isLeader) return;
       end();
       // At this moment, the node only knows the first claim.
-      expect(replica.cursors.rows()).toMatchObject([{ holder: "one", epoch }]);
+      expect(replica.state.cursors.rows()).toMatchObject([{ holder: "one", epoch }]);
       cursors.change({ ...billing, type: "claim", holder: "one", epoch }).then(resolve, reject);
     });
   });
@@ -625,7 +627,7 @@ test("10 000 cursors that move in one turn share entries of 2000 changes", async
   const before = replica.appliedIndex;
   for (const offset of [1, 2]) await put(offset);
   expect(replica.appliedIndex - before).toBe(2 * 5);
-  expect(replica.cursors.rows().filter(({ offset }) => offset === 2)).toHaveLength(10_000);
+  expect(replica.state.cursors.rows().filter(({ offset }) => offset === 2)).toHaveLength(10_000);
   const more = cursors.change({ log: "default", name: "one-more", type: "put", offset: 0 });
   await expect(more).rejects.toMatchObject({ code: "overloaded" });
 });
@@ -684,7 +686,7 @@ test("cursors are the same on all nodes after all of them restart, and on a new 
   await cursors.change({ log: "orders", name: "deleted", type: "delete" });
   const step = { log: "orders", name: "stepped", from: 1, to: 2 };
   await logs.default.produce({ ...recordsOf("x"), cursor: step });
-  const rows = net.replica("n1").cursors.rows();
+  const rows = net.replica("n1").state.cursors.rows();
   expect(rows.map(({ name, offset, epoch, holder }) => [name, offset, epoch, holder])).toEqual([
     ["moved", 3, 0, ""],
     ["claimed", 1, 1, "x"],
@@ -700,7 +702,7 @@ test("cursors are the same on all nodes after all of them restart, and on a new 
   // Without `confirm()`, all nodes may have the same `appliedIndex` but lack the newest entries.
   await leader.confirm();
   await until(() => (isLevel(leader) ? true : undefined));
-  for (const { id } of net.members) expect(net.replica(id).cursors.rows(), id).toEqual(rows);
+  for (const { id } of net.members) expect(net.replica(id).state.cursors.rows(), id).toEqual(rows);
 
   const long = "x".repeat(10_000);
   for (let at = 0; at < 60; at += 1) await append(leader, [long]);
@@ -709,7 +711,7 @@ test("cursors are the same on all nodes after all of them restart, and on a new 
   await leader.changeConfiguration({ type: "addLearner", member });
   await until(() => (added.appliedIndex === leader.appliedIndex ? true : undefined));
   expect(net.snapshotParts).toBeGreaterThan(0);
-  expect(added.cursors.rows()).toEqual(rows);
+  expect(added.state.cursors.rows()).toEqual(rows);
 });
 
 /** True if all nodes have applied what the leader has. */

@@ -53,7 +53,7 @@ test("the metrics have the age of the oldest key, even after a restart", async (
   expect(await findingsOf(cluster)).toEqual([[], [], []]);
 
   const keys = { count: keyCountMax, oldestAgeMs: 20_000, hasForgotten: true };
-  vi.spyOn(coreOf(cluster.leader()).replica, "keyMemory", "get").mockReturnValue(keys);
+  vi.spyOn(coreOf(cluster.leader()).replica.state, "keyMemory").mockReturnValue(keys);
   const finding = [expect.stringMatching(/^keys-forgotten: .* after 20 s, .* newest 32768\./)];
   expect(await findingsOf(cluster)).toEqual([finding, finding, finding]);
 });

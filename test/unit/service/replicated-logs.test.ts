@@ -140,7 +140,7 @@ test("a node that has just become leader changes the log that has the name now",
       const end = replica.onChange(() => {
         if (replica === leader || !replica.isLeader) return;
         end();
-        const known = names.map((name) => replica.logTable.find(name));
+        const known = names.map((name) => replica.state.logTable.find(name));
         resolve([logs, known, Promise.all([logs.put("orders", {}), logs.delete("bills")])]);
       });
     }

@@ -13,7 +13,7 @@ const outdated = { code: "ticket-outdated", outcome: "not_applied" };
 
 /** A leader whose changes the test runs itself. */
 function leader() {
-  const state = { isLeader: true, clusterId: "c", term: 1, appliedIndex: 5 };
+  const state = { isLeader: true, state: { clusterId: "c" }, term: 1, appliedIndex: 5 };
   const replica = Object.assign(state, { status: () => ({ lastIndex: 6 }) }) as unknown as Replica;
   const tickets = new Tickets(replica);
   const change = async (
@@ -40,13 +40,16 @@ test("a late change of a member is refused, but not one of another member", asyn
   await change("demoteMember", { id: "b", ticket: first });
 });
 
-test.each([{ term: 3 }, { clusterId: "restored" }])("a ticket ends with %o", async (later) => {
-  const { state, tickets, change } = leader();
-  const ticket = tickets.take();
-  Object.assign(state, later);
-  tickets.take();
-  await expect(change("demoteMember", { id: "a", ticket })).rejects.toMatchObject(outdated);
-});
+test.each([{ term: 3 }, { state: { clusterId: "restored" } }])(
+  "a ticket ends with %o",
+  async (later) => {
+    const { state, tickets, change } = leader();
+    const ticket = tickets.take();
+    Object.assign(state, later);
+    tickets.take();
+    await expect(change("demoteMember", { id: "a", ticket })).rejects.toMatchObject(outdated);
+  },
+);
 
 test("a change waits for a different one of its subject, but not for an equal one", async () => {
   const { change } = leader();

@@ -88,7 +88,7 @@ describe("a repeat gets the offset of its first try", () => {
       "the leader's disk is full",
       async (cluster) => {
         cluster.leader()?.fillDisk();
-        await cluster.until(() => coreOf(cluster.leader()).replica.isDiskLow);
+        await cluster.until(() => coreOf(cluster.leader()).replica.disk.isLow);
       },
     ],
     [
@@ -124,7 +124,7 @@ test("logs that are created at once don't exceed the limit", async () => {
   const { logs, replica } = coreOf(cluster.leader());
   const calls = Array.from({ length: 1010 }, async (_, nth) => logs.put(`log-${String(nth)}`, {}));
   const results = (await answerOf(cluster, Promise.allSettled(calls))) as object[];
-  expect(replica.logTable.size).toBe(1000);
+  expect(replica.state.logTable.size).toBe(1000);
   expect(results.slice(999, 1001)).toMatchObject([
     { status: "fulfilled" },
     { reason: { code: "too-many-logs" } },
@@ -134,7 +134,9 @@ test("logs that are created at once don't exceed the limit", async () => {
 test("a setting of the default log is stored even if the node's option has that value", async () => {
   const cluster = await start();
   await cluster.client().createLog("default", { retentionMs: 0 });
-  expect(coreOf(cluster.leader()).replica.logTable.defaultRetention).toEqual({ retentionMs: 0 });
+  expect(coreOf(cluster.leader()).replica.state.logTable.defaultRetention).toEqual({
+    retentionMs: 0,
+  });
 });
 
 test("a majority can create the first log and the first cursor after a restart", async () => {

@@ -117,7 +117,7 @@ export class Producers {
       const producing = connection.run(async ({ gapless, replica }) => {
         // A producer's first batch in a new cluster may skip sequences. Only the order of a real
         // connection keeps it from overtaking, and this network has no such order.
-        const mayOvertake = place > 0 && replica.standingOf(named, log.id).mayBeLost;
+        const mayOvertake = place > 0 && replica.state.standingOf(named, log.id).mayBeLost;
         if (!replica.isLeader || mayOvertake) return undefined;
         return gapless.append(await gapless.compare(request));
       });

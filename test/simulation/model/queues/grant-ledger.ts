@@ -118,7 +118,7 @@ export class GrantLedger {
       queue: queue.queue,
       offset,
       term,
-      clusterId: parts.replica.clusterId,
+      clusterId: parts.replica.state.clusterId,
       nth: this.all.size,
       at: this.#simulation.stepCount,
       leaderMs: parts.clock.now(),

@@ -3,6 +3,7 @@
  * watches a queue while a quorum is healthy and a worker with enough slots is there.
  */
 import { hashOf, keyIdOf } from "../../../../src/service/queues/job-keys.js";
+import { leaseTermFloor } from "../../../../src/service/queues/leases.js";
 import type { Scene } from "../feature.js";
 import type { TrueRecord } from "../ledger.js";
 import { isSuspect } from "./queue-ledger.js";
@@ -57,13 +58,14 @@ export class Progress {
     if (key === undefined || heldKey === undefined) return false;
     if (key === heldKey) return true;
     if (hashOf(keyIdOf({ key })) !== hashOf(keyIdOf({ key: heldKey }))) return false;
-    const { leaseTermFloor = 0, term = 0 } = this.#scene.world.leader()?.life?.core.replica ?? {};
+    const replica = this.#scene.world.leader()?.life?.core.replica;
+    const term = replica === undefined ? 0 : leaseTermFloor(replica.state) + replica.term;
     return this.#runs.all.some(
       ({ queue, record, heldUntil, grant }) =>
         queue === this.#queue &&
         record.key === heldKey &&
         heldUntil === Infinity &&
-        grant.term < leaseTermFloor + term,
+        grant.term < term,
     );
   }
 

@@ -52,7 +52,7 @@ export function peekAtTombstones({ world, ledger }: Scene, { name, life }: Simul
   if (life === undefined) return;
   const { logs, replica } = life.core;
   for (const log of ledger.liveLogs()) {
-    const { purgeCount } = replica.cleaning.compactionOf(log.id);
+    const { purgeCount } = replica.state.cleaning.compactionOf(log.id);
     const purged = log.records.find(
       (record) =>
         (record.removed?.index ?? 0) > replica.appliedIndex &&

@@ -208,7 +208,7 @@ test("without a Kafka port, stored members count until their sessions would end"
   expect((await reset()).complaints.join()).toMatch(/has members.*groups show to see/);
   await cluster.advance(61_000);
   expect((await reset()).code).toBe(exitCodes.done);
-  expect(leader().replica.groups.all()).toEqual([]);
+  expect(leader().replica.state.groups.all()).toEqual([]);
 });
 
 test.each([

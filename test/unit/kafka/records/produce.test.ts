@@ -8,6 +8,7 @@ import { finish } from "../../../../src/common/work-budget.js";
 import { encodeRecords } from "../../../../src/common/record.js";
 import { batchFailure } from "../../../../src/kafka/records/produce-codes.js";
 import { codes } from "../../../../src/kafka/wire/codes.js";
+import { leaderEpochOf } from "../../../../src/service/leader.js";
 import { digestOf } from "../../../../src/service/records/records-digest.js";
 import { recordWith } from "../../../support/kafka-batches.js";
 import { RecordNode } from "./record-node.js";
@@ -260,8 +261,8 @@ test("the leader epoch rises with each restore", async () => {
   const second = await RecordNode.restore(await first.backup());
   await second.restart();
   const third = await RecordNode.restore(await second.backup());
-  const [one = 0, two = 0, three] = [first, second, third].map(
-    ({ core }) => core.replica.leaderEpoch,
+  const [one = 0, two = 0, three] = [first, second, third].map(({ core }) =>
+    leaderEpochOf(core.replica),
   );
   expect(two).toBeGreaterThan(one);
   expect(three).toBeGreaterThan(two);

@@ -11,6 +11,7 @@ import { Brokers } from "../../../../src/kafka/brokers.js";
 import { recordApis } from "../../../../src/kafka/records/apis.js";
 import { codes } from "../../../../src/kafka/wire/codes.js";
 import { silentLogger } from "../../../../src/observability/logger.js";
+import { leaderEpochOf } from "../../../../src/service/leader.js";
 import { ClusterBackups } from "../../../../src/service/logs/cluster-backups.js";
 import { BackupReader } from "../../../../src/storage/backup-file.js";
 import { SeededRandom } from "../../../../src/testing/seeded-random.js";
@@ -92,7 +93,7 @@ export class RecordNode {
       brokers: new Brokers({
         cluster: core.cluster,
         isLeader: () => this.isLeader,
-        term: () => core.replica.leaderEpoch,
+        term: () => leaderEpochOf(core.replica),
         format: () => core.replica.formats.applied,
         kafkaAddrOf: () => "n1:9092",
         hasFailed: () => false,

@@ -92,12 +92,16 @@ async function bench(
         const ofNamed = wanted.filter(([number]) => number !== 0);
         if (ofNamed.length > 0) cluster.namedTrims.push(ofNamed);
       },
-      retryRemoval: () => {
-        cluster.removalCount += 1;
+      disk: {
+        retryRemoval: () => {
+          cluster.removalCount += 1;
+        },
       },
-      logTable: {
-        all: () => [0, 1, 7],
-        settingsOf: (number) => (number === 0 ? cluster.defaultRetention : named),
+      state: {
+        logTable: {
+          all: () => [0, 1, 7],
+          settingsOf: (number) => (number === 0 ? cluster.defaultRetention : named),
+        },
       },
     },
   });

@@ -273,7 +273,7 @@ describe("after a copy of a node has run", () => {
     const both = await twins();
     for (const one of both) await restart(one);
     const [ours, theirs] = both.map(
-      (one) => one.core().replica.bucket.state?.notes?.writers?.at(-1)?.id,
+      (one) => one.core().replica.state.bucket.state?.notes?.writers?.at(-1)?.id,
     );
     expect(ours).not.toBe(theirs);
     return both;

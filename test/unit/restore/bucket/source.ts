@@ -27,9 +27,9 @@ export async function startSource(settings: LogSettings = {}, given: BucketClust
   const made = await startBucketCluster({ nodes: 1, ...given, options, bucketLimits });
   const { cluster, store, time, bucket } = made;
   const core = () => present(cluster.leader()?.life, "there is a leader").core;
-  const bases = () => core().replica.bucket.state?.bases ?? [];
+  const bases = () => core().replica.state.bucket.state?.bases ?? [];
   await cluster.until(() => bases().length > 0);
-  const { clusterId } = core().replica;
+  const { clusterId } = core().replica.state;
   const client = cluster.client();
   await client.createLog("orders", settings);
   const texts: string[] = [];

@@ -55,7 +55,7 @@ test("after a long outage, the Raft log stays short, and a new base follows the 
   await expectWholeJournal(world);
   world.store.faults.set("*", "down");
   await world.fill(200);
-  expect(world.core().replica.raftLogBytes).toBeLessThan(150_000);
+  expect(world.core().replica.disk.raftLogBytes).toBeLessThan(150_000);
   world.store.faults.clear();
   await expectWholeJournal(world);
   expect(world.logged("backup-gap")).not.toEqual([]);

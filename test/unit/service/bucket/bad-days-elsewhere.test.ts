@@ -32,7 +32,7 @@ test("a leader that reaches only the bucket harms nothing that the next one evic
   await source.fill(10);
   await cluster.advance(5000);
   // The former leader's uploads stay with their segment, because a copy would see the same.
-  const writer = source.core().replica.bucket.state?.notes?.writers?.at(-1)?.id ?? "none";
+  const writer = source.core().replica.state.bucket.state?.notes?.writers?.at(-1)?.id ?? "none";
   expect(source.keys("segments/").filter((key) => key.includes(writer))).toHaveLength(6);
   expect(await (await source.revive()).texts()).toEqual(source.texts);
 });

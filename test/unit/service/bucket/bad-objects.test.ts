@@ -26,7 +26,7 @@ test.each(["hangs", "stops after a byte", "is busy"] as const)(
       operation === "get" && keys[0] === first ? stalls[how](range?.bytes) : undefined;
     source.store.flip(second);
     await source.cluster.advance(20_000);
-    expect(source.core().replica.bucket.retired.size).toBe(2);
+    expect(source.core().replica.state.bucket.retired.size).toBe(2);
     expect(await (await source.revive()).texts()).toEqual(source.texts);
   },
 );

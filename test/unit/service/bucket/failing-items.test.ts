@@ -57,7 +57,7 @@ test("a locked object holds up its own erasure, but no other deletion", async ()
   onTestFinished(() => removing.mockRestore());
   await world.erase("ann");
   await expect(world.untilErased()).rejects.toThrow("the deletion of the older objects");
-  expect([...world.core().replica.bucket.retired.keys()]).toEqual([name]);
+  expect([...world.core().replica.state.bucket.retired.keys()]).toEqual([name]);
   expect(await codesOf(world)).toEqual(["bucket-failing"]);
   removing.mockRestore();
   await world.untilErased();

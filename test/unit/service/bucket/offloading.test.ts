@@ -175,7 +175,7 @@ test("retention never reads the bucket, and objects stay while a base needs them
   expect(world.names("segments/")).toEqual(names);
   await world.cluster.until(() => world.names("segments/").length === 0, { timeoutMs: 600_000 });
   await world.cluster.advance(1000);
-  expect(world.core().replica.bucket.retired.size).toBe(0);
+  expect(world.core().replica.state.bucket.retired.size).toBe(0);
 });
 
 describe.each([0, 60_000])("with --backup-keep-ms %i", (backupKeepMs) => {

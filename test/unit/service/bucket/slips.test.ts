@@ -102,7 +102,7 @@ test("in format 4, a slip deletes nothing either, and no entry has notes", async
   await source.cluster.advance(10_000);
   expect(source.keys()).toEqual(expect.arrayContaining(keys));
   expect(await codesOf(source)).toEqual(["bucket-foreign-objects", "backup-keep-lowered"]);
-  expect(source.core().replica.bucket.state?.notes).toBeUndefined();
+  expect(source.core().replica.state.bucket.state?.notes).toBeUndefined();
 });
 
 test("the advice for a full bucket makes room without an upload", async () => {

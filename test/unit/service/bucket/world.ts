@@ -17,7 +17,7 @@ export async function startWithBucket(settings: LogSettings, options: BucketClus
     return (made[0] as BucketCluster).cluster;
   });
   const { store, events, nodes, time } = made[0] as BucketCluster;
-  const { clusterId } = world.core().replica;
+  const { clusterId } = world.core().replica.state;
   const names = (folder = ""): string[] =>
     store.keys(`${clusterId}/${folder}`).map((key) => key.slice(clusterId.length + 1));
   const expected: string[] = [];
@@ -31,7 +31,7 @@ export async function startWithBucket(settings: LogSettings, options: BucketClus
     expected,
     keyOf: (name: string): string => `${clusterId}/${name}`,
     logged: (event: string) => events.filter((one) => one.event === event),
-    state: () => world.core().replica.bucket.state,
+    state: () => world.core().replica.state.bucket.state,
     facts: () => world.core().bucket.facts(),
     segments: () => world.core().replica.logs.stateOf(world.id).segments,
     /** Appends records of which three fill a segment. */

@@ -37,12 +37,13 @@ test("a topic with many partitions doesn't hold up another log's erasure", async
   await world.call("growTopic", { log: "users", partitions: 40, isTrial: false });
   const { log: other } = await world.call("putLog", { log: "staff", settings: { keys: true } });
   const records = encodeRecords([recordOf("ann=1")]);
-  const partitions = replica.logTable.partitionsOf(world.id);
+  const partitions = replica.state.logTable.partitionsOf(world.id);
   for (const log of [...partitions, other.id])
     await world.run(logs.records(log).produce({ records }));
   await world.erase("ann");
   await world.call("erase", { log: "staff", key: "ann" });
-  const isRemoved = (log: number) => replica.cleaning.erasuresOf(log).get(1)?.removed !== undefined;
+  const isRemoved = (log: number) =>
+    replica.state.cleaning.erasuresOf(log).get(1)?.removed !== undefined;
   await world.cluster.until(() => isRemoved(other.id));
   expect(partitions.filter(isRemoved).length).toBeLessThan(20);
 });
@@ -50,7 +51,7 @@ test("a topic with many partitions doesn't hold up another log's erasure", async
 test("a log at its limit of erasures leaves room for the others", async () => {
   const world = await start({ keys: true }, { nodes: 1 });
   await world.call("putLog", { log: "staff", settings: { keys: true } });
-  const cleaning = world.core().replica.cleaning as CleaningTable;
+  const cleaning = world.core().replica.state.cleaning as CleaningTable;
   // These erasures have no tombstones, so the leader must not start on them.
   cleaning.onChange = undefined;
   for (let nth = 1; nth < 100_000; nth += 1) cleaning.begin(world.id, nth, 0);

@@ -29,7 +29,8 @@ async function filled({ nodes = 3, compress = false, keyOf = (at: number) => `k$
   const remove = async (key: string): Promise<void> => {
     const { offset } = await world.erase(key);
     await world.cluster.until(
-      () => world.core().replica.cleaning.erasuresOf(world.id).get(offset)?.removed !== undefined,
+      () =>
+        world.core().replica.state.cleaning.erasuresOf(world.id).get(offset)?.removed !== undefined,
       { timeoutMs: 600_000 },
     );
   };

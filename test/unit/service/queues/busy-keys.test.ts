@@ -28,7 +28,7 @@ test("a job starts behind 150 000 jobs of a running key, and none of them is par
   expect(await take("b", { waitMs: 5000 })).toEqual(["150000/1"]);
   await done(0);
   expect(await take()).toEqual(["1/1"]);
-  expect(core().replica.queues.parkedCount).toBe(0);
+  expect(core().replica.state.queues.parkedCount).toBe(0);
 });
 
 test("the queues of a log read its backlog once", async () => {
@@ -77,7 +77,7 @@ test("a few old jobs are parked, so that the floor rises", async () => {
   await fail(0);
   for (let jobs = await take(); jobs.length > 0; jobs = await take())
     await done(...jobs.map((job) => Number.parseInt(job)));
-  expect(core().replica.queues.all()[0]?.jobs.floor).toBe(103);
+  expect(core().replica.state.queues.all()[0]?.jobs.floor).toBe(103);
   await change("run", "delayed");
   for (const job of ["0/2", "1/1", "2/1"]) {
     expect(await take()).toEqual([job]);
@@ -92,7 +92,7 @@ test("a queue stops running ahead of a busy key when the table has too many page
   await take("a", { max: 1 });
   for (let jobs = await take("a", { max: 1 }); jobs.length > 0; jobs = await take("a", { max: 1 }))
     await done(...jobs.map((job) => Number.parseInt(job)));
-  expect(core().replica.queues.pageCount).toBe(3);
+  expect(core().replica.state.queues.pageCount).toBe(3);
   expect(queues().troubles()).toMatchObject([{ isStalled: true }]);
   await done(0);
   expect(await take()).toEqual(["1/1"]);

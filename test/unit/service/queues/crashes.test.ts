@@ -74,7 +74,7 @@ test("after one crash, jobs still run together, and new ones need no note", asyn
   await crash(world);
   await world.add(null);
   expect(await world.take()).toEqual(["0/1", "1/1", "2/1"]);
-  expect([...(world.core().replica.queues.get(1)?.noted.keys() ?? [])]).toEqual([0, 1]);
+  expect([...(world.core().replica.state.queues.get(1)?.noted.keys() ?? [])]).toEqual([0, 1]);
 });
 
 test("a crash costs a job nothing once it was given back", async () => {

@@ -110,7 +110,7 @@ test("endless urgent jobs neither overflow the table nor stop the queue", async 
     const { jobs } = await world.takeAll("a", { max: 256 });
     expect(jobs).toHaveLength(256);
     await world.settle({ done: jobs.map(({ lease }) => lease) });
-    expect(world.core().replica.queues.pageCount).toBeLessThanOrEqual(8);
+    expect(world.core().replica.state.queues.pageCount).toBeLessThanOrEqual(8);
     wasCrowded ||= world.queues().troubles()[0]?.isCrowded === true;
   }
   expect(wasCrowded).toBe(true);

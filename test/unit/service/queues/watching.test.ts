@@ -87,7 +87,7 @@ test("a new leader starts many queues in several turns, and lists them all", asy
   });
   onTestFinished(() => queues.close());
   queues.stepOf({ log: "default", queue: "q0", lease: "" });
-  const started = replica.queues.all().filter(({ onChange }) => onChange !== undefined);
+  const started = replica.state.queues.all().filter(({ onChange }) => onChange !== undefined);
   expect(started.length).toBeLessThan(names.length);
   expect((await run(queues.list({}, () => true))).queues).toHaveLength(names.length);
 });

@@ -88,7 +88,7 @@ async function installing(log: string) {
   };
   cluster.heal();
   await cluster.until(() => isSaving);
-  expect(coreOf(follower).replica.logTable.find("other")).toBeUndefined();
+  expect(coreOf(follower).replica.state.logTable.find("other")).toBeUndefined();
   return { world, follower, other };
 }
 

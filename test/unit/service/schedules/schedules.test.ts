@@ -118,7 +118,7 @@ test("a schedule ends with its deletion, or with its log's", async () => {
   await cluster.advance(1000);
   expect(await planned()).toHaveLength(2);
   await run(core().logs.delete(log));
-  expect(core().replica.schedules.size).toBe(0);
+  expect(core().replica.state.schedules.size).toBe(0);
 });
 
 test("more schedules than may run at once all run, and are listed in pages", async () => {
@@ -154,10 +154,10 @@ test("a table that 0.4.0 has restored takes no change until its format can be ra
   const { replica } = present(cluster.leader()?.life, "a node leads").core;
   const { self } = present(cluster.followers()[0]?.life, "a node follows");
   replica.hearAddress({ ...self, format: 4 });
-  replica.schedules.needsRepair = true;
+  replica.state.schedules.needsRepair = true;
   const declare = async () => cluster.client().schedule("poll", { everyMs: hourMs }, "tick");
   await expect(declare()).rejects.toMatchObject({ code: "unsafe-change" });
   replica.hearAddress(self);
   await declare();
-  expect([replica.formats.applied, replica.schedules.needsRepair]).toEqual([6, false]);
+  expect([replica.formats.applied, replica.state.schedules.needsRepair]).toEqual([6, false]);
 });

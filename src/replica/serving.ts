@@ -1,0 +1,47 @@
+/**
+ * Knows which members have stopped serving, because a majority has another state than they have.
+ *
+ * Invariant: once this node has stopped serving, it never serves again in this process.
+ */
+import type { NodeId } from "../raft/index.js";
+import { outvoted } from "./refusals.js";
+
+export class Serving {
+  readonly #onStop: () => void;
+  readonly #outvotedIds = new Set<NodeId>();
+  #isOutvoted = false;
+
+  constructor(onStop: () => void) {
+    this.#onStop = onStop;
+  }
+
+  /** True if this node has stopped serving. */
+  get isOutvoted(): boolean {
+    return this.#isOutvoted;
+  }
+
+  /** The other members that have stopped serving, and so shouldn't lead. */
+  get outvotedIds(): ReadonlySet<NodeId> {
+    return this.#outvotedIds;
+  }
+
+  /**
+   * From now on, this node proposes nothing but changes of the members, and gives its data to
+   * nobody. It still stores and applies entries, and votes.
+   */
+  stop(): void {
+    this.#isOutvoted = true;
+    this.#onStop();
+  }
+
+  /** @throws ProglogError `unavailable` if this node has stopped serving. */
+  check(): void {
+    if (this.#isOutvoted) throw outvoted();
+  }
+
+  /** Notes whether another member has stopped serving. */
+  noteOutvoted(id: NodeId, isOutvoted: boolean): void {
+    if (isOutvoted) this.#outvotedIds.add(id);
+    else this.#outvotedIds.delete(id);
+  }
+}
