@@ -4,7 +4,7 @@
  */
 import type { Call } from "../common/api/operations.js";
 import type { Clock } from "../common/clock.js";
-import { ConcurrencyLimit } from "../common/concurrency-limit.js";
+import { Semaphore } from "../common/semaphore.js";
 import type { WorkBudget } from "../common/work-budget.js";
 import type { Logger } from "../observability/logger.js";
 import type { Tracer } from "../observability/tracing.js";
@@ -80,14 +80,14 @@ export function createHost(services: HttpServices, options: HttpOptions, isClosi
      * Limits reads of large records and pages. Such a read uses memory before `answerBytes` counts
      * the answer.
      */
-    largeReads: new ConcurrencyLimit(reads),
+    largeReads: new Semaphore(reads),
     /**
      * Limits reads of pages that may wait for the leader. These reads have a queue of their own, so
      * that they don't delay the other reads.
      */
-    confirmedPages: new ConcurrencyLimit(reads),
+    confirmedPages: new Semaphore(reads),
     /** Limits the pages of searches, which take long, and must not delay other pages. */
-    searches: new ConcurrencyLimit(reads),
+    searches: new Semaphore(reads),
     /** Reads leave the three limits above for this one before they wait for the bucket. */
     coldReads: new ColdPlaces(services.clock, reads),
     /** Operations that wait on purpose. They leave half of the connections to other requests. */

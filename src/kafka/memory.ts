@@ -3,28 +3,24 @@
  *
  * Invariant: a holder never waits for more of the same memory, so the line always moves.
  */
+import { Semaphore } from "../common/semaphore.js";
 
-interface Waiter {
-  readonly bytes: number;
-  readonly go: () => void;
-}
-
-export class SharedMemory {
+/** Each place is a byte. The limit on connections bounds the line. */
+export class SharedMemory extends Semaphore {
   readonly #bytesMax: number;
-  readonly #line = new Set<Waiter>();
-  #usedBytes = 0;
 
   constructor(bytesMax: number) {
+    super({ placesMax: bytesMax, waitingMax: Infinity });
     this.#bytesMax = bytesMax;
   }
 
   get usedBytes(): number {
-    return this.#usedBytes;
+    return this.takenCount;
   }
 
   /** True while somebody waits. */
   get isShort(): boolean {
-    return this.#line.size > 0 || this.#usedBytes > this.#bytesMax;
+    return this.hasWaiters || this.usedBytes > this.#bytesMax;
   }
 
   /**
@@ -32,54 +28,13 @@ export class SharedMemory {
    * fills, and leave half of it for the smallest ones. So it takes 128 holders to make others wait.
    */
   get shareBytes(): number {
-    return Math.floor(Math.max(this.#bytesMax / 256, (this.#bytesMax / 2 - this.#usedBytes) / 4));
-  }
-
-  /**
-   * Takes memory. More than the whole amount is granted when nothing else is used.
-   *
-   * @throws The signal's reason, if the signal aborts while the caller has to wait.
-   */
-  async take(bytes: number, signal: AbortSignal): Promise<void> {
-    if (this.#line.size === 0 && this.#fits(bytes)) {
-      this.#usedBytes += bytes;
-      return;
-    }
-    signal.throwIfAborted();
-    await new Promise<void>((resolve, reject) => {
-      const leave = (): void => {
-        this.#line.delete(waiter);
-        this.give(0);
-        reject(signal.reason as Error);
-      };
-      const go = (): void => {
-        signal.removeEventListener("abort", leave);
-        resolve();
-      };
-      const waiter = { bytes, go };
-      this.#line.add(waiter);
-      signal.addEventListener("abort", leave, { once: true });
-    });
+    return Math.floor(Math.max(this.#bytesMax / 256, (this.#bytesMax / 2 - this.usedBytes) / 4));
   }
 
   /** Counts memory that is already in use. @returns False beyond twice the amount. */
   overdraw(bytes: number): boolean {
-    if (this.#usedBytes + bytes > 2 * this.#bytesMax) return false;
-    this.#usedBytes += bytes;
+    if (this.usedBytes + bytes > 2 * this.#bytesMax) return false;
+    this.force(bytes);
     return true;
-  }
-
-  give(bytes: number): void {
-    this.#usedBytes -= bytes;
-    for (const waiter of this.#line) {
-      if (!this.#fits(waiter.bytes)) return;
-      this.#line.delete(waiter);
-      this.#usedBytes += waiter.bytes;
-      waiter.go();
-    }
-  }
-
-  #fits(bytes: number): boolean {
-    return this.#usedBytes === 0 || this.#usedBytes + bytes <= this.#bytesMax;
   }
 }

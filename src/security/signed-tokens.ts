@@ -4,8 +4,8 @@
  * Invariants: a signature is checked once, however many calls show it at the same time. What is
  * remembered holds no right, so new rules apply at once. Errors never quote a token.
  */
-import { ConcurrencyLimit } from "../common/concurrency-limit.js";
 import { ProglogError } from "../common/errors.js";
+import { Semaphore } from "../common/semaphore.js";
 import { isFields, isText } from "./access-content.js";
 import type { Fields, IssuerEntry } from "./access-content.js";
 import type { Verifier } from "./access.js";
@@ -53,7 +53,7 @@ export class SignedTokens implements Verifier {
   /** By the token's hash, oldest first. */
   readonly #known = new Map<string, SignedToken>();
   readonly #underway = new Map<string, Promise<SignedToken>>();
-  readonly #checks = new ConcurrencyLimit({ placesMax: checksMax, waitingMax: underwayMax });
+  readonly #checks = new Semaphore({ placesMax: checksMax, waitingMax: underwayMax });
 
   constructor(parts: IssuerParts) {
     this.#parts = parts;
@@ -150,11 +150,7 @@ export class SignedTokens implements Verifier {
   }
 
   async #check(token: string, check: Check | undefined): Promise<Flaw | undefined> {
-    let flaw: Flaw | undefined;
-    await this.#checks.run(undefined, async () => {
-      flaw = await check?.(token);
-    });
-    return flaw;
+    return this.#checks.run(undefined, async () => check?.(token));
   }
 
   #signed(claims: Fields, signers: readonly IssuerEntry[], isCurrent: () => boolean): SignedToken {

@@ -11,8 +11,8 @@ import { forwardAbort, signalOf } from "../../common/abort.js";
 import { operations, subjectOf, waitMsOf } from "../../common/api/operations.js";
 import type { In, Name, Out } from "../../common/api/operations.js";
 import type { Clock } from "../../common/clock.js";
-import { ConcurrencyLimit } from "../../common/concurrency-limit.js";
 import type { Random } from "../../common/random.js";
+import { Semaphore } from "../../common/semaphore.js";
 import { beforeChange, closedError } from "./errors.js";
 import type { Hold } from "./open-calls.js";
 import { refuseUnknownOptions } from "./options/known-options.js";
@@ -100,7 +100,7 @@ export class Calls {
    * For producers that look up their logs; each waits here at most once. If thousands asked at the
    * same time, all their tries could run out of time, again and again.
    */
-  readonly lookups = new ConcurrencyLimit({ placesMax: 32, waitingMax: Infinity });
+  readonly lookups = new Semaphore({ placesMax: 32, waitingMax: Infinity });
   /** The atomic appends that haven't ended, each with its parts. */
   readonly atomics = new Map<Promise<unknown>, readonly { readonly log: string }[]>();
   /** The same for the calls of queues that may still have to append jobs. */

@@ -9,8 +9,8 @@ import { topicOf } from "../../common/api/log-description.js";
 import type { LogDescription, LogSettings } from "../../common/api/log-description.js";
 import { present } from "../../common/assert.js";
 import { callSafely, printError, printWarning } from "../../common/callbacks.js";
-import { ConcurrencyLimit } from "../../common/concurrency-limit.js";
 import { ProglogError } from "../../common/errors.js";
+import { Semaphore } from "../../common/semaphore.js";
 import { AppendOrder } from "./appends/append-order.js";
 import { Readiness } from "./appends/workload.js";
 import type { Calls } from "./calls.js";
@@ -57,7 +57,7 @@ export class LogLookup {
   readonly #holds = new Set<Promise<void>>();
   /** The appends that wait for the log's id. The buffers of the client limit their number. */
   readonly #finders = new Set<Finder>();
-  readonly #findTurns = new ConcurrencyLimit({ placesMax: 1, waitingMax: Infinity });
+  readonly #findTurns = new Semaphore({ placesMax: 1, waitingMax: Infinity });
 
   constructor(name: string, calls: Calls) {
     this.name = name;

@@ -8,7 +8,7 @@ import type { IncomingMessage } from "node:http";
 import { promisify } from "node:util";
 import { constants, gzip } from "node:zlib";
 
-import { ConcurrencyLimit } from "../../common/concurrency-limit.js";
+import { Semaphore } from "../../common/semaphore.js";
 import { isFromProxy } from "../request/proxy.js";
 import { gzipWish } from "../request/accept.js";
 
@@ -20,7 +20,7 @@ const sizeShareMax = 0.9;
 const options = { level: constants.Z_BEST_SPEED, chunkSize: 128 * 1024 };
 
 /** The syncs of the disk use the same threads, of which Node.js has four. */
-const threads = new ConcurrencyLimit({ placesMax: 2, waitingMax: 32 });
+const threads = new Semaphore({ placesMax: 2, waitingMax: 32 });
 const compress = promisify(gzip);
 
 const loopbackPattern = /^(?:(?:::ffff:)?127\.|::1$)/;
@@ -41,14 +41,11 @@ export function paysForCaller({ headers, socket }: IncomingMessage): boolean {
 
 /** Resolves to undefined if the page hardly shrinks, or if too many pages wait. Never rejects. */
 export async function compressed(page: Buffer, signal: AbortSignal): Promise<Buffer | undefined> {
-  let smaller: Buffer | undefined;
   try {
-    await threads.run(signal, async () => {
-      const packed = await compress(page, options);
-      if (packed.length <= page.length * sizeShareMax) smaller = packed;
-    });
+    const packed = await threads.run(signal, async () => compress(page, options));
+    return packed.length <= page.length * sizeShareMax ? packed : undefined;
   } catch {
     // The line is full, or the caller has gone. The plain page is right in both cases.
+    return undefined;
   }
-  return smaller;
 }

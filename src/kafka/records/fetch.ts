@@ -15,8 +15,8 @@
  * Version 12 is flexible, and 13 names topics by their ids. Versions 6 and 8 only change how
  * clients handle errors and throttling.
  */
-import { ConcurrencyLimit } from "../../common/concurrency-limit.js";
 import { randomInteger } from "../../common/random.js";
+import { Semaphore } from "../../common/semaphore.js";
 import type { Lane } from "../../common/work-budget.js";
 import { isHole, slicesOf } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
@@ -111,13 +111,13 @@ const nothing = Buffer.alloc(0);
 /** What all requests share. */
 interface Shared {
   readonly lane: Lane;
-  readonly reads: ConcurrencyLimit;
+  readonly reads: Semaphore;
   readonly coldReads: ColdReads;
 }
 
 export function fetchApi(parts: RecordParts): Api {
   // Each connection waits for at most one read.
-  const reads = new ConcurrencyLimit({ placesMax: readsMax, waitingMax: Infinity });
+  const reads = new Semaphore({ placesMax: readsMax, waitingMax: Infinity });
   const coldReads = new ColdReads(parts.clock);
   const shared = { lane: parts.budget.lane("kafka-fetch"), reads, coldReads };
   return api({
@@ -154,7 +154,7 @@ interface Place {
 class FetchCall {
   readonly #parts: RecordParts;
   readonly #lane: Lane;
-  readonly #reads: ConcurrencyLimit;
+  readonly #reads: Semaphore;
   readonly #coldReads: ColdReads;
   readonly #request: Request;
   readonly #call: KafkaCall;

@@ -13,12 +13,12 @@
  *
  * Invariant: only one search of local segments runs at a time.
  */
-import { ConcurrencyLimit } from "../../common/concurrency-limit.js";
 import { ProglogError } from "../../common/errors.js";
 import { holeOf } from "../../common/holes.js";
 import { isRemoved } from "../../common/older-records.js";
 import { isHole, nextRecordPosition, slicesOf } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
+import { Semaphore } from "../../common/semaphore.js";
 import { latestTimeOf, recordTime } from "../../storage/record-time.js";
 import type { Lane } from "../../common/work-budget.js";
 import type { SegmentTime } from "../../replica/indexes/segment-times.js";
@@ -62,7 +62,7 @@ const nothing: TimedOffset = { offset: -1, timeMs: -Infinity };
 export class TimeIndex {
   readonly #parts: TimeIndexParts;
   /** Each connection waits for at most one search. */
-  readonly #searches = new ConcurrencyLimit({ placesMax: 1, waitingMax: Infinity });
+  readonly #searches = new Semaphore({ placesMax: 1, waitingMax: Infinity });
   /** By the base offset of their segment. They have no gaps, and may reach beyond its end. */
   readonly #stretches = new Map<number, Stretch[]>();
   /** The log's generation before the first of these stretches was read. */
@@ -102,16 +102,11 @@ export class TimeIndex {
       }
       return undefined;
     };
-    const local = async (): Promise<TimedOffset | undefined> => {
-      let found: TimedOffset | undefined;
-      await this.#searches.run(signal, async () => {
+    const local = async (): Promise<TimedOffset | undefined> =>
+      this.#searches.run(signal, async () => {
         const segments = await this.#segments(evicted.refs.at(-1)?.endOffset ?? 0);
-        found = await (wanted === "highest"
-          ? this.#highest(segments)
-          : this.#first(segments, wanted));
+        return wanted === "highest" ? this.#highest(segments) : this.#first(segments, wanted);
       });
-      return found;
-    };
     if (wanted !== "highest") return (await firstEvicted(wanted)) ?? local();
     const best = await local();
     const { timeMs } = best ?? nothing;

@@ -6,8 +6,8 @@
  * keeps it, so that no record is read twice. All indexes share limits on memory and on open files.
  */
 import type { Clock } from "../../common/clock.js";
-import { ConcurrencyLimit } from "../../common/concurrency-limit.js";
 import { ProglogError } from "../../common/errors.js";
+import { Semaphore } from "../../common/semaphore.js";
 import type { WorkBudget } from "../../common/work-budget.js";
 import type { RecordBatch } from "../../common/record.js";
 import type { Logger } from "../../observability/logger.js";
@@ -76,7 +76,7 @@ export class KeyIndexes {
   readonly #opened = new Map<number, Opened>();
   readonly #openRuns = new OpenRuns(openRunsMax);
   /** With two places, a long merge doesn't hold up the short ones of other logs. */
-  readonly #merges = new ConcurrencyLimit({ placesMax: 2, waitingMax: Infinity });
+  readonly #merges = new Semaphore({ placesMax: 2, waitingMax: Infinity });
   /** About how many keys all indexes have in memory. */
   #memoryCount = 0;
   #shrinking: Promise<void> | undefined;

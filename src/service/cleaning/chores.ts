@@ -7,7 +7,7 @@
  */
 import { assert } from "../../common/assert.js";
 import type { Clock, Timer } from "../../common/clock.js";
-import { ConcurrencyLimit } from "../../common/concurrency-limit.js";
+import { Semaphore } from "../../common/semaphore.js";
 import type { Task } from "../../replica/background.js";
 
 export interface ChoresParts {
@@ -43,13 +43,13 @@ const retry = { firstMs: 500, maxMs: 30_000 };
 export class Chores {
   readonly #parts: ChoresParts;
   readonly #chores = new Map<number, Chore>();
-  readonly #places: ConcurrencyLimit;
+  readonly #places: Semaphore;
   /** The groups with active chores, and how many each has. */
-  readonly #groups = new Map<number, { readonly places: ConcurrencyLimit; count: number }>();
+  readonly #groups = new Map<number, { readonly places: Semaphore; count: number }>();
 
   constructor(parts: ChoresParts) {
     this.#parts = parts;
-    this.#places = new ConcurrencyLimit({ placesMax: parts.concurrency, waitingMax: Infinity });
+    this.#places = new Semaphore({ placesMax: parts.concurrency, waitingMax: Infinity });
     parts.signal.addEventListener("abort", () => {
       for (const { timer } of this.#chores.values()) timer?.cancel();
     });
@@ -95,7 +95,7 @@ export class Chores {
 
   async #runInTurn(log: number, chore: Chore): Promise<void> {
     const id = this.#parts.groupOf?.(log) ?? log;
-    const group = this.#groups.get(id) ?? { places: new ConcurrencyLimit(groupPlaces), count: 0 };
+    const group = this.#groups.get(id) ?? { places: new Semaphore(groupPlaces), count: 0 };
     this.#groups.set(id, group);
     group.count += 1;
     await group.places.run(undefined, async () =>

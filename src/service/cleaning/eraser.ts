@@ -12,10 +12,10 @@
  */
 import { present } from "../../common/assert.js";
 import type { Clock } from "../../common/clock.js";
-import { ConcurrencyLimit } from "../../common/concurrency-limit.js";
 import { ProglogError } from "../../common/errors.js";
 import { eachKey, isHole, nextRecordPosition } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
+import { Semaphore } from "../../common/semaphore.js";
 import type { Logger } from "../../observability/logger.js";
 import type { Task } from "../../replica/background.js";
 import { BucketError } from "../../storage/bucket/bucket.js";
@@ -70,7 +70,7 @@ export class Eraser {
   readonly #parts: EraserParts;
   readonly #chores: Chores;
   /** A plan can hold a whole segment in memory. */
-  readonly #planning = new ConcurrencyLimit({ placesMax: 2, waitingMax: passesMax });
+  readonly #planning = new Semaphore({ placesMax: 2, waitingMax: passesMax });
   /** For each log: what passes in close succession have rewritten, and when the last one ended. */
   readonly #recent = new Map<number, { readonly bytes: number; readonly endMs: number }>();
 
@@ -295,9 +295,9 @@ export class Eraser {
     try {
       for (const { from, to } of places) {
         for (next = Math.max(next, from); next < to;) {
-          await this.#planning.run(undefined, async () => {
-            next = await this.#parts.rewriter.rewriteAt(pass.log, next, choice);
-          });
+          next = await this.#planning.run(undefined, async () =>
+            this.#parts.rewriter.rewriteAt(pass.log, next, choice),
+          );
         }
       }
       return undefined;

@@ -9,10 +9,10 @@
  */
 import { assert, present } from "../../common/assert.js";
 import type { Clock } from "../../common/clock.js";
-import { ConcurrencyLimit } from "../../common/concurrency-limit.js";
 import { ProglogError } from "../../common/errors.js";
 import { isHole, slicesOf } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
+import { Semaphore } from "../../common/semaphore.js";
 import type { CleaningChange, RemovalSettings } from "../../machine/cleaning-table.js";
 import type { RewriteChange } from "../../machine/cleaning-table.js";
 import { SpareRateLimit } from "../../replica/rate-limit.js";
@@ -74,7 +74,7 @@ export class Rewriter {
   readonly #planning = new Map<number, Promise<unknown>>();
   readonly #busyLogs = new Set<number>();
   /** A node stops applying entries while it has two rewrites to write. */
-  readonly #writing = new ConcurrencyLimit({ placesMax: 1, waitingMax: Infinity });
+  readonly #writing = new Semaphore({ placesMax: 1, waitingMax: Infinity });
   #owed = { bytes: 0, work: 0 };
 
   constructor(parts: RewriterParts) {
@@ -270,15 +270,14 @@ export class Rewriter {
 
   async #propose(change: RewriteChange): Promise<boolean> {
     const { replica, signal } = this.#parts;
-    let isApplied = false;
-    await this.#writing.run(signal, async () => {
+    return this.#writing.run(signal, async () => {
       if (!(await replica.disk.makeRoomFor(change.result.bytes))) {
         throw new ProglogError("disk-full", "The leader's disk has no room for a new segment.");
       }
-      isApplied = await this.change(change);
+      const isApplied = await this.change(change);
       if (replica.logs.has(change.log)) await replica.logs.at(change.log).sync();
+      return isApplied;
     });
-    return isApplied;
   }
 }
 

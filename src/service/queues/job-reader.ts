@@ -9,10 +9,10 @@
 import { lossAdvice } from "../../common/api/damage.js";
 import { present } from "../../common/assert.js";
 import type { Clock } from "../../common/clock.js";
-import { ConcurrencyLimit } from "../../common/concurrency-limit.js";
 import { ProglogError } from "../../common/errors.js";
 import type { LogRecord, RecordBatch } from "../../common/record.js";
 import { cutOut, decodeFrom, isHole, nextRecordPosition, slicesOf } from "../../common/record.js";
+import { Semaphore } from "../../common/semaphore.js";
 import type { Logger } from "../../observability/logger.js";
 import { unknownLog } from "../../replica/refusals.js";
 import type { Replica } from "../../replica/replica.js";
@@ -39,7 +39,7 @@ export interface JobReaderParts {
 export class JobReader {
   readonly #replica: Replica;
   /** Each call and each task of a queue waits at most once, and those have their own limits. */
-  readonly #limit = new ConcurrencyLimit({ placesMax: 4, waitingMax: Infinity });
+  readonly #limit = new Semaphore({ placesMax: 4, waitingMax: Infinity });
   readonly #coldPlaces: ColdPlaces;
   readonly #logger: JobReaderParts["logger"];
   /** The objects whose damage has been logged. Queues try again every second. */
@@ -69,15 +69,14 @@ export class JobReader {
    */
   async batches(log: number, offset: number, bytesMax: number): Promise<RecordBatch[]> {
     const { logs } = this.#replica;
-    let batches: RecordBatch[] = [];
     const isCold = this.isCold(log, offset);
-    await (isCold ? this.#coldPlaces : this.#limit).run(undefined, async () => {
+    return (isCold ? this.#coldPlaces : this.#limit).run(undefined, async () => {
       if (!logs.has(log)) throw unknownLog("The log was deleted.");
       const commitLog = logs.at(log);
       const from = Math.max(offset, commitLog.startOffset);
       const version = { log, generation: commitLog.generation };
       const known = bytesMax === 1 ? this.#find(version, from) : undefined;
-      batches =
+      const batches =
         known ??
         (await commitLog.read(from, bytesMax).catch((cause: unknown) => {
           if (isTrimmedError(cause) || !logs.has(log)) return [];
@@ -88,8 +87,8 @@ export class JobReader {
           throw new ProglogError("data-damaged", detail, { cause });
         }));
       if (known === undefined && bytesMax === 1 && batches[0]) this.#keep(version, batches[0]);
+      return batches;
     });
-    return batches;
   }
 
   /** Damage in a file is logged by its repair, but nothing repairs an object. */

@@ -9,8 +9,8 @@
  * Invariant: the runs and the keys in memory cover consecutive offsets, up to `to`.
  */
 import type { KeyMatch } from "../../common/api/keys.js";
-import type { ConcurrencyLimit } from "../../common/concurrency-limit.js";
 import { ProglogError } from "../../common/errors.js";
+import type { Semaphore } from "../../common/semaphore.js";
 import type { WorkBudget } from "../../common/work-budget.js";
 import { eachKeyPlace, isHole, rawKeyOf, slicesOf } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
@@ -37,7 +37,7 @@ export interface KeyIndexParts extends RunFiles {
   readonly recentMax: number;
   readonly budget: WorkBudget;
   /** Shared by all indexes of a node. */
-  readonly merges: Pick<ConcurrencyLimit, "run">;
+  readonly merges: Pick<Semaphore, "run">;
 }
 
 /** Matching records in a range of offsets. */

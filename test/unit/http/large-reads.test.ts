@@ -1,7 +1,7 @@
 /** How many pages and large records the gateway reads at the same time. */
 import { expect, test } from "vitest";
 
-import { ConcurrencyLimit } from "../../../src/common/concurrency-limit.js";
+import { Semaphore } from "../../../src/common/semaphore.js";
 import { call, eventually, expectProblem, jsonOf, RawClient, startGateway } from "./harness.js";
 
 const oneAtOnce = { largeReadsInFlightMax: 1, largeReadsWaitingMax: 1 };
@@ -70,7 +70,7 @@ test("pages that wait for the leader don't delay large records or local pages", 
 });
 
 test("work in a queue starts in order, within the limit, and only if its client is still connected", async () => {
-  const queue = new ConcurrencyLimit({ placesMax: 1, waitingMax: 9 });
+  const queue = new Semaphore({ placesMax: 1, waitingMax: 9 });
   const started: string[] = [];
   const ends = new Map<string, () => void>();
   const run = async (name: string, signal = new AbortController().signal): Promise<void> =>

@@ -11,8 +11,8 @@ import { bytesOfAtomic, inPart } from "../../../common/api/atomic.js";
 import type { AtomicReceipt, AtomicRequest, RequestPart } from "../../../common/api/atomic.js";
 import { operations } from "../../../common/api/operations.js";
 import { assert, present } from "../../../common/assert.js";
-import { ConcurrencyLimit } from "../../../common/concurrency-limit.js";
 import { ProglogError } from "../../../common/errors.js";
+import { Semaphore } from "../../../common/semaphore.js";
 import type { TraceSource } from "../active-trace.js";
 import { behind } from "../appends/append-order.js";
 import { Delivery } from "../appends/delivery.js";
@@ -84,7 +84,7 @@ export class AtomicProducer<Records extends { readonly length: number }> {
   readonly #calls: Calls;
   readonly #wire: AtomicWire<Records>;
   /** `callsMax` limits how many wait. */
-  readonly #turns = new ConcurrencyLimit({ placesMax: producersMax, waitingMax: Infinity });
+  readonly #turns = new Semaphore({ placesMax: producersMax, waitingMax: Infinity });
   readonly #idle: Producer[] = [];
   readonly #workload = new Workload();
   /** The client's own `ready()` covers all atomic appends. */
@@ -204,21 +204,20 @@ export class AtomicProducer<Records extends { readonly length: number }> {
     request: AtomicRequest<Records>,
     limits: Deadline,
   ): Promise<AtomicReceipt> {
-    let receipt: AtomicReceipt | undefined;
-    await this.#turns.run(limits.signal, async () => {
+    return this.#turns.run(limits.signal, async () => {
       // The cluster keeps ids that start with ~ apart from those that programs have chosen.
       const own = this.#idle.pop() ?? { id: `~${this.#calls.parts.random.uuid()}`, sequence: 0 };
       try {
-        while (receipt === undefined) {
+        for (;;) {
           const named = { producerId: own.id, sequence: own.sequence++ };
           const producer = request.idempotencyKey === undefined && named;
-          receipt = await this.#send(sending, { ...producer, ...request }, limits);
+          const receipt = await this.#send(sending, { ...producer, ...request }, limits);
+          if (receipt !== undefined) return receipt;
         }
       } finally {
         this.#idle.push(own);
       }
     });
-    return present(receipt, "a turn ends with a receipt");
   }
 
   /** @returns undefined if the call needs a new sequence. */

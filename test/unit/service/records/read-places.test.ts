@@ -1,7 +1,7 @@
 /** How reads move from the places for local records to those for the bucket. */
 import { expect, test } from "vitest";
 
-import { ConcurrencyLimit } from "../../../../src/common/concurrency-limit.js";
+import { Semaphore } from "../../../../src/common/semaphore.js";
 import { ColdPlaces } from "../../../../src/service/records/read-places.js";
 import { manualClock, settled } from "../../storage/simulated.js";
 
@@ -9,7 +9,7 @@ const { signal } = new AbortController();
 
 function start() {
   const [clock, limits] = [manualClock(), { placesMax: 2, waitingMax: 200 }];
-  const [local, cold] = [new ConcurrencyLimit(limits), new ColdPlaces(clock, limits)];
+  const [local, cold] = [new Semaphore(limits), new ColdPlaces(clock, limits)];
   const hanging = { count: 0, failures: [] as unknown[] };
   for (let nth = 0; nth < 100; nth += 1) {
     const reading = cold.runFrom(local, signal, async (beforeCold) => {

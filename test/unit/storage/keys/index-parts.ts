@@ -1,4 +1,4 @@
-import { ConcurrencyLimit } from "../../../../src/common/concurrency-limit.js";
+import { Semaphore } from "../../../../src/common/semaphore.js";
 import { systemClock } from "../../../../src/common/system.js";
 import { WorkBudget } from "../../../../src/common/work-budget.js";
 import type { Disk } from "../../../../src/storage/disk/disk.js";
@@ -6,6 +6,6 @@ import { OpenRuns } from "../../../../src/storage/keys/key-run.js";
 
 /** What the indexes of a node share. */
 export function sharedParts(disk: Disk, openMax = 100) {
-  const merges = new ConcurrencyLimit({ placesMax: 2, waitingMax: Infinity });
+  const merges = new Semaphore({ placesMax: 2, waitingMax: Infinity });
   return { disk, merges, open: new OpenRuns(openMax), budget: new WorkBudget(systemClock) };
 }

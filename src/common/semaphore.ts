@@ -1,0 +1,150 @@
+/**
+ * A number of places, and a line of callers that wait for them. A place can stand for a piece of
+ * work, or for a byte. Unlike a `Budget`, which refuses what exceeds its limit, it lets callers wait.
+ *
+ * Invariants:
+ * - Callers get their places in the order in which they came, as soon as enough are free.
+ * - A caller that needs more places than there are gets them when no place is taken.
+ * - A caller whose wait fails holds nothing.
+ */
+import type { Clock } from "./clock.js";
+import { ProglogError } from "./errors.js";
+
+export interface SemaphoreLimits {
+  readonly placesMax: number;
+  /** Infinity if something else limits the number of callers. */
+  readonly waitingMax: number;
+}
+
+/** How long a caller waits, and the error that it gets then. */
+export interface WaitTimeout {
+  readonly clock: Pick<Clock, "setTimer">;
+  readonly ms: number;
+  readonly error: () => Error;
+}
+
+interface Waiter {
+  readonly count: number;
+  readonly start: () => void;
+}
+
+export class Semaphore {
+  readonly #limits: SemaphoreLimits;
+  readonly #line = new Set<Waiter>();
+  #takenCount = 0;
+
+  constructor(limits: SemaphoreLimits) {
+    this.#limits = limits;
+  }
+
+  get takenCount(): number {
+    return this.#takenCount;
+  }
+
+  get hasWaiters(): boolean {
+    return this.#line.size > 0;
+  }
+
+  /** True if a caller would get one place without waiting. */
+  get hasPlace(): boolean {
+    return !this.hasWaiters && this.#fits(1);
+  }
+
+  /**
+   * Does some work in one place. If a place is free, the work starts before this call returns.
+   *
+   * @param signal Aborts when nobody needs the work any more. Such work never starts.
+   * @throws As `take`, and what the work throws.
+   */
+  async run<Result>(signal: AbortSignal | undefined, work: () => Promise<Result>): Promise<Result> {
+    signal?.throwIfAborted();
+    if (!this.tryTake(1)) await this.take(1, signal);
+    try {
+      signal?.throwIfAborted();
+      return await work();
+    } finally {
+      this.give(1);
+    }
+  }
+
+  /**
+   * Takes one place, unless the signal has aborted.
+   *
+   * @returns The function that gives it back, which is safe to call twice. @throws As `take`.
+   */
+  async acquire(signal: AbortSignal | undefined, timeout?: WaitTimeout): Promise<() => void> {
+    if (!this.tryTake(1)) await this.take(1, signal, timeout);
+    let isHeld = true;
+    const release = (): void => {
+      if (isHeld) this.give(1);
+      isHeld = false;
+    };
+    if (signal?.aborted === true) release();
+    signal?.throwIfAborted();
+    return release;
+  }
+
+  /** Takes places if that needs no wait. */
+  tryTake(count: number): boolean {
+    if (this.hasWaiters || !this.#fits(count)) return false;
+    this.#takenCount += count;
+    return true;
+  }
+
+  /**
+   * Takes places, which the caller returns with `give`. The signal only ends a wait.
+   *
+   * @throws The signal's reason; the timeout's error; ProglogError `overloaded` if the line is full.
+   */
+  async take(count: number, signal?: AbortSignal, timeout?: WaitTimeout): Promise<void> {
+    if (this.tryTake(count)) return;
+    signal?.throwIfAborted();
+    if (this.#line.size >= this.#limits.waitingMax) {
+      throw new ProglogError("overloaded", "Too many requests wait for large answers; try again.");
+    }
+    await new Promise<void>((resolve, reject) => {
+      const leave = (): void => {
+        this.#line.delete(waiter);
+        timer?.cancel();
+        signal?.removeEventListener("abort", abort);
+      };
+      const start = (): void => {
+        leave();
+        resolve();
+      };
+      const fail = (error: Error): void => {
+        leave();
+        // Those behind it may need fewer places.
+        this.#serve();
+        reject(error);
+      };
+      const abort = (): void => fail(signal?.reason as Error);
+      const timer = timeout?.clock.setTimer(timeout.ms, () => fail(timeout.error()));
+      const waiter = { count, start };
+      this.#line.add(waiter);
+      signal?.addEventListener("abort", abort, { once: true });
+    });
+  }
+
+  give(count: number): void {
+    this.#takenCount -= count;
+    this.#serve();
+  }
+
+  /** Takes places at once, even beyond the limit and ahead of the line. */
+  protected force(count: number): void {
+    this.#takenCount += count;
+  }
+
+  #fits(count: number): boolean {
+    return this.#takenCount === 0 || this.#takenCount + count <= this.#limits.placesMax;
+  }
+
+  #serve(): void {
+    for (const { count, start } of this.#line) {
+      if (!this.#fits(count)) return;
+      this.#takenCount += count;
+      start();
+    }
+  }
+}
