@@ -9,6 +9,7 @@ import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 
 import { settleCollector } from "../../src/cli/proglog-node/gc-tuning.js";
+import { compareClients } from "./clients/compare-clients.js";
 import { measureCloud } from "./cloud/measure-cloud.js";
 import { compareKcat } from "./kafka/compare-kcat.js";
 import { tryLimits } from "./limits/try-limits.js";
@@ -104,6 +105,7 @@ function describePeer({ peer }: BenchOptions): string | undefined {
 
 async function measureWanted(options: BenchOptions, say: Say): Promise<object> {
   const { records, logs, isTenfold, within, timing, runInMs, peer } = options;
+  if (options.clients !== undefined) return compareClients(options.clients, options, say);
   if (options.isCloud) return measureCloud(options, say);
   if (options.isLimits) return tryLimits(options, say);
   if (options.isGrowth || options.isCompaction || options.isBucket) return tryGrowth(options, say);
@@ -158,7 +160,8 @@ async function main(): Promise<void> {
   if (peer !== undefined) say(peer);
   say("The nodes and the client share this machine and one disk.\n");
   const measured = await measureWanted(options, say);
-  if (options.isJson || (options.records !== undefined && !options.isCompaction)) {
+  const hasTable = options.isCompaction || options.clients !== undefined;
+  if (options.isJson || (options.records !== undefined && !hasTable)) {
     process.stdout.write(`${JSON.stringify({ machine, peer, ...measured }, undefined, 2)}\n`);
   }
 }

@@ -1,5 +1,6 @@
 /** The options of `npm run bench`. */
 import { tmpdir } from "node:os";
+import { resolve } from "node:path";
 import { parseArgs } from "node:util";
 
 import type { Timing } from "./points/measure.js";
@@ -11,6 +12,12 @@ const help = `npm run bench -- [options]
   --peer nats      instead, compare produce() and consume() with NATS JetStream
   --peer redis     instead, compare them with Redis streams
   --peer bullmq    instead, compare work queues with BullMQ on Redis
+  --clients N      instead, measure N clients with one small call in flight each: alone, or with
+                   --peer etcd, --peer bullmq or --against. Its defaults are --warm-up 10,
+                   --seconds 5, --records 1600000 and
+                   --only jobs,last,update,commit,atomic,offset,compressed,append
+  --idle N         with --clients: N more workers or cursors wait beside the busy ones
+  --profiles DIR   with --clients: write CPU profiles of the leader and the client for each row
   --cloud          instead, measure with syncs of 2 ms and round trips of 2 and 40 ms
   --kafka          instead, compare kcat with our own client
   --against WHAT   instead, take turns with a commit, or with the built checkout in a directory
@@ -46,6 +53,9 @@ const flags = {
   json: { type: "boolean", default: false },
   peer: { type: "string" },
   against: { type: "string" },
+  clients: { type: "string" },
+  idle: { type: "string" },
+  profiles: { type: "string" },
   rounds: { type: "string" },
   quick: { type: "boolean", default: false },
   "no-build": { type: "boolean", default: false },
@@ -82,6 +92,9 @@ export interface BenchOptions {
   readonly peer: (typeof peers)[number] | undefined;
   readonly set: "usual" | "costs";
   readonly against: string | undefined;
+  readonly clients: number | undefined;
+  readonly idle: number | undefined;
+  readonly profiles: string | undefined;
   readonly rounds: number;
   readonly records: number | undefined;
   readonly logs: number | undefined;
@@ -119,6 +132,8 @@ export function readOptions(): BenchOptions | string {
   if (peer !== values.peer) throw new Error(`--peer must be one of ${peers.join(", ")}`);
   const { set } = values;
   if (set !== "usual" && set !== "costs") throw new Error("--set must be usual or costs");
+  const clients = countOf("--clients", values.clients);
+  const seconds = values.quick ? 1 : values.cloud ? 8 : clients === undefined ? 2.5 : 5;
   return {
     isJson: values.json,
     isQuick: values.quick,
@@ -126,6 +141,9 @@ export function readOptions(): BenchOptions | string {
     peer,
     set,
     against: values.against,
+    clients,
+    idle: countOf("--idle", values.idle),
+    profiles: values.profiles === undefined ? undefined : resolve(values.profiles),
     rounds: numberOf(values.rounds) ?? roundCount,
     records: numberOf(values.records),
     logs: numberOf(values.logs),
@@ -145,14 +163,19 @@ export function readOptions(): BenchOptions | string {
     delayed: numberOf(values.delayed),
     window: numberOf(values.window),
     timing: {
-      warmUpMs: 1000 * (numberOf(values["warm-up"]) ?? 1.5),
-      measureMs: 1000 * (numberOf(values.seconds) ?? (values.quick ? 1 : values.cloud ? 8 : 2.5)),
+      warmUpMs: 1000 * (numberOf(values["warm-up"]) ?? (clients === undefined ? 1.5 : 10)),
+      measureMs: 1000 * (numberOf(values.seconds) ?? seconds),
     },
     runInMs: 1000 * (numberOf(values["run-in"]) ?? 25),
     only: values.only?.toLowerCase(),
     // The limits are measured in processor time, so they needn't wait for a disk.
     within: values.within ?? (values.limits ? "/dev/shm" : tmpdir()),
   };
+}
+
+function countOf(flag: string, text: string | undefined): number | undefined {
+  if (text === undefined || /^[1-9]\d*$/.test(text)) return numberOf(text);
+  throw new Error(`${flag} must be a whole number above 0`);
 }
 
 function countsOf(flag: string, text: string): number[] {

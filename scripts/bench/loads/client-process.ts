@@ -43,16 +43,17 @@ export interface ClientFigures {
   readonly residentBytesMax: number;
 }
 
-/** A program of this folder. It gets its settings as JSON, and talks through messages. */
+/** A program, by its path from here. It gets its settings as JSON, and talks through messages. */
 export class Program {
   readonly #child: ChildProcess;
   readonly #messages: AsyncIterator<unknown[]>;
   readonly #exit: Promise<unknown>;
 
-  constructor(file: string, settings: object) {
+  constructor(file: string, settings: object, variables: Readonly<Record<string, string>> = {}) {
     // The options of this process would load the TypeScript compiler into the program.
     this.#child = fork(join(import.meta.dirname, file), [JSON.stringify(settings)], {
       execArgv: [],
+      env: { ...process.env, ...variables },
     });
     const ended = new AbortController();
     this.#messages = on(this.#child, "message", { signal: ended.signal });
@@ -61,8 +62,13 @@ export class Program {
     });
   }
 
+  get pid(): number {
+    return this.#child.pid ?? 0;
+  }
+
   send(message: object): void {
-    this.#child.send(message);
+    // If the program has ended, `nextMessage` says so.
+    this.#child.send(message, () => undefined);
   }
 
   /** @throws Error if the program ends instead. */

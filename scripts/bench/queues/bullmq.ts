@@ -28,12 +28,13 @@ const warmUpRounds = 10;
 /** Runs Redis on a free port of 127.0.0.1, with its files in the directory. */
 export async function withRedis<T>(
   directory: string,
-  run: (port: number) => Promise<T>,
+  run: (port: number, pid: number) => Promise<T>,
+  flags: readonly string[] = [],
 ): Promise<T> {
   const port = await freePort();
   const place = ["--bind", "127.0.0.1", "--port", String(port), "--dir", directory];
   const syncs = ["--appendonly", "yes", "--appendfsync", "always", "--save", ""];
-  const redis = spawn("redis-server", [...place, ...syncs], {
+  const redis = spawn("redis-server", [...place, ...syncs, ...flags], {
     stdio: ["ignore", "pipe", "inherit"],
   });
   const ended = once(redis, "exit");
@@ -49,7 +50,7 @@ export async function withRedis<T>(
       });
       ended.then(() => reject(new Error(`redis-server has ended:\n${output}`)), reject);
     });
-    return await run(port);
+    return await run(port, redis.pid ?? 0);
   } finally {
     kill();
     await ended;

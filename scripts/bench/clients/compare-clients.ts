@@ -1,0 +1,187 @@
+/**
+ * `npm run bench -- --clients N`: many clients, each with its own connection and one small call in
+ * flight. All systems get their data first, and then take turns at each row.
+ */
+import { join } from "node:path";
+import { setTimeout as pause } from "node:timers/promises";
+
+import { usageOf } from "../machine/usage.js";
+import { markdownTable } from "../markdown-table.js";
+import type { Column } from "../markdown-table.js";
+import type { BenchOptions } from "../options.js";
+import { withCheckout } from "../points/against.js";
+import type { Timing } from "../points/measure.js";
+import { patience } from "../queues/queue-process.js";
+import { withProfiles } from "./profiles.js";
+import { withBullmq, withEtcd, withProglog } from "./sides.js";
+import type { Settings, Side } from "./sides.js";
+
+/** The rows, by their names for `--only`. */
+const titles = {
+  jobs: "jobs of 10 ms",
+  last: "`last(key)`",
+  update: "`update(key)`",
+  commit: "a cursor's commit",
+  atomic: "an atomic pair",
+  offset: "a read at an offset",
+  compressed: "the same, compressed",
+  append: "an append",
+};
+type Row = keyof typeof titles;
+
+/** The times are processor time per call, of all threads. */
+interface Figures {
+  readonly system: string;
+  readonly callsPerSecond: number;
+  readonly leaderMicroseconds: number;
+  readonly clientMicroseconds: number;
+  readonly leaderResidentBytes: number;
+}
+
+interface Result {
+  readonly row: Row;
+  readonly own: Figures;
+  readonly peer: Figures | undefined;
+}
+
+type Progress = Readonly<Record<"count" | "ms" | "cpuMicroseconds", number>>;
+
+/** @throws Error if the options don't fit together. */
+function rowsOf({ peer, against, only, idle }: BenchOptions): Row[] {
+  if (peer === "nats" || peer === "redis")
+    throw new Error("--clients has the peers etcd and bullmq");
+  if (peer !== undefined && (against ?? idle) !== undefined) {
+    throw new Error("with --clients, --peer excludes --against and --idle");
+  }
+  const offered = (Object.keys(titles) as Row[])
+    .filter((row) => peer === undefined || (row === "jobs") === (peer === "bullmq"))
+    .filter((row) => idle === undefined || row === "jobs" || row === "commit");
+  const wanted = new Set(only?.split(",") ?? offered);
+  const rows = offered.filter((row) => wanted.has(row));
+  if (rows.length < wanted.size) throw new Error(`--only must be some of ${offered.join(",")}`);
+  return rows;
+}
+
+async function ask(
+  { program }: Side,
+  task: "fill" | "start" | "count" | "end",
+  terms: object = {},
+): Promise<Progress> {
+  program.send({ task, ...terms });
+  return (await program.nextMessage()) as Progress;
+}
+
+async function watch(side: Side, leaderPid: number, { measureMs }: Timing): Promise<Figures> {
+  const look = async () => ({ ...(await ask(side, "count")), leader: usageOf(leaderPid) });
+  const first = await look();
+  await pause(measureMs);
+  const last = await look();
+  const count = last.count - first.count;
+  return {
+    system: side.name,
+    callsPerSecond: (1000 * count) / (last.ms - first.ms),
+    leaderMicroseconds: (last.leader.cpuMicroseconds - first.leader.cpuMicroseconds) / count,
+    clientMicroseconds: (last.cpuMicroseconds - first.cpuMicroseconds) / count,
+    leaderResidentBytes: last.leader.residentBytes,
+  };
+}
+
+async function measure(side: Side, row: Row, timing: Timing): Promise<Figures> {
+  await side.settle?.(row === "compressed");
+  const leader = await side.leader();
+  await ask(side, "start", { row, leader });
+  for (const endMs = Date.now() + patience.timeoutMs; (await ask(side, "count")).count === 0;) {
+    if (Date.now() > endMs) throw new Error(`${side.name} answers no call of the row ${row}`);
+    await pause(100);
+  }
+  await pause(timing.warmUpMs);
+  const run = async () => watch(side, leader.pid, timing);
+  const name = `${side.name}-${row}`;
+  const pids = { [`${name}-leader`]: leader.pid, [`${name}-client`]: side.program.pid };
+  const figures = await (side.profiles === undefined
+    ? run()
+    : withProfiles(side.profiles, pids, run));
+  await ask(side, "end");
+  if ((await side.leader()).pid !== leader.pid) {
+    throw new Error(`the leader of ${side.name} has changed during the row ${row}`);
+  }
+  return figures;
+}
+
+const whole = (figure = Number.NaN): string => figure.toFixed(0);
+
+function lineOf(row: Row, figures: Figures): string {
+  const { system, callsPerSecond, leaderMicroseconds, clientMicroseconds } = figures;
+  return (
+    `${system}, ${row}: ${whole(callsPerSecond)}/s, ${whole(leaderMicroseconds)} µs ` +
+    `on the leader (${whole(figures.leaderResidentBytes / 2 ** 20)} MiB), ` +
+    `${whole(clientMicroseconds)} µs in the client`
+  );
+}
+
+function tableOf(clients: number, results: readonly Result[]): string[] {
+  const comparison: Column<Result>[] = [
+    { title: "peer", of: ({ peer }) => peer?.system ?? "", isText: true },
+    { title: "its calls/s", of: ({ peer }) => whole(peer?.callsPerSecond) },
+    {
+      title: "ratio",
+      of: ({ own, peer }) => (own.callsPerSecond / (peer?.callsPerSecond ?? Number.NaN)).toFixed(2),
+    },
+  ];
+  return markdownTable<Result>(
+    [
+      { title: `${clients} clients`, of: ({ row }) => titles[row], isText: true },
+      { title: "calls/s", of: ({ own }) => whole(own.callsPerSecond) },
+      ...(results[0]?.peer === undefined ? [] : comparison),
+      { title: "µs on the leader", of: ({ own }) => whole(own.leaderMicroseconds) },
+      { title: "µs in the client", of: ({ own }) => whole(own.clientMicroseconds) },
+    ],
+    results,
+  );
+}
+
+async function withOtherSide<T>(
+  { peer, against, within }: BenchOptions,
+  settings: Settings,
+  use: (side?: Side) => Promise<T>,
+): Promise<T> {
+  if (peer === "etcd") return withEtcd(settings, use);
+  if (peer === "bullmq") return withBullmq(settings, use);
+  if (against === undefined) return use();
+  const place = { wanted: against, root: join(import.meta.dirname, "../../.."), within };
+  return withCheckout(place, async (checkout) => withProglog(checkout, settings, use));
+}
+
+export async function compareClients(
+  clients: number,
+  options: BenchOptions,
+  say: (line: string) => void,
+): Promise<object> {
+  const { idle, records = 1_600_000, timing, within, profiles } = options;
+  const rows = rowsOf(options);
+  // The load also runs while its clients and the profilers start.
+  const runMs = timing.warmUpMs + timing.measureMs + 2000;
+  const settings = { clients, idle, records, runMs, within, profiles };
+  const fill = async (side: Side): Promise<void> => {
+    const startMs = performance.now();
+    for (const row of rows) await ask(side, "fill", { row, leader: await side.leader() });
+    await side.settle?.(false);
+    say(`${side.name} has its data after ${whole((performance.now() - startMs) / 1000)} s`);
+  };
+  const turn = async (side: Side, row: Row): Promise<Figures> => {
+    const figures = await measure(side, row, timing);
+    say(lineOf(row, figures));
+    return figures;
+  };
+  const results: Result[] = [];
+  await withOtherSide(options, settings, async (peer) =>
+    withProglog(undefined, settings, async (own) => {
+      await Promise.all([fill(own), peer && fill(peer)]);
+      for (const row of rows) {
+        results.push({ row, own: await turn(own, row), peer: peer && (await turn(peer, row)) });
+      }
+    }),
+  );
+  say(["", ...tableOf(clients, results)].join("\n"));
+  return { clients: results };
+}
