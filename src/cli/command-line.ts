@@ -64,6 +64,9 @@ lost. If an entry stops every node, add --before-entry with its index.`;
  */
 const helpRequest = /^(?:--help|help$|-[a-z]*h)/i;
 
+/** The commands whose flags differ from those in the main help. */
+const withOwnFlags = ["gateway", "cluster", "certs", "inspect", "recover"];
+
 /** yargs has this method, but its type declarations lack it. */
 interface ConfigurableArgv extends Argv {
   usageConfiguration(options: { readonly "hide-types": boolean }): Argv;
@@ -83,7 +86,8 @@ export async function runCommandLine(
       surroundings.complain(message);
       return exitCodes.couldNotRun;
     }
-    surroundings.complain(`${message} See proglog-node --help.`);
+    const command = withOwnFlags.filter((name) => name === args[0]);
+    surroundings.complain(`${message} See ${["proglog-node", ...command].join(" ")} --help.`);
     return exitCodes.usage;
   }
 }

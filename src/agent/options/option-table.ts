@@ -124,9 +124,31 @@ const cluster = {
     defaultText: "`redirect`, or `forward` with `--access-file` or `--tls-cert`",
     words: ["redirect", "forward"],
   },
+  allowOrigin: {
+    kind: "origins",
+    help: "Web origins whose pages can use this node. `*` lets the pages of all origins read.",
+    default: () => [],
+    defaultText: "none",
+    isForGateways: true,
+  },
+  electionTimeoutMs: {
+    kind: "duration",
+    help: "Time without a heartbeat before an election starts. Use 10 times `--heartbeat-ms`.",
+    default: 600,
+    range: [100, 60_000],
+  },
+  heartbeatMs: {
+    kind: "duration",
+    help: "Time between two heartbeats of the leader.",
+    default: 60,
+    range: [10, 12_000],
+  },
+} as const satisfies OptionRows;
+
+const security = {
   accessFile: {
     kind: "path",
-    help: "File that gives callers rights by token or certificate, the same on every node.",
+    help: "File that gives rights by token, JWT issuer or certificate; the same on every node.",
     default: undefined,
     isForGateways: true,
   },
@@ -155,25 +177,6 @@ const cluster = {
     defaultText: "`require` with `--tls-cert`, or `off`",
     words: ["off", "accept", "require"],
     isForGateways: true,
-  },
-  allowOrigin: {
-    kind: "origins",
-    help: "Web origins whose pages can use this node. `*` lets the pages of all origins read.",
-    default: () => [],
-    defaultText: "none",
-    isForGateways: true,
-  },
-  electionTimeoutMs: {
-    kind: "duration",
-    help: "Time without a heartbeat before an election starts. Use 10 times `--heartbeat-ms`.",
-    default: 600,
-    range: [100, 60_000],
-  },
-  heartbeatMs: {
-    kind: "duration",
-    help: "Time between two heartbeats of the leader.",
-    default: 60,
-    range: [10, 12_000],
   },
 } as const satisfies OptionRows;
 
@@ -440,12 +443,20 @@ const running = {
 export const optionGroups = {
   "Identity and addresses": identity,
   Cluster: cluster,
+  "TLS and rights": security,
   "Log and limits": limits,
   Bucket: bucket,
   Running: running,
 } as const;
 
-export const optionTable = { ...identity, ...cluster, ...limits, ...bucket, ...running } as const;
+export const optionTable = {
+  ...identity,
+  ...cluster,
+  ...security,
+  ...limits,
+  ...bucket,
+  ...running,
+} as const;
 
 /** Turns a host name into a valid node name. */
 function nameFromHost(hostname: string): string {

@@ -63,20 +63,25 @@ export async function runProglog(
   surroundings: ProglogSurroundings,
 ): Promise<number> {
   let chosen: Chosen | undefined;
+  let help = "proglog --help";
   try {
-    chosen = await decide(args, surroundings);
+    chosen = await decide(args, surroundings, (name) => (help = `proglog ${name} --help`));
   } catch (error) {
-    surroundings.complain(`${errorLineOf(error)} See proglog --help.`);
+    surroundings.complain(`${errorLineOf(error)} See ${help}.`);
     return exitCodes.usage;
   }
   // yargs has printed help, the version or completions.
   return chosen === undefined ? exitCodes.done : runChosen(chosen, surroundings);
 }
 
-/** @throws UsageError */
+/**
+ * @param onCommand Gets the name of the command, before its flags are checked.
+ * @throws UsageError
+ */
 async function decide(
   given: readonly string[],
   { env, version }: ProglogSurroundings,
+  onCommand: (name: string) => void,
 ): Promise<Chosen | undefined> {
   let chosen: Chosen | undefined;
   const isCompleting = given[0] === "--get-yargs-completions";
@@ -94,7 +99,12 @@ async function decide(
     yargs(withPathsMarked(withPemJoined(args), ["backup", "restore", "erase", ...named])),
   );
   for (const command of proglogCommands) {
-    addCommand(parser, isCompleting ? withActions(command) : command, (split) => {
+    const name = nameOf(command);
+    const addFlags = (own: Argv): Argv => {
+      onCommand(name);
+      return command.addFlags(own, args[args.indexOf(name) + 1]);
+    };
+    addCommand(parser, isCompleting ? withActions(command) : { ...command, addFlags }, (split) => {
       refuseIgnoredWords(args, split);
       chosen = { run: command.plan(split), connection: connectionOf(split, env) };
     });
@@ -175,8 +185,12 @@ function refuseIgnoredWords(args: readonly string[], split: SplitArguments): voi
 function lineFault(message: string): string {
   const [, word] = /^Unknown commands?: ([^,]+)/.exec(message) ?? [];
   if (word === undefined) return usageMessage(message);
-  const names = proglogCommands.map(({ usage: words }) => words.replace(/ .*/, ""));
+  const names = proglogCommands.map(nameOf);
   return `Unknown command ${JSON.stringify(word)}; the commands are ${names.join(", ")}.`;
+}
+
+function nameOf(command: ProglogCommand): string {
+  return command.usage.replace(/ .*/, "");
 }
 
 /** Tells yargs the actions. That is only for completion: a command has a better error message. */

@@ -3,7 +3,7 @@
  *
  * Only `set` creates a queue, so a mistyped name never does.
  */
-import type { Argv } from "yargs";
+import type { Argv, Options } from "yargs";
 
 import { UsageError } from "../../common/usage-error.js";
 import type { ClientLog } from "../../client/grpc/client-log.js";
@@ -96,12 +96,12 @@ export const queuesCommand: ProglogCommand = {
     ["proglog queues drop q --state any --key ann", "cancel all her jobs"],
   ],
   actions: Object.keys(actions),
-  addFlags: (yargs: Argv) =>
+  addFlags: (yargs: Argv, next?: string) =>
     yargs
       .positional("action", { type: "string", describe: Object.keys(actions).join(", ") })
       .positional("name", { type: "string", describe: "Name of the queue" })
       .positional("job", { type: "string", describe: "job: its offset" })
-      .options({ log: logFlag, ...settingFlags, ...jobFlags })
+      .options({ log: logFlag, ...flagsFor(next) })
       .option("json", { boolean: true, describe: "Print JSON; for jobs, a line for each" }),
   plan: (split) => {
     const plan = planOf(split);
@@ -122,6 +122,15 @@ export const queuesCommand: ProglogCommand = {
     };
   },
 };
+
+/** All flags of actions. If the word is an action, the help shows only its own. */
+function flagsFor(word: string | undefined): Record<string, Options> {
+  const taken = Object.entries<readonly string[]>(actions).find(([action]) => action === word)?.[1];
+  const flags = Object.entries({ ...settingFlags, ...jobFlags });
+  return Object.fromEntries(
+    flags.map(([name, flag]) => [name, { ...flag, hidden: taken?.includes(name) === false }]),
+  );
+}
 
 /** @throws UsageError */
 function planOf(split: SplitArguments) {

@@ -59,7 +59,8 @@ describe("wrong usage", () => {
     expect({ code, stdout }).toEqual({ code: 2, stdout: "" });
     expect(stderr).toContain(`proglog-node: `);
     expect(stderr).toContain(message);
-    expect(stderr.endsWith(hint)).toBe(true);
+    const own = args[0] === "cluster" ? " See proglog-node cluster --help.\n" : hint;
+    expect(stderr.endsWith(own)).toBe(true);
     expect(stderr.trimEnd().split("\n")).toHaveLength(1);
   });
 

@@ -112,7 +112,7 @@ describe("wrong usage", () => {
     expect({ code, connection }).toEqual({ code: exitCodes.usage, connection: undefined });
     expect(complaints).toHaveLength(1);
     expect(complaints[0]).toContain(message);
-    expect(complaints[0]).toMatch(/^[^\n]* See proglog --help\.$/);
+    expect(complaints[0]).toMatch(/^[^\n]* See proglog ([a-z-]+ )?--help\.$/);
   });
 
   test("in the environment is refused in the same way", async () => {
