@@ -17,6 +17,7 @@ import {
 import { tmpdir } from "node:os";
 import { dirname, join, relative } from "node:path";
 
+import { apiPage, apiPath } from "./api-reference.js";
 import { assetsModule, assetsPath } from "./dashboard.js";
 import { descriptorsModule, descriptorsPath } from "./descriptors.js";
 import { useTools } from "./tools.js";
@@ -81,3 +82,4 @@ update([
 update(await (await import("./options.js")).optionFiles());
 update(await (await import("./monitoring.js")).monitoringFiles());
 update(await (await import("./kafka-offer.js")).kafkaFiles());
+update([[apiPath, apiPage()]]);

@@ -45,7 +45,7 @@ type Later =
   | "bucketBytesPerSecond"
   | "backupIntervalMs"
   | "backupKeepMs";
-/** The options of a node. `proglog-node --help` describes each of them. */
+/** The options of a node. docs/reference/options.md describes each of them. */
 export type NodeOptions = Omit<AllOptions, Later> & Partial<Pick<AllOptions, Later>>;
 export type { RunningNode } from "./agent/running-node.js";
 export { Client };

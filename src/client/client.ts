@@ -83,7 +83,7 @@ const closeMsMax = 1500;
  * number of calls can use one client at the same time.
  *
  * The client's methods for records use the default log. `log(name)` returns an object with the same
- * methods for another log.
+ * methods for another log. See docs/guide/client.md.
  */
 export class Client extends ClientLog implements AsyncDisposable {
   /** Shows and changes the members and the leader of the cluster. */

@@ -176,7 +176,7 @@ const clientNames = [
 
 /**
  * Appends and reads records over HTTP, in browsers, workers and edge runtimes. Calls on the client
- * itself use the default log.
+ * itself use the default log. See docs/guide/client-http.md.
  */
 export class HttpClient extends HttpLog {
   /** Shows and changes the members and the leader of the cluster. */

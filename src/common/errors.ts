@@ -30,7 +30,10 @@ const row = (
   title: string,
 ): CodeRow => ({ http, grpc, retryable, outcome, title });
 
-/** Each code with its HTTP status, gRPC status, retryable, outcome and title. */
+/**
+ * Each code with its HTTP status, gRPC status, retryable, outcome and title. See
+ * docs/reference/errors.md.
+ */
 export const errorTable = {
   "invalid-request": row(400, 3, false, "not_applied", "The request is invalid"),
   unauthenticated: row(
@@ -107,6 +110,7 @@ export const errorTable = {
   internal: row(500, 13, false, "unknown", "Something went wrong in the node"),
 } as const satisfies Record<string, CodeRow>;
 
+/** What has gone wrong. See docs/reference/errors.md. */
 export type ErrorCode = keyof typeof errorTable;
 
 /** Values with which a program can handle the error, such as `endOffset`. */
@@ -139,11 +143,16 @@ export interface ProglogErrorOptions {
   readonly cause?: unknown;
 }
 
-/** An error as nodes and clients report it: what happened, and whether to try again. */
+/**
+ * An error as nodes and clients report it: what happened, and whether to try again. See
+ * docs/guide/client-errors.md.
+ */
 export class ProglogError extends Error {
   override readonly name = "ProglogError";
   readonly code: ErrorCode;
+  /** Whether the write was applied; null for a call that writes nothing. */
   readonly outcome: Outcome | null;
+  /** Whether the same call may succeed later. */
   readonly retryable: boolean;
   readonly fields: ErrorFields & { readonly taken?: readonly TakenId[] };
   readonly retryAfterMs: number | undefined;
@@ -164,10 +173,12 @@ export class ProglogError extends Error {
     this.retryAfterMs = options.retryAfterMs;
   }
 
+  /** The HTTP status of its code. */
   get http(): number {
     return errorTable[this.code].http;
   }
 
+  /** The gRPC status of its code. */
   get grpc(): number {
     return errorTable[this.code].grpc;
   }

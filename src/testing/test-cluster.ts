@@ -40,6 +40,7 @@ export interface NetworkConditions {
   readonly reorders?: boolean;
 }
 
+/** Options of `TestCluster.start` and `TestCluster.run`. */
 export interface TestClusterOptions {
   /**
    * Number of nodes, from 1 to 9. Default 3. With an even number, one node is a learner and doesn't
@@ -78,6 +79,7 @@ export interface TestClusterOptions {
   >;
 }
 
+/** Options of `until` and `settle`. */
 export interface UntilOptions {
   /** Time limit in virtual milliseconds. Default 60 000. */
   readonly timeoutMs?: number;
@@ -116,6 +118,7 @@ const eventLengthMax = 200;
 /** What `partition()` and `cut()` can separate. */
 type Place = TestNode | TestClient;
 
+/** A simulated cluster in this process. See docs/guide/testing-your-program.md. */
 export class TestCluster implements AsyncDisposable {
   readonly seed: number;
   readonly nodes: readonly TestNode[];

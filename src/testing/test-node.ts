@@ -42,6 +42,7 @@ export interface TestNodeStatus {
   readonly failure: Error | undefined;
 }
 
+/** Options of `node.crash()`. */
 export interface CrashOptions {
   /**
    * True for a power cut, which loses everything that wasn't synced. By default only the process is
@@ -87,6 +88,7 @@ class DiskOwner implements EventOwner {
   }
 }
 
+/** A node of a `TestCluster`, with the faults that it can have. */
 export class TestNode {
   readonly name: string;
   /** The node's host on the network. */
@@ -141,7 +143,7 @@ export class TestNode {
     return Math.floor((this.#node.process?.wallNow() ?? 0) - this.#clockStepMs + stepMs);
   }
 
-  /** The running node, for TestCluster. Undefined while it isn't running. */
+  /** The running node, for TestCluster. Undefined while it isn't running. @internal */
   get life(): NodeLife | undefined {
     return this.#node.life;
   }
@@ -197,7 +199,7 @@ export class TestNode {
     this.#node.crash(loseUnsynced ? "lose-unsynced" : "kill");
   }
 
-  /** Ends the process if there is one, because the cluster closes. */
+  /** Ends the process if there is one, because the cluster closes. @internal */
   end(): void {
     if (this.#node.isRunning) this.#node.crash("kill");
   }
@@ -255,7 +257,10 @@ export class TestNode {
     this.#node.resume();
   }
 
-  /** Makes every write and sync take this long, until `healDisk()`. */
+  /**
+   * Makes every write and sync take this long, until `healDisk()`. A leader hands over if only its
+   * own disk hangs for several election timeouts.
+   */
   slowDisk(options: { readonly ms: number }): void {
     refuseUnknownOptions(options, ["ms"]);
     const { ms } = options;
@@ -276,7 +281,10 @@ export class TestNode {
     this.#onWrites(() => "io");
   }
 
-  /** Leaves this much free space on the disk, until `healDisk()`. Default 0 bytes. */
+  /**
+   * Leaves this much free space on the disk, until `healDisk()`. Default 0 bytes. The node notices
+   * a full disk within a second, and refuses writes with `disk-full`.
+   */
   fillDisk(options: { readonly leaveBytes?: number } = {}): void {
     refuseUnknownOptions(options, ["leaveBytes"]);
     const { leaveBytes = 0 } = options;
@@ -297,7 +305,8 @@ export class TestNode {
   }
 
   /**
-   * Makes the node's clock wrong. The skew lasts across restarts.
+   * Makes the node's clock wrong. The skew lasts across restarts. The cluster ignores a wrong
+   * clock, but timestamps follow at once if all clocks are ahead.
    *
    * @param skew `rate` is the speed of the node's timers, where 1 is normal. `stepMs` is how far
    *   its wall clock is ahead, in milliseconds.

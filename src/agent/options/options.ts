@@ -14,7 +14,7 @@ import { UsageError } from "../../common/usage-error.js";
 /** The options of a node, and the file that some of them came from. */
 export type OptionValues = ValuesOf<typeof optionTable>;
 
-/** The options of a node. `proglog-node --help` describes each of them. */
+/** The options of a node. docs/reference/options.md describes each of them. */
 export type NodeOptions = Omit<OptionValues, "config">;
 
 export type OptionKey = keyof OptionValues;

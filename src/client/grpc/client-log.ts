@@ -119,7 +119,7 @@ interface Apart {
 
 /**
  * A log of the cluster. `client.log(name)` returns one, and the client itself is the `ClientLog` of
- * the default log.
+ * the default log. See docs/guide/client-records.md.
  */
 export class ClientLog extends LogBase<ConsumedRecord, CursorRecord, StreamValue, StreamTerms> {
   readonly #log: LogLookup;

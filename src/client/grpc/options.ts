@@ -67,12 +67,16 @@ export interface ClientOptions extends Partial<ProducerLimits>, SecretOptions {
   readonly discovery?: boolean;
   /**
    * How long the client tries `read`, `endOffset`, `status` and the calls about logs and the
-   * cluster, in milliseconds; default 10 000.
+   * cluster, in milliseconds; default 10 000. It's also how long a `consume` loop waits, unless it
+   * follows the log.
    */
   readonly readTimeoutMs?: number;
   /** How long a node waits for the commit of one try of an append, in ms; default 10 000. */
   readonly requestTimeoutMs?: number;
-  /** How old the list of members may be before it is fetched again, in ms; default 5000. */
+  /**
+   * How old the list of members may be before it is fetched again, in ms; default 5000. At least
+   * 100.
+   */
   readonly refreshMs?: number;
   /**
    * The trace that the calls belong to, as a `traceparent` of W3C Trace Context, or a function that

@@ -77,6 +77,10 @@ export class ConsumedRecord {
   /**
    * Its bytes. Small values share their memory with others. To keep a value for a long time, copy
    * it with `new Uint8Array(value)`. Otherwise, all records that arrived with it stay in memory.
+   * `Buffer.from` isn't enough, because its copies share memory too.
+   *
+   * A value of at least 4 KiB (32 KiB in newer Node.js) has memory of its own, so you can transfer
+   * it to a worker thread. Smaller values can only be copied.
    */
   readonly value: Buffer;
   /** True if it was appended as JSON. */
@@ -92,6 +96,7 @@ export class ConsumedRecord {
   /** From a Kafka producer: the time that it gave the record, in milliseconds since 1970. */
   declare readonly producedAtMs?: number;
 
+  /** @internal */
   constructor(record: LogRecord) {
     this.offset = record.offset;
     this.timestampMs = record.timestampMs;

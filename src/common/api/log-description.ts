@@ -142,7 +142,9 @@ export interface CursorDescription {
   readonly id: number;
   /** The next offset to read. */
   readonly offset: number;
-  /** Number of records from there to the end of the log that still exist. */
+  /**
+   * Number of offsets from there to the end of the log, without those that retention has deleted.
+   */
   readonly lag: number;
   /** Number of unread records that retention has deleted; missing if there are none. */
   readonly deleted?: number;

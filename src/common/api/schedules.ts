@@ -3,7 +3,10 @@
  * must never import a module of Node.
  */
 
-/** When a schedule runs: either `cron`, perhaps with `timeZone`, or `everyMs`. */
+/**
+ * When a schedule runs: either `cron`, perhaps with `timeZone`, or `everyMs`. See
+ * docs/guide/schedules.md.
+ */
 export interface ScheduleRule {
   /** Five fields, or six with the seconds first, or a name such as `@daily`. */
   readonly cron?: string | undefined;

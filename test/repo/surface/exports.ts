@@ -7,38 +7,79 @@ import ts from "typescript";
 const format: ts.TypeFormatFlags =
   ts.TypeFormatFlags.NoTruncation | ts.TypeFormatFlags.UseAliasDefinedOutsideCurrentScope;
 
-/** Returns a function that describes one of these entry points. */
-export function exportsReader(entries: readonly string[]): (entry: string) => string {
-  const program = ts.createProgram(entries, {
+/** One export of an entry point. */
+export interface Export {
+  readonly name: string;
+  readonly symbol: ts.Symbol;
+  /** Whether it's in an `export type`, so that programs can't construct it. */
+  readonly isTypeOnly: boolean;
+}
+
+/** Compiles entry points. Returns the checker, and a function for the exports of one. */
+export function compile(
+  entries: readonly string[],
+  host?: ts.CompilerHost,
+): {
+  readonly checker: ts.TypeChecker;
+  readonly exportsOf: (entry: string) => Export[];
+} {
+  const options = {
     module: ts.ModuleKind.NodeNext,
     target: ts.ScriptTarget.ESNext,
     types: ["node"],
     strict: true,
     exactOptionalPropertyTypes: true,
-  });
+  };
+  const program = ts.createProgram(entries, options, host);
   const checker = program.getTypeChecker();
+  return {
+    checker,
+    exportsOf(entry) {
+      const file = program.getSourceFile(entry);
+      const module = file && checker.getSymbolAtLocation(file);
+      if (module === undefined) throw new Error(`${entry} isn't a module.`);
+      return checker.getExportsOfModule(module).map((exported) => {
+        const isAlias = exported.flags & ts.SymbolFlags.Alias;
+        const symbol = isAlias ? checker.getAliasedSymbol(exported) : exported;
+        const isTypeOnly = exported.declarations?.some(ts.isTypeOnlyExportDeclaration) ?? false;
+        return { name: exported.name, symbol, isTypeOnly };
+      });
+    },
+  };
+}
+
+/** Whether this project declares the symbol. */
+export function isOurs({ declarations = [] }: ts.Symbol): boolean {
+  return declarations.some((node) => !node.getSourceFile().fileName.includes("node_modules"));
+}
+
+function modifiersOf({ valueDeclaration }: ts.Symbol): ts.ModifierFlags {
+  return valueDeclaration ? ts.getCombinedModifierFlags(valueDeclaration) : ts.ModifierFlags.None;
+}
+
+/** The members that a program can use, without those of the platform's base classes. */
+export function publicMembers(type: ts.Type): ts.Symbol[] {
+  return type.getProperties().filter((member) => {
+    const isHidden =
+      member.name.startsWith("#") ||
+      modifiersOf(member) & ts.ModifierFlags.NonPublicAccessibilityModifier;
+    return !isHidden && isOurs(member);
+  });
+}
+
+/** Returns a function that describes one of these entry points. */
+export function exportsReader(entries: readonly string[]): (entry: string) => string {
+  const { checker, exportsOf } = compile(entries);
   const text = (type: ts.Type, more = ts.TypeFormatFlags.None): string =>
     checker.typeToString(type, undefined, format | more);
 
-  const isOurs = (symbol: ts.Symbol | undefined): symbol is ts.Symbol =>
-    symbol?.declarations?.some((node) => !node.getSourceFile().fileName.includes("node_modules")) ??
-    false;
-
   function members(type: ts.Type): string[] {
-    return checker
-      .getPropertiesOfType(type)
-      .flatMap((member) => {
-        const modifiers = member.valueDeclaration
-          ? ts.getCombinedModifierFlags(member.valueDeclaration)
-          : 0;
-        const isHidden =
-          member.name.startsWith("#") ||
-          modifiers & ts.ModifierFlags.NonPublicAccessibilityModifier;
-        if (isHidden || !isOurs(member)) return [];
-        const fixed = modifiers & ts.ModifierFlags.Readonly ? " (readonly)" : "";
+    return publicMembers(type)
+      .map((member) => {
+        const fixed = modifiersOf(member) & ts.ModifierFlags.Readonly ? " (readonly)" : "";
         const after = member.flags & ts.SymbolFlags.Optional ? "?" : "";
         const shown = text(checker.getTypeOfSymbol(member));
-        return [`${checker.symbolToString(member)}${after}: ${shown}${fixed}`];
+        return `${checker.symbolToString(member)}${after}: ${shown}${fixed}`;
       })
       .sort();
   }
@@ -63,14 +104,9 @@ export function exportsReader(entries: readonly string[]): (entry: string) => st
   }
 
   return (entry) => {
-    const file = program.getSourceFile(entry);
-    const module = file && checker.getSymbolAtLocation(file);
-    if (module === undefined) throw new Error(`${entry} isn't a module.`);
-    const blocks = checker.getExportsOfModule(module).map((exported) => {
-      const isAlias = exported.flags & ts.SymbolFlags.Alias;
-      const lines = describe(isAlias ? checker.getAliasedSymbol(exported) : exported);
-      return [exported.name, ...lines].join("\n  ");
-    });
+    const blocks = exportsOf(entry).map(({ name, symbol }) =>
+      [name, ...describe(symbol)].join("\n  "),
+    );
     return `${blocks.sort().join("\n")}\n`;
   };
 }

@@ -32,10 +32,16 @@ export interface BatchLog {
   produceBatch(records: readonly unknown[]): unknown;
 }
 
-/** What `produceAtomic` appends to one log, and the conditions for that log. */
+/**
+ * What `produceAtomic` appends to one log, and the conditions for that log. See
+ * docs/guide/atomic-appends.md.
+ */
 export interface AtomicPart<Log extends BatchLog = BatchLog>
   extends Delay, Pick<AppendTerms<never>, "expectedOffset" | "ifUnchanged"> {
-  /** From `log(name)` of the same client. The client itself stands for the default log. */
+  /**
+   * From `log(name)` of the same client. The client itself stands for the default log. Each log can
+   * have one part.
+   */
   readonly log: Log;
   /** What the log's `produceBatch` takes. Without records, the part only checks its conditions. */
   readonly records: Parameters<Log["produceBatch"]>[0];

@@ -9,7 +9,7 @@ import type { AfterLoop, AfterStep } from "../options/append-options.js";
 import { heldOf } from "../queues/job.js";
 import type { RecordsLoop } from "./cursor-loop.js";
 
-/** A record from a loop with a cursor. */
+/** A record from a loop with a cursor. See docs/guide/cursors.md. */
 export class CursorRecord extends ConsumedRecord {
   readonly #loop: RecordsLoop;
 

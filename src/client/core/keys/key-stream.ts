@@ -140,7 +140,9 @@ interface Placed extends Markable {
   readonly timestampMs?: number;
 }
 
-/** Reads and appends the records of one key. `log.stream(key)` returns one. */
+/**
+ * Reads and appends the records of one key. `log.stream(key)` returns one. See docs/guide/logs.md.
+ */
 export class KeyStream<Item extends Placed, Value, Terms extends KeyTerms> {
   readonly key: string;
   readonly #parts: KeyStreamParts<Item, Value, Terms>;

@@ -82,7 +82,10 @@ const backoff = { baseMs: 50, maxMs: 2000 };
  */
 const busyMsMax = 20;
 
-/** The newest record of each key, kept current. `await log.table()` returns one. */
+/**
+ * The newest record of each key, kept current. `await log.table()` returns one. See
+ * docs/guide/typed-values.md.
+ */
 export class Table<Row> {
   readonly #parts: TableParts<Row>;
   readonly #keyPrefix: string | undefined;

@@ -16,7 +16,7 @@ import { refuseUnknownOptions } from "./known-options.js";
 export type Consistency = "linearizable" | "local";
 
 /**
- * Where to start reading: an offset, `-n` for the last n records, `earliest`, `latest`, or a `Date`
+ * Where to start reading: an offset, `-n` for the last n offsets, `earliest`, `latest`, or a `Date`
  * for the first record from then on.
  */
 export type From = number | "earliest" | "latest" | Date;
@@ -37,11 +37,14 @@ export interface ReadOptions {
 /** Options of `consume`. */
 export interface ConsumeOptions extends KeyOptions, SearchOptions {
   /**
-   * Where to start: an offset, `earliest` (the default), `latest`, `-n` for the last n records, or
+   * Where to start: an offset, `earliest` (the default), `latest`, `-n` for the last n offsets, or
    * a `Date` for the first record at or after that time.
    */
   readonly from?: From | undefined;
-  /** The loop ends before this offset, or before the first record at or after this time. */
+  /**
+   * The loop ends before this offset, or before the first record at or after this time. With
+   * `follow`, it waits until the log has got that far.
+   */
   readonly to?: number | Date | undefined;
   /** True: wait for new records at the end of the log. Default false: stop there. */
   readonly follow?: boolean | undefined;

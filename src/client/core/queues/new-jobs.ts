@@ -25,7 +25,10 @@ interface OwnOptions extends Delay, Omit<RecordInput, "value"> {
   readonly unique?: boolean | "waiting" | undefined;
 }
 
-/** Options of `queue.add()`. In `addBatch()`, they hold for each job that lacks its own. */
+/**
+ * Options of `queue.add()`. In `addBatch()`, they hold for each job that lacks its own. See
+ * docs/guide/jobs.md.
+ */
 export interface AddOptions extends OwnOptions, Pick<JobTerms, (typeof callNames)[number]> {}
 
 /** A job for `queue.addBatch()`. */

@@ -95,8 +95,8 @@ const cancelStates = ["delayed", "waiting", "active", "any"] as const;
 /**
  * Shares the records of a log among workers, as jobs. `log.queue(name)` returns one.
  *
- * Each call throws `unknown-queue` once the queue is deleted, even if a new one gets its name.
- * Only `add()` without `unique` may go on, because it appends to the log.
+ * Each call throws `unknown-queue` once the queue is deleted, even if a new one gets its name. Only
+ * `add()` without `unique` may go on, because it appends to the log. See docs/guide/queues.md.
  */
 export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
   readonly name: string;

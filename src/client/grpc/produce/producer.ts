@@ -147,7 +147,10 @@ export class Producer implements AsyncDisposable {
   /** Aborts when the producer is closed. */
   readonly #closing = new AbortController();
 
-  /** @throws ProglogError `invalid-request`. */
+  /**
+   * @throws ProglogError `invalid-request`.
+   * @internal
+   */
   constructor(options: ProducerOptions, limits: ResolvedOptions, parts: ProducerParts) {
     checkProducer(options);
     warnOfUndefined(parts.log.calls, "producer", options);
