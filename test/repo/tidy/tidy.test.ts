@@ -116,6 +116,7 @@ describe("documents", () => {
   }
 
   test("have no broken links", () => {
+    const anchors = new Map(documents.map((path) => [path, anchorsOf(path)]));
     const broken = documents.flatMap((path) =>
       [...withoutCode(read(path)).matchAll(/\]\(<?([^)\s>]+)>?(?: "[^"]*")?\)/g)].flatMap(
         (found) => {
@@ -125,7 +126,9 @@ describe("documents", () => {
           const target = file === "" ? path : join(dirname(path), file);
           if (!existsSync(join(root, target))) return [`${path}: ${link}`];
           const isMissing =
-            heading !== undefined && target.endsWith(".md") && !anchorsOf(target).includes(heading);
+            heading !== undefined &&
+            target.endsWith(".md") &&
+            anchors.get(target)?.includes(heading) !== true;
           return isMissing ? [`${path}: ${link}`] : [];
         },
       ),
@@ -174,6 +177,12 @@ describe("the changelog", () => {
     const { version } = JSON.parse(read("package.json")) as { readonly version: string };
     const named = /^(?:## |This is version )(\d+\.\d+\.\d+)/m.exec(lines.join("\n"));
     expect(named?.[1]).toBe(version);
+  });
+
+  test("names the commit of each release but the newest, which can't contain its own hash", () => {
+    const [, , , ...older] = lines.join("\n").split(/^## /m);
+    const bare = older.filter((text) => !/^This release is commit `[\da-f]{7,}`/m.test(text));
+    expect(bare.map((text) => text.split("\n")[0])).toEqual([]);
   });
 
   test("sorts each release under Safety, Added, Changed and Fixed, in this order", () => {
