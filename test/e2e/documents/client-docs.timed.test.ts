@@ -1,6 +1,6 @@
 /**
  * Checks the client's pages against the code. Their snippets run as printed against real nodes,
- * with only addresses replaced. Their tables must name every option and method. The table of what
+ * with only addresses replaced. The reference must name every option and method. The table of what
  * each call does without a quorum is tried row by row.
  */
 import { mkdtempSync, rmSync } from "node:fs";
@@ -12,6 +12,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { ClientLog } from "../../../src/client/grpc/client-log.js";
 import { HttpClient } from "../../../src/client/http.js";
 import * as proglog from "../../../src/index.js";
+import { membersIn } from "../../repo/docs/tables.js";
 import { filesUnder, read } from "../../repo/tidy/tree.js";
 import { TestCluster } from "../../support/cluster/harness.js";
 import { until } from "../../support/cluster/poll.js";
@@ -39,29 +40,26 @@ const pages = filesUnder("docs").filter((path) =>
   /\/(client(-\w+)?|logs|compaction|cursors|queues|jobs|queue-recipes|schedules)\.md$/.test(path),
 );
 
-/** The names in the first column of all tables of a page, such as `cluster.status`. */
-function namedIn(page: string): string[] {
-  const cells = [...read(page).matchAll(/^\| (`.*?) +\|/gm)].map(([, cell]) => cell ?? "");
-  return cells.flatMap((cell) => [...cell.matchAll(/`([\w.]+)/g)].map(([, name]) => name ?? ""));
-}
-
 describe("the snippets of the client's pages", () => {
   const AsyncFunction = Object.getPrototypeOf(async () => {}).constructor as new (
     ...parts: string[]
   ) => (...values: unknown[]) => Promise<void>;
 
   const blocks = pages.flatMap((page) =>
-    [...read(page).matchAll(/^```js\n([\s\S]*?)^```$/gm)].map((found) => ({
-      text: found[1] ?? "",
-      opening: (found[1] ?? "").split("\n").find((line) => !/^(import|$)/.test(line)) ?? "",
-    })),
+    [...read(page).matchAll(/^```js\n([\s\S]*?)^```$(?:\n\n```text\n([^`]*)\n```)?/gm)].map(
+      (found) => ({
+        printed: found[2],
+        text: found[1] ?? "",
+        opening: (found[1] ?? "").split("\n").find((line) => !/^(import|$)/.test(line)) ?? "",
+      }),
+    ),
   );
 
   test("exist", () => {
     expect(blocks.length).toBeGreaterThanOrEqual(10);
   });
 
-  test.each(blocks)("$opening", async ({ text }) => {
+  test.each(blocks)("$opening", async ({ text, printed }) => {
     const lines: unknown[][] = [];
     const quiet = { log: (...line: unknown[]) => lines.push(line), error: expect.unreachable };
     const list = (addresses: readonly string[]): string => JSON.stringify(addresses).slice(1, -1);
@@ -88,19 +86,19 @@ describe("the snippets of the client's pages", () => {
     if (body.includes(".work(")) await until("a job", async () => Promise.resolve(lines[0]));
     if (body.includes("console.log(")) expect(lines.length).toBeGreaterThan(0);
     if (body.includes("prices.compact()")) expect(lines).toEqual([[2, "32"]]);
-    if (body.includes("again.duplicate")) expect(lines).toEqual([[true]]);
+    if (body.includes("log(again.duplicate")) expect(lines).toEqual([[true]]);
+    if (printed !== undefined) expect(lines.map((line) => line.join(" ")).join("\n")).toBe(printed);
   });
 });
 
-describe("the tables of the client's pages", () => {
+describe("the sections of the reference", () => {
   /** The options of a client, from the error that lists them. */
   function optionsOf(make: () => unknown): string[] {
     try {
       make();
     } catch (error) {
       const [, names = ""] = /(?:are|:) ((?:\w+, )+(?:and |or )?\w+)\.?$/.exec(String(error)) ?? [];
-      // `clock` and `random` are for simulations, and not documented.
-      return names.split(/\W+/).filter((name) => !["clock", "random", "and", "or"].includes(name));
+      return names.split(/\W+/).filter((name) => !["and", "or"].includes(name));
     }
     return [];
   }
@@ -109,12 +107,12 @@ describe("the tables of the client's pages", () => {
     const servers = ["http://127.0.0.1:1"];
     const unknown = { servers, unknown: true };
     const both = [
-      { page: "docs/guide/client.md", options: optionsOf(() => new proglog.Client(unknown)) },
-      { page: "docs/guide/client-http.md", options: optionsOf(() => new HttpClient(unknown)) },
+      { type: "ClientOptions", options: optionsOf(() => new proglog.Client(unknown)) },
+      { type: "HttpClientOptions", options: optionsOf(() => new HttpClient(unknown)) },
     ];
-    for (const { page, options } of both) {
+    for (const { type, options } of both) {
       expect(options.length).toBeGreaterThanOrEqual(5);
-      expect(options.filter((name) => !namedIn(page).includes(name))).toEqual([]);
+      expect(options.filter((name) => !membersIn(type).includes(name))).toEqual([]);
     }
   });
 
@@ -122,15 +120,14 @@ describe("the tables of the client's pages", () => {
     await using client = new proglog.Client({ servers: rpcAddresses() });
     const methodsOf = (prototype: object): string[] =>
       Object.getOwnPropertyNames(prototype).filter((name) => name !== "constructor");
-    const named = namedIn("docs/guide/client.md");
+    const named = [...membersIn("Client"), ...membersIn("ClientLog")];
     const admin = methodsOf(Object.getPrototypeOf(client.cluster) as object);
-    // `close` has a paragraph of its own.
-    const own = methodsOf(proglog.Client.prototype).filter((name) => name !== "close");
+    const own = methodsOf(proglog.Client.prototype);
     const methods = [...own, ...methodsOf(ClientLog.prototype)];
     expect(methods.filter((name) => !named.includes(name))).toEqual([]);
-    expect(admin.filter((name) => !named.includes(`cluster.${name}`))).toEqual([]);
+    expect(admin.filter((name) => !membersIn("ClusterAdmin").includes(name))).toEqual([]);
     const http = methodsOf(HttpClient.prototype);
-    expect(http.filter((name) => !namedIn("docs/guide/client-http.md").includes(name))).toEqual([]);
+    expect(http.filter((name) => !membersIn("HttpClient").includes(name))).toEqual([]);
   });
 });
 

@@ -35,3 +35,10 @@ export function rowsUnder(path: string, ...header: string[]): (readonly string[]
 export function codeIn(cell: string | undefined): string {
   return /^`([^`]+)`$/.exec(cell ?? "")?.[1] ?? "";
 }
+
+/** The names of the members that the API reference lists for a type. */
+export function membersIn(type: string): string[] {
+  const sections = read("docs/reference/api.md").split("\n### ");
+  const section = sections.find((text) => text.startsWith(`${type}\n`)) ?? "";
+  return section.match(/(?<=^- `)\w+/gm) ?? [];
+}

@@ -1,10 +1,11 @@
 /**
- * Runs the snippets of docs/guide/testing-your-program.md as printed, and checks that its tables
- * name every method that a test can call.
+ * Runs the snippets of docs/guide/testing-your-program.md as printed, and checks that the API
+ * reference names every method that a test can call.
  */
 import { expect, test } from "vitest";
 
 import { TestCluster } from "../../../src/testing/index.js";
+import { membersIn } from "../../repo/docs/tables.js";
 import { read } from "../../repo/tidy/tree.js";
 
 const page = read("docs/guide/testing-your-program.md");
@@ -46,7 +47,7 @@ test.each(blocks)("snippet $at on the page runs as printed", slow, async ({ text
   expect(tests).toHaveLength(at === 1 ? 3 : 0);
 });
 
-test("the page names every method of a cluster and of a node", async () => {
+test("the reference names every method of a cluster and of a node", async () => {
   expect(blocks).toHaveLength(printed.length);
   const cluster = await TestCluster.start({ nodes: 1 });
   const [node] = cluster.nodes;
@@ -55,9 +56,8 @@ test("the page names every method of a cluster and of a node", async () => {
   const names = [cluster, node].flatMap((thing) =>
     Object.getOwnPropertyNames(Object.getPrototypeOf(thing)),
   );
-  const missing = names.filter(
-    (name) => !inner.includes(name) && !new RegExp(`\`(\\w+\\()?.*\\b${name}\\b`).test(page),
-  );
+  const listed = [...inner, ...membersIn("TestCluster"), ...membersIn("TestNode")];
+  const missing = names.filter((name) => !listed.includes(name));
   expect(missing).toEqual([]);
   await cluster.close();
 });

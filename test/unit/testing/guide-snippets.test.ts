@@ -10,9 +10,14 @@ const AsyncFunction = Object.getPrototypeOf(async () => {}).constructor as new (
   ...parts: string[]
 ) => (...values: unknown[]) => Promise<void>;
 
-/** Runs the first JavaScript snippet of a page, and returns what it has printed. */
-async function run(page: string, names: Readonly<Record<string, unknown>>): Promise<unknown[]> {
-  const [, text = ""] = /^```js\n([^]*?)^```$/m.exec(read(page)) ?? [];
+/** Runs the first JavaScript snippet after a heading, and returns what it has printed. */
+async function run(
+  page: string,
+  names: Readonly<Record<string, unknown>>,
+  heading = "# ",
+): Promise<unknown[]> {
+  const rest = read(page).slice(read(page).indexOf(heading));
+  const [, text = ""] = /^```js\n([^]*?)^```$/m.exec(rest) ?? [];
   const printed: unknown[] = [];
   const given = { ...names, console: { log: (line: unknown) => printed.push(line) } };
   const body = text.replace(/^import .*$/gm, "");
@@ -27,11 +32,12 @@ async function start(): Promise<TestCluster> {
 }
 
 test("ifUnchanged appends a record once, even for another client after a restart", async () => {
-  const page = "docs/guide/typed-values.md";
+  const page = "docs/guide/client-records.md";
+  const heading = "# Append once, permanently";
   const cluster = await start();
-  expect(await run(page, { client: cluster.client() })).toEqual([true, false]);
+  expect(await run(page, { client: cluster.client() }, heading)).toEqual([true, false]);
   await cluster.nodes[0]?.restart();
-  expect(await run(page, { client: cluster.client() })).toEqual([false, false]);
+  expect(await run(page, { client: cluster.client() }, heading)).toEqual([false, false]);
   expect(await cluster.client().log("payments").endOffset()).toBe(1);
 });
 
