@@ -39,9 +39,9 @@ COPY --from=chosen /app /app
 COPY deploy/healthy.js /app/healthy.js
 RUN mkdir -m 700 /data && chown 1000:1000 /data
 # A node listens on all addresses, of IPv6 and IPv4, and tells others the container's own. Node.js
-# has four threads for disk and DNS calls by default, which is too few for a busy node.
+# has four threads for disk and DNS calls by default, and reads get half of them.
 ENV NODE_ENV=production \
-    UV_THREADPOOL_SIZE=8 \
+    UV_THREADPOOL_SIZE=16 \
     PROGLOG_DATA_DIR=/data \
     PROGLOG_HTTP_ADDR=[::]:5000 \
     PROGLOG_RPC_ADDR=[::]:8400

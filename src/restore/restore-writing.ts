@@ -14,6 +14,7 @@ import { isLocal } from "../storage/checkpoint/checkpoint.js";
 import type { Checkpoint, LogState } from "../storage/checkpoint/checkpoint.js";
 import { commitLogDefaults } from "../storage/commit-log/commit-log.js";
 import { CommitLogs } from "../storage/commit-log/commit-logs.js";
+import { writePieces } from "../storage/commit-log/segment-check.js";
 import { logDirectory, namedDirectory, segmentPath } from "../storage/commit-log/segment.js";
 import type { SegmentRef } from "../storage/commit-log/segment.js";
 import { syncFile, writeAll } from "../storage/disk/disk.js";
@@ -64,6 +65,7 @@ async function writeSegments(
     } finally {
       await file.close();
     }
+    if (ref !== segments.at(-1)) await writePieces(disk, ref);
   }
   await disk.syncDirectory(logDirectory(log));
 }

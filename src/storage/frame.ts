@@ -251,6 +251,16 @@ export function findFileId(buffer: Buffer, position: number, fileId: number): nu
   return Math.max(at, -1);
 }
 
+/** The position of the first possible frame that doesn't end below an offset, before any checks. */
+export function skipFramesBelow(frames: Buffer, offset: number): number {
+  let at = 0;
+  while (at + frameHeaderBytes <= frames.length) {
+    if (readU64(frames, at + 16) + frames.readUInt32BE(at + 56) > offset) break;
+    at += frameBytes(frames.readUInt16BE(at + 6), frames.readUInt32BE(at + 8));
+  }
+  return at;
+}
+
 /** The size of a possible frame's preamble, before any checks. */
 export function readPreambleBytes(buffer: Buffer, position: number): number {
   return buffer.readUInt16BE(position + 6);

@@ -84,7 +84,16 @@ export function runOf(family: FamilyName, seed: number): SeedRun {
 export function planOf({ family, seed, nodeCount }: Omit<SeedRun, "steps">): Plan {
   const { salt, extend }: Family = families[family];
   const random = new SeededRandom(salt + seed, "storm");
-  return withQuickWrites(extend(basePlan(salt + seed, random, nodeCount), random, nodeCount));
+  const plan = extend(basePlan(salt + seed, random, nodeCount), random, nodeCount);
+  return withSmallPieces(withQuickWrites(plan));
+}
+
+/** No simulated frame is as large as a real piece. */
+function withSmallPieces(plan: Plan): Plan {
+  const random = new SeededRandom(plan.seed, "pieces");
+  if (random.chance(0.5)) return plan;
+  const commitLog = { ...plan.limits.commitLog, pieceBytes: random.pick([16, 64, 256]) };
+  return { ...plan, limits: { ...plan.limits, commitLog } };
 }
 
 /**

@@ -676,7 +676,7 @@ class Run {
     let offset = startOffset;
     while (offset < commitLog.endOffset) {
       try {
-        for (const batch of await commitLog.read(offset, 64 * 1024)) {
+        for (const batch of await commitLog.read(offset, this.#readBytesAt(offset))) {
           for (const record of decodeBatch(batch)) {
             records.push({
               offset: record.offset,
@@ -697,6 +697,12 @@ class Run {
       }
     }
     return { node: node.name, startOffset, records };
+  }
+
+  /** With small pieces, most of the last reads take one piece. */
+  #readBytesAt(offset: number): number {
+    const { pieceBytes } = this.#world.plan.limits.commitLog ?? {};
+    return pieceBytes === undefined || offset % 16 === 15 ? 64 * 1024 : pieceBytes;
   }
 
   /** Returns a node's copy of a log, or undefined if the log was deleted. */
@@ -725,7 +731,7 @@ class Run {
       await new Promise<void>((resolve) => {
         simulation.schedule(200, resolve);
       });
-      const isWhole = await commitLog.read(offset, 1).then(
+      const isWhole = await commitLog.read(offset, this.#readBytesAt(offset)).then(
         () => true,
         () => false,
       );

@@ -169,7 +169,7 @@ function childEnvironment(env: ChildNodeOptions["env"]): Record<string, string |
   const own = new Set(ownKeys.map(environmentNameOf));
   const kept = Object.entries(env).filter(([name]) => !own.has(name));
   // A process can't resize its own thread pool.
-  return { UV_THREADPOOL_SIZE: "8", ...Object.fromEntries(kept) };
+  return { UV_THREADPOOL_SIZE: "16", ...Object.fromEntries(kept) };
 }
 
 /**

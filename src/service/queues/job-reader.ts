@@ -2,8 +2,8 @@
  * Reads the records of jobs, for all queues of the node. Long reads share the turns of the event
  * loop with all other readers.
  *
- * To get one record, the log reads the whole batch that it was appended in. So only a few reads run
- * at once, and their batches are kept for a moment: the next job is often in the same one.
+ * To get one record, the log reads a piece of its batch, or all of it in an old segment. So the
+ * reads are limited, and their batches are kept for a moment: the next job is often in there.
  * Reads of evicted records have places of their own, so that a slow bucket delays no other job.
  */
 import { lossAdvice } from "../../common/api/damage.js";
@@ -16,6 +16,7 @@ import { Semaphore } from "../../common/semaphore.js";
 import type { Logger } from "../../observability/logger.js";
 import { unknownLog } from "../../replica/refusals.js";
 import type { Replica } from "../../replica/replica.js";
+import { pieceBytes } from "../../storage/commit-log/pieces/piece-table.js";
 import { isTrimmedError } from "../../storage/commit-log/trimmed.js";
 import { DamageError } from "../../storage/damage.js";
 import { ColdPlaces } from "../records/read-places.js";
@@ -39,7 +40,7 @@ export interface JobReaderParts {
 export class JobReader {
   readonly #replica: Replica;
   /** Each call and each task of a queue waits at most once, and those have their own limits. */
-  readonly #limit = new Semaphore({ placesMax: 4, waitingMax: Infinity });
+  readonly #limit = new Semaphore({ placesMax: 8, waitingMax: Infinity });
   readonly #coldPlaces: ColdPlaces;
   readonly #logger: JobReaderParts["logger"];
   /** The objects whose damage has been logged. Queues try again every second. */
@@ -132,8 +133,10 @@ export class JobReader {
       while (next() < startOffset) at += 1;
       if (next() >= endOffset) return;
       const isAlone = (offsets[at + 1] ?? Infinity) > next() + 64;
+      const areFew = (offsets[at + 16] ?? Infinity) > next() + 1024;
+      const bytesMax = areFew ? pieceBytes : readBytes;
       let records: LogRecord[] = [];
-      for (const batch of await this.batches(log, next(), isAlone ? 1 : readBytes)) {
+      for (const batch of await this.batches(log, next(), isAlone ? 1 : bytesMax)) {
         if (isHole(batch)) {
           while (next() < batch.offset + batch.count) at += 1;
           continue;

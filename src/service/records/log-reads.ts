@@ -215,7 +215,7 @@ export class LogReads {
         hasConfirmed = true;
       }
       if (next >= this.#log.end || page.isFull) break;
-      const readBytes = Math.min(page.bytesLeft, streamReadBytes);
+      const readBytes = Math.min(page.wantedBytes, streamReadBytes);
       const batches = await this.#readAll(next, readBytes, request);
       this.#checkPurged(request, next);
       if (batches === undefined) {

@@ -13,8 +13,9 @@ import type { RecordMatch } from "../../common/api/keys.js";
 import { spansIn } from "../../common/api/record-match.js";
 import type { Span } from "../../common/api/record-match.js";
 import type { Lane } from "../../common/work-budget.js";
-import { isHole, slicesOf } from "../../common/record.js";
+import { cutOut, isHole, slicesOf } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
+import { pieceBytes } from "../../storage/commit-log/pieces/piece-table.js";
 import type { KeyIndex, KeyMatches } from "../../storage/keys/key-index.js";
 
 export interface MatchReaderParts {
@@ -29,6 +30,8 @@ export interface MatchReaderParts {
 
 /** If more than 1 / `denseShare` of the records match, the whole range is read. */
 const denseShare = 8;
+/** Up to `count` matches among `span` records are read in pieces, and more in whole batches. */
+const few = { count: 32, span: 4096 };
 /** Number of records that one call reads with the help of the index. */
 const readsMax = 8;
 /** Number of records after which a call returns, even in the middle of a batch. */
@@ -50,6 +53,8 @@ export class MatchReader {
   #found: (KeyMatches & { readonly from: number }) | undefined;
   /** What the last call has read, but not looked at yet. */
   #rest: Candidates | undefined;
+  /** True if there are many matches, and the last one was in a large batch. */
+  #isInBulk = false;
 
   constructor(parts: MatchReaderParts) {
     this.#parts = parts;
@@ -90,7 +95,8 @@ export class MatchReader {
     const isDense = offsets === undefined || offsets.length * denseShare > to - offset;
     if (to > offset && !isDense) return this.#readAt(offsets, to);
     const from = offsets?.[0] ?? offset;
-    const batches = await this.#parts.read(from, bytesMax);
+    const isFew = to > offset && (offsets?.length ?? to - offset) <= few.count;
+    const batches = await this.#parts.read(from, isFew ? Math.min(bytesMax, pieceBytes) : bytesMax);
     return batches === undefined ? undefined : candidatesOf(batches, from);
   }
 
@@ -108,16 +114,19 @@ export class MatchReader {
     return this.#found;
   }
 
-  /** Reads the batches of the first few offsets, each from that offset to its end. */
+  /** Reads the batches of the first few offsets, each from that offset to its last match. */
   async #readAt(offsets: readonly number[], to: number): Promise<Candidates | undefined> {
     const batches: RecordBatch[] = [];
+    const areMany = (offsets[few.count] ?? Infinity) - (offsets[0] ?? 0) < few.span;
     // One after the other, because several offsets may be in the same batch.
     for (const offset of offsets.slice(0, readsMax)) {
       if (offset < endOf(batches)) continue;
-      const [batch] = (await this.#parts.read(offset, 1)) ?? [];
+      const [batch] = (await this.#parts.read(offset, this.#isInBulk ? pieceBytes + 1 : 1)) ?? [];
       if (batch === undefined)
         return batches.length === 0 ? undefined : candidatesOf(batches, offset);
-      batches.push(batch);
+      this.#isInBulk = areMany && batch.records.length > pieceBytes / 4;
+      const last = offsets.findLast((one) => one < batch.offset + batch.count) ?? offset;
+      batches.push(cutOut(batch, offset, last + 1) ?? batch);
     }
     return candidatesOf(batches, offsets[readsMax] ?? to);
   }

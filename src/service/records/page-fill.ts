@@ -11,9 +11,12 @@ import {
   slicesOf,
 } from "../../common/record.js";
 import type { LogRecord, RecordBatch } from "../../common/record.js";
+import { pieceBytes } from "../../storage/commit-log/pieces/piece-table.js";
 import type { ListRequest } from "../api.js";
 
 const sliceCount = 1024;
+/** A page of up to this many records is read in pieces, as long as it has few bytes. */
+const fewCount = 32;
 
 export class PageFill {
   readonly records: LogRecord[] = [];
@@ -27,8 +30,11 @@ export class PageFill {
     this.#bytesLeft = limits.bytesMax;
   }
 
-  get bytesLeft(): number {
-    return this.#bytesLeft;
+  /** How much is worth reading next. */
+  get wantedBytes(): number {
+    const { limit, bytesMax } = this.#limits;
+    const isSmall = limit <= fewCount && bytesMax - this.#bytesLeft <= 2 * pieceBytes;
+    return Math.min(this.#bytesLeft, isSmall ? pieceBytes : Infinity);
   }
 
   get isFull(): boolean {

@@ -61,7 +61,7 @@ import {
   segmentId,
   storeName,
 } from "./segment.js";
-import type { SegmentId, SegmentRef } from "./segment.js";
+import type { SegmentId, SegmentPlace, SegmentRef } from "./segment.js";
 import { CommitLogShares } from "./shares.js";
 import type { OpenSegments } from "./shares.js";
 import { SparseIndex } from "./sparse-index.js";
@@ -86,6 +86,8 @@ export interface CommitLogOptions extends WriteBehindOptions {
   readonly compress?: CompressBlock | undefined;
   /** Where evicted segments are read. */
   readonly remote?: RemoteSegments | undefined;
+  /** Replaces `pieceBytes`, so that a simulation's small frames have pieces too. */
+  readonly pieceBytes?: number | undefined;
 }
 
 export const commitLogDefaults: Omit<CommitLogOptions, "tailCacheBytes"> = Object.freeze({
@@ -142,7 +144,7 @@ const holeFrame = {
 export class CommitLog {
   readonly evicted: EvictedSegments;
   readonly #disk: Disk;
-  readonly #options: CommitLogOptions;
+  readonly #options: CommitLogOptions & SegmentPlace;
   readonly #shares: CommitLogShares;
   readonly #load: WriteLoad;
   readonly #open: OpenSegments;
@@ -173,6 +175,8 @@ export class CommitLog {
    */
   readonly #damaged = new Map<number, DamageError>();
   #isInstalling = false;
+  /** Calls of `buildPieces` that haven't ended. */
+  #buildCount = 0;
 
   /**
    * Opens the log as it was at a checkpoint. Later records are cut off, to be applied again.
@@ -212,7 +216,7 @@ export class CommitLog {
 
   private constructor({ disk, clock, options, shares, onFailed }: CommitLogParts) {
     this.#disk = disk;
-    this.#options = options;
+    this.#options = { ...options, pages: shares.pages };
     this.#shares = shares;
     this.#load = shares.load;
     this.#open = shares.open;
@@ -224,6 +228,9 @@ export class CommitLog {
       segments: () => this.#segments,
       noteDamage: (segment, damage) => {
         this.#noteDamage(segment, damage);
+      },
+      noteMiss: (segment) => {
+        if (shares.builds.isDueAfterMiss(segment)) void this.buildPieces(segment.baseOffset);
       },
       searchBytes: options.writeBytesMax,
     });
@@ -316,7 +323,7 @@ export class CommitLog {
     const isBusy = this.#replacer.segment !== undefined || this.#trimmed.length > 0;
     const isInUse =
       this.#reader.isSearching || this.#segments.some((segment) => segment.isBeingRead);
-    if (isBusy || isInUse || !this.#writes.isAtRest) return undefined;
+    if (isBusy || isInUse || this.#buildCount > 0 || !this.#writes.isAtRest) return undefined;
     const state = this.state();
     const [ref, index] = [state.segments.at(-1), this.#segments.at(-1)?.index];
     if (ref !== undefined && index !== undefined) this.#shares.indexes.set(ref, index);
@@ -387,7 +394,7 @@ export class CommitLog {
     const buffers = pad === 0 ? [header, records] : [header, records, padding.subarray(0, pad)];
     let checksum = crc32After(crc32(header, segment.checksum), records, recordsCrc);
     if (pad > 0) checksum = crc32(padding.subarray(0, pad), checksum);
-    segment.add({ count, bytes, checksum });
+    segment.add({ count, bytes, checksum, body: append });
     this.#endOffset = offset + count;
     this.#state = undefined;
     const cached = this.#tail.add({ offset, count, timestampMs, records: append.records });
@@ -408,7 +415,12 @@ export class CommitLog {
 
   #startSegment(): Segment {
     this.#segments.at(-1)?.seal();
-    const segment = new Segment(this.#disk, this.#options, this.#endOffset, new SparseIndex());
+    const segment = new Segment(
+      this.#disk,
+      this.#options,
+      this.#endOffset,
+      new SparseIndex(this.#options.pieceBytes),
+    );
     this.#segments.push(segment);
     this.#sealedBytes = undefined;
     return segment;
@@ -651,13 +663,14 @@ export class CommitLog {
     if (leaving.length === 0) return;
     // A running replacement could still rename its draft to a deleted name, so it must end first.
     if (this.#replacesTrimmed) await this.#replacer.ended();
+    for (const segment of leaving) await segment.stopBuild();
     const names = new Set(await this.#disk.list(directory));
     for (const segment of leaving) {
       this.#open.forget(segment);
       segment.retire();
       // A crash may have left a draft.
       for (const name of filesOf(segment).flatMap((file) => [draftOf(file), file])) {
-        if (names.has(name)) await this.#disk.remove(`${directory}/${name}`);
+        if (names.has(name)) await removeIfThere(this.#disk, `${directory}/${name}`);
       }
       this.#trimmed = this.#trimmed.filter((other) => other !== segment);
     }
@@ -687,7 +700,8 @@ export class CommitLog {
    * Reads batches from an offset on. The first batch starts exactly at that offset. Removed records
    * come as holes.
    *
-   * @param bytesMax Stops after this many bytes, but returns at least one batch.
+   * @param bytesMax Stops after this many bytes, but returns at least one batch. With up to
+   *   `pieceBytes`, the disk reads only one piece, so that may be a part of an appended batch.
    * @returns An empty array if the offset is at or past the end.
    * @throws DamageError if the records are damaged; ProglogError `offset-trimmed`.
    */
@@ -699,6 +713,19 @@ export class CommitLog {
     const segment = this.#reader.segmentOf(offset);
     this.#use(segment);
     return this.#reader.read(segment, offset, bytesMax);
+  }
+
+  /** Gives a segment its table of pieces, if that's possible now. Never rejects. */
+  async buildPieces(baseOffset: number): Promise<void> {
+    const build = async (): Promise<void> => {
+      const segment = this.#segmentAt(baseOffset);
+      if (segment === undefined || this.#isClosed || this.#isInstalling) return;
+      this.#use(segment);
+      await this.#reader.watched(segment, async () => segment.buildPieces());
+    };
+    this.#buildCount += 1;
+    await this.#shares.builds.run(build).catch((bug: unknown) => this.#writes.fail(bug as Error));
+    this.#buildCount -= 1;
   }
 
   /** What the cache has from an offset on, without the old records of a rewritten segment. */
@@ -854,7 +881,10 @@ export class CommitLog {
         this.#writes.rewrite({ segment, position, buffers, done });
       },
     });
+    // The table may have been made from the bytes that were there before.
+    segment.forgetPieces();
     await this.sync();
+    void this.buildPieces(baseOffset);
     return true;
   }
 
@@ -976,6 +1006,7 @@ export class CommitLog {
     for (const segment of [...this.#trimmed, ...this.#segments]) {
       this.#open.forget(segment);
       segment.retire();
+      await segment.stopBuild();
     }
     this.#tail.clear();
   }

@@ -36,6 +36,7 @@ import {
   incomingName,
   logDirectory,
   namedDirectory,
+  needsPieces,
   sealedFrom,
   segmentPath,
 } from "./segment.js";
@@ -114,10 +115,11 @@ export class CommitLogs {
     const state = { segments, startOffset, endOffset };
     const damaged: [SegmentId, DamageError][] = [];
     const refs = (named?.logs ?? []).map((log) => log.state.segments);
-    const indexes = await checkAtStart(disk, refs, (ref, error) => {
+    const accept = (ref: SegmentRef, error: unknown): void => {
       if (!options.isRepairable || !isRepairable(error)) throw error;
       damaged.push([ref, error]);
-    });
+    };
+    const indexes = await checkAtStart(disk, refs, accept, options.pieceBytes);
     for (const [ref, index] of indexes) shares.indexes.set(ref, index);
     const first = await CommitLog.open(disk, clock, state, options, onFailed, shares);
     const logs = new CommitLogs({ disk, clock, options, onFailed }, first, shares, checkpoint);
@@ -641,6 +643,21 @@ export class CommitLogs {
     }
     this.removal.noteLeftovers();
     this.#shares.replacedCount += 1;
+    void this.#buildPieces(fetched);
+  }
+
+  /** A snapshot brings only frames, so its segments get their tables in the background. */
+  async #buildPieces(fetched: ReadonlySet<string>): Promise<void> {
+    const refs = this.all().flatMap((log) =>
+      this.stateOf(log)
+        .segments.toReversed()
+        .filter((ref, nth) => nth === 0 || fetched.has(incomingName(ref))),
+    );
+    for (const { log, baseOffset, bytes } of refs) {
+      if (this.#isClosed || this.#isHurried) return;
+      if (this.has(log) && needsPieces(bytes, this.#ports.options))
+        await this.at(log).buildPieces(baseOffset);
+    }
   }
 
   #endIfHurried(): void {

@@ -35,12 +35,16 @@ const magic = Buffer.from("PLBROTLI");
 const version = 1;
 const headerBytes = 24;
 const rowBytes = 8;
-/** A read of one record decompresses a whole block, which takes about 0.3 ms. */
-export const blockBytes = 128 * 1024;
-/** Maximum number of blocks that are decompressed in one turn of the event loop. */
-const blocksAtOnce = 8;
+/** The usual and smallest block. A read of one record decompresses it, in about 0.1 ms. */
+export const blockBytes = 32 * 1024;
+/** For records that repeat each other only over long distances. */
+const largeBlockBytes = 4 * blockBytes;
+/** Small blocks may take this many times the room of large ones. */
+const growthMax = 1.15;
+/** Maximum plain bytes that are decompressed in one turn of the event loop. */
+const bytesAtOnce = 1024 * 1024;
 /** Readers ask for overlapping ranges, so each open file keeps its last few blocks. */
-const cachedMax = 6;
+const cachedBytesMax = 768 * 1024;
 /** One large sync would delay the syncs of the Raft log. */
 const syncBytes = 4 * 1024 * 1024;
 
@@ -52,7 +56,8 @@ function optionsFor(plainBytes: number): BrotliOptions {
   return {
     chunkSize: plainBytes + 1024,
     params: {
-      [constants.BROTLI_PARAM_QUALITY]: 1,
+      // The higher quality makes up for what a small block loses.
+      [constants.BROTLI_PARAM_QUALITY]: plainBytes > blockBytes ? 1 : 2,
       [constants.BROTLI_PARAM_LGWIN]: 18,
       [constants.BROTLI_PARAM_SIZE_HINT]: plainBytes,
     },
@@ -82,29 +87,53 @@ export interface CompressedSource {
   readonly compress: CompressBlock;
 }
 
+async function blocksOf(plain: Buffer, size: number, compress: CompressBlock): Promise<Buffer[]> {
+  const blocks: Buffer[] = [];
+  for (let at = 0; at < plain.length; at += size)
+    blocks.push(await compress(plain.subarray(at, at + size)));
+  return blocks;
+}
+
+/** Compresses the start of a segment both ways, to choose the size of all its blocks. */
+async function chooseBlocks(
+  start: Buffer,
+  compress: CompressBlock,
+): Promise<{ readonly size: number; readonly blocks: Buffer[] }> {
+  const small = { size: blockBytes, blocks: await blocksOf(start, blockBytes, compress) };
+  if (small.blocks.length <= 1) return small;
+  const large = await compress(start);
+  const smallBytes = small.blocks.reduce((sum, { length }) => sum + length + rowBytes, 0);
+  return smallBytes <= growthMax * large.length
+    ? small
+    : { size: largeBlockBytes, blocks: [large] };
+}
+
 /** Writes a compressed file into an empty draft. The caller must sync it. @returns Its size. */
 export async function writeCompressed(
   draft: Pick<DiskFile, "write" | "sync">,
   source: CompressedSource,
 ): Promise<number> {
   const { bytes, read, compress } = source;
-  const blockCount = Math.ceil(bytes / blockBytes);
-  const head = Buffer.alloc(tableEnd(blockCount) + 4);
-  let [position, syncedTo] = [head.length, 0];
-  for (let block = 0; block < blockCount; block += 1) {
-    const from = block * blockBytes;
-    const stored = await compress(await read(from, Math.min(blockBytes, bytes - from)));
-    await writeAll(draft, position, stored);
-    position += stored.length;
-    head.writeUInt32BE(position, tableEnd(block));
-    head.writeUInt32BE(crc32(stored), tableEnd(block) + 4);
+  const readAt = async (from: number): Promise<Buffer> =>
+    read(from, Math.min(largeBlockBytes, bytes - from));
+  const first = await chooseBlocks(bytes === 0 ? Buffer.alloc(0) : await readAt(0), compress);
+  const head = Buffer.alloc(tableEnd(Math.ceil(bytes / first.size)) + 4);
+  let [position, syncedTo, rowAt] = [head.length, 0, headerBytes];
+  for (let from = 0; from < bytes; from += largeBlockBytes) {
+    const blocks =
+      from === 0 ? first.blocks : await blocksOf(await readAt(from), first.size, compress);
+    await writeAll(draft, position, ...blocks);
+    for (const stored of blocks) {
+      position += stored.length;
+      rowAt = head.writeUInt32BE(crc32(stored), head.writeUInt32BE(position, rowAt));
+    }
     if (position - syncedTo < syncBytes) continue;
     await syncFile(draft);
     syncedTo = position;
   }
   magic.copy(head);
   head.writeUInt32BE(version, 8);
-  head.writeUInt32BE(blockBytes, 12);
+  head.writeUInt32BE(first.size, 12);
   head.writeUInt32BE(bytes, 16);
   head.writeUInt32BE(crc32(head.subarray(0, 20)), 20);
   head.writeUInt32BE(crc32(head.subarray(headerBytes, -4)), head.length - 4);
@@ -149,6 +178,7 @@ export class CompressedFile implements SegmentBytes {
     const known = isFresh && position === 0 ? undefined : this.#head;
     const head = known ?? (await this.#readHead());
     const end = Math.min(position + bytes, head.plainBytes);
+    const blocksAtOnce = Math.ceil(bytesAtOnce / head.blockBytes);
     const parts: Buffer[] = [];
     let at = position;
     while (at < end) {
@@ -160,17 +190,18 @@ export class CompressedFile implements SegmentBytes {
         const start = (first + nth) * head.blockBytes;
         parts.push(block.subarray(at - start, end - start));
         at = start + block.length;
-        if (!isFresh) this.#cache(first + nth, block);
+        if (!isFresh) this.#cache(head, first + nth, block);
       }
     }
     return parts.length === 1 ? present(parts[0], "there is one") : Buffer.concat(parts);
   }
 
-  #cache(number: number, block: Buffer): void {
+  #cache(head: Head, number: number, block: Buffer): void {
     this.#cached.delete(number);
     this.#cached.set(number, block);
     const [oldest] = this.#cached.keys();
-    if (this.#cached.size > cachedMax && oldest !== undefined) this.#cached.delete(oldest);
+    if (this.#cached.size * head.blockBytes > cachedBytesMax && oldest !== undefined)
+      this.#cached.delete(oldest);
   }
 
   /** Reads at least one block. The result ends before a damaged one, which a later read finds. */

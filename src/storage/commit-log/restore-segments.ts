@@ -5,8 +5,6 @@
  * This code checks everything that the checkpoint names before it changes anything. Then it cuts
  * off the records after the checkpoint and removes files that the checkpoint doesn't name.
  */
-import { crc32 } from "node:zlib";
-
 import { assert } from "../../common/assert.js";
 import { DamageError, IntactDataError } from "../damage.js";
 import type { Disk } from "../disk/disk.js";
@@ -91,14 +89,13 @@ async function readActive(
   { disk, place, accept }: RestoreParts,
   ref: SegmentRef,
 ): Promise<Segment> {
-  const index = new SparseIndex();
+  const index = new SparseIndex(place.pieceBytes);
   const segment = new Segment(disk, place, ref.baseOffset, index).resumeAsActive(ref);
   let checksum = 0;
   let endOffset = ref.baseOffset;
   try {
-    for await (const { header, position, bytes } of segment.frames(0)) {
-      index.add(header.key - ref.baseOffset, position);
-      checksum = crc32(bytes, checksum);
+    for await (const { header, bytes } of segment.frames(0)) {
+      checksum = index.addValid(header, bytes);
       endOffset = header.key + header.count;
     }
     if (checksum !== ref.checksum || endOffset !== ref.endOffset) {

@@ -1,12 +1,11 @@
 /**
- * Checks the files of a log without opening the log, and without changing anything. So named logs
+ * Checks the files of a log without opening the log, and without changing a segment. So named logs
  * can rest while they are checked: at a start, and by the scrub.
  */
-import { crc32 } from "node:zlib";
-
 import type { ByteRange } from "../bucket/bucket.js";
 import { DamageError } from "../damage.js";
 import type { Disk } from "../disk/disk.js";
+import { unlessDamage } from "./salvage.js";
 import { Segment, firstLocalIn, logDirectory, segmentPath } from "./segment.js";
 import type { SegmentRef } from "./segment.js";
 import { SparseIndex } from "./sparse-index.js";
@@ -34,9 +33,19 @@ export async function readFile(disk: Disk, ref: SegmentRef, range: ByteRange): P
   return segment.readRaw(range.position, range.bytes).finally(async () => segment.close());
 }
 
+/** Writes the table of pieces for a sealed segment, unless that is damaged. @throws DiskError */
+export async function writePieces(disk: Disk, ref: SegmentRef): Promise<void> {
+  const segment = segmentOf(disk, ref);
+  await segment
+    .buildPieces()
+    .catch(unlessDamage)
+    .finally(async () => segment.close());
+}
+
 export interface FramesCheck {
   /** How much of the segment has reached its file. */
   readonly writtenBytes: number;
+  readonly pieceBytes?: number | undefined;
   /** Awaited after each frame, to limit the rate. */
   readonly pace?: (bytes: number) => Promise<void>;
 }
@@ -50,9 +59,9 @@ export interface FramesCheck {
 export async function checkFrames(
   disk: Disk,
   ref: SegmentRef,
-  { writtenBytes, pace }: FramesCheck,
+  { writtenBytes, pace, pieceBytes }: FramesCheck,
 ): Promise<SparseIndex> {
-  const index = new SparseIndex();
+  const index = new SparseIndex(pieceBytes);
   if (writtenBytes === 0) return index;
   const segment = segmentOf(disk, { ...ref, bytes: writtenBytes });
   let checksum = 0;
@@ -62,9 +71,8 @@ export async function checkFrames(
       if (header.key !== expected) {
         throw new DamageError(segment.path, position, `offset ${String(expected)} is missing`);
       }
-      index.add(expected - ref.baseOffset, position);
       expected += header.count;
-      checksum = crc32(bytes, checksum);
+      checksum = index.addValid(header, bytes);
       if (pace !== undefined) await pace(bytes.length);
     }
   } finally {
@@ -93,6 +101,7 @@ export async function checkAtStart(
   disk: Disk,
   logs: readonly (readonly SegmentRef[])[],
   accept: (ref: SegmentRef, error: unknown) => void,
+  pieceBytes?: number,
 ): Promise<Map<SegmentRef, SparseIndex>> {
   const indexes = new Map<SegmentRef, SparseIndex>();
   let leftBytes = startBytesMax;
@@ -107,7 +116,8 @@ export async function checkAtStart(
     const some = checks.slice(from, from + startFilesMax);
     const results = await Promise.allSettled(
       some.map(async ({ ref, isRead }) => {
-        if (isRead) indexes.set(ref, await checkFrames(disk, ref, { writtenBytes: ref.bytes }));
+        if (isRead)
+          indexes.set(ref, await checkFrames(disk, ref, { writtenBytes: ref.bytes, pieceBytes }));
         else await checkLength(disk, ref);
       }),
     );

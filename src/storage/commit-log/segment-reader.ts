@@ -11,6 +11,8 @@ import { present } from "../../common/assert.js";
 import { cutOut, isHole } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
 import { DamageError, isDamage } from "../damage.js";
+import { readPiece } from "./pieces/piece-reads.js";
+import { pieceBytes } from "./pieces/piece-table.js";
 import { ordinalFrom } from "./segment.js";
 import type { Segment } from "./segment.js";
 import { batchesIn } from "./survivors.js";
@@ -28,6 +30,8 @@ export interface ReaderParts {
   readonly segments: () => readonly Segment[];
   /** Called for damage that a read has found. */
   readonly noteDamage: (segment: Segment, damage: DamageError) => void;
+  /** Called if a small read had to take whole frames. */
+  readonly noteMiss: (segment: Segment) => void;
   /** Bytes to read at once in a search by time. */
   readonly searchBytes: number;
 }
@@ -50,12 +54,23 @@ export class SegmentReader {
     const { log } = this.#parts;
     const { generation } = log;
     try {
-      return await this.watched(segment, async () => readFrom(segment, offset, bytesMax), offset);
+      const read = bytesMax <= pieceBytes && segment.usesPieces ? this.#readFew : readFrom;
+      return await this.watched(segment, async () => read(segment, offset, bytesMax), offset);
     } catch (error) {
       if (generation === log.generation && !this.#hasMoved(segment)) throw error;
       return await log.read(offset, bytesMax);
     }
   }
+
+  readonly #readFew: typeof readFrom = async (segment, offset, bytesMax) =>
+    // A file that is being replaced must stay open between the two reads.
+    segment.whileOpen(async () => {
+      const few = await readPiece(segment, offset, bytesMax);
+      if (few.length > 0) return trimStart(few, offset);
+      const batches = await readFrom(segment, offset, bytesMax);
+      this.#parts.noteMiss(segment);
+      return batches;
+    });
 
   /** True if the log has given up the file of an evicted segment, and now reads its object. */
   #hasMoved(segment: Segment): boolean {

@@ -6,12 +6,11 @@
  * and only the rest comes from other nodes. The result is accepted only if it has the checksum that
  * the segment must have. Nothing but the draft is written.
  */
-import { crc32 } from "node:zlib";
-
 import { DamageError } from "../damage.js";
 import { writeAll } from "../disk/disk.js";
 import type { DiskFile } from "../disk/disk.js";
 import { frameBytesOf, frameHeaderBytes, isBodyValid, readHeader } from "../frame.js";
+import type { FrameHeader } from "../frame.js";
 import { blockBytes } from "./compressed-file.js";
 import { isFrameOf, segmentPath } from "./segment.js";
 import type { SegmentRef } from "./segment.js";
@@ -88,7 +87,7 @@ const writeBytes = 256 * 1024;
 
 interface FoundFrame {
   readonly bytes: Buffer;
-  readonly count: number;
+  readonly header: FrameHeader;
   readonly from: string;
 }
 
@@ -115,13 +114,12 @@ export async function rebuildSegment(parts: RebuildParts): Promise<Rebuilt> {
   };
   while (position < ref.bytes) {
     const frame = await findFrame(windows, ref, { position, offset });
-    index.add(offset - ref.baseOffset, position);
-    checksum = crc32(frame.bytes, checksum);
+    checksum = index.addValid(frame.header, frame.bytes);
     bytesOf.set(frame.from, (bytesOf.get(frame.from) ?? 0) + frame.bytes.length);
     pending.push(frame.bytes);
     pendingBytes += frame.bytes.length;
     position += frame.bytes.length;
-    offset += frame.count;
+    offset += frame.header.count;
     if (pendingBytes >= writeBytes) await flush();
   }
   await flush();
@@ -185,7 +183,7 @@ class Window {
     if (key !== offset || count === 0 || !fits) return undefined;
     const frame = await this.#read(position, length);
     if (!isBodyValid(frame, 0, header)) return undefined;
-    return { bytes: frame, count, from: this.name };
+    return { bytes: frame, header, from: this.name };
   }
 
   /** Bytes at a position, or fewer if the copy ends there. */

@@ -34,8 +34,12 @@ import {
   readHeader,
 } from "../frame.js";
 import type { FrameHeader } from "../frame.js";
+import type { PageCache } from "../page-cache.js";
 import { CompressedFile, isCompressed } from "./compressed-file.js";
 import type { RemoteSegments, StoredRef, TimeMark } from "./eviction/remote-segments.js";
+import { PieceFile } from "./pieces/piece-file.js";
+import { PieceTable, pieceBytes, pieceIn } from "./pieces/piece-table.js";
+import type { AddedFrame, Piece } from "./pieces/piece-table.js";
 import type { SegmentBytes, StoredBytes } from "./segment-bytes.js";
 import type { SegmentId, SegmentRef, StoredSegment } from "./segment-ref.js";
 import { SparseIndex } from "./sparse-index.js";
@@ -98,9 +102,13 @@ export function indexName(baseOffset: number, generation = 0): string {
   return `${stemOf(baseOffset, generation)}.index`;
 }
 
-/** Names of a segment's store and index. */
+function piecesName(baseOffset: number, generation = 0): string {
+  return `${stemOf(baseOffset, generation)}.pieces`;
+}
+
+/** Names of a segment's store, index and table of pieces. */
 export function filesOf({ baseOffset, generation }: Omit<SegmentId, "log">): string[] {
-  return [storeName(baseOffset, generation), indexName(baseOffset, generation)];
+  return [storeName, indexName, piecesName].map((nameOf) => nameOf(baseOffset, generation));
 }
 
 /** The segment that a store, an index or a draft belongs to; undefined for any other name. */
@@ -154,6 +162,14 @@ export interface SegmentPlace {
   readonly log: number;
   /** Without it, an evicted segment can be read only while it has its file. */
   readonly remote?: RemoteSegments | undefined;
+  /** Replaces `pieceBytes`. */
+  readonly pieceBytes?: number | undefined;
+  readonly pages?: PageCache;
+}
+
+/** False for a segment that is too small to gain from pieces. */
+export function needsPieces(bytes: number, place: Pick<SegmentPlace, "pieceBytes">): boolean {
+  return bytes > 3 * (place.pieceBytes ?? pieceBytes);
 }
 
 /** The directory of the named logs' directories. */
@@ -218,6 +234,10 @@ export class Segment {
   readonly #disk: Disk;
   readonly #place: SegmentPlace;
   #index: SparseIndex | undefined;
+  #indexing: Promise<SparseIndex> | undefined;
+  #pieceFile: PieceFile | undefined;
+  /** The call of `buildPieces` that is under way. */
+  #build: { readonly stop: AbortController; readonly ended: Promise<unknown> } | undefined;
   /** What readers use: its file or its object, while that is open. */
   #source: StoredBytes | undefined;
   /** The same, unless it's an object. */
@@ -272,10 +292,11 @@ export class Segment {
     return this.#isUnchecked;
   }
 
-  /** Adds a frame. @param frame `checksum` is that of the segment with this frame. */
-  add(frame: Readonly<Record<"count" | "bytes" | "checksum", number>>): void {
+  add(frame: AddedFrame): void {
     assert(this.#stage === "active", "only an active segment grows");
     this.#index?.add(this.#endOffset - this.baseOffset, this.#bytes);
+    const pieces = this.#index?.pieces;
+    if (pieces?.bytes === this.#bytes && pieces.checksum === this.#checksum) pieces.add(frame);
     this.#endOffset += frame.count;
     this.#bytes += frame.bytes;
     this.#checksum = frame.checksum;
@@ -443,7 +464,7 @@ export class Segment {
   /** @returns undefined if the segment is evicted, and its file is gone. */
   async #openLocal(): Promise<DiskFile | undefined> {
     try {
-      return await this.#disk.open(this.path);
+      return await this.#disk.open(this.path, this.isAtRest ? "read" : undefined);
     } catch (error) {
       if (!(error instanceof DiskError) || error.fault !== "not-found") throw error;
       if (this.#isEvicted && this.isSettled) return undefined;
@@ -568,7 +589,7 @@ export class Segment {
     this.#file = undefined;
     this.#source = undefined;
     this.#plain = undefined;
-    await file?.close();
+    await (this.#pieceFile ? Promise.all([file?.close(), this.#pieceFile.close()]) : file?.close());
   }
 
   /**
@@ -577,6 +598,7 @@ export class Segment {
    */
   retire(): void {
     this.#isRetired = true;
+    this.#build?.stop.abort();
     this.#closeIfRetired();
   }
 
@@ -595,6 +617,7 @@ export class Segment {
   }
 
   async close(): Promise<void> {
+    if (this.#build !== undefined) await this.stopBuild();
     if (this.isSealed) this.#index = undefined;
     await this.#opening?.catch(() => undefined);
     await this.#closeFile();
@@ -607,13 +630,24 @@ export class Segment {
 
   async saveIndexAs(index: SparseIndex): Promise<void> {
     await replaceFile(this.#disk, this.#indexPath, index.encode(this));
+    if (this.usesPieces) await this.#savePieces(index.pieces);
     // The index can be read back from its file.
     this.#index = undefined;
   }
 
   /** The index: from memory, from its file, or rebuilt from the frames. */
   async #usableIndex(): Promise<SparseIndex> {
-    this.#index ??= (await this.#loadIndex()) ?? (await this.#rebuildIndex());
+    if (this.#index !== undefined) return this.#index;
+    // The bucket's reads share their requests themselves, and each has its own time limit.
+    if (this.#isEvicted) return this.#findIndex();
+    this.#indexing ??= this.#findIndex().finally(() => {
+      this.#indexing = undefined;
+    });
+    return this.#indexing;
+  }
+
+  async #findIndex(): Promise<SparseIndex> {
+    this.#index = (await this.#loadIndex()) ?? (await this.#rebuildIndex());
     return this.#index;
   }
 
@@ -632,11 +666,80 @@ export class Segment {
   }
 
   async #rebuildIndex(): Promise<SparseIndex> {
-    const index = new SparseIndex();
-    for await (const { header, position } of this.frames(0)) {
-      index.add(header.key - this.baseOffset, position);
-    }
+    const index = new SparseIndex(this.#place.pieceBytes);
+    for await (const { header, bytes } of this.frames(0)) index.addValid(header, bytes);
     return index;
+  }
+
+  /** True if a few records are read from a piece, once the segment has a table of them. */
+  get usesPieces(): boolean {
+    return !this.isRemote && needsPieces(this.#bytes, this.#place);
+  }
+
+  /** How much `buildPieces` has to read. */
+  get bytesWithoutPieces(): number {
+    return this.#writtenBytes - (this.#index?.pieces.bytes ?? 0);
+  }
+
+  get #savedPieces(): PieceFile {
+    if (this.#pieceFile !== undefined) return this.#pieceFile;
+    const path = `${this.#directory}/${piecesName(this.baseOffset, this.#generation)}`;
+    return (this.#pieceFile = new PieceFile(this.#disk, path, this.ref, this.#place.pages));
+  }
+
+  /** The piece with an offset, and its unchecked bytes; undefined if no table has it. */
+  async pieceAt(offset: number): Promise<[Piece, Buffer] | undefined> {
+    return this.#reading(async (file) => {
+      if (this.isRemote) return undefined;
+      const relative = offset - this.baseOffset;
+      let piece = this.#index && pieceIn(this.#index.pieces.rows(), relative);
+      if (this.isSettled) piece ??= await this.#savedPieces.find(relative);
+      if (piece === undefined) return undefined;
+      const { start, end } = piece;
+      const bytes = Math.max(0, Math.min(end.position, this.#writtenBytes) - start.position);
+      return [piece, await this.#read(file, start.position, bytes)];
+    });
+  }
+
+  /** Completes the table of pieces from the frames. @throws DamageError, DiskError, ProglogError */
+  async buildPieces(): Promise<void> {
+    if (!this.usesPieces || this.#isEvicted || this.#isRetired) return;
+    assert(this.#build === undefined, "one table is built at a time");
+    const stop = new AbortController();
+    const building = this.#reading(async () => this.#buildPieces(stop.signal));
+    this.#build = { stop, ended: building.catch(() => undefined) };
+    await building.finally(() => {
+      this.#build = undefined;
+    });
+  }
+
+  async #buildPieces(signal: AbortSignal): Promise<void> {
+    const known = (this.isSettled ? this.#index : await this.#usableIndex())?.pieces;
+    const isNew = known === undefined || (this.isSettled && known.bytes === 0);
+    const table = isNew ? new PieceTable(this.#place.pieceBytes) : known;
+    for await (const { header, position, bytes } of this.frames(table.bytes)) {
+      // Once the table has caught up, appends add their frames themselves.
+      if (signal.aborted || position !== table.bytes) return;
+      table.addValid(header, bytes);
+    }
+    if (this.isSettled && !signal.aborted) await this.#savePieces(table);
+  }
+
+  async #savePieces(table: PieceTable): Promise<void> {
+    if (await this.#savedPieces.save(table)) this.forgetPieces();
+    // The segment's other files may have been deleted meanwhile.
+    if (this.#isRetired) await this.#savedPieces.remove();
+  }
+
+  /** Drops the table in memory. */
+  forgetPieces(): void {
+    if (this.#index !== undefined) this.#index.pieces = new PieceTable(this.#place.pieceBytes);
+  }
+
+  /** Resolves when `buildPieces` has stopped. */
+  async stopBuild(): Promise<void> {
+    this.#build?.stop.abort();
+    await this.#build?.ended;
   }
 
   /**
@@ -688,6 +791,11 @@ export class Segment {
       if (data.length < bytes) throw this.#tooShort(position + data.length);
       return data;
     });
+  }
+
+  /** Keeps the file open during several reads. */
+  async whileOpen<T>(read: () => Promise<T>): Promise<T> {
+    return this.#reading(read);
   }
 
   async #reading<T>(read: (file: StoredBytes) => Promise<T>): Promise<T> {

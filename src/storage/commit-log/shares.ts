@@ -2,6 +2,8 @@
  * What the commit logs of a node share: limits on their memory and on their open files, and what
  * has to be synced for all of them.
  */
+import { PageCache } from "../page-cache.js";
+import { PieceBuilds } from "./pieces/piece-builds.js";
 import type { Segment, SegmentRef } from "./segment.js";
 import type { SparseIndex } from "./sparse-index.js";
 import { TailLimit } from "./tail-cache.js";
@@ -11,8 +13,11 @@ export class CommitLogShares {
   readonly tail: TailLimit;
   readonly open: OpenSegments;
   readonly load = new WriteLoad();
+  /** Of the sealed segments' tables of pieces. */
+  readonly pages = new PageCache();
+  readonly builds = new PieceBuilds();
   /**
-   * The indexes of the active segments of resting logs, about a 500th of their size. They have no
+   * The indexes of the active segments of resting logs, about a 200th of their size. They have no
    * file, so without this, the first read after a rest would read the whole segment.
    */
   readonly indexes = new WeakMap<SegmentRef, SparseIndex>();

@@ -15,6 +15,8 @@
 import { crc32 } from "node:zlib";
 
 import { assert } from "../../common/assert.js";
+import type { FrameHeader } from "../frame.js";
+import { PieceTable } from "./pieces/piece-table.js";
 
 const indexSpacingBytes = 4096;
 const headerBytes = 36;
@@ -29,9 +31,26 @@ export interface IndexedSegment {
 }
 
 export class SparseIndex {
+  /** Of the frames that were seen whole. It has a file of its own (pieces/piece-file.ts). */
+  pieces: PieceTable;
   #offsets = new Uint32Array(64);
   #positions = new Uint32Array(64);
   #count = 0;
+
+  constructor(pieceBytes?: number) {
+    this.pieces = new PieceTable(pieceBytes);
+  }
+
+  /**
+   * Adds the segment's next frame, which must have passed its checks, with its pieces.
+   *
+   * @returns The segment's checksum so far.
+   */
+  addValid(header: FrameHeader, frame: Buffer): number {
+    this.add(header.key - header.fileId, this.pieces.bytes);
+    this.pieces.addValid(header, frame);
+    return this.pieces.checksum;
+  }
 
   /** Adds a frame, if it is far enough from the last frame that was added. */
   add(relativeOffset: number, position: number): void {

@@ -239,6 +239,11 @@ export class SurvivorFrames {
     this.index.add(offset - baseOffset, this.bytes);
     this.bytes += frame.length;
     this.checksum = crc32(frame, this.checksum);
+    this.index.pieces.add({
+      count: endOffset - offset,
+      bytes: frame.length,
+      checksum: this.checksum,
+    });
     this.#ready.push(frame);
   }
 }

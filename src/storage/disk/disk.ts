@@ -64,8 +64,13 @@ export interface DiskLock {
 
 /** A directory tree. Paths are relative to its root, use `/`, and never contain `..`. */
 export interface Disk {
-  /** Opens for reading and writing. @throws DiskError not-found */
-  open(path: string): Promise<DiskFile>;
+  /**
+   * Opens for reading and writing.
+   *
+   * @param purpose With "read", the call waits in line with the reads, so that it delays no sync.
+   * @throws DiskError not-found
+   */
+  open(path: string, purpose?: "read"): Promise<DiskFile>;
   /** Creates an empty file. @throws DiskError exists */
   create(path: string): Promise<DiskFile>;
   /** Names in the directory, sorted. Empty if the directory doesn't exist. */

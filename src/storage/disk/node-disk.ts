@@ -37,6 +37,7 @@ import type { Clock } from "../../common/clock.js";
 import { assertDirectoryPath, assertFileName, assertFilePath } from "./disk-path.js";
 import { DiskError } from "./disk.js";
 import type { Disk, DiskCallback, DiskFault, DiskFile, DiskLock } from "./disk.js";
+import { ReadTurns, readsInFlightMax } from "./read-turns.js";
 
 const isWindows = process.platform === "win32";
 const fileMode = 0o600;
@@ -161,33 +162,20 @@ function readInto(
   });
 }
 
-/**
- * Maximum number of reads in flight, over all files. The other threads of libuv's pool are for
- * writes and syncs.
- */
-const readsInFlightMax = 2;
-
-/**
- * Limits the reads in libuv's pool, which has four threads for everything. Otherwise, reads from a
- * slow disk could take them all, and the sync that an acknowledgement needs would have to wait.
- */
-class ReadTurns {
-  #inFlightCount = 0;
-  readonly #waiting: (() => void)[] = [];
-
-  /** Calls `run` once a turn is free, and passes it a function that ends the turn. */
-  take(run: (release: () => void) => void): void {
-    const start = (): void => {
-      this.#inFlightCount += 1;
-      run(() => {
-        this.#inFlightCount -= 1;
-        this.#waiting.shift()?.();
-      });
-    };
-    if (this.#inFlightCount < readsInFlightMax) start();
-    else this.#waiting.push(start);
+/** A program may have set the variable too late for the pool, so its first value counts too. */
+function poolSizes(): (string | undefined)[] {
+  const now = process.env["UV_THREADPOOL_SIZE"];
+  try {
+    const atStart = fs.readFileSync("/proc/self/environ", "latin1").split("\0");
+    return [now, atStart.find((line) => line.startsWith("UV_THREADPOOL_SIZE="))?.split("=")[1]];
+  } catch {
+    // Only Linux has this file.
+    return [now];
   }
 }
+
+/** All nodes in a process share the pool. */
+const readTurns = new ReadTurns(readsInFlightMax(poolSizes()));
 
 /** Largest write that doesn't go through the thread pool. */
 const inlineBytesMax = 256 * 1024;
@@ -204,7 +192,6 @@ function bytesOf(buffers: readonly Buffer[]): number {
 class NodeDiskFile implements DiskFile {
   readonly path: string;
   readonly #descriptor: number;
-  readonly #lane: ReadTurns;
   readonly #clock: Pick<Clock, "now">;
   /** The file is at least this large. */
   #bytesKnown = 0;
@@ -218,9 +205,8 @@ class NodeDiskFile implements DiskFile {
    */
   #syncError: DiskError | undefined;
 
-  constructor(path: string, descriptor: number, lane: ReadTurns, clock: Pick<Clock, "now">) {
+  constructor(path: string, descriptor: number, clock: Pick<Clock, "now">) {
     this.#clock = clock;
-    this.#lane = lane;
     this.path = path;
     this.#descriptor = descriptor;
   }
@@ -287,9 +273,9 @@ class NodeDiskFile implements DiskFile {
     assertSafe(bytes, "a count of bytes to read");
     return await this.#run<Buffer>("read", (resolveRead, reject) => {
       const target = Buffer.allocUnsafe(bytes);
-      this.#lane.take((release) => {
+      readTurns.take(() => {
         readInto(this.#descriptor, target, { filled: 0, position }, (error, filled) => {
-          release();
+          readTurns.release();
           if (error !== null) reject(error);
           else resolveRead(filled === bytes ? target : target.subarray(0, filled));
         });
@@ -427,7 +413,6 @@ export class NodeDisk implements Disk {
   readonly rootDirectory: string;
   readonly #openFlags: number;
   readonly #assertFile: (path: string) => void;
-  readonly #lane = new ReadTurns();
   readonly #clock: Pick<Clock, "now">;
   #lock: NodeDiskLock | undefined;
 
@@ -453,9 +438,14 @@ export class NodeDisk implements Disk {
     return this.#lock?.isLostAt(this.rootDirectory) === true;
   }
 
-  async open(path: string): Promise<DiskFile> {
+  async open(path: string, purpose?: "read"): Promise<DiskFile> {
     this.#assertFile(path);
-    return await this.#openFile("open", path, this.#openFlags | O_NOFOLLOW);
+    if (purpose === "read") await new Promise<void>((start) => readTurns.take(start));
+    try {
+      return await this.#openFile("open", path, this.#openFlags | O_NOFOLLOW);
+    } finally {
+      if (purpose === "read") readTurns.release();
+    }
   }
 
   async create(path: string): Promise<DiskFile> {
@@ -564,7 +554,7 @@ export class NodeDisk implements Disk {
         else reject(diskError(operation, path, error));
       });
     });
-    return new NodeDiskFile(path, descriptor, this.#lane, this.#clock);
+    return new NodeDiskFile(path, descriptor, this.#clock);
   }
 
   async #makeRoot(): Promise<void> {

@@ -497,7 +497,9 @@ export class KeyIndex {
       return all.slice(first, first + matchesMax + 1);
     });
     const onDisk = await Promise.all(
-      runs.filter((run) => run.to > from).map(async (run) => offsetsIn(run, key, from)),
+      runs
+        .filter((run) => run.to > from)
+        .map(async (run) => run.oldest({ key, offset: from }, matchesMax)),
     );
     const offsets = [...onDisk.flat(), ...inMemory];
     return offsets.length <= matchesMax
@@ -634,16 +636,6 @@ export class KeyIndex {
     while (this.#merging !== undefined) await this.#merging;
     for (const run of this.#runs) await run.close();
   }
-}
-
-/** Offsets of records with the key, at or after `from`. Stops once `find` needs no more of them. */
-async function offsetsIn(run: KeyRun, key: string, from: number): Promise<number[]> {
-  const offsets: number[] = [];
-  for await (const rows of run.rowsFrom({ key, offset: from })) {
-    for (const row of rows) if (row.key === key && row.offset >= from) offsets.push(row.offset);
-    if (offsets.length > matchesMax || (rows.at(-1)?.key ?? "") > key) break;
-  }
-  return offsets;
 }
 
 /** The file that an error is about. */

@@ -59,6 +59,28 @@ export function decodeRows(bytes: Buffer): KeyRow[] {
   return rows;
 }
 
+/** Negative if the key of the row at `at` sorts before this one, 0 if it's the same. */
+export function compareKey(bytes: Buffer, at: number, key: string): number {
+  const keyBytes = bytes[at] ?? 0;
+  const common = Math.min(keyBytes, key.length);
+  for (let nth = 0; nth < common; nth += 1) {
+    const difference = (bytes[at + 1 + nth] ?? 0) - key.charCodeAt(nth);
+    if (difference !== 0) return difference;
+  }
+  return keyBytes - key.length;
+}
+
+/** The offsets of a key's rows. It makes no object for any other row. */
+export function offsetsOfKey(bytes: Buffer, key: string): number[] {
+  const offsets: number[] = [];
+  for (let at = 0; at < bytes.length; at = rowEnd(bytes, at)) {
+    const order = compareKey(bytes, at, key);
+    if (order > 0) break;
+    if (order === 0) offsets.push(rowOffset(bytes, at));
+  }
+  return offsets;
+}
+
 export function encodeRows(rows: readonly KeyRow[]): Buffer {
   const bytes = Buffer.allocUnsafe(
     rows.reduce((sum, { key }) => sum + 1 + key.length + offsetBytes, 0),

@@ -9,9 +9,11 @@ import { recordPosition } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
 import { syncFile } from "../disk/disk.js";
 import type { Disk, DiskFile } from "../disk/disk.js";
-import { decodeRows, isBefore } from "./key-rows.js";
+import { PageCache } from "../page-cache.js";
+import type { CachedPages } from "../page-cache.js";
+import { decodeRows, isBefore, offsetsOfKey } from "./key-rows.js";
 import type { KeyRow, KeyRows } from "./key-rows.js";
-import { damagedRun, decodeSection, readTop, writeRun } from "./run-file.js";
+import { damagedRun, decodeSection, pagesWithKey, readTop, writeRun } from "./run-file.js";
 import type { MarkedRange, Page, RunTop } from "./run-file.js";
 
 /**
@@ -25,8 +27,6 @@ export function markOf({ count, timestampMs, records }: RecordBatch): number {
 
 /** A reader that goes on gets more pages with each read, up to this many bytes. */
 const readBytesMax = 64 * 1024;
-/** An open run keeps this many sections of its directory, which is all of a small one. */
-const cachedSectionsMax = 16;
 /**
  * Smaller runs aren't synced. A node with many logs writes them often, and one that a power cut
  * damages is only built again.
@@ -35,6 +35,8 @@ const syncedBytesMin = 256 * 1024;
 
 /** Limits the number of runs whose files are open, in all indexes of a node together. */
 export class OpenRuns {
+  /** Sections and pages of the open runs. An update looks its key up several times. */
+  readonly pages = new PageCache();
   readonly #countMax: number;
   /** The most recently used run is last. */
   readonly #order = new Set<KeyRun>();
@@ -74,8 +76,7 @@ export class KeyRun implements MarkedRange {
   readonly bytes: number;
   readonly #files: RunFiles;
   readonly #sections: RunTop["sections"];
-  /** The pages of sections, by the section's ordinal. */
-  readonly #cached = new Map<number, readonly Page[]>();
+  readonly #cached: CachedPages = new Map();
   #file: Promise<DiskFile> | undefined;
   #readerCount = 0;
   #isClosed = false;
@@ -135,7 +136,8 @@ export class KeyRun implements MarkedRange {
     try {
       let wantedBytes = 0;
       for (let nth = ordinalWith(this.#sections, start); nth < this.#sections.length; nth += 1) {
-        const pages = await this.#pagesOf(nth);
+        const section = present(this.#sections[nth], "the section exists");
+        const pages = decodeSection(await this.#readKept(section), section.pagesAt);
         for (const some of groupsOf(pages.slice(ordinalWith(pages, start)), () => wantedBytes)) {
           const rows = await this.#read(some);
           wantedBytes = Math.min(readBytesMax, wantedBytes + rows.length);
@@ -171,11 +173,12 @@ export class KeyRun implements MarkedRange {
       let found: number[] = [];
       const lastSection = Math.min(ordinalWith(this.#sections, last), this.#sections.length - 1);
       for (let nth = lastSection; nth >= 0; nth -= 1) {
-        const pages = await this.#pagesOf(nth);
+        const section = present(this.#sections[nth], "the section exists");
+        if (section.key > last.key) break;
+        const pages = pagesWithKey(await this.#readKept(section), section.pagesAt, last.key);
         for (const page of pages.slice(0, ordinalWith(pages, last) + 1).reverse()) {
-          const rows = decodeRows(await this.#read([page]));
-          const own = rows.filter((row) => row.key === last.key && row.offset <= last.offset);
-          found = [...own.map(({ offset }) => offset), ...found];
+          const own = offsetsOfKey(await this.#readKept(page), last.key);
+          found = [...own.filter((offset) => offset <= last.offset), ...found];
           if (found.length >= count || page.key !== last.key) return found.slice(-count);
         }
       }
@@ -185,15 +188,37 @@ export class KeyRun implements MarkedRange {
     }
   }
 
-  async #pagesOf(ordinal: number): Promise<readonly Page[]> {
-    const known = this.#cached.get(ordinal);
-    if (known !== undefined) return known;
-    const section = present(this.#sections[ordinal], "the section exists");
-    const pages = decodeSection(await this.#read([section]), section.pagesAt);
-    const [oldest] = this.#cached.keys();
-    if (this.#cached.size >= cachedSectionsMax && oldest !== undefined) this.#cached.delete(oldest);
-    this.#cached.set(ordinal, pages);
-    return pages;
+  /**
+   * The offsets of a key from that of `first` on. It stops once it has more than `count`.
+   *
+   * @throws DamageError, DiskError
+   */
+  async oldest(first: KeyRow, count: number): Promise<number[]> {
+    this.#readerCount += 1;
+    try {
+      const found: number[] = [];
+      for (let nth = ordinalWith(this.#sections, first); ; nth += 1) {
+        const section = this.#sections[nth];
+        if (section === undefined || section.key > first.key) return found;
+        const pages = pagesWithKey(await this.#readKept(section), section.pagesAt, first.key);
+        for (const some of groupsOf(pages.slice(ordinalWith(pages, first)), () => readBytesMax)) {
+          const only = some.length === 1 ? some[0] : undefined;
+          const rows = await (only === undefined ? this.#read(some) : this.#readKept(only));
+          found.push(...offsetsOfKey(rows, first.key).filter((offset) => offset >= first.offset));
+          if (found.length > count) return found;
+        }
+      }
+    } finally {
+      await this.#leave();
+    }
+  }
+
+  /** Reads a page or a section through the cache. */
+  async #readKept(page: Page): Promise<Buffer> {
+    const { pages } = this.#files.open;
+    const bytes = pages.get(this.#cached, page.position) ?? (await this.#read([page]));
+    pages.set(this.#cached, page.position, bytes);
+    return bytes;
   }
 
   /** Reads adjacent pages, and checks them. */
@@ -210,7 +235,7 @@ export class KeyRun implements MarkedRange {
 
   async #open(): Promise<DiskFile> {
     this.#files.open.use(this);
-    this.#file ??= this.#files.disk.open(this.path).catch((error: unknown) => {
+    this.#file ??= this.#files.disk.open(this.path, "read").catch((error: unknown) => {
       this.#file = undefined;
       throw error;
     });
@@ -227,7 +252,7 @@ export class KeyRun implements MarkedRange {
     if (this.#readerCount > 0) return;
     const opened = this.#file;
     this.#file = undefined;
-    this.#cached.clear();
+    this.#files.open.pages.forget(this.#cached);
     this.#files.open.forget(this);
     await opened?.then(async (file) => file.close()).catch(() => undefined);
   }

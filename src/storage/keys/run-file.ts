@@ -21,7 +21,7 @@ import { crc32 } from "node:zlib";
 import { DamageError } from "../damage.js";
 import { writeAll } from "../disk/disk.js";
 import type { DiskFile } from "../disk/disk.js";
-import { rowAt, rowEnd } from "./key-rows.js";
+import { compareKey, rowAt, rowEnd } from "./key-rows.js";
 import type { KeyRow, KeyRows } from "./key-rows.js";
 
 /** A range of offsets in one log. The mark shows whether a log has the same records there. */
@@ -111,6 +111,21 @@ export function decodeSection(entries: Buffer, pagesAt: number): Page[] {
   for (let at = 0; at < entries.length; at = rowEnd(entries, at + 8)) {
     pages.push(entryAt(entries, at, position));
     position += entries.readUInt32BE(at);
+  }
+  return pages;
+}
+
+/** Like `decodeSection`, but only the pages that may have rows of a key. */
+export function pagesWithKey(entries: Buffer, pagesAt: number, key: string): Page[] {
+  const pages: Page[] = [];
+  for (let at = 0, position = pagesAt; at < entries.length;) {
+    const next = rowEnd(entries, at + 8);
+    if (next >= entries.length || compareKey(entries, next + 8, key) >= 0) {
+      if (compareKey(entries, at + 8, key) > 0) break;
+      pages.push(entryAt(entries, at, position));
+    }
+    position += entries.readUInt32BE(at);
+    at = next;
   }
   return pages;
 }

@@ -4,7 +4,8 @@ import { afterEach, expect, test } from "vitest";
 import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
 import { commitLogDefaults } from "../../../../src/storage/commit-log/commit-log.js";
 import {
-  filesOf,
+  indexName,
+  storeName,
   incomingName,
   logDirectory,
   segmentPath,
@@ -139,7 +140,7 @@ test("the first write after a crash cuts off and deletes what came after the che
   const node = await crashed(before, "kill", checkpoint);
   add(node, 1, "new");
   await node.logs.sync();
-  expect(await node.disk.list(logDirectory(1))).toEqual(filesOf(first).sort());
+  expect(await node.disk.list(logDirectory(1))).toEqual([indexName(0), storeName(0)]);
   expect(node.disk.durableBytes(path)).toHaveLength(node.logs.bytes);
   expect(node.damaged).toEqual([]);
 });

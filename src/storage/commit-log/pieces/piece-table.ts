@@ -1,0 +1,178 @@
+/**
+ * Divides a segment into pieces, which can be read and checked by themselves (ADR-0084).
+ *
+ * A piece is either whole frames, which have their own checksums, or some records of a large frame.
+ * For those, the table has the values that the CRC-32 of the frame's body passes through. It keeps
+ * them only if they end in the checksum that the frame was written with.
+ *
+ *     Row, big-endian. A piece ends where the next row starts
+ *      0  u32  first offset, relative to the segment's base
+ *      4  u32  position
+ *      8  u32  CRC-32 of the frame's body up to this position
+ *     12  f64  timestamp of the records; -1 for whole frames
+ *
+ * Invariant: the rows cover the segment's first `bytes` without a gap.
+ */
+import { crc32 } from "node:zlib";
+
+import { nextRecordPosition } from "../../../common/record.js";
+import { crc32After } from "../../crc32-after.js";
+import { frameBody, frameHeaderBytes, frameKinds } from "../../frame.js";
+import type { FrameHeader } from "../../frame.js";
+import { blockBytes } from "../compressed-file.js";
+
+/** The largest piece with several records. A read of at most this many bytes gets one piece. */
+export const pieceBytes = 8 * 1024;
+export const rowBytes = 20;
+const wholeFrames = -1;
+const noRows = Buffer.alloc(0);
+
+/** Where a piece starts or ends. */
+type Bound = Readonly<Record<"offset" | "position" | "crc", number>>;
+
+export interface Piece {
+  readonly start: Bound;
+  readonly end: Bound;
+  /** Undefined if the piece is whole frames. */
+  readonly timestampMs: number | undefined;
+}
+
+/** A frame at the end of a segment. */
+export interface AddedFrame {
+  readonly count: number;
+  readonly bytes: number;
+  /** That of the segment with this frame. */
+  readonly checksum: number;
+  /** Only if nothing but records follows the header. */
+  readonly body?: Body | undefined;
+}
+
+interface Body {
+  readonly records: Buffer;
+  readonly recordsCrc: number;
+  readonly timestampMs: number;
+}
+
+export class PieceTable {
+  /** The size, the CRC-32 and the number of offsets of the frames so far. */
+  bytes = 0;
+  checksum = 0;
+  count = 0;
+  readonly #pieceBytes: number;
+  #rows = noRows;
+  #usedBytes = 0;
+  /** A frame that ends by this position joins the last piece. */
+  #joinsUpTo = 0;
+
+  constructor(bytesMax = pieceBytes) {
+    this.#pieceBytes = bytesMax;
+  }
+
+  add({ count, bytes, checksum, body }: AddedFrame): void {
+    const isLarge = body !== undefined && count > 1 && body.records.length > this.#pieceBytes;
+    if (!(isLarge && this.#cut(body, count)) && this.bytes + bytes > this.#joinsUpTo) {
+      this.#push(this.count, this.bytes, 0, wholeFrames);
+      this.#joinsUpTo = this.#limitFrom(this.bytes);
+    }
+    this.bytes += bytes;
+    this.count += count;
+    this.checksum = checksum;
+  }
+
+  /** Adds the next frame, which must have passed its checks. */
+  addValid(header: FrameHeader, frame: Buffer): void {
+    const { kind, preambleBytes, count, timestampMs, bodyCrc: recordsCrc } = header;
+    const bytes = frame.length;
+    // The offsets come from the frame itself, in case one before it is missing.
+    this.count = header.key - header.fileId;
+    if (kind !== frameKinds.records || preambleBytes > 0 || bytes <= this.#pieceBytes) {
+      this.add({ count, bytes, checksum: crc32(frame, this.checksum) });
+      return;
+    }
+    const records = frameBody(frame, 0, header);
+    const before = crc32(frame.subarray(0, frameHeaderBytes), this.checksum);
+    const padding = frame.subarray(frameHeaderBytes + records.length);
+    let checksum = crc32After(before, records, recordsCrc);
+    if (padding.length > 0) checksum = crc32(padding, checksum);
+    this.add({ count, bytes, checksum, body: { records, recordsCrc, timestampMs } });
+  }
+
+  /** A piece stays in one compressed block, unless its only record or frame doesn't. */
+  #limitFrom(position: number): number {
+    return position + Math.min(this.#pieceBytes, blockBytes - (position % blockBytes));
+  }
+
+  /** @returns False, and adds nothing, if the records aren't those that their frame describes. */
+  #cut({ records, recordsCrc, timestampMs }: Body, count: number): boolean {
+    const usedBytes = this.#usedBytes;
+    const base = this.bytes + frameHeaderBytes;
+    let ordinal = 0;
+    let crc = 0;
+    let at = 0;
+    while (at < records.length) {
+      this.#push(this.count + ordinal, base + at, crc, timestampMs);
+      const start = at;
+      const limit = this.#limitFrom(base + at) - base;
+      for (; at < records.length; ordinal += 1) {
+        const next = nextRecordPosition(records, at);
+        if (next > limit && at > start) break;
+        at = next;
+      }
+      crc = crc32(records.subarray(start, at), crc);
+    }
+    const isSame = crc === recordsCrc && ordinal === count && at === records.length;
+    if (isSame) this.#push(this.count + count, base + at, crc, wholeFrames);
+    else this.#usedBytes = usedBytes;
+    this.#joinsUpTo = 0;
+    return isSame;
+  }
+
+  #push(offset: number, position: number, crc: number, timestampMs: number): void {
+    const at = this.#usedBytes;
+    if (at + rowBytes > this.#rows.length) {
+      const rows = Buffer.alloc(Math.ceil(1.25 * at) + 3 * rowBytes);
+      rows.set(this.#rows);
+      this.#rows = rows;
+    }
+    this.#rows.writeUInt32BE(offset, at);
+    this.#rows.writeUInt32BE(position, at + 4);
+    this.#rows.writeUInt32BE(crc, at + 8);
+    this.#usedBytes = this.#rows.writeDoubleBE(timestampMs, at + 12);
+  }
+
+  /** The rows, and one that ends the last piece. The view is valid until a frame is added. */
+  rows(): Buffer {
+    this.#push(this.count, this.bytes, 0, wholeFrames);
+    this.#usedBytes -= rowBytes;
+    return this.#rows.subarray(0, this.#usedBytes + rowBytes);
+  }
+}
+
+/** Where the last entry starts whose first u32 is at most `value`; negative if there is none. */
+export function entryUpTo(entries: Buffer, entryBytes: number, value: number): number {
+  let low = 0;
+  let high = entries.length / entryBytes;
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (entries.readUInt32BE(middle * entryBytes) <= value) low = middle + 1;
+    else high = middle;
+  }
+  return (low - 1) * entryBytes;
+}
+
+/** The piece with an offset, if these rows have its start and its end. */
+export function pieceIn(rows: Buffer, relativeOffset: number): Piece | undefined {
+  const at = entryUpTo(rows, rowBytes, relativeOffset);
+  if (at < 0 || at + rowBytes === rows.length) return undefined;
+  const stamp = rows.readDoubleBE(at + 12);
+  const timestampMs = stamp === wholeFrames ? undefined : stamp;
+  return { start: boundAt(rows, at), end: boundAt(rows, at + rowBytes), timestampMs };
+}
+
+function boundAt(rows: Buffer, at: number): Bound {
+  return {
+    offset: rows.readUInt32BE(at),
+    position: rows.readUInt32BE(at + 4),
+    crc: rows.readUInt32BE(at + 8),
+  };
+}
