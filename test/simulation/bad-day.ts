@@ -10,6 +10,8 @@ export interface BadDay {
   readonly jumpMeanMs: number;
   /** Whether a minority of the nodes has a wall clock that stays wrong. */
   readonly hasWrongClocks: boolean;
+  /** Whether all nodes then stop at once, and some with right clocks come back late. */
+  readonly hasBlackouts?: boolean;
   /** How long nothing happens after the faults, so that nodes have wrong clocks for a long time. */
   readonly idleMs: number;
   /** Shares of the changes of settings, and of all other requests, that arrive late. */
@@ -39,4 +41,11 @@ export function withBadDay(plan: Plan): Plan {
   const long = [{ retentionMs: 20_000 }, { retentionMs: 3_600_000 }];
   const model = { ...plan.model, retentions: random.pick([plan.model.retentions, long]) };
   return { ...plan, faults, model, badDay };
+}
+
+/** Adds blackouts to a bad day. No clock jumps, because that would mislead the nodes that start. */
+export function withBlackouts(plan: Plan): Plan {
+  if (plan.badDay === undefined) return plan;
+  const clocks = { jumpMeanMs: Infinity, hasWrongClocks: true, hasBlackouts: true };
+  return { ...plan, badDay: { ...plan.badDay, ...clocks } };
 }

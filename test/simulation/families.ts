@@ -1,13 +1,19 @@
 /** The families of runs. A family says which features a run has, and its seed decides the rest. */
 import { SeededRandom } from "../../src/testing/seeded-random.js";
-import { withBadDay } from "./bad-day.js";
+import { withBadDay, withBlackouts } from "./bad-day.js";
 import { withBucket, withMishap } from "./bucket/plan.js";
 import { withLastingFaults } from "./liveness/lasting-faults.js";
 import { withAtomic } from "./model/atomic/plan.js";
 import { withKafka } from "./model/kafka/plan.js";
 import { withPipelines } from "./model/pipelines.js";
 import { modelPlan } from "./model/plan.js";
-import { withControls, withCrashes, withJobOptions, withQueues } from "./model/queues/plan.js";
+import {
+  withControls,
+  withCrashes,
+  withJobOptions,
+  withLongJobs,
+  withQueues,
+} from "./model/queues/plan.js";
 import { withRemoval } from "./model/removal/plan.js";
 import { withSchedules } from "./model/schedules/plan.js";
 import { basePlan, departureClasses, spoilingClasses } from "./plan.js";
@@ -50,6 +56,7 @@ const families = {
   "bad-day": ofModel(6_000_000, seldomDamaged(badQueues)),
   "bad-kafka": ofModel(7_000_000, seldomDamaged(badKafka)),
   schedules: ofModel(8_000_000, seldomDamaged(badSchedules)),
+  takeovers: ofModel(23_000_000, takeoverPlan, 5000),
   pipelines: ofModel(
     17_000_000,
     (plan, random) => withPipelines(random.chance(0.5) ? withBadDay(plan) : plan),
@@ -114,6 +121,11 @@ function jobPlan(usual: Plan, random: SeededRandom): Plan {
 /** Most of these clusters have one node, as a program with an embedded node has. */
 function crashPlan(plan: Plan, random: SeededRandom, nodeCount = random.pick([1, 1, 1, 3])): Plan {
   return withCrashes(withControls(withQueues(modelPlan(plan, nodeCount))));
+}
+
+/** A new leader must learn which jobs still run, and what time it is. */
+function takeoverPlan(usual: Plan, random: SeededRandom): Plan {
+  return withLongJobs(random.chance(0.5) ? withBlackouts(badQueues(usual)) : withQueues(usual));
 }
 
 /** Between them, these seeds have rows in every table. */

@@ -19,6 +19,8 @@ const errorsMs = [3000, 30_000, 2 * hourMs, 72 * hourMs, -300_000, -2 * hourMs, 
 const jumpMsMax = 50_000;
 /** A leader takes a member's earlier time for a late message, until it has lasted five seconds. */
 const correctionMs = 6000;
+/** After a blackout, this is enough for an election, and for a stopped time to exceed `slackMs`. */
+const lateMs = 4000;
 
 export class WallClocks {
   readonly #world: World;
@@ -95,6 +97,35 @@ export class WallClocks {
       node.crash("kill");
       node.start();
     }
+    if (this.#world.plan.badDay?.hasBlackouts === true) this.#blackOutSoon(isOver);
+  }
+
+  /**
+   * Kills all nodes, so that none remembers the cluster's time. For a while, only a bare majority
+   * comes back, with all the wrong clocks. Only the newest record tells it which clocks are behind.
+   */
+  #blackOutSoon(isOver: () => boolean): void {
+    const { nodes, simulation } = this.#world;
+    const random = this.#random;
+    const later = (delayMs: number, run: () => void): void => {
+      simulation.schedule(delayMs, () => {
+        if (!isOver()) run();
+      });
+    };
+    later(random.between(200, 1500), () => {
+      if ((this.#world.leader()?.life?.core.replica.state.timestampMs ?? 0) === 0) {
+        this.#blackOutSoon(isOver);
+        return;
+      }
+      const right = random.shuffled(nodes.filter((node) => !this.#wrong.has(node)));
+      const late = right.slice(0, this.#wrong.size);
+      this.#world.inject("blackout", "", `late: ${late.map(({ name }) => name).join(", ")}`);
+      for (const node of nodes) {
+        node.crash("kill");
+        later(late.includes(node) ? lateMs : random.between(0, 1000), () => node.start());
+      }
+      later(lateMs, () => this.#blackOutSoon(isOver));
+    });
   }
 
   /** One clock jumps, or all do, as if their time server were wrong. */

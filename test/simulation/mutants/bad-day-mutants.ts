@@ -61,6 +61,7 @@ export const badDayMutants: readonly Mutant[] = [
   },
   {
     name: "bad-day-earlier-clock-wins",
+    family: "takeovers",
     rule: "R-L10",
     why: "while one of three voters is down, a clock that is behind stops the time",
     file: "src/replica/watch/cluster-time.ts",

@@ -28,6 +28,7 @@ export const scheduleMutants: readonly Mutant[] = [
   },
   {
     name: "limit-forgets-earlier-leases",
+    family: "takeovers",
     rule: "R-L13",
     why: "a new leader gives out activeMax jobs beside those that still run",
     file: "src/service/queues/throttle.ts",

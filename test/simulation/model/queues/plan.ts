@@ -98,6 +98,23 @@ export function withCrashes(plan: Plan): Plan {
   };
 }
 
+/** Makes jobs outlast their leader's term, while further jobs wait because of `activeMax`. */
+export function withLongJobs(plan: Plan): Plan {
+  const { model } = plan;
+  if (model?.queues === undefined) return plan;
+  const activeMax = new SeededRandom(plan.seed, "long jobs").pick([1, 2, 3]);
+  const settings = { ...model.queues.settings, activeMax, leaseMs: 1000 };
+  const queues = { ...model.queues, names: ["q"], settings, slowRate: 0.8 };
+  // With few calls, a run lasts for many terms.
+  const few = { logNames: ["a"], waveMs: 300, waveActionsMax: 3 };
+  return {
+    ...plan,
+    faults: new Set(["transfers"]),
+    faultMeanMs: 700,
+    model: { ...model, ...few, queues },
+  };
+}
+
 /** Adds the options of single jobs to a plan with queues. */
 export function withJobOptions(plan: Plan): Plan {
   const { model, limits } = plan;
