@@ -107,11 +107,11 @@ export function addClusterService(
 ): void {
   addMethods(server, tolerant(ClusterServiceService), {
     ...(backups !== undefined && backupHandler(backups, gate)),
-    identify: gate.unary("Identify", async (_: IdentifyRequest): Promise<IdentifyResponse> => {
+    identify: gate.unary(async (_: IdentifyRequest): Promise<IdentifyResponse> => {
       const { clusterId, member } = cluster.identify();
       return { clusterId: clusterId ?? "", member: memberToWire(member) };
     }),
-    form: gate.unary("Form", async (request: FormRequest): Promise<FormResponse> => {
+    form: gate.unary(async (request: FormRequest): Promise<FormResponse> => {
       const { clusterId, isForming, member, view, pledge } = await cluster.form({
         member: memberFromWire(request.member),
         view: viewFromWire(request.view),
@@ -126,7 +126,7 @@ export function addClusterService(
         pledge: proposalToWire(pledge),
       };
     }),
-    join: gate.unary("Join", async (request: JoinRequest): Promise<JoinResponse> => {
+    join: gate.unary(async (request: JoinRequest): Promise<JoinResponse> => {
       const { clusterId, members } = await cluster.join({
         clusterId: request.clusterId === "" ? null : request.clusterId,
         member: memberFromWire(request.member),
@@ -139,7 +139,7 @@ export function addClusterService(
 
 function backupHandler(backups: ClusterBackups, gate: CallGate): UntypedServiceImplementation {
   type Call = ServerWritableStream<BackupRequest, BackupResponse>;
-  const backup = gate.stream("Backup", async (call: Call, { signal, visit }) => {
+  const backup = gate.stream(async (call: Call, { signal, visit }) => {
     visit.deed = { operation: "backup" };
     await visit.audited(async () =>
       backups.send(async (data) => {

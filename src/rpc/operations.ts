@@ -2,52 +2,81 @@
  * Serves the operations (common/api/operations.ts) over gRPC, each at the path of its binding. The
  * caller's right is checked before (server/access-check.ts).
  */
-import type { Server, ServiceDefinition, UntypedServiceImplementation } from "@grpc/grpc-js";
+import type {
+  Server,
+  ServerDuplexStream,
+  ServiceDefinition,
+  UntypedServiceImplementation,
+} from "@grpc/grpc-js";
 
 import { operationNames, operations, waitMsOf } from "../common/api/operations.js";
-import type { Call, In, Name, Out } from "../common/api/operations.js";
+import type { Call, Name, Out } from "../common/api/operations.js";
+import type { Clock } from "../common/clock.js";
 import type { Context } from "../service/handlers.js";
-import { bindings } from "../wire/bindings.js";
-import { tolerant } from "./server/call-gate.js";
+import type { ReaderMemory } from "../service/readers/reader-memory.js";
+import { bindings, methodOf } from "../wire/bindings.js";
+import { callsPath } from "../wire/calls-codec.js";
+import { requireDecoded, tryDecode } from "./server/call-gate.js";
 import type { CallContext, CallGate } from "./server/call-gate.js";
+import { CallsStream } from "./shared-calls.js";
+import type { ServedMethod } from "./shared-calls.js";
 
-const operationPaths = new Set(operationNames.map((name) => bindings[name].path));
+export interface OperationsParts {
+  readonly gate: CallGate;
+  readonly call: Call<Context>;
+  readonly clock: Clock;
+  readonly readers: ReaderMemory;
+}
+
+const operationPaths = new Set([callsPath, ...operationNames.map((name) => bindings[name].path)]);
 const same = (wire: Buffer): Buffer => wire;
+const bytes = {
+  requestSerialize: same,
+  requestDeserialize: same,
+  responseSerialize: same,
+  responseDeserialize: same,
+};
 
-/** Adds all operations to a server. */
-export function addOperations(server: Server, gate: CallGate, call: Call<Context>): void {
-  // eslint-disable-next-line @typescript-eslint/no-unnecessary-type-parameters -- one row's types
-  const add = <N extends Name>(name: N): void => {
-    const { path, decodeRequest, encodeAnswer } = bindings[name];
-    const handle = async (
-      read: (isLocal: boolean) => In<N>,
-      context: CallContext,
-    ): Promise<Buffer> => {
-      const request = read(context.isLocal);
-      const { visit, isForwarded } = context;
-      // The first server has the call in its audit trail. Anybody can set the header alone.
-      const isRelayed = isForwarded && visit.pass.find("node") !== undefined;
-      const run = async (signal: AbortSignal): Promise<Buffer> => {
-        const work = async (): Promise<Out<N>> => call(name, request, { ...context, signal });
-        return encodeAnswer(await (isRelayed ? work() : visit.run(name, request, work)));
-      };
-      const appendBytes = operations[name].appendBytes?.(request);
-      if (appendBytes !== undefined) {
-        gate.enter(appendBytes, false);
-        return run(context.signal).finally(() => gate.leave(appendBytes, false));
-      }
-      return waitMsOf(name, request) > 0 ? gate.patiently(context, run) : run(context.signal);
-    };
-    const unary = { path, requestStream: false, responseStream: false };
-    const bytes = { requestSerialize: same, responseSerialize: same, responseDeserialize: same };
-    server.addService(
-      tolerant({ [name]: { ...unary, ...bytes, requestDeserialize: decodeRequest } }),
-      {
-        [name]: gate.unary(path.slice(path.lastIndexOf("/") + 1), handle),
-      },
-    );
+/** Adds all operations to a server, and the stream that the frequent ones may share. */
+export function addOperations(server: Server, parts: OperationsParts): void {
+  const { gate, clock } = parts;
+  const methods = new Map<string, ServedMethod>();
+  for (const name of operationNames) {
+    const { path, handle } = served(name, parts);
+    if (operations[name].isFrequent === true) methods.set(methodOf(path), { path, handle });
+    const unary = { path, requestStream: false, responseStream: false, ...bytes };
+    server.addService({ unary }, { unary: gate.unary(handle) });
+  }
+  const serve = async (
+    call: ServerDuplexStream<Buffer, Buffer>,
+    context: CallContext,
+  ): Promise<void> => new CallsStream(call, context, { gate, clock, methods }).run();
+  const calls = { path: callsPath, requestStream: true, responseStream: true, ...bytes };
+  server.addService({ calls }, { calls: gate.stream(serve, () => "calls") });
+}
+
+// eslint-disable-next-line @typescript-eslint/no-unnecessary-type-parameters -- one row's types
+function served<N extends Name>(name: N, { gate, call, readers }: OperationsParts): ServedMethod {
+  const { path, decodeRequest, encodeAnswer } = bindings[name];
+  const handle = async (wire: Buffer, context: CallContext): Promise<Buffer> => {
+    const { visit, scope, signal, span, isForwarded, isLocal } = context;
+    const request = requireDecoded(tryDecode(decodeRequest, wire))(isLocal);
+    // The first server has the call in its audit trail. Anybody can set the header alone.
+    const isRelayed = isForwarded && visit.pass.find("node") !== undefined;
+    const work = (): Promise<Out<N>> =>
+      call(name, request, { scope, signal, span, isForwarded, readers });
+    const run = isRelayed ? work : (): Promise<Out<N>> => visit.run(name, request, work);
+    const appendBytes = operations[name].appendBytes?.(request) ?? 0;
+    gate.enter(appendBytes, false);
+    try {
+      return encodeAnswer(
+        await (waitMsOf(name, request) > 0 ? gate.patiently(context, run) : run()),
+      );
+    } finally {
+      gate.leave(appendBytes, false);
+    }
   };
-  for (const name of operationNames) add(name);
+  return { path, handle };
 }
 
 /** Adds those methods of a service that aren't operations. */

@@ -96,6 +96,22 @@ export class Visit {
     });
   }
 
+  /**
+   * Makes the visit of one call that this watched stream carries.
+   *
+   * @returns Undefined if the caller must prove again who it is.
+   */
+  branch(): Visit | undefined {
+    this.review();
+    // A visit isn't watched while its token is being checked again.
+    const isKnown = this.#guard.access?.visits.has(this) ?? true;
+    if (!isKnown || this.#revoked !== undefined) return undefined;
+    const visit = new Visit(this.#guard, this.#protocol, this.#address);
+    visit.#pass = this.#pass;
+    visit.#basis = this.#basis;
+    return visit;
+  }
+
   /** Runs a check of the caller's rights. @throws What the check throws. */
   check(check: (pass: Pass) => void): void {
     check(this.#pass);
@@ -150,7 +166,10 @@ export class Visit {
    * @param countMax How many of this kind the server takes from all callers together.
    * @returns The refusal, if the token's owner has used up its share.
    */
-  takeShare(kind: "streams" | "waiting calls", countMax: number): ProglogError | undefined {
+  takeShare(
+    kind: "streams" | "streams of calls" | "waiting calls",
+    countMax: number,
+  ): ProglogError | undefined {
     const [pass, shares] = [this.#pass, this.#guard.access?.shares];
     if ((!pass.isNarrowed && pass.keys === undefined) || shares === undefined) return undefined;
     if (this.#share !== undefined || this.#isOver) return undefined;

@@ -38,7 +38,9 @@ import type { Topic, Topics, TopicSettings } from "./logs/topics.js";
 import { listVisible } from "./logs/visible-logs.js";
 import type { PeerCalls } from "./peer-calls.js";
 import type { Queues } from "./queues/queues.js";
+import type { ReaderMemory } from "./readers/reader-memory.js";
 import type { AtomicAppends } from "./records/atomic-appends.js";
+import { readKey } from "./records/key-read.js";
 import { namedProducer, relayedProducer } from "./records/producer.js";
 import type { SeriesAppends } from "./records/series-appends.js";
 import type { Schedules } from "./schedules/schedules.js";
@@ -54,6 +56,8 @@ export interface Context {
   readonly isForwarded?: boolean;
   /** The caller's span; undefined if the call isn't traced. */
   readonly span?: Span | undefined;
+  /** Limits the memory for the reads of the caller's port. */
+  readonly readers?: ReaderMemory | undefined;
 }
 
 /** The services that a gateway has too. */
@@ -190,6 +194,8 @@ const handlers: Handlers<NodeServices> = {
     return services.logs.series.produce(records, request, span);
   },
   produceAtomics: async ({ logs }, { calls }, { signal }) => logs.atomic.produceEach(calls, signal),
+  readKey: async (services, request, context) =>
+    readKey(recordsOf(services, request, context.scope), request, context),
   async outcome(services, request, { scope, isForwarded: forwarded = false }) {
     const records = recordsOf(services, request, scope);
     const { id, sequence } = request.producer;

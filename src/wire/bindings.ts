@@ -87,6 +87,11 @@ function withTicket<Converted>(converted: Converted, original: unknown): Convert
   return ticket === undefined ? converted : { ...converted, ticket };
 }
 
+/** The name of the method at a path. */
+export function methodOf(path: string): string {
+  return path.slice(path.lastIndexOf("/") + 1);
+}
+
 const same = <Value>(value: Value): Value => value;
 const nothing = [() => ({}), () => undefined] as const;
 /** `isLocal` travels as metadata. */
@@ -416,6 +421,30 @@ export const bindings: { readonly [N in Name]: Binding<In<N>, Out<N>> } = {
     log.produceAtomics,
     [atomic.callsToWire, atomic.callsFromWire],
     [atomic.answersToWire, atomic.answersFromWire],
+  ),
+  readKey: bind(
+    log.readKey,
+    [same, same],
+    [
+      ({ batches, isWhole }) => ({
+        batches: batches.map(({ offset, count, timestampMs, records }) => ({
+          offset: BigInt(offset),
+          count,
+          timestampMs: BigInt(timestampMs),
+          records: records as Buffer,
+        })),
+        isWhole,
+      }),
+      ({ batches, isWhole }) => ({
+        batches: batches.map(({ offset, count, timestampMs, records }) => ({
+          offset: offsetFrom(offset, "offset"),
+          count,
+          timestampMs: Number(timestampMs),
+          records,
+        })),
+        isWhole,
+      }),
+    ],
   ),
   outcome: bind(
     log.getOutcome,

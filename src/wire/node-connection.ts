@@ -4,27 +4,29 @@
  *
  * Every call ends: with an answer, with a ProglogError, at its time limit, or when its signal
  * aborts. All calls share one connection, unless many calls are under way or were cancelled
- * (connection-pool.ts).
+ * (connection-pool.ts). Frequent operations also share a stream (shared-calls.ts).
  */
 import { Metadata } from "@grpc/grpc-js";
 import type { ChannelCredentials, Client, ServiceError } from "@grpc/grpc-js";
 
-import { isLocal, operations } from "../common/api/operations.js";
-import type { In, Limits, Name, Out } from "../common/api/operations.js";
+import { isLocal, operations, subjectOf, waitMsOf } from "../common/api/operations.js";
+import type { In, Name, Out } from "../common/api/operations.js";
 import type { Clock, Timer } from "../common/clock.js";
 import { ProglogError } from "../common/errors.js";
 import { traceHeaders } from "../common/traceparent.js";
 import { requireAddress } from "./addresses.js";
-import { bindings } from "./bindings.js";
+import { bindings, methodOf } from "./bindings.js";
 import { fromServiceError, isTimeout, withoutRefusal } from "./call-errors.js";
+import { CallStream } from "./call-stream.js";
+import { lateError, withOvertime } from "./call-terms.js";
+import type { CallMarks, CallTerms } from "./call-terms.js";
+import { callsPath, sharedMax } from "./calls-codec.js";
 import { ConnectionPool } from "./connection-pool.js";
 import type { PooledCall } from "./connection-pool.js";
 import { holdChannel } from "./held-channel.js";
 import type { ChannelLimits, HeldChannel } from "./held-channel.js";
 import { onDeadline } from "./link/client-internals.js";
-
-/** How often a call that is past its `timeoutMs` checks that its connection still moves. */
-const overtimeCheckMs = 100;
+import { SharedCalls } from "./shared-calls.js";
 
 /** Metadata that names the caller's cluster. A node of another cluster refuses the call. */
 export const clusterIdKey = "proglog-cluster-id";
@@ -54,39 +56,19 @@ export interface ConnectionParts {
   readonly traceparent?: (() => string | undefined) | undefined;
 }
 
-/** What a call tells the node in addition to its request. */
-export interface CallMarks {
-  /** The node must answer from its own state, without asking the leader. */
-  readonly isLocal?: boolean;
-  /**
-   * The call is made on behalf of a client that has the necessary right. If the node refuses this
-   * process's token, the error becomes `unavailable`.
-   */
-  readonly isForwarded?: boolean;
-  /** A node of any cluster may answer. */
-  readonly isForAnybody?: boolean;
-}
-
-export interface CallTerms extends CallMarks, Limits {
-  /** A write may have been applied even if there is no answer. */
-  readonly kind: "read" | "write";
-  /**
-   * Until this time of the monotonic clock, the call outlasts `timeoutMs` while its connection
-   * moves. The node keeps to `timeoutMs` itself, so its answer is then on the way.
-   */
-  readonly deadlineMs?: number | undefined;
-}
-
 export interface UnaryMethod<Request, Response> {
   readonly path: string;
   readonly requestSerialize: (request: Request) => Buffer;
   readonly responseDeserialize: (wire: Buffer) => Response;
 }
 
+const same = (wire: Buffer): Buffer => wire;
+
 export class NodeConnection {
   readonly address: string;
   readonly #parts: ConnectionParts;
   readonly #calls: ConnectionPool<HeldChannel>;
+  readonly #shared: SharedCalls;
 
   /** @throws ProglogError `invalid-request` if the text isn't an address. */
   constructor(address: string, parts: ConnectionParts) {
@@ -96,6 +78,16 @@ export class NodeConnection {
     const limits = { ...parts.limits, clock: parts.clock };
     const connect = (): HeldChannel => holdChannel(target, parts.credentials(), limits);
     this.#calls = new ConnectionPool(connect, parts.clock);
+    const clusterId = (): string | null => parts.clusterId?.() ?? null;
+    this.#shared = new SharedCalls({ clock: parts.clock, clusterId, open: () => this.#open() });
+  }
+
+  #open(): CallStream {
+    const call = this.start((client, metadata, { isMoving }) =>
+      Object.assign(client.makeBidiStreamRequest(callsPath, same, same, metadata), { isMoving }),
+    );
+    const { clock } = this.#parts;
+    return new CallStream({ address: this.address, clock, call, isMoving: call.isMoving });
   }
 
   #metadata(marks: CallMarks = {}): Metadata {
@@ -116,12 +108,37 @@ export class NodeConnection {
   }
 
   /** Runs an operation at the node. @throws ProglogError; the signal's reason. */
-  async call<N extends Name>(name: N, request: In<N>, terms: Limits & CallMarks): Promise<Out<N>> {
+  async call<N extends Name>(
+    name: N,
+    request: In<N>,
+    given: Omit<CallTerms, "kind">,
+  ): Promise<Out<N>> {
     const { path, encodeRequest, decodeAnswer } = bindings[name];
+    const { kind, isFrequent = false } = operations[name];
+    const { timeoutMs, deadlineMs, signal, isForwarded, isForAnybody } = given;
+    const traceparent = given.traceparent ?? this.#parts.traceparent?.();
+    const terms = { kind, timeoutMs, deadlineMs, signal, traceparent, isForwarded, isForAnybody };
     const message = encodeRequest(request);
-    const method = { path, requestSerialize: () => message, responseDeserialize: decodeAnswer };
-    const marks = { isLocal: isLocal(request), kind: operations[name].kind };
-    const convert = await this.ask(method, request, { ...terms, ...marks });
+    signal?.throwIfAborted();
+    const isSmall = message.length <= sharedMax.requestBytes;
+    const mayShare = isFrequent && isSmall && subjectOf(name, request) === undefined;
+    const stream = mayShare ? this.#shared.find(waitMsOf(name, request) > 0) : undefined;
+    if (stream !== undefined) {
+      const startMs = this.#parts.clock.now();
+      try {
+        const answer = await stream.ask(methodOf(path), message, terms);
+        if (answer !== undefined) {
+          this.#shared.answered();
+          return decodeAnswer(answer)();
+        }
+      } catch (error) {
+        throw isForwarded === true && error instanceof ProglogError ? withoutRefusal(error) : error;
+      }
+      terms.timeoutMs = Math.max(1, timeoutMs - (this.#parts.clock.now() - startMs));
+    }
+    const method = { path, requestSerialize: same, responseDeserialize: decodeAnswer };
+    const convert = await this.ask(method, message, { isLocal: isLocal(request), ...terms });
+    if (mayShare) this.#shared.answered();
     return convert();
   }
 
@@ -131,7 +148,7 @@ export class NodeConnection {
     request: Request,
     terms: CallTerms,
   ): Promise<Response> {
-    const { timeoutMs, signal, deadlineMs = -Infinity } = terms;
+    const { timeoutMs, signal } = terms;
     const { clock } = this.#parts;
     signal?.throwIfAborted();
     const metadata = this.#metadata(terms);
@@ -149,12 +166,10 @@ export class NodeConnection {
             else reject(this.#failure(error, terms));
           },
         );
-        const decide = (expire: () => void): void => {
-          const waitMs = Math.min(overtimeCheckMs, deadlineMs - clock.now());
-          if (waitMs > 0 && isMoving()) overtime = clock.setTimer(waitMs, () => decide(expire));
-          else expire();
-        };
-        onDeadline(started, decide);
+        onDeadline(
+          started,
+          (expire) => (overtime = withOvertime({ clock, isMoving }, terms, expire)),
+        );
         return started;
       });
       abort = () => {
@@ -169,14 +184,13 @@ export class NodeConnection {
     });
   }
 
-  #failure(thrown: ServiceError | null, { kind, timeoutMs, isForwarded }: CallTerms): ProglogError {
-    const error = fromServiceError(thrown, kind);
+  #failure(thrown: ServiceError | null, terms: CallTerms): ProglogError {
+    const error = fromServiceError(thrown, terms.kind);
     if (thrown !== null && isTimeout(thrown)) {
-      const waited = `${String(Math.round(timeoutMs))} ms`;
-      const detail = `The node at ${this.address} didn't answer within ${waited}.`;
-      return new ProglogError(error.code, detail, { outcome: error.outcome });
+      const { message } = lateError(this.address, terms);
+      return new ProglogError(error.code, message, { outcome: error.outcome });
     }
-    return isForwarded === true ? withoutRefusal(error) : error;
+    return terms.isForwarded === true ? withoutRefusal(error) : error;
   }
 
   /** Ends all calls and destroys the connections. Resolves when their sockets are closed. */

@@ -36,6 +36,7 @@ export type ClientName = Exclude<
   | "produceAtomic"
   | "produceAtomics"
   | "produceSeries"
+  | "readKey"
   | "leave"
   | "bucketReport"
   | "bucketTask"

@@ -5,7 +5,7 @@
  * Invariant: each request names the log, or the cursor, by its id. So even a request that arrives
  * late never reaches a later log with the same name, and never deletes a later cursor.
  */
-import type { RecordMatch } from "../../common/api/keys.js";
+import type { KeyReadRequest, RecordMatch } from "../../common/api/keys.js";
 import type { CursorDescription } from "../../common/api/log-description.js";
 import type { QueueStatus } from "../../common/api/queues.js";
 import type { Compaction, Erasure } from "../../common/api/removal.js";
@@ -19,7 +19,7 @@ import { CursorLoop } from "./cursors/cursor-loop.js";
 import { beforeChange, invalid } from "./errors.js";
 import { KeyLock } from "./keys/key-lock.js";
 import { KeyStream } from "./keys/key-stream.js";
-import type { KeyAppends, KeyTerms } from "./keys/key-stream.js";
+import type { FirstRecords, KeyAppends, KeyTerms } from "./keys/key-stream.js";
 import { compactLog, eraseKey, listErasures } from "./keys/removal.js";
 import type { CompactOptions } from "./keys/removal.js";
 import type { Markable } from "./keys/markers.js";
@@ -78,6 +78,11 @@ export interface Range extends Deadline {
 export interface RecordTransport<Item, Value, Terms extends KeyTerms>
   extends KeyAppends<Value, Terms>, JobRecords {
   read(offset: number, consistency: Consistency, limits: Deadline): Promise<Item>;
+  /** Reads the untyped records of a key in one call. Returns undefined if that has failed. */
+  readonly readKey?: (
+    request: KeyReadRequest,
+    limits: Deadline,
+  ) => Promise<FirstRecords<object> | undefined>;
   /** Finds the offset at which a loop from there would start. */
   offsetOf(from: From, consistency: Consistency, limits: Deadline): Promise<number>;
   /**
@@ -314,14 +319,20 @@ export class LogBase<
    * @throws ProglogError `invalid-request`
    */
   stream(key: string): KeyStream<Item, Value, Terms> {
-    const untyped = this.#untyped();
+    const { readKey } = this.#transport;
     return new KeyStream(key, {
       calls: this.#calls,
       keyLock: this.#keyLock,
       log: this.#log,
       transport: this.#transport,
       // The stream adds what a typed record has besides.
-      consume: (options, last) => untyped.#loop(options, { last }) as Loop<Item>,
+      readFirst:
+        readKey &&
+        ((options, last) =>
+          this.#ask(options, (_, limits) => readKey({ key, last }, limits), "loop") as Promise<
+            FirstRecords<Item> | undefined
+          >),
+      consume: (options, last) => this.#untyped().#loop(options, { last }) as Loop<Item>,
     });
   }
 

@@ -11,11 +11,12 @@ import { formatFor } from "../../common/formats.js";
 import type { LogRecord } from "../../common/record.js";
 import { LogService as logMethods } from "../../gen/log/v1/log.js";
 import { formatAddress, requireAddress } from "../../wire/addresses.js";
+import type { CallMarks } from "../../wire/call-terms.js";
 import { wideWindowBytes } from "../../wire/held-channel.js";
 import { missingBytesOf } from "../../wire/link/client-internals.js";
 import { decodeConsumedBatch, produceBatchMethod } from "../../wire/log-codec.js";
 import { NodeConnection, setTrace } from "../../wire/node-connection.js";
-import type { CallMarks, ConnectionParts } from "../../wire/node-connection.js";
+import type { ConnectionParts } from "../../wire/node-connection.js";
 import { recordFromWire, wireConsistency } from "../../wire/records.js";
 import type {
   BatchesRequest,

@@ -30,8 +30,10 @@ import { IdleProducers, waitsForCopies } from "../core/producer-pool.js";
 import { heldOf } from "../core/queues/job.js";
 import type { TypedView } from "../core/typed/typed-log.js";
 import { ownRecords } from "./consume/consumed-batch.js";
+import { KeyReads } from "./consume/key-reads.js";
 import type { LogReads } from "./consume/log-reads.js";
 import { RangeReader } from "./consume/range-reader.js";
+import { whichLog } from "./log-channels.js";
 import { resolveProducerLimits } from "./options.js";
 import type { ResolvedOptions } from "./options.js";
 import type { BatchReceipt } from "./produce/produce-call.js";
@@ -131,10 +133,12 @@ export class ClientLog extends LogBase<ConsumedRecord, CursorRecord, StreamValue
 
   constructor(log: LogLookup, parts: ClientLogParts) {
     const reads = parts.reads.ofLog(log);
+    const keyReads = new KeyReads(reads, parts.routes.nodes);
     super(log, {
       reader: parts.reader,
       attendLoop: parts.attendLoop as AttendLoop | undefined,
       read: async (...asked) => new ConsumedRecord(await reads.read(...asked)),
+      readKey: ({ key, last }, limits) => keyReads.read({ key, last, ...whichLog(log) }, limits),
       records: (range, loop) => this.#groups(range, loop),
       loopOf: (after) => CursorRecord.loopOf(after),
       offsetOf: async (...asked) => (await reads.placeOf(...asked)).start,

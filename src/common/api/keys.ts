@@ -75,3 +75,24 @@ export interface Unique {
 
 /** Maximum number of conditions of an append. */
 export const keyConditionsMax = 1000;
+
+/** Asks for the records of a key. Without a number and a name, the log is the default one. */
+export interface KeyReadRequest {
+  readonly log?: number | undefined;
+  readonly logName?: string | undefined;
+  readonly key: string;
+  /** Only its newest this many records. */
+  readonly last?: number | undefined;
+}
+
+/** The first records of a key, as far as they fit into a small answer. */
+export interface KeyRead {
+  readonly batches: readonly {
+    readonly offset: number;
+    readonly count: number;
+    readonly timestampMs: number;
+    readonly records: Uint8Array;
+  }[];
+  /** True if these are all. */
+  readonly isWhole: boolean;
+}

@@ -11,6 +11,7 @@ import type { BucketProgress, BucketReport, BucketTask } from "./bucket-calls.js
 import type { AddedMember } from "./cluster-change.js";
 import type { ClusterStatus, Explanation } from "./cluster-status.js";
 import type { StateAnswer, StateRequest } from "./comparison.js";
+import type { KeyRead, KeyReadRequest } from "./keys.js";
 import type {
   AppendOutcome,
   CursorDescription,
@@ -137,6 +138,7 @@ interface Shapes {
   produceAtomic: [AtomicRequest, AtomicReceipt];
   produceSeries: [SeriesRequest, readonly SeriesResult[]];
   produceAtomics: [AtomicCalls, readonly AtomicAnswer[]];
+  readKey: [KeyReadRequest, KeyRead];
   outcome: [OutcomeRequest, AppendOutcome];
   status: [View, ClusterStatus];
   explain: [View, Explanation];
@@ -167,6 +169,8 @@ export interface Operation<N extends Name = Name> {
   readonly repeat: "safe" | "never";
   /** True if the call may take seconds, because the node asks other members or reads much. */
   readonly isSlow?: true;
+  /** True if programs make the call for each record or job. Such calls may share a stream. */
+  readonly isFrequent?: true;
   /** True if the call may take minutes, because it makes up to thousands of entries. */
   readonly isBulk?: true;
   /** True if the request has `within`, in which a relay names the logs of its caller. */
@@ -197,7 +201,9 @@ export interface Operation<N extends Name = Name> {
 const read = { right: "read", at: "any", kind: "read", repeat: "safe" } as const;
 const write = { right: "write", at: "leader", kind: "write", repeat: "never" } as const;
 const leaderRead = { ...read, at: "leader", isSlow: true } as const;
-const ofWorker = { ...write, repeat: "safe", waitsForElection: true } as const;
+const ofWorker = { ...write, repeat: "safe", waitsForElection: true, isFrequent: true } as const;
+// Clients always send a producer or a key. Relays never repeat what may have been applied.
+const append = { ...write, repeat: "safe", isSlow: true, isNewer: true, isFrequent: true } as const;
 const admin = { ...write, right: "admin" } as const;
 /** The node that a Kafka client has asked checks the client's rights. */
 const forKafka = { ...write, right: "node", isSlow: true } as const;
@@ -228,7 +234,7 @@ export const operations: { readonly [N in Name]: Operation<N> } = {
   resetGroup: { ...write, isSlow: true, subject: theGroup, isNewer: true },
   findCursor: read,
   listCursors: read,
-  changeCursor: { ...write, waitMs: claimWaitMs, subject: theCursor },
+  changeCursor: { ...write, isFrequent: true, waitMs: claimWaitMs, subject: theCursor },
   listAllCursors: { ...read, isListing: true },
   putQueue: {
     ...write,
@@ -252,35 +258,20 @@ export const operations: { readonly [N in Name]: Operation<N> } = {
     ticketLog: ({ log }) => log,
     isNewer: isNewerSelection,
   },
-  findJob: { ...leaderRead, isNewer: true, waitMs: askedWaitMs },
-  findKeyedJob: { ...leaderRead, isNewer: true },
+  findJob: { ...leaderRead, isFrequent: true, isNewer: true, waitMs: askedWaitMs },
+  findKeyedJob: { ...leaderRead, isFrequent: true, isNewer: true },
   listFinished: { ...leaderRead, isNewer: true },
   checkJobOptions: { ...leaderRead, right: "write", isNewer: true },
   putSchedule: { ...write, repeat: "safe", isSlow: true, subject: theSchedule, isNewer: true },
   listSchedules: { ...read, isNewer: true },
   deleteSchedule: { ...write, repeat: "safe", subject: theSchedule, isNewer: true },
-  // Clients always send a producer or a key. Relays never repeat what may have been applied.
-  produceAtomic: {
-    ...write,
-    repeat: "safe",
-    isSlow: true,
-    isNewer: true,
-    appendBytes: bytesOfAtomic,
-  },
-  produceSeries: {
-    ...write,
-    repeat: "safe",
-    isSlow: true,
-    isNewer: true,
-    appendBytes: bytesOfSeries,
-  },
+  produceAtomic: { ...append, appendBytes: bytesOfAtomic },
+  produceSeries: { ...append, appendBytes: bytesOfSeries },
   produceAtomics: {
-    ...write,
-    repeat: "safe",
-    isSlow: true,
-    isNewer: true,
+    ...append,
     appendBytes: ({ calls }) => calls.reduce((sum, call) => sum + bytesOfAtomic(call), 0),
   },
+  readKey: { ...read, isFrequent: true },
   // Asking for an outcome may decide that the append is never applied.
   outcome: { ...read, right: "write", isSlow: true },
   status: read,

@@ -22,7 +22,7 @@ import { isPatient } from "../../service/api.js";
 import type { ClusterService, LogService } from "../../service/api.js";
 import { recordsOf } from "../../service/log-sources.js";
 import type { LogFields } from "../../service/log-sources.js";
-import { ReaderMemory } from "../../service/readers/reader-memory.js";
+import type { ReaderMemory } from "../../service/readers/reader-memory.js";
 import { Tails } from "../../service/records/tails.js";
 import {
   decodeProduceRequest,
@@ -72,6 +72,7 @@ const serverDefinition: ServiceDefinition = {
 
 export interface LogServiceParts extends ProduceParts {
   readonly budget: WorkBudget;
+  readonly readers: ReaderMemory;
   readonly cluster: ClusterService;
 }
 
@@ -120,32 +121,27 @@ async function consume(
 
 /** Adds `log.v1.Log` to a server. */
 export function addLogService(server: Server, parts: LogServiceParts): void {
-  const { cluster, clock, gate, options } = parts;
+  const { cluster, clock, gate, options, readers: memory } = parts;
   const { readerBytesMax } = options;
   const recordsIn = (log: LogFields, scope: LogScope): LogService => recordsOf(parts, log, scope);
   const lane = parts.budget.lane("grpc-reads");
   const tails = new Tails(clock, parts.budget.lane("reads"));
-  const memory = new ReaderMemory(clock, options.readerMemoryBytes);
   const consumeParts: ConsumeParts = { recordsIn, clock, lane, tails, memory, readerBytesMax };
   addMethods(server, serverDefinition, {
-    produce: gate.unary("Produce", (request: ProduceRequest, context) =>
-      produce(parts, request, context),
-    ),
-    consume: gate.unary("Consume", (request: ConsumeRequest, context) =>
+    produce: gate.unary((request: ProduceRequest, context) => produce(parts, request, context)),
+    consume: gate.unary((request: ConsumeRequest, context) =>
       consume(recordsOf(parts, request, context.scope), request, context, memory),
     ),
-    getServers: gate.unary("GetServers", async (): Promise<GetServersResponse> => ({
+    getServers: gate.unary(async (): Promise<GetServersResponse> => ({
       servers: serversFrom(await cluster.status()),
     })),
-    consumeStream: gate.stream("ConsumeStream", consumeStream(consumeParts), () => "followers"),
-    consumeBatches: gate.stream("ConsumeBatches", consumeBatches(consumeParts), kindOfBatches),
+    consumeStream: gate.stream(consumeStream(consumeParts), () => "followers"),
+    consumeBatches: gate.stream(consumeBatches(consumeParts), kindOfBatches),
     produceStream: gate.stream(
-      "ProduceStream",
       (call: ProduceStreamCall, context) => new ProduceStream(call, context, parts).run(),
       () => "appends",
     ),
     produceBatch: gate.stream(
-      "ProduceBatch",
       (call: ProduceBatchCall, context) => new ProduceBatchStream(call, context, parts).run(),
       () => "appends",
     ),

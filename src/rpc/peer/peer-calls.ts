@@ -34,8 +34,9 @@ import type { PeerCalls, PeerTerms } from "../../service/peer-calls.js";
 import { formatAddress, parseAddress, requireAddress } from "../../wire/addresses.js";
 import { credentialsWith } from "../../wire/credentials.js";
 import { messageBytesMaxDefault } from "../../wire/held-channel.js";
+import type { CallTerms } from "../../wire/call-terms.js";
 import { NodeConnection } from "../../wire/node-connection.js";
-import type { CallTerms, ConnectionParts, UnaryMethod } from "../../wire/node-connection.js";
+import type { ConnectionParts, UnaryMethod } from "../../wire/node-connection.js";
 import {
   memberFromWire,
   memberToWire,

@@ -17,7 +17,7 @@ import { everyLog, LogScope } from "../../security/log-scope.js";
 import type { Pass } from "../../security/pass.js";
 import { Visit } from "../../security/visit.js";
 import type { Guard } from "../../security/visit.js";
-import { bindings } from "../../wire/bindings.js";
+import { bindings, methodOf } from "../../wire/bindings.js";
 import type { TlsListener } from "../../wire/tls/tls-listener.js";
 import { statusFrom } from "./grpc-errors.js";
 import { boundMessages } from "./grpc-internals.js";
@@ -26,6 +26,8 @@ const methodRights: Readonly<Record<string, Right>> = {
   "/log.v1.Log/Consume": "read",
   "/log.v1.Log/ConsumeStream": "read",
   "/log.v1.Log/ConsumeBatches": "read",
+  // Each of its calls is checked too.
+  "/log.v1.Log/Calls": "read",
   "/log.v1.Log/GetServers": "read",
   "/log.v1.Log/Produce": "write",
   "/log.v1.Log/ProduceStream": "write",
@@ -94,7 +96,29 @@ export class Admissions {
 function checkMethod(pass: Pass, path: string, right: Right): void {
   const scope = pass.scopeOf(right);
   if (path === bindings.explain.path) pass.refuseNarrowed();
-  if (!path.startsWith("/log.v1.Log/") && right !== "read") scope.checkWhole();
+  if (right !== "read" && !path.startsWith("/log.v1.Log/")) scope.checkWhole();
+}
+
+/**
+ * Checks the right of a known caller, and watches it until the visit ends.
+ *
+ * @returns The logs that the caller may use, or the refusal, which is then in the audit trail.
+ */
+export function admit(
+  visit: Visit,
+  { path, requestStream }: { readonly path: string; readonly requestStream: boolean },
+): LogScope | ProglogError {
+  const right = methodRights[path] ?? "node";
+  const method = methodOf(path);
+  visit.deed = { operation: method.charAt(0).toLowerCase() + method.slice(1) };
+  try {
+    visit.check((pass) => checkMethod(pass, path, right));
+    visit.watch({ rights: [right], takesRequests: requestStream });
+    return visit.scopeOf(right);
+  } catch (error) {
+    visit.noteFailure(error);
+    return ProglogError.from(error);
+  }
 }
 
 /** Ends a call with `UNAUTHENTICATED` or `PERMISSION_DENIED` if it lacks the necessary right. */
@@ -110,30 +134,25 @@ export function accessInterceptor(
     }
     if (right === "read") boundMessages(call, readRequestBytesMax);
     const visit = admissions.newVisit(call);
-    visit.deed = {
-      operation: path
-        .slice(path.lastIndexOf("/") + 1)
-        .replace(/^./, (first) => first.toLowerCase()),
-    };
     let isRefused = false;
-    const refuse = (error: unknown): void => {
+    const refuse = (error: ProglogError): void => {
       isRefused = true;
-      visit.noteFailure(error);
-      call.sendStatus(statusFrom(ProglogError.from(error)));
+      call.sendStatus(statusFrom(error));
     };
     // The gate replaces this, to answer the appends under way first. Raft's calls have no gate.
-    visit.onRevoked = refuse;
+    visit.onRevoked = (reason) => {
+      visit.noteFailure(reason);
+      refuse(reason);
+    };
     const listener = new ServerListenerBuilder()
       .withOnReceiveMetadata((metadata, next) => {
         const check = (): void => {
-          try {
-            visit.check((pass) => checkMethod(pass, path, right));
-            admissions.set(metadata, { visit, scope: visit.scopeOf(right) });
-          } catch (error) {
-            refuse(error);
+          const scope = admit(visit, { path, requestStream });
+          if (scope instanceof ProglogError) {
+            refuse(scope);
             return;
           }
-          visit.watch({ rights: [right], takesRequests: requestStream });
+          admissions.set(metadata, { visit, scope });
           next(metadata);
         };
         const token = bearerOf(metadata.get("authorization")[0]?.toString());

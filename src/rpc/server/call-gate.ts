@@ -30,13 +30,15 @@ import type { Span, Tracer } from "../../observability/tracing.js";
 import type { NodeIdentity } from "../../service/api.js";
 import { StreamPlaces } from "../../service/records/stream-places.js";
 import type { StreamKind, StreamRefusals } from "../../service/records/stream-places.js";
+import { methodOf } from "../../wire/bindings.js";
 import { forwardedKey, localKey } from "../../wire/node-connection.js";
 import type { RpcOptions } from "../options.js";
 import { Admissions } from "./access-check.js";
 import type { Admission } from "./access-check.js";
-import { endCall, traceCall, traceIdOf } from "./call-span.js";
+import { endCall, traceCall, traceIdOf, traceparentOf } from "./call-span.js";
+import type { TracedCall } from "./call-span.js";
 import { checkCluster } from "./cluster-check.js";
-import { isUnexpected, statusFrom } from "./grpc-errors.js";
+import { isUnexpected, statusCode, statusFrom } from "./grpc-errors.js";
 import { cutCall } from "./grpc-internals.js";
 
 /** Replaces a message that can't be decoded, so that the handler can answer with a reason. */
@@ -53,16 +55,22 @@ export function requireDecoded<Request>(message: Decoded<Request>): Request {
   return message;
 }
 
+export function tryDecode<Request>(
+  decode: (wire: Buffer) => Request,
+  wire: Buffer,
+): Decoded<Request> {
+  try {
+    return decode(wire);
+  } catch {
+    return undecodable;
+  }
+}
+
 /** Returns the same service definition, but leaves malformed messages to the handlers. */
 export function tolerant(definition: ServiceDefinition): ServiceDefinition {
   const methods = Object.entries(definition).map(([name, method]) => {
-    const requestDeserialize = (wire: Buffer): unknown => {
-      try {
-        return method.requestDeserialize(wire);
-      } catch {
-        return undecodable;
-      }
-    };
+    const requestDeserialize = (wire: Buffer): unknown =>
+      tryDecode(method.requestDeserialize, wire);
     return [name, { ...method, requestDeserialize }] as const;
   });
   return Object.fromEntries(methods);
@@ -75,6 +83,8 @@ export interface CallContext extends Admission {
    * loses its right. The reason is a ProglogError.
    */
   readonly signal: AbortSignal;
+  /** The controller of `signal`. */
+  readonly controller: AbortController;
   /** Ends the call at once, and drops the answers that its client hasn't taken. */
   readonly cut: () => void;
   /** True if another node relayed the call. */
@@ -86,6 +96,12 @@ export interface CallContext extends Admission {
    * because each of their appends has a span of its own.
    */
   readonly span?: Span | undefined;
+}
+
+/** A call whose caller has the necessary right. On a shared stream, `metadata` is the stream's. */
+interface AdmittedCall extends TracedCall, Omit<CallContext, "signal" | "span" | "isLocal"> {
+  readonly metadata: Metadata;
+  readonly isLocal?: boolean;
 }
 
 /** The common part of unary calls and streams. */
@@ -113,7 +129,7 @@ interface GateExtras {
 }
 
 /** grpc-js reports the end of every call as a cancellation. A new error for each would be slow. */
-const clientGone = new ProglogError("unavailable", "The client has disconnected.");
+export const clientGone = new ProglogError("unavailable", "The client has disconnected.");
 
 export class CallGate {
   readonly #options: RpcOptions;
@@ -126,6 +142,8 @@ export class CallGate {
   readonly #places: StreamPlaces;
   /** Number of open streams of services that `guard` wrapped. */
   #guardedStreams = 0;
+  /** Number of open streams that carry calls. */
+  #callStreams = 0;
   #callsInFlight = 0;
   /** The calls that wait on purpose. They don't count as calls in flight. */
   readonly #waiting = new Set<AbortController>();
@@ -194,56 +212,53 @@ export class CallGate {
   }
 
   unary<Request, Response>(
-    method: string,
     handle: (request: Request, context: CallContext) => Promise<Response>,
   ): (call: ServerUnaryCall<Decoded<Request>, Response>, answer: sendUnaryData<Response>) => void {
     return (call, answer) => {
-      const controller = this.#controller(call);
-      const span = traceCall(this.#tracer, call);
-      const context = this.#contextOf(call, controller.signal, span);
-      // A call that has started gets its true answer, unless it waits.
-      context.visit.onRevoked = undefined;
-      const run = async (): Promise<Response> => {
-        checkCluster(call.metadata, this.#identify);
-        if (this.#callsInFlight - this.#waiting.size > this.#options.callsInFlightMax) {
-          throw new ProglogError("overloaded", "The node has too many calls under way.");
-        }
-        const request = requireDecoded(call.request);
-        const response = await this.#inTurn(() => handle(request, context), context.signal);
-        await this.#lane?.take(callWork);
-        return response;
-      };
-      this.#callsInFlight += 1;
-      void run()
-        .then(
-          (response) => {
-            answer(null, response);
-            if (span !== undefined) endCall(span);
-          },
-          (thrown: unknown) => {
-            const traceId = traceIdOf(call, span);
-            const failure = this.#statusOf(method, thrown, context, traceId);
-            answer(failure);
-            if (span !== undefined) endCall(span, failure);
-          },
-        )
-        .finally(() => {
-          this.#callsInFlight -= 1;
-        });
+      this.serve(this.#admitted(call), (context) =>
+        handle(requireDecoded(call.request), context),
+      ).then(
+        (response) => answer(null, response),
+        (error: unknown) => answer(statusFrom(ProglogError.from(error))),
+      );
     };
+  }
+
+  /** Runs a unary call, or one of a shared stream. @throws ProglogError that a client may see. */
+  async serve<Response>(
+    call: AdmittedCall,
+    handle: (context: CallContext) => Promise<Response>,
+  ): Promise<Response> {
+    const span = traceCall(this.#tracer, call);
+    const context = contextOf(call, span);
+    // A call that has started gets its true answer, unless it waits.
+    context.visit.onRevoked = undefined;
+    this.#callsInFlight += 1;
+    try {
+      checkCluster(call.metadata, this.#identify);
+      if (this.#callsInFlight - this.#waiting.size > this.#options.callsInFlightMax) {
+        throw new ProglogError("overloaded", "The node has too many calls under way.");
+      }
+      const response = await this.#inTurn(() => handle(context), context.signal);
+      const turn = this.#lane?.take(callWork);
+      if (turn !== undefined) await turn;
+      if (span !== undefined) endCall(span);
+      return response;
+    } catch (thrown) {
+      throw this.#failed(call, context, thrown);
+    } finally {
+      this.#callsInFlight -= 1;
+    }
   }
 
   /**
    * Runs a unary call that may wait for a long time. Such calls have a limit of their own, so that
    * they can't crowd out the calls that would end their wait.
+   * Their signals also abort when the node stops.
    *
-   * @param wait Its signal also aborts when the node stops.
    * @throws ProglogError `overloaded` if the limit is reached.
    */
-  async patiently<T>(
-    { signal: gone, visit }: CallContext,
-    wait: (signal: AbortSignal) => Promise<T>,
-  ): Promise<T> {
+  async patiently<T>({ controller: stop, visit }: CallContext, wait: () => Promise<T>): Promise<T> {
     this.#closing.signal.throwIfAborted();
     if (this.#waiting.size >= this.#options.waitingCallsMax) {
       throw new ProglogError("overloaded", "The node has too many calls that wait.");
@@ -251,11 +266,10 @@ export class CallGate {
     const refusal =
       visit.revoked ?? visit.takeShare("waiting calls", this.#options.waitingCallsMax);
     if (refusal !== undefined) throw refusal;
-    const stop = new AbortController();
     visit.onRevoked = (reason) => stop.abort(reason);
     this.#waiting.add(stop);
     try {
-      return await wait(AbortSignal.any([gone, stop.signal]));
+      return await wait();
     } finally {
       this.#waiting.delete(stop);
     }
@@ -263,26 +277,23 @@ export class CallGate {
 
   /** @param kindOf Says which limit a stream counts against. */
   stream<Call extends StreamCall>(
-    method: string,
     handle: (call: Call, context: CallContext) => Promise<void>,
-    kindOf: (call: NoInfer<Call>) => StreamKind = () => "reads",
+    kindOf: (call: NoInfer<Call>) => StreamKind | "calls" = () => "reads",
   ): (call: Call) => void {
     return (call) => {
-      const controller = this.#controller(call);
+      const admitted = this.#admitted(call);
+      const { controller } = admitted;
       const clientKind = kindOf(call);
       const appends = clientKind === "appends";
-      const span = appends ? undefined : traceCall(this.#tracer, call);
-      const isRelay = appends && call.metadata.get(forwardedKey).length > 0;
-      const kind = isRelay ? "relays" : clientKind;
-      const context = this.#contextOf(call, controller.signal, span);
+      const span =
+        appends || clientKind === "calls" ? undefined : traceCall(this.#tracer, admitted);
+      const kind = appends && admitted.isForwarded ? "relays" : clientKind;
+      const context = contextOf(admitted, span);
       context.visit.onRevoked = (reason) => controller.abort(reason);
       const run = async (): Promise<void> => {
         this.#closing.signal.throwIfAborted();
         checkCluster(call.metadata, this.#identify);
-        const { streamsMax, relayStreamsMax } = this.#options;
-        const refusal =
-          context.visit.takeShare("streams", streamsMax) ??
-          this.#places.take(kind, isRelay ? relayStreamsMax : streamsMax);
+        const refusal = this.#takePlace(kind, context);
         if (refusal !== undefined) throw refusal;
         this.#streams.add(controller);
         await this.#inTurn(() => handle(call, context), context.signal);
@@ -294,20 +305,32 @@ export class CallGate {
             if (span !== undefined) endCall(span);
           },
           (thrown: unknown) => {
-            if (call.cancelled) {
-              if (span !== undefined) endCall(span, { code: status.CANCELLED });
-              return;
-            }
-            const traceId = traceIdOf(call, span);
-            const failure = this.#statusOf(method, thrown, context, traceId);
-            call.emit("error", failure);
-            if (span !== undefined) endCall(span, failure);
+            if (!call.cancelled)
+              call.emit("error", statusFrom(this.#failed(admitted, context, thrown)));
+            else if (span !== undefined) endCall(span, { code: status.CANCELLED });
           },
         )
         .finally(() => {
-          if (this.#streams.delete(controller)) this.#places.free(kind);
+          if (!this.#streams.delete(controller)) return;
+          if (kind === "calls") this.#callStreams -= 1;
+          else this.#places.free(kind);
         });
     };
+  }
+
+  /** @returns The refusal, if there is no place for the stream. */
+  #takePlace(kind: StreamKind | "calls", { visit }: Admission): ProglogError | undefined {
+    const { streamsMax, relayStreamsMax, connectionsMax } = this.#options;
+    if (kind !== "calls") {
+      const max = kind === "relays" ? relayStreamsMax : streamsMax;
+      return visit.takeShare("streams", streamsMax) ?? this.#places.take(kind, max);
+    }
+    // No operator needs to hear of this, because the caller makes unary calls instead.
+    if (this.#callStreams >= connectionsMax)
+      return new ProglogError("overloaded", "The node has too many streams of calls.");
+    const refusal = visit.takeShare("streams of calls", connectionsMax);
+    if (refusal === undefined) this.#callStreams += 1;
+    return refusal;
   }
 
   /**
@@ -321,33 +344,30 @@ export class CallGate {
   ): UntypedServiceImplementation {
     const guarded = Object.entries(implementation).map(([name, handle]) => {
       const isStream = definition[name]?.responseStream === true;
-      return [name, isStream ? this.#guardStream(name, handle) : handle] as const;
+      return [name, isStream ? this.#guardStream(handle) : handle] as const;
     });
     return Object.fromEntries(guarded);
   }
 
-  #guardStream(method: string, handle: UntypedHandleCall): UntypedHandleCall {
+  #guardStream(handle: UntypedHandleCall): UntypedHandleCall {
     const serve = handle as (call: ServerDuplexStream<unknown, unknown>) => void;
-    const guarded = this.stream(
-      method,
-      async (call: ServerDuplexStream<unknown, unknown>, context) => {
-        const { signal } = context;
-        if (this.#guardedStreams >= Math.ceil(this.#options.streamsMax / 4)) {
-          throw new ProglogError("overloaded", "The node has too many open streams of this kind.");
-        }
-        this.#guardedStreams += 1;
-        try {
-          serve(call);
-          pauseWithoutReader(call);
-          await new Promise<void>((resolve, reject) => {
-            call.once("finish", resolve);
-            signal.addEventListener("abort", () => reject(signal.reason as Error), { once: true });
-          });
-        } finally {
-          this.#guardedStreams -= 1;
-        }
-      },
-    );
+    const guarded = this.stream(async (call: ServerDuplexStream<unknown, unknown>, context) => {
+      const { signal } = context;
+      if (this.#guardedStreams >= Math.ceil(this.#options.streamsMax / 4)) {
+        throw new ProglogError("overloaded", "The node has too many open streams of this kind.");
+      }
+      this.#guardedStreams += 1;
+      try {
+        serve(call);
+        pauseWithoutReader(call);
+        await new Promise<void>((resolve, reject) => {
+          call.once("finish", resolve);
+          signal.addEventListener("abort", () => reject(signal.reason as Error), { once: true });
+        });
+      } finally {
+        this.#guardedStreams -= 1;
+      }
+    });
     return guarded as UntypedHandleCall;
   }
 
@@ -360,41 +380,36 @@ export class CallGate {
     return this.#lane?.take(callWork)?.then(later) ?? start();
   }
 
-  #contextOf(call: AnyCall, signal: AbortSignal, span?: Span): CallContext {
+  #admitted(call: AnyCall): AdmittedCall {
     const { metadata } = call;
     const { scope, visit } = this.#admissions.of(call);
+    const controller = new AbortController();
+    call.once("cancelled", () => controller.abort(clientGone));
+    if (call.cancelled) controller.abort(clientGone);
     return {
-      signal,
+      path: call.getPath(),
+      metadata,
+      traceparent: traceparentOf(call),
+      controller,
       cut: () => cutCall(call),
       isForwarded: metadata.get(forwardedKey).length > 0,
       isLocal: metadata.get(localKey).length > 0,
       scope,
       visit,
-      span,
     };
   }
 
-  #controller(call: AnyCall): AbortController {
-    const controller = new AbortController();
-    call.once("cancelled", () => controller.abort(clientGone));
-    if (call.cancelled) controller.abort(clientGone);
-    return controller;
-  }
-
   /**
-   * Returns the status with which a call ends. If the signal has aborted, its reason decides the
-   * status, unless the handler threw a ProglogError.
+   * Ends the span of a call that has failed, and returns its error. If the signal has aborted, its
+   * reason is the error, unless the handler threw a ProglogError.
    */
-  #statusOf(
-    method: string,
-    thrown: unknown,
-    { signal, visit }: CallContext,
-    traceId?: string,
-  ): StatusObject {
+  #failed(call: TracedCall, { signal, visit, span }: CallContext, thrown: unknown): ProglogError {
     const isOurs = thrown instanceof ProglogError;
     const cause: unknown = signal.aborted && !isOurs ? signal.reason : thrown;
     if (cause !== visit.revoked) visit.noteFailure(cause);
-    return statusFrom(this.describe(method, cause, traceId));
+    const error = this.describe(methodOf(call.path), cause, traceIdOf(call, span));
+    if (span !== undefined) endCall(span, { code: statusCode(error) });
+    return error;
   }
 
   /** Returns the error that a client may see. Unexpected errors are logged. */
@@ -404,6 +419,11 @@ export class CallGate {
     }
     return ProglogError.from(thrown);
   }
+}
+
+function contextOf(call: AdmittedCall, span: Span | undefined): CallContext {
+  const { controller, cut, isForwarded, isLocal = false, scope, visit } = call;
+  return { signal: controller.signal, controller, cut, isForwarded, isLocal, scope, visit, span };
 }
 
 /**

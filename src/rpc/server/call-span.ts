@@ -18,7 +18,9 @@ import { traceparentKey } from "../../wire/node-connection.js";
 const tracedService = "log.v1.Log/";
 /** Calls that may start a trace. Other calls only continue the caller's trace. */
 const startsTraces: ReadonlySet<string> = new Set(
-  ["Produce", "Consume", "ConsumeStream", "ConsumeBatches"].map((name) => tracedService + name),
+  ["Produce", "Consume", "ConsumeStream", "ConsumeBatches", "ReadKey"].map(
+    (name) => tracedService + name,
+  ),
 );
 /** Statuses that mean that the server failed, not its caller. */
 const faults: ReadonlySet<number> = new Set([
@@ -33,9 +35,15 @@ function described(name: string): { readonly name: string; readonly attributes: 
   return { name, attributes: { "rpc.system.name": "grpc", "rpc.method": name } };
 }
 
-type Call = Pick<ServerUnaryCall<unknown, unknown>, "getPath" | "metadata">;
+type Call = Pick<ServerUnaryCall<unknown, unknown>, "metadata">;
 
-function traceparentOf({ metadata }: Call): string | undefined {
+/** A call's method, and the trace that it names. */
+export interface TracedCall {
+  readonly path: string;
+  readonly traceparent: string | undefined;
+}
+
+export function traceparentOf({ metadata }: Call): string | undefined {
   const traceparent = metadata.get(traceparentKey)[0]?.toString();
   if (traceparent === undefined) return undefined;
   return withState(traceparent, metadata.get("tracestate").join());
@@ -44,18 +52,18 @@ function traceparentOf({ metadata }: Call): string | undefined {
 /**
  * The id of the call's trace, for log events. Even calls that aren't recorded can have a trace id.
  */
-export function traceIdOf(call: Call, span: Span | undefined): string | undefined {
-  return span?.traceId ?? parseTraceparent(traceparentOf(call))?.traceId;
+export function traceIdOf(call: TracedCall, span: Span | undefined): string | undefined {
+  return span?.traceId ?? parseTraceparent(call.traceparent)?.traceId;
 }
 
 /** Starts the span of a unary call, or of a stream that reads; undefined if it isn't traced. */
-export function traceCall(tracer: Tracer | undefined, call: Call): Span | undefined {
+export function traceCall(tracer: Tracer | undefined, call: TracedCall): Span | undefined {
   if (tracer === undefined) return undefined;
-  const name = call.getPath().slice(1);
+  const name = call.path.slice(1);
   if (!name.startsWith(tracedService)) return undefined;
   return tracer.begin({
     ...described(name),
-    traceparents: [traceparentOf(call)],
+    traceparents: [call.traceparent],
     mayStart: startsTraces.has(name),
   });
 }

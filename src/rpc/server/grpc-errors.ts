@@ -63,7 +63,7 @@ function any(type: "ErrorInfo" | "RetryInfo", value: Uint8Array): Any {
  * The gRPC status of an error. Some errors have the status OK in the table, because the record is
  * committed. They become DEADLINE_EXCEEDED, because a failed call can't have the status OK.
  */
-function statusCode(error: ProglogError): status {
+export function statusCode(error: ProglogError): status {
   // eslint-disable-next-line @typescript-eslint/no-unsafe-enum-assignment -- a number of the enum
   const code: status = error.grpc;
   return code === status.OK ? status.DEADLINE_EXCEEDED : code;

@@ -19,6 +19,7 @@ import type { Guard } from "../../security/visit.js";
 import type { ClusterService } from "../../service/api.js";
 import type { Context } from "../../service/handlers.js";
 import type { LogSources } from "../../service/log-sources.js";
+import { ReaderMemory } from "../../service/readers/reader-memory.js";
 import type { StreamRefusals } from "../../service/records/stream-places.js";
 import type { ClusterBackups } from "../../service/logs/cluster-backups.js";
 import { formatAddress } from "../../wire/addresses.js";
@@ -101,8 +102,9 @@ export class RpcServer {
       ],
     });
     allowResets(this.#server);
-    addOperations(this.#server, this.#gate, settings.call);
-    addLogService(this.#server, { ...settings, options, gate: this.#gate });
+    const readers = new ReaderMemory(clock, options.readerMemoryBytes);
+    addOperations(this.#server, { ...settings, readers, gate: this.#gate });
+    addLogService(this.#server, { ...settings, options, readers, gate: this.#gate });
     addClusterService(this.#server, cluster, this.#gate, settings.backups);
     this.#health = new Health(this.#server, this.#gate, {
       clock,

@@ -43,6 +43,8 @@ import type { Processes } from "./processes.js";
 import type { Progress } from "./progress.js";
 import { Tasks } from "./tasks.js";
 import { Throttle } from "./throttle.js";
+import { WaitingCalls } from "./waiting-calls.js";
+import type { Waiting } from "./waiting-calls.js";
 
 export interface DispatcherParts extends Pick<
   BacklogParts,
@@ -56,18 +58,6 @@ export interface DispatcherParts extends Pick<
   readonly logger: Pick<Logger, "warn">;
   /** Confirms that this node still leads. @throws ProglogError */
   readonly confirmLead: () => Promise<void>;
-}
-
-/** A call that waits for jobs. */
-interface Waiting {
-  readonly max: number;
-  /** True if the worker sends `turn`. Then its next call shows which jobs it has started. */
-  readonly isListing: boolean;
-  /** When the call arrived, by the monotonic clock. */
-  readonly sinceMs: number;
-  readonly leases: Lease[];
-  grantedMs: number;
-  readonly end: () => void;
 }
 
 type Failure = Omit<api.Failure, "lease">;
@@ -102,8 +92,7 @@ export class Dispatcher {
   readonly #crashes: Crashes;
   /** The calls that wait for a change, by the offset of their job. */
   readonly #watchers = new Map<number | undefined, Set<() => void>>();
-  /** In the order of their calls. */
-  readonly #waiting = new Map<Worker, Waiting>();
+  readonly #waiting = new WaitingCalls();
   /** Jobs that were taken back from an old call, because they have only one attempt. */
   readonly #singles = new Set<number>();
   readonly #unsubscribe: () => void;
@@ -290,20 +279,17 @@ export class Dispatcher {
   #giveOut(): void {
     const nowMs = this.parts.clock.now();
     const { isolation } = this;
-    const wanting = [...this.#waiting].filter(([, { max }]) => max > 0);
-    const asking = wanting.map(([worker]) => worker);
-    isolation.review(asking);
+    if (isolation.isWaiting) isolation.review(this.#waiting.asking());
+    const served: Waiting[] = [];
     /** The calls that are too old for the job that is next. */
     let old: Waiting[] = [];
     let count = 0;
-    let countMax = Math.min(
-      pumpJobsMax,
-      wanting.reduce((sum, [, { max }]) => sum + max, 0),
-    );
+    let countMax = Math.min(pumpJobsMax, this.#waiting.wanted);
     if (countMax > 0 && this.#throttle.isOn)
       countMax = this.backlog.first === undefined ? 0 : this.#throttle.allow(countMax);
-    for (const [worker, call] of wanting) {
-      const job = count < countMax ? this.#firstFor(asking, countMax - count) : undefined;
+    for (const call of this.#waiting.turns()) {
+      const { worker } = call;
+      const job = count < countMax ? this.#firstFor(countMax - count) : undefined;
       if (job === undefined) break;
       const { attempts = 0, attemptsMax, error } = this.queue.jobs.parked(job.offset) ?? {};
       const isLast =
@@ -327,22 +313,23 @@ export class Dispatcher {
       const lease = this.holders.grant(worker, job, attempts + 1);
       lease.mayWait = mayWait;
       lease.isLate = isLate;
-      call.leases.push(lease);
-      if (call.leases.length < call.max) wanting.push([worker, call]);
+      if (call.leases.push(lease) === 1) served.push(call);
     }
     if (this.#throttle.isOn) this.#throttle.started(count);
     if (old.length > 0 && (count === countMax || this.backlog.first === undefined)) old = [];
     if (old.length > 0) this.#lookAt(nowMs + newCall.againMs);
     for (const { end } of old.slice(-newCall.count)) end();
-    for (const { leases, end } of this.#waiting.values()) if (leases.length > 0) end();
+    for (const { end } of served) end();
     if (count === pumpJobsMax) this.#lookAt(nowMs);
   }
 
-  /** The next job, without those that must run alone while none of these workers is free. */
-  #firstFor(asking: readonly Worker[], wanted: number): KeyedJob | undefined {
+  /** The next job, without those that must run alone while no worker is free. */
+  #firstFor(wanted: number): KeyedJob | undefined {
+    let asking: Worker[] | undefined;
     for (let job = this.#newest.first(wanted); job; job = this.#newest.first(wanted)) {
       const { attempts = 0 } = this.queue.jobs.parked(job.offset) ?? {};
       if (!this.#crashes.mustRunAlone(job.offset, attempts + 1)) return job;
+      asking ??= this.#waiting.asking();
       if (asking.some((worker) => this.isolation.mayStartAlone(worker))) return job;
       this.isolation.setAside(job.offset, asking);
     }
@@ -364,7 +351,9 @@ export class Dispatcher {
     this.#lookAtMs = atMs;
     this.#timer = clock.setTimer(Math.max(1, Math.ceil(atMs - clock.now())), () => {
       this.#lookAtMs = Infinity;
-      const { expired, nextMs } = this.holders.expire((worker) => this.#waiting.has(worker));
+      const { expired, nextMs } = this.holders.expire(
+        (worker) => this.#waiting.get(worker) !== undefined,
+      );
       const failures = expired.map((lease) => [lease, lease.isLost ? crash : expiry] as const);
       this.#fail(failures).catch(() => this.#lookAt(clock.now() + retryMs));
       this.#lookAt(nextMs);
@@ -433,16 +422,15 @@ export class Dispatcher {
       if (over === "cancelled") return undefined;
     let call: Waiting | undefined;
     const subscribe = (listener: () => void): (() => void) => {
-      this.#waiting.get(worker)?.end();
       const sinceMs = clock.now();
-      call = { max, isListing, sinceMs, leases: [], grantedMs: sinceMs, end: listener };
-      this.#waiting.set(worker, call);
+      call = { worker, max, isListing, sinceMs, leases: [], grantedMs: sinceMs, end: listener };
+      this.#waiting.add(call);
       this.#pumpSoon();
       // Even a call that doesn't wait gets the jobs that are in the log already.
       const timer = clock.setTimer(waitMs, () => void this.#whenRead().then(listener));
       return () => {
         timer.cancel();
-        if (this.#waiting.get(worker) === call) this.#waiting.delete(worker);
+        if (call !== undefined) this.#waiting.delete(call);
       };
     };
     await waitForCall(clock, subscribe, { timeoutMs: waitMs + retryMs, signal });

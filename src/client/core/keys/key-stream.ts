@@ -90,6 +90,12 @@ export interface KeyAppends<Value, Terms extends KeyTerms> {
   loopOf(after: NonNullable<Terms["after"]>): AfterLoop;
 }
 
+/** The first records of a key. With `isWhole`, they are all. */
+export interface FirstRecords<Item> {
+  readonly records: Item[];
+  readonly isWhole: boolean;
+}
+
 /** The parts of the log that a key's stream uses. */
 export interface KeyStreamParts<Item, Value, Terms extends KeyTerms> {
   /**
@@ -97,7 +103,14 @@ export interface KeyStreamParts<Item, Value, Terms extends KeyTerms> {
    *
    * @param last If given, the loop may leave out all but this many of the newest records.
    */
-  readonly consume: (options: KeyOptions & KeyReadOptions, last?: number) => AsyncIterable<Item>;
+  readonly consume: (
+    options: KeyOptions & KeyReadOptions & { readonly from?: number },
+    last?: number,
+  ) => AsyncIterable<Item>;
+  /** Gets the start of `consume` in one call, or undefined if that has failed. */
+  readonly readFirst?:
+    | ((options: KeyReadOptions, last?: number) => Promise<FirstRecords<Item> | undefined>)
+    | undefined;
   readonly transport: KeyAppends<Value, Terms> & Pick<JobRecords, "addData">;
   /** Shared by all streams of the log. */
   readonly keyLock: KeyLock;
@@ -124,7 +137,7 @@ export interface LastOffset {
 const backoff = { baseMs: 4, maxMs: 60 };
 /** How long a read or an append of the last try may take, even after the call's deadline. */
 const lastTryMs = 1000;
-/** Updates of different keys run side by side, but each opens a stream to read its key. */
+/** Updates of different keys run side by side, but each must first read its key. */
 const sideBySideWeight = commitWeight / 8;
 
 /** The options of an append that a key's stream has to know. */
@@ -187,18 +200,35 @@ export class KeyStream<Item extends Placed, Value, Terms extends KeyTerms> {
 
   async #read(options: KeyReadOptions, last?: number): Promise<readonly Item[]> {
     refuseUnknownOptions(options, ["signal", "timeoutMs"]);
-    const { clock, readTimeoutMs } = this.#parts.calls.parts;
-    const deadlineMs = clock.now() + (options.timeoutMs ?? readTimeoutMs);
-    for (;;) {
-      const records: Item[] = [];
+    const all = await this.#readAll(options, last);
+    const records = all.slice(all.findLastIndex(erasesKey) + 1);
+    // An invalid value doesn't matter if it is erased.
+    for (const record of records) this.#parts.transport.addData?.(record as never);
+    return records;
+  }
+
+  /** Returns the untyped records, with the tombstones of erasures. */
+  async #readAll(given: KeyReadOptions, last: number | undefined): Promise<Item[]> {
+    const { calls, readFirst, consume } = this.#parts;
+    const { clock, readTimeoutMs } = calls.parts;
+    const deadlineMs = clock.now() + (given.timeoutMs ?? readTimeoutMs);
+    const first = readFirst ? await readFirst(given, last) : { records: [], isWhole: false };
+    if (first?.isWhole === true) return first.records;
+    const timeoutMs = first ? given.timeoutMs : Math.max(1, Math.ceil(deadlineMs - clock.now()));
+    const options = { key: this.key, signal: given.signal, timeoutMs };
+    for (let records = first?.records ?? []; ; records = []) {
+      // The loop must find this record again. Otherwise it was removed, or the log was restored.
+      let seam = records.pop();
       try {
-        for await (const record of this.#parts.consume({ ...options, key: this.key }, last)) {
-          if (erasesKey(record)) records.length = 0;
-          else records.push(record);
+        for await (const record of seam
+          ? consume({ from: seam.offset, ...options })
+          : consume(options, last)) {
+          if (seam && (seam.offset !== record.offset || seam.timestampMs !== record.timestampMs))
+            break;
+          seam = undefined;
+          records.push(record);
         }
-        // An invalid value doesn't matter if it is erased.
-        for (const record of records) this.#parts.transport.addData?.(record as never);
-        return records;
+        if (seam === undefined) return records;
       } catch (error) {
         // Retention has overtaken the read. Deleted records count as never written, so start again.
         if (trimmedTo(error) === 0 || clock.now() >= deadlineMs) throw error;

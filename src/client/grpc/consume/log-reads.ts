@@ -241,6 +241,15 @@ export class LogReads {
     );
   }
 
+  /** Like `ask`, with one try. */
+  async askOnce<T>(
+    limits: Deadline,
+    ask: (address: string, limits: CallLimits) => Promise<T>,
+  ): Promise<T> {
+    const route = Object.assign(this.#route(), { pauseMs: () => Infinity });
+    return withRetries({ clock: this.parts.clock, route, rules: readRules }, limits, ask);
+  }
+
   #route(): Route {
     const { servers, clock, random, gateway } = this.parts;
     let askedMs = 0;

@@ -71,6 +71,31 @@ export namespace Outcome {
   export type NEVER = typeof Outcome.NEVER;
 }
 
+export const AnswerKind = {
+  UNSPECIFIED: 0,
+  /** RESPONSE - The body is the method's response. */
+  RESPONSE: 1,
+  /** ERROR - The body is a ProduceError. */
+  ERROR: 2,
+  /** PART - The body goes on in the next answer with this id. */
+  PART: 3,
+  /** DECLINED - The call hasn't started. Make it as a unary call. */
+  DECLINED: 4,
+  /** ABANDONED - The call was cancelled, or its time is over. It may still have its effect. */
+  ABANDONED: 5,
+} as const;
+
+export type AnswerKind = typeof AnswerKind[keyof typeof AnswerKind];
+
+export namespace AnswerKind {
+  export type UNSPECIFIED = typeof AnswerKind.UNSPECIFIED;
+  export type RESPONSE = typeof AnswerKind.RESPONSE;
+  export type ERROR = typeof AnswerKind.ERROR;
+  export type PART = typeof AnswerKind.PART;
+  export type DECLINED = typeof AnswerKind.DECLINED;
+  export type ABANDONED = typeof AnswerKind.ABANDONED;
+}
+
 export interface TakeTicketRequest {
   /** For ChangeJobs: leave the jobs alone that are appended to this log from now on. */
   log?: string | undefined;
@@ -879,6 +904,52 @@ export interface ConsumeBatchesResponse {
    * big-endian. Without this field, the offsets are consecutive.
    */
   offsetDeltas?: Buffer | undefined;
+}
+
+export interface ReadKeyRequest {
+  /** The number and the name of the log, as in ProduceRequest. */
+  log?: number | undefined;
+  logName?: string | undefined;
+  key: string;
+  /** Only its newest this many records, from 1 to 1000. */
+  last?: number | undefined;
+}
+
+export interface ReadKeyResponse {
+  /** Oldest first, in the encoding of disk format 4, without holes and offset_deltas. */
+  batches: ConsumeBatchesResponse[];
+  /** False if the records have more than 16 KiB or 64 batches. Read the rest with ConsumeBatches. */
+  isWhole: boolean;
+}
+
+/** At most 64 KiB. A stream may have 1024 calls without an answer. */
+export interface CallsRequest {
+  calls: SharedCall[];
+}
+
+export interface SharedCall {
+  /** Must differ from the id of every other call on the stream that has no answer yet. */
+  id: number;
+  /** Such as "TakeJobs". Without a method, this cancels the call with that id. */
+  method: string;
+  /** The method's request, of at most 16 KiB. */
+  request: Buffer;
+  /** 0 stands for no limit. */
+  timeoutMs: number;
+  /** As in ProduceBatchRequest. */
+  traceparent: string;
+  /** True if a node or a gateway relays the call. */
+  isForwarded: boolean;
+}
+
+export interface CallsResponse {
+  answers: SharedAnswer[];
+}
+
+export interface SharedAnswer {
+  id: number;
+  kind: AnswerKind;
+  body: Buffer;
 }
 
 /** Finishes a job together with an append. Both happen, or neither. */
@@ -6721,6 +6792,403 @@ export const ConsumeBatchesResponse: MessageFns<ConsumeBatchesResponse> = {
             }
 
             message.offsetDeltas = Buffer.from(reader.bytes());
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseReadKeyRequest(): ReadKeyRequest {
+  return { log: undefined, logName: undefined, key: "", last: undefined };
+}
+
+export const ReadKeyRequest: MessageFns<ReadKeyRequest> = {
+  encode(message: ReadKeyRequest, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.log !== undefined) {
+      writer.uint32(8).uint32(message.log);
+    }
+    if (message.logName !== undefined) {
+      writer.uint32(18).string(message.logName);
+    }
+    if (message.key !== "") {
+      writer.uint32(26).string(message.key);
+    }
+    if (message.last !== undefined) {
+      writer.uint32(32).uint32(message.last);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): ReadKeyRequest {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseReadKeyRequest();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 8) {
+              break;
+            }
+
+            message.log = reader.uint32();
+            continue;
+          }
+          case 2: {
+            if (tag !== 18) {
+              break;
+            }
+
+            message.logName = reader.string();
+            continue;
+          }
+          case 3: {
+            if (tag !== 26) {
+              break;
+            }
+
+            message.key = reader.string();
+            continue;
+          }
+          case 4: {
+            if (tag !== 32) {
+              break;
+            }
+
+            message.last = reader.uint32();
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseReadKeyResponse(): ReadKeyResponse {
+  return { batches: [], isWhole: false };
+}
+
+export const ReadKeyResponse: MessageFns<ReadKeyResponse> = {
+  encode(message: ReadKeyResponse, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    for (const v of message.batches) {
+      ConsumeBatchesResponse.encode(v!, writer.uint32(10).fork()).join();
+    }
+    if (message.isWhole !== false) {
+      writer.uint32(16).bool(message.isWhole);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): ReadKeyResponse {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseReadKeyResponse();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.batches.push(ConsumeBatchesResponse.decode(reader, reader.uint32()));
+            continue;
+          }
+          case 2: {
+            if (tag !== 16) {
+              break;
+            }
+
+            message.isWhole = reader.bool();
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseCallsRequest(): CallsRequest {
+  return { calls: [] };
+}
+
+export const CallsRequest: MessageFns<CallsRequest> = {
+  encode(message: CallsRequest, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    for (const v of message.calls) {
+      SharedCall.encode(v!, writer.uint32(10).fork()).join();
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): CallsRequest {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseCallsRequest();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.calls.push(SharedCall.decode(reader, reader.uint32()));
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseSharedCall(): SharedCall {
+  return { id: 0, method: "", request: Buffer.alloc(0), timeoutMs: 0, traceparent: "", isForwarded: false };
+}
+
+export const SharedCall: MessageFns<SharedCall> = {
+  encode(message: SharedCall, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.id !== 0) {
+      writer.uint32(8).uint32(message.id);
+    }
+    if (message.method !== "") {
+      writer.uint32(18).string(message.method);
+    }
+    if (message.request.length !== 0) {
+      writer.uint32(26).bytes(message.request);
+    }
+    if (message.timeoutMs !== 0) {
+      writer.uint32(32).uint32(message.timeoutMs);
+    }
+    if (message.traceparent !== "") {
+      writer.uint32(42).string(message.traceparent);
+    }
+    if (message.isForwarded !== false) {
+      writer.uint32(48).bool(message.isForwarded);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): SharedCall {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseSharedCall();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 8) {
+              break;
+            }
+
+            message.id = reader.uint32();
+            continue;
+          }
+          case 2: {
+            if (tag !== 18) {
+              break;
+            }
+
+            message.method = reader.string();
+            continue;
+          }
+          case 3: {
+            if (tag !== 26) {
+              break;
+            }
+
+            message.request = Buffer.from(reader.bytes());
+            continue;
+          }
+          case 4: {
+            if (tag !== 32) {
+              break;
+            }
+
+            message.timeoutMs = reader.uint32();
+            continue;
+          }
+          case 5: {
+            if (tag !== 42) {
+              break;
+            }
+
+            message.traceparent = reader.string();
+            continue;
+          }
+          case 6: {
+            if (tag !== 48) {
+              break;
+            }
+
+            message.isForwarded = reader.bool();
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseCallsResponse(): CallsResponse {
+  return { answers: [] };
+}
+
+export const CallsResponse: MessageFns<CallsResponse> = {
+  encode(message: CallsResponse, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    for (const v of message.answers) {
+      SharedAnswer.encode(v!, writer.uint32(10).fork()).join();
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): CallsResponse {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseCallsResponse();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.answers.push(SharedAnswer.decode(reader, reader.uint32()));
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseSharedAnswer(): SharedAnswer {
+  return { id: 0, kind: 0, body: Buffer.alloc(0) };
+}
+
+export const SharedAnswer: MessageFns<SharedAnswer> = {
+  encode(message: SharedAnswer, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.id !== 0) {
+      writer.uint32(8).uint32(message.id);
+    }
+    if (message.kind !== 0) {
+      writer.uint32(16).int32(message.kind);
+    }
+    if (message.body.length !== 0) {
+      writer.uint32(26).bytes(message.body);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): SharedAnswer {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseSharedAnswer();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 8) {
+              break;
+            }
+
+            message.id = reader.uint32();
+            continue;
+          }
+          case 2: {
+            if (tag !== 16) {
+              break;
+            }
+
+            message.kind = reader.int32() as any;
+            continue;
+          }
+          case 3: {
+            if (tag !== 26) {
+              break;
+            }
+
+            message.body = Buffer.from(reader.bytes());
             continue;
           }
         }
@@ -13292,6 +13760,33 @@ export const LogService = {
     responseDeserialize: (value: Buffer): ConsumeBatchesResponse => ConsumeBatchesResponse.decode(value),
   },
   /**
+   * Reads the records of a key, if they are few and small. This method and the next are new in
+   * release 0.6.0.
+   */
+  readKey: {
+    path: "/log.v1.Log/ReadKey" as const,
+    requestStream: false as const,
+    responseStream: false as const,
+    requestSerialize: (value: ReadKeyRequest): Buffer => Buffer.from(ReadKeyRequest.encode(value).finish()),
+    requestDeserialize: (value: Buffer): ReadKeyRequest => ReadKeyRequest.decode(value),
+    responseSerialize: (value: ReadKeyResponse): Buffer => Buffer.from(ReadKeyResponse.encode(value).finish()),
+    responseDeserialize: (value: Buffer): ReadKeyResponse => ReadKeyResponse.decode(value),
+  },
+  /**
+   * Carries frequent unary calls, which is much cheaper than making each by itself. Every call has
+   * its own rights and limits. Answers come in any order. Wait for the response's headers before you
+   * send. If the stream ends with a not_applied error, calls without an answer haven't started.
+   */
+  calls: {
+    path: "/log.v1.Log/Calls" as const,
+    requestStream: true as const,
+    responseStream: true as const,
+    requestSerialize: (value: CallsRequest): Buffer => Buffer.from(CallsRequest.encode(value).finish()),
+    requestDeserialize: (value: Buffer): CallsRequest => CallsRequest.decode(value),
+    responseSerialize: (value: CallsResponse): Buffer => Buffer.from(CallsResponse.encode(value).finish()),
+    responseDeserialize: (value: Buffer): CallsResponse => CallsResponse.decode(value),
+  },
+  /**
    * Says what happened to an append whose answer was lost. If nothing is decided yet, the question
    * decides it: the sequence can't be used any more, and a late copy of the append is refused.
    */
@@ -13691,6 +14186,17 @@ export interface LogServer extends UntypedServiceImplementation {
   /** Reads many records with each message, in the batches of the log. */
   consumeBatches: handleServerStreamingCall<ConsumeBatchesRequest, ConsumeBatchesResponse>;
   /**
+   * Reads the records of a key, if they are few and small. This method and the next are new in
+   * release 0.6.0.
+   */
+  readKey: handleUnaryCall<ReadKeyRequest, ReadKeyResponse>;
+  /**
+   * Carries frequent unary calls, which is much cheaper than making each by itself. Every call has
+   * its own rights and limits. Answers come in any order. Wait for the response's headers before you
+   * send. If the stream ends with a not_applied error, calls without an answer haven't started.
+   */
+  calls: handleBidiStreamingCall<CallsRequest, CallsResponse>;
+  /**
    * Says what happened to an append whose answer was lost. If nothing is decided yet, the question
    * decides it: the sequence can't be used any more, and a late copy of the append is refused.
    */
@@ -13912,6 +14418,33 @@ export interface LogClient extends Client {
     metadata?: Metadata,
     options?: Partial<CallOptions>,
   ): ClientReadableStream<ConsumeBatchesResponse>;
+  /**
+   * Reads the records of a key, if they are few and small. This method and the next are new in
+   * release 0.6.0.
+   */
+  readKey(
+    request: ReadKeyRequest,
+    callback: (error: ServiceError | null, response: ReadKeyResponse) => void,
+  ): ClientUnaryCall;
+  readKey(
+    request: ReadKeyRequest,
+    metadata: Metadata,
+    callback: (error: ServiceError | null, response: ReadKeyResponse) => void,
+  ): ClientUnaryCall;
+  readKey(
+    request: ReadKeyRequest,
+    metadata: Metadata,
+    options: Partial<CallOptions>,
+    callback: (error: ServiceError | null, response: ReadKeyResponse) => void,
+  ): ClientUnaryCall;
+  /**
+   * Carries frequent unary calls, which is much cheaper than making each by itself. Every call has
+   * its own rights and limits. Answers come in any order. Wait for the response's headers before you
+   * send. If the stream ends with a not_applied error, calls without an answer haven't started.
+   */
+  calls(): ClientDuplexStream<CallsRequest, CallsResponse>;
+  calls(options: Partial<CallOptions>): ClientDuplexStream<CallsRequest, CallsResponse>;
+  calls(metadata: Metadata, options?: Partial<CallOptions>): ClientDuplexStream<CallsRequest, CallsResponse>;
   /**
    * Says what happened to an append whose answer was lost. If nothing is decided yet, the question
    * decides it: the sequence can't be used any more, and a late copy of the append is refused.

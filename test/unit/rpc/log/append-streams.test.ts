@@ -92,7 +92,12 @@ function serve(kind: "stream" | "batch", limits = options) {
   const gate = newGate(limits);
   const parts = { logs, logNameOf: () => undefined, clock: systemClock, gate, options: limits };
   const stop = new AbortController();
-  const marks = { isForwarded: false, isLocal: false, cut: () => undefined };
+  const marks = {
+    isForwarded: false,
+    isLocal: false,
+    controller: new AbortController(),
+    cut: () => undefined,
+  };
   const context: CallContext = {
     signal: stop.signal,
     ...marks,
@@ -509,7 +514,7 @@ describe("the gate", () => {
   test("admits the same number of calls after calls that failed or were refused", async () => {
     const gate = newGate({ ...options, callsInFlightMax: 2 });
     const fails: ((error: Error) => void)[] = [];
-    const handle = gate.unary("Test", async () => new Promise((_, reject) => fails.push(reject)));
+    const handle = gate.unary(async () => new Promise((_, reject) => fails.push(reject)));
     for (let round = 0; round < 3; round += 1) {
       for (let count = 0; count < 4; count += 1) handle(new Call() as never, () => undefined);
       await turns();
@@ -552,7 +557,7 @@ describe("the gate", () => {
       new Promise((resolve) => {
         end.signal.addEventListener("abort", () => resolve());
       });
-    gate.stream("Test", handler, () => (appends ? "appends" : "reads"))(call as never);
+    gate.stream(handler, () => (appends ? "appends" : "reads"))(call as never);
     return { call, refusal, end: () => end.abort() };
   };
 
@@ -591,7 +596,7 @@ describe("the gate", () => {
       signals.push(signal);
       return Promise.resolve();
     };
-    newGate().stream("Test", handler)(call as never);
+    newGate().stream(handler)(call as never);
     await turns();
     expect(signals.map(({ aborted }) => aborted)).toEqual([true]);
   });

@@ -54,6 +54,7 @@ describe.each([
       signal: gone.signal,
       isForwarded: false,
       isLocal: false,
+      controller: new AbortController(),
       cut: () => undefined,
       scope: everyLog,
       visit: new Visit({}, "grpc", () => ""),

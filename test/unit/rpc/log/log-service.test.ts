@@ -46,6 +46,7 @@ const invalidArgument = 3;
 const marks = {
   isForwarded: false,
   isLocal: false,
+  controller: new AbortController(),
   cut: () => undefined,
   scope: everyLog,
   visit: new Visit({}, "grpc", () => ""),

@@ -44,7 +44,7 @@ test("unary calls start and are answered in their order, at most 200 in a turn",
   const [started, answers]: [number[], unknown[]] = [[], []];
   const commit = new EventEmitter();
   const committed = EventEmitter.once(commit, "done");
-  const serve = newGate().unary("Produce", async (request: number) => {
+  const serve = newGate().unary(async (request: number) => {
     started.push(request);
     return committed.then(() => request);
   });
@@ -62,7 +62,7 @@ test("a stream that waits for its turn doesn't start once the node stops", async
   const handle = vi.fn(async () => Promise.resolve());
   const calls = numbers.map((at) => callOf(at).on("error", (status) => ends.push(status)));
   for (const call of calls) call.end.mockImplementation(() => ends.push("ok"));
-  calls.forEach(gate.stream("ConsumeStream", handle));
+  calls.forEach(gate.stream(handle));
   gate.close();
   await mostPerTurn(ends);
   expect(handle.mock.calls.length).toBeLessThanOrEqual(200);

@@ -1,0 +1,72 @@
+/**
+ * Reads the records of a key in one call, which costs a fraction of a loop.
+ *
+ * The call is tried once. If it fails, a loop takes over, which has the rules for slow nodes, trims,
+ * damage and older releases.
+ */
+import type { KeyRead, KeyReadRequest } from "../../../common/api/keys.js";
+import { ProglogError } from "../../../common/errors.js";
+import type { RecordBatch } from "../../../common/record.js";
+import { isRefusal } from "../../../wire/call-errors.js";
+import { hasCode } from "../../core/errors.js";
+import type { FirstRecords } from "../../core/keys/key-stream.js";
+import type { Deadline } from "../../core/retries.js";
+import type { CallLimits, ClientChannels } from "../node-calls.js";
+import { ConsumedRecord } from "../record.js";
+import { ownRecords } from "./consumed-batch.js";
+import type { LogReads } from "./log-reads.js";
+
+/** How long only loops are used after a node of an older release has answered. */
+const olderMs = 10_000;
+
+export class KeyReads {
+  readonly #reads: LogReads;
+  readonly #nodes: Pick<ClientChannels, "to">;
+  #pausedUntilMs = -Infinity;
+
+  constructor(reads: LogReads, nodes: Pick<ClientChannels, "to">) {
+    this.#reads = reads;
+    this.#nodes = nodes;
+  }
+
+  /** @returns Undefined if the call has failed. @throws a refusal; the signal's reason. */
+  async read(
+    request: KeyReadRequest,
+    { signal, deadlineMs }: Deadline,
+  ): Promise<FirstRecords<ConsumedRecord> | undefined> {
+    const nowMs = this.#reads.parts.clock.now();
+    if (nowMs < this.#pausedUntilMs) return undefined;
+    // Most of the time is left for the loop.
+    const limits = { signal, deadlineMs: nowMs + (deadlineMs - nowMs) / 4 };
+    try {
+      const { batches, isWhole } = await this.#reads.askOnce(limits, (to, one) =>
+        this.#ask(to, request, one),
+      );
+      const records: ConsumedRecord[] = [];
+      for (const batch of batches as readonly RecordBatch[])
+        records.push(
+          ...ownRecords(
+            batch,
+            (one) => new ConsumedRecord(one),
+            signal,
+            () => undefined,
+          ),
+        );
+      signal.throwIfAborted();
+      return { records, isWhole };
+    } catch (error) {
+      if (signal.aborted || isRefusal(error) || !(error instanceof ProglogError)) throw error;
+      return undefined;
+    }
+  }
+
+  async #ask(address: string, request: KeyReadRequest, limits: CallLimits): Promise<KeyRead> {
+    try {
+      return await this.#nodes.to(address).call("readKey", request, limits);
+    } catch (error) {
+      if (!hasCode(error, "not-found")) throw error;
+      this.#pausedUntilMs = this.#reads.parts.clock.now() + olderMs;
+      return { batches: [], isWhole: false };
+    }
+  }
+}

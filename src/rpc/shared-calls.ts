@@ -1,0 +1,205 @@
+/**
+ * Serves one stream `Calls`, which frequent operations share (ADR-0083). Each call passes the gate
+ * as a unary one does, with its own rights, audit, time limit, signal and span.
+ *
+ * Invariants: calls never wait for each other, and large answers are sent in parts that take turns.
+ * The stream ends with a status only after every call that has started is answered. A call counts
+ * towards the stream's limit until its answer is written, so a caller must read to go on.
+ */
+import { Metadata } from "@grpc/grpc-js";
+
+import type { Clock } from "../common/clock.js";
+import { ProglogError } from "../common/errors.js";
+import { AnswerKind, ProduceError } from "../gen/log/v1/log.js";
+import type { Visit } from "../security/visit.js";
+import { decodeCalls, encodeAnswer, joined, noBytes, sharedMax } from "../wire/calls-codec.js";
+import type { AnswerItem, CallItem } from "../wire/calls-codec.js";
+import { admit } from "./server/access-check.js";
+import { clientGone } from "./server/call-gate.js";
+import type { CallContext, CallGate } from "./server/call-gate.js";
+import { produceErrorFrom } from "./server/grpc-errors.js";
+
+/** The part of a grpc-js call that the stream uses. */
+export interface CallsCall {
+  readonly metadata: Metadata;
+  readonly cancelled: boolean;
+  sendMetadata(metadata: Metadata): void;
+  on(event: "data", listener: (wire: Buffer) => void): unknown;
+  once(event: "end" | "cancelled", listener: () => void): unknown;
+  write(wire: Buffer, taken: () => void): unknown;
+}
+
+/** An operation as a server runs it. */
+export interface ServedMethod {
+  readonly path: string;
+  readonly handle: (request: Buffer, context: CallContext) => Promise<Buffer>;
+}
+
+export interface SharedCallsParts {
+  readonly gate: CallGate;
+  readonly clock: Clock;
+  /** By the names of their methods. */
+  readonly methods: ReadonlyMap<string, ServedMethod>;
+}
+
+const timeoutMsMax = 2 ** 31 - 1;
+
+export class CallsStream {
+  readonly #call: CallsCall;
+  readonly #context: CallContext;
+  readonly #parts: SharedCallsParts;
+  /** For each call that runs: a function that ends it early. */
+  readonly #running = new Map<number, () => void>();
+  /** The answers that aren't written yet, by id. */
+  readonly #answers = new Map<number, AnswerItem>();
+  #isWriting = false;
+  /** Set when the stream starts no more calls. */
+  #stopped: { readonly error?: unknown } | undefined;
+  #finish: (() => void) | undefined;
+
+  constructor(call: CallsCall, context: CallContext, parts: SharedCallsParts) {
+    this.#call = call;
+    this.#context = context;
+    this.#parts = parts;
+  }
+
+  /** Serves the stream until it ends. Rejects if it ends with an error. */
+  async run(): Promise<void> {
+    const call = this.#call;
+    const { signal } = this.#context;
+    signal.throwIfAborted();
+    call.sendMetadata(new Metadata());
+    await new Promise<void>((resolve) => {
+      this.#finish = resolve;
+      call.on("data", (wire) => this.#receive(wire));
+      call.once("end", () => this.#stop({}));
+      signal.addEventListener("abort", () => this.#stop({ error: signal.reason }));
+      call.once("cancelled", () => {
+        for (const cancel of this.#running.values()) cancel();
+        resolve();
+      });
+    });
+    if (this.#stopped?.error !== undefined) throw this.#stopped.error as Error;
+  }
+
+  #stop(how: { readonly error?: unknown }): void {
+    this.#stopped ??= how;
+    this.#writeSoon();
+  }
+
+  #receive(wire: Buffer): void {
+    if (this.#finish === undefined) return;
+    try {
+      if (wire.length > sharedMax.messageBytes) throw invalid("A message may have at most 64 KiB.");
+      for (const item of decodeCalls(wire)) this.#take(item);
+    } catch (error) {
+      this.#stop({ error });
+    }
+  }
+
+  #take(item: CallItem): void {
+    const { id, request } = item;
+    if (item.method === "") {
+      this.#running.get(id)?.();
+      if (this.#answers.has(id)) this.#answer(id, AnswerKind.ABANDONED);
+      return;
+    }
+    if (this.#running.has(id) || this.#answers.has(id)) throw invalid(`The id ${id} is in use.`);
+    if (this.#running.size + this.#answers.size >= sharedMax.calls)
+      throw invalid(`A stream may have at most ${sharedMax.calls} calls under way.`);
+    const method = this.#parts.methods.get(item.method);
+    const fits = this.#stopped === undefined && request.length <= sharedMax.requestBytes;
+    const visit = fits ? this.#context.visit.branch() : undefined;
+    if (method === undefined || visit === undefined) this.#answer(id, AnswerKind.DECLINED);
+    else this.#start(item, method, visit);
+  }
+
+  #start(item: CallItem, { path, handle }: ServedMethod, visit: Visit): void {
+    const { gate, clock } = this.#parts;
+    const { id, request, isForwarded } = item;
+    const traceparent = item.traceparent === "" ? undefined : item.traceparent;
+    const controller = new AbortController();
+    const end = (kind: AnswerKind, body?: Buffer): void => {
+      if (this.#running.get(id) !== cancel) return;
+      this.#running.delete(id);
+      timer.cancel();
+      visit.end();
+      this.#answer(id, kind, body);
+    };
+    const fail = (error: unknown): void => {
+      const described = produceErrorFrom(ProglogError.from(error));
+      end(AnswerKind.ERROR, Buffer.from(ProduceError.encode(described).finish()));
+    };
+    const cancel = (): void => {
+      end(AnswerKind.ABANDONED);
+      controller.abort(clientGone);
+    };
+    const timer = clock.setTimer(Math.min(item.timeoutMs || timeoutMsMax, timeoutMsMax), cancel);
+    this.#running.set(id, cancel);
+    const scope = admit(visit, { path, requestStream: false });
+    if (scope instanceof ProglogError) {
+      fail(scope);
+      return;
+    }
+    const { metadata } = this.#call;
+    const call = {
+      path,
+      metadata,
+      traceparent,
+      controller,
+      visit,
+      scope,
+      isForwarded,
+      cut: cancel,
+    };
+    gate
+      .serve(call, (context) => handle(request, context))
+      .then((body) => end(AnswerKind.RESPONSE, body), fail);
+  }
+
+  #answer(id: number, kind: AnswerKind, body = noBytes): void {
+    this.#answers.set(id, { id, kind, body });
+    this.#writeSoon();
+  }
+
+  /** The answers of one turn share a message. */
+  #writeSoon(): void {
+    if (this.#isWriting) return;
+    this.#isWriting = true;
+    this.#parts.clock.defer(this.#write);
+  }
+
+  /** Writes one message, and the next when the connection has taken it. */
+  readonly #write = (): void => {
+    if (this.#call.cancelled) return;
+    if (this.#answers.size > 0) {
+      this.#call.write(this.#nextMessage(), this.#write);
+      return;
+    }
+    this.#isWriting = false;
+    if (this.#stopped === undefined || this.#running.size > 0) return;
+    this.#finish?.();
+    this.#finish = undefined;
+  };
+
+  #nextMessage(): Buffer {
+    const items: Buffer[] = [];
+    let room = sharedMax.messageBytes;
+    for (const answer of this.#answers.values()) {
+      const { id, kind, body } = answer;
+      this.#answers.delete(id);
+      if (body.length > room) {
+        items.push(encodeAnswer({ id, kind: AnswerKind.PART, body: body.subarray(0, room) }));
+        this.#answers.set(id, { id, kind, body: body.subarray(room) });
+        break;
+      }
+      items.push(encodeAnswer(answer));
+      room -= body.length;
+    }
+    return joined(items);
+  }
+}
+
+function invalid(detail: string): ProglogError {
+  return new ProglogError("invalid-request", detail);
+}

@@ -1,0 +1,47 @@
+/**
+ * Answers `readKey`: the start of what a stream of one key would send, in one small answer.
+ */
+import { lastMax } from "../../common/api/keys.js";
+import type { KeyRead, KeyReadRequest } from "../../common/api/keys.js";
+import type { RecordBatch } from "../../common/record.js";
+import type { LogService, ReadOptions } from "../api.js";
+import type { ReaderMemory } from "../readers/reader-memory.js";
+import { invalid } from "./log-handle.js";
+import { batchesOf } from "./tails.js";
+
+/** An answer of this size needs no share of the readers' memory. */
+const bytesMax = 16 * 1024;
+/** Each batch may cost a read of the disk, and the call has one time limit for all. */
+const batchesMax = 64;
+
+/** @throws the errors of `LogService.stream`; the signal's reason. */
+export async function readKey(
+  log: LogService,
+  { key, last }: KeyReadRequest,
+  {
+    signal,
+    span,
+    readers,
+  }: Pick<ReadOptions, "signal" | "span"> & { readonly readers?: ReaderMemory | undefined },
+): Promise<KeyRead> {
+  if (last !== undefined && (last < 1 || last > lastMax))
+    throw invalid(`last must be from 1 to ${lastMax}.`);
+  const match = last === undefined ? { key } : { key, last };
+  const range = { from: { kind: "earliest" }, follow: false, match, signal, span } as const;
+  const source = log.stream(range);
+  const metered = signal && readers?.stream({ log, signal, cut: () => undefined }, range, source);
+  const batches: RecordBatch[] = [];
+  let bytes = 0;
+  for await (const delivery of metered ?? source) {
+    for (const batch of batchesOf(delivery)) {
+      if (batch.records.length === 0) continue;
+      bytes += batch.records.length;
+      if (bytes > bytesMax || batches.length === batchesMax) return { batches, isWhole: false };
+      // A view would keep all that was read with it in memory.
+      batches.push({ ...batch, records: Buffer.from(batch.records) });
+    }
+  }
+  // An aborted stream ends early, without an error.
+  signal?.throwIfAborted();
+  return { batches, isWhole: true };
+}

@@ -1,0 +1,215 @@
+/**
+ * The caller's side of one stream `Calls`, which frequent operations share (ADR-0083).
+ *
+ * The stream is only a cheaper way. A call that it doesn't carry is made as a unary call, so older
+ * nodes, tokens and retries need no rules of their own here.
+ *
+ * A stream stays with one node, even behind a load balancer. So it retires at any doubt about that
+ * node, and after some time. It then takes no more calls, and ends with its last one.
+ *
+ * Invariant: a call is handed back for a unary try only if the node certainly hasn't started it.
+ */
+import { onAbort } from "../common/abort.js";
+import type { Clock, Timer } from "../common/clock.js";
+import { ProglogError } from "../common/errors.js";
+import { AnswerKind, ProduceError } from "../gen/log/v1/log.js";
+import { fromServiceError, isRefusal, withoutStranger } from "./call-errors.js";
+import { cancellationOf, decodeAnswers, encodeCall, joined, sharedMax } from "./calls-codec.js";
+import type { AnswerItem } from "./calls-codec.js";
+import { describedError, fromProduceError } from "./described-error.js";
+import { lateError, withOvertime } from "./call-terms.js";
+import type { CallTerms } from "./call-terms.js";
+
+/** The part of a grpc-js call that the stream uses. */
+export interface Duplex {
+  readonly readableEnded: boolean;
+  on(event: "data", listener: (wire: Buffer) => void): unknown;
+  on(event: "error", listener: (error: unknown) => void): unknown;
+  on(event: "metadata" | "status" | "end", listener: () => void): unknown;
+  write(wire: Buffer): unknown;
+  cancel(): void;
+}
+
+export interface CallStreamParts {
+  readonly address: string;
+  readonly clock: Clock;
+  readonly call: Duplex;
+  /** True if the node has shown life within the last second. */
+  readonly isMoving: () => boolean;
+}
+
+/** An open stream keeps a process alive, so it ends after one or two such times without calls. */
+export const streamIdleMs = 500;
+const lifeMs = 60_000;
+const timeoutMsMax = 2 ** 31 - 1;
+
+interface Pending {
+  readonly terms: CallTerms;
+  /** The parts of its answer so far. */
+  readonly parts: Buffer[];
+  readonly resolve: (answer: Buffer | undefined) => void;
+  readonly reject: (error: unknown) => void;
+  readonly forget: (() => void) | undefined;
+  timer: Timer;
+}
+
+export class CallStream {
+  readonly openedMs: number;
+  readonly #parts: CallStreamParts;
+  readonly #pending = new Map<number, Pending>();
+  /** The items that wait for the end of the turn, or for the node to accept the stream, by the id of their call. */
+  readonly #unsent = new Map<number, Buffer>();
+  #state: "open" | "retired" | "ended" = "open";
+  #wasAccepted = false;
+  #lastId = 0;
+  #idle: Timer | undefined;
+
+  constructor(parts: CallStreamParts) {
+    const { call, clock } = parts;
+    this.#parts = parts;
+    this.openedMs = clock.now();
+    let failure: unknown;
+    call.on("metadata", () => {
+      this.#wasAccepted = true;
+      this.#flush();
+    });
+    call.on("data", (wire) => this.#receive(wire));
+    call.on("error", (error) => (failure = error));
+    // When the status arrives, answers may still be buffered.
+    call.on("status", () => {
+      this.retire();
+      if (call.readableEnded) this.#fail(failure);
+      else call.on("end", () => this.#fail(failure));
+    });
+    this.#retireWhenIdle(-1);
+  }
+
+  /** True if it never takes another call. */
+  get isSpent(): boolean {
+    return this.#state !== "open";
+  }
+
+  get wasAccepted(): boolean {
+    return this.#wasAccepted;
+  }
+
+  /**
+   * @returns The answer, or undefined if the call must be made as a unary one.
+   * @throws ProglogError; the signal's reason.
+   */
+  ask(method: string, request: Buffer, terms: CallTerms): Promise<Buffer | undefined> {
+    const { clock, isMoving, address } = this.#parts;
+    const { signal, traceparent = "", isForwarded = false } = terms;
+    const timeoutMs = Math.max(1, Math.min(Math.ceil(terms.timeoutMs), timeoutMsMax));
+    const id = (this.#lastId += 1);
+    return new Promise((resolve, reject) => {
+      const timer = clock.setTimer(timeoutMs, () => {
+        const expire = (): void => this.#giveUp(id, lateError(address, terms));
+        pending.timer = withOvertime({ clock, isMoving }, terms, expire);
+      });
+      const forget = signal && onAbort(signal, () => this.#giveUp(id, signal.reason));
+      const pending: Pending = { terms, parts: [], resolve, reject, forget, timer };
+      this.#pending.set(id, pending);
+      this.#post(id, encodeCall({ id, method, request, timeoutMs, traceparent, isForwarded }));
+      if (this.#pending.size >= sharedMax.calls) this.retire();
+    });
+  }
+
+  retire(): void {
+    if (this.#state === "ended") return;
+    this.#state = this.#pending.size === 0 ? "ended" : "retired";
+    if (this.#state === "retired") return;
+    this.#idle?.cancel();
+    this.#parts.call.cancel();
+  }
+
+  #retireWhenIdle(seenId: number): void {
+    const { clock } = this.#parts;
+    this.#idle = clock.setTimer(streamIdleMs, () => {
+      const isIdle = seenId === this.#lastId && this.#pending.size === 0;
+      if (!this.#wasAccepted) this.#fail(undefined);
+      else if (isIdle || clock.now() - this.openedMs >= lifeMs) this.retire();
+      else this.#retireWhenIdle(this.#lastId);
+    });
+  }
+
+  #post(id: number, item: Buffer): void {
+    if (this.#unsent.set(id, item).size === 1) this.#parts.clock.defer(() => this.#flush());
+  }
+
+  #flush(): void {
+    if (!this.#wasAccepted) return;
+    const { call } = this.#parts;
+    let [items, bytes]: [Buffer[], number] = [[], 0];
+    for (const item of this.#state === "ended" ? [] : this.#unsent.values()) {
+      if (bytes + item.length > sharedMax.messageBytes) {
+        call.write(joined(items));
+        [items, bytes] = [[], 0];
+      }
+      items.push(item);
+      bytes += item.length;
+    }
+    this.#unsent.clear();
+    if (bytes > 0) call.write(joined(items));
+  }
+
+  /** Forgets a call, which the caller of this method must then settle. */
+  #take(id: number): Pending | undefined {
+    const pending = this.#pending.get(id);
+    this.#pending.delete(id);
+    pending?.timer.cancel();
+    pending?.forget?.();
+    if (this.#state === "retired") this.retire();
+    return pending;
+  }
+
+  #giveUp(id: number, error: unknown): void {
+    this.#post(id, encodeCall(cancellationOf(id)));
+    this.retire();
+    this.#take(id)?.reject(error);
+  }
+
+  #receive(wire: Buffer): void {
+    try {
+      for (const answer of decodeAnswers(wire)) this.#hear(answer);
+    } catch (error) {
+      this.#fail(error);
+    }
+  }
+
+  #hear({ id, kind, body }: AnswerItem): void {
+    const { parts, terms } = this.#pending.get(id) ?? {};
+    if (parts === undefined || terms === undefined) return;
+    parts.push(body);
+    if (kind === AnswerKind.RESPONSE) this.#take(id)?.resolve(joined(parts));
+    else if (kind === AnswerKind.ERROR) {
+      const error = withoutStranger(fromProduceError(ProduceError.decode(joined(parts))));
+      if (castsDoubt(error)) this.retire();
+      this.#take(id)?.reject(error);
+    } else if (kind === AnswerKind.DECLINED) {
+      this.retire();
+      this.#take(id)?.resolve(undefined);
+    } else if (kind !== AnswerKind.PART) this.#giveUp(id, lateError(this.#parts.address, terms));
+  }
+
+  /** Before a node ends the stream with a refusal, it answers every call that it has started. */
+  #fail(cause: unknown): void {
+    const isRefused = describedError(cause)?.outcome === "not_applied";
+    const detail =
+      cause === undefined ? "The node ended the stream." : fromServiceError(cause).message;
+    this.retire();
+    for (const [id, { terms, resolve, reject }] of this.#pending) {
+      this.#take(id);
+      if (isRefused || this.#unsent.has(id)) resolve(undefined);
+      else if (terms.kind === "write")
+        reject(new ProglogError("outcome-unknown", detail, { cause }));
+      else reject(new ProglogError("unavailable", detail, { outcome: null, cause }));
+    }
+  }
+}
+
+/** True if another node or a new token may do better. Unary calls would only add to an overload. */
+function castsDoubt(error: ProglogError): boolean {
+  if (error.code === "overloaded") return false;
+  return error.retryable || error.outcome === "unknown" || isRefusal(error);
+}

@@ -1,0 +1,56 @@
+/**
+ * The terms of a call to a node, and what happens at its time limit. They are the same for a unary
+ * call and for one on a shared stream.
+ */
+import type { Limits } from "../common/api/operations.js";
+import type { Clock, Timer } from "../common/clock.js";
+import { ProglogError } from "../common/errors.js";
+
+/** How often a call that is past its `timeoutMs` checks that its connection still moves. */
+const overtimeCheckMs = 100;
+
+/** What a call tells the node in addition to its request. */
+export interface CallMarks {
+  /** The node must answer from its own state, without asking the leader. */
+  readonly isLocal?: boolean | undefined;
+  /**
+   * The call is made on behalf of a client that has the necessary right. If the node refuses this
+   * process's token, the error becomes `unavailable`.
+   */
+  readonly isForwarded?: boolean | undefined;
+  /** A node of any cluster may answer. */
+  readonly isForAnybody?: boolean | undefined;
+}
+
+export interface CallTerms extends CallMarks, Limits {
+  /** A write may have been applied even if there is no answer. */
+  readonly kind: "read" | "write";
+  /**
+   * Until this time of the monotonic clock, the call outlasts `timeoutMs` while its connection
+   * moves. The node keeps to `timeoutMs` itself, so its answer is then on the way.
+   */
+  readonly deadlineMs?: number | undefined;
+}
+
+/** Ends a call that has reached `timeoutMs`: now, or when its answer is no longer on the way. */
+export function withOvertime(
+  { clock, isMoving }: { readonly clock: Clock; readonly isMoving: () => boolean },
+  { deadlineMs = -Infinity }: CallTerms,
+  expire: () => void,
+): Timer {
+  let timer: Timer | undefined;
+  const decide = (): void => {
+    const waitMs = Math.min(overtimeCheckMs, deadlineMs - clock.now());
+    if (waitMs > 0 && isMoving()) timer = clock.setTimer(waitMs, decide);
+    else expire();
+  };
+  decide();
+  return { cancel: () => timer?.cancel() };
+}
+
+/** The error of a call that was sent, but has no answer in time. */
+export function lateError(address: string, { kind, timeoutMs }: CallTerms): ProglogError {
+  const detail = `The node at ${address} didn't answer within ${Math.round(timeoutMs)} ms.`;
+  if (kind === "write") return new ProglogError("outcome-unknown", detail);
+  return new ProglogError("unavailable", detail, { outcome: null });
+}
