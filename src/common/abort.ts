@@ -73,6 +73,9 @@ export function forwardAbort(sources: readonly AbortSignal[], to: AbortControlle
   };
 }
 
+/** The usual `AbortError`. A new one, with its stack, would cost more than a small call. */
+let endReason: unknown;
+
 export interface LinkedAbort {
   /** Aborts when the first of its sources does, with the same reason. */
   readonly signal: AbortSignal;
@@ -92,7 +95,7 @@ export function linkedAbort(...given: readonly (AbortSignal | undefined)[]): Lin
   const forget = forwardAbort(sources, controller);
   const end = (): void => {
     forget();
-    controller.abort();
+    controller.abort((endReason ??= AbortSignal.abort().reason));
   };
   return { signal: controller.signal, end };
 }

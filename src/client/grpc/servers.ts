@@ -275,9 +275,9 @@ export class Servers {
     return this.#untilOf(address) > this.#parts.clock.now();
   }
 
-  /** Returns the node to send writes to: the leader, or any node, which will relay them. */
-  writeTarget(): string {
-    const leader = this.#leader ?? this.#leadingSeed;
+  /** Returns the node to send writes to: the leader, or a node that will relay them. */
+  writeTarget(relay?: string): string {
+    const leader = this.#leader ?? this.#leadingSeed ?? relay;
     if (leader !== undefined && !this.#isCooling(leader)) return leader;
     return this.#oneOf(this.addresses());
   }

@@ -22,10 +22,16 @@ import type { ClientChannels } from "./node-calls.js";
 const backoff = { baseMs: 25, maxMs: 1000 };
 /** Behind a load balancer, only a missing answer shows that a node has frozen. */
 const balancedIdleMs = 3000;
+/** A server that has answered a call this recently gets the next one without a question first. */
+const recentMs = 1000;
+/** How often a busy client without a known leader asks for one. */
+const leaderlessMs = 5000;
 
 export class GrpcTransport implements Transport {
   readonly #reads: LogReads;
   readonly #channels: ClientChannels;
+  /** Undefined if the last try has failed. */
+  #answered: { readonly address: string; readonly atMs: number } | undefined;
 
   /** @param reads The reads of the default log, which know the members. */
   constructor(reads: LogReads, channels: ClientChannels) {
@@ -38,13 +44,15 @@ export class GrpcTransport implements Transport {
   }
 
   route(): Route {
-    const { servers, random } = this.#reads.parts;
+    const { servers, random, clock } = this.#reads.parts;
     // A leader that is only busy needs no further question about who leads.
     let isInDoubt = false;
     return {
       next: async (limits) => {
+        const recent = isInDoubt ? undefined : this.#recent();
         const isKnown = !isInDoubt && servers.leader !== undefined && !servers.isStale;
         isInDoubt = true;
+        if (recent !== undefined) return recent;
         const hasAnswer = isKnown || (await servers.learn(limits).catch(() => false));
         if (!hasAnswer) throw servers.noAnswer({});
         if (!servers.choice.mayCall()) await servers.choice.confirm(limits);
@@ -52,12 +60,24 @@ export class GrpcTransport implements Transport {
       },
       note: (address, error) => {
         isInDoubt = error?.code !== "overloaded";
+        this.#answered = error === undefined ? { address, atMs: clock.now() } : undefined;
         if (error === undefined) servers.succeeded(address);
         else if (error.leader !== undefined) servers.learnLeader(error.leader);
         else if (error.code === "unavailable") servers.failed(address, error);
       },
       pauseMs: (attempt) => (attempt === 0 ? 0 : backoffMs(random, attempt, backoff)),
     };
+  }
+
+  /** The server that has just answered, unless another one is known to lead. */
+  #recent(): string | undefined {
+    const { servers, clock } = this.#reads.parts;
+    const { address, atMs = -Infinity } = this.#answered ?? {};
+    if (clock.now() - atMs >= recentMs || !servers.choice.mayCall()) return undefined;
+    const isDue =
+      servers.isStale || (servers.leader === undefined && servers.isOlderThan(leaderlessMs));
+    if (isDue) void servers.refresh();
+    return servers.writeTarget(address) === address ? address : undefined;
   }
 
   call<N extends ClientName>(to: string, name: N, request: In<N>, one: Try): Promise<Out<N>> {
