@@ -281,18 +281,8 @@ export const bindings: { readonly [N in Name]: Binding<In<N>, Out<N>> } = {
   deleteQueue: bind(log.deleteQueue, [queues.named, queues.unnamed], nothing),
   takeJobs: bind(
     log.takeJobs,
-    [
-      (asked) => ({ ...queues.named(asked), holding: queues.listToWire(asked.holding) }),
-      (wire) => ({ ...queues.unnamed(wire), holding: wire.holding?.items }),
-    ],
-    [
-      (taken) => ({
-        ...taken,
-        jobs: taken.jobs.map(queues.jobToWire),
-        cancelled: [...(taken.cancelled ?? [])],
-      }),
-      (wire) => ({ ...wire, jobs: wire.jobs.map(queues.jobFromWire) }),
-    ],
+    [queues.takeToWire, queues.takeFromWire],
+    [queues.takenToWire, queues.takenFromWire],
   ),
   settleJobs: bind(
     log.settleJobs,

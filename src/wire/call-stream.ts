@@ -39,7 +39,9 @@ export interface CallStreamParts {
 }
 
 /** An open stream keeps a process alive, so it ends after one or two such times without calls. */
-export const streamIdleMs = 500;
+export const streamIdleMs = 1000;
+/** A starved process needs this long. Calls wait for it only `streamIdleMs`. */
+const acceptMs = 5000;
 const lifeMs = 60_000;
 const timeoutMsMax = 2 ** 31 - 1;
 
@@ -127,10 +129,18 @@ export class CallStream {
     const { clock } = this.#parts;
     this.#idle = clock.setTimer(streamIdleMs, () => {
       const isIdle = seenId === this.#lastId && this.#pending.size === 0;
-      if (!this.#wasAccepted) this.#fail(undefined);
-      else if (isIdle || clock.now() - this.openedMs >= lifeMs) this.retire();
+      const ageMs = clock.now() - this.openedMs;
+      if (!this.#wasAccepted) this.#handBack();
+      if (this.isSpent || (this.#wasAccepted ? isIdle || ageMs >= lifeMs : ageMs >= acceptMs))
+        this.retire();
       else this.#retireWhenIdle(this.#lastId);
     });
+  }
+
+  /** Hands back the calls that were never sent. */
+  #handBack(): void {
+    for (const id of this.#unsent.keys()) this.#take(id)?.resolve(undefined);
+    this.#unsent.clear();
   }
 
   #post(id: number, item: Buffer): void {
@@ -198,9 +208,10 @@ export class CallStream {
     const detail =
       cause === undefined ? "The node ended the stream." : fromServiceError(cause).message;
     this.retire();
+    this.#handBack();
     for (const [id, { terms, resolve, reject }] of this.#pending) {
       this.#take(id);
-      if (isRefused || this.#unsent.has(id)) resolve(undefined);
+      if (isRefused) resolve(undefined);
       else if (terms.kind === "write")
         reject(new ProglogError("outcome-unknown", detail, { cause }));
       else reject(new ProglogError("unavailable", detail, { outcome: null, cause }));

@@ -8,8 +8,14 @@ import type { ChangeCursorRequest, Cursor } from "../gen/log/v1/log.js";
 import { offsetFrom } from "./records.js";
 
 export function cursorToWire(cursor: CursorDescription): Cursor {
+  const { log, name, id, epoch, movedAt, group } = cursor;
   return {
-    ...cursor,
+    log,
+    name,
+    id,
+    epoch,
+    movedAt,
+    group,
     offset: BigInt(cursor.offset),
     lag: BigInt(cursor.lag),
     deleted: cursor.deleted === undefined ? undefined : BigInt(cursor.deleted),

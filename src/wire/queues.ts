@@ -43,7 +43,7 @@ export function listToWire<Item>(items?: readonly Item[]): { items: Item[] } | u
 
 /** Moves the fields that name the queue into a message of their own. */
 export function named<Request extends api.InQueue>(request: Request): Request & Named {
-  return { ...request, queue: request };
+  return { queue: request, ...request };
 }
 
 /** The reverse of `named`. */
@@ -51,7 +51,7 @@ export function unnamed<Wire extends Named>({
   queue,
   ...rest
 }: Wire): Omit<Wire, "queue"> & api.InQueue {
-  return { ...rest, ...present(queue, "queue") };
+  return Object.assign(rest, present(queue, "queue"));
 }
 
 export const listing = [
@@ -122,6 +122,29 @@ export function queueFromWire(wire: gen.Queue | undefined): api.QueueStatus {
   };
 }
 
+export function takeToWire(request: api.TakeRequest): gen.TakeJobsRequest {
+  const { worker, workerName, max, waitMs, turn } = request;
+  const [holding, done] = [listToWire(request.holding), listToWire(request.done)];
+  return { queue: request, worker, workerName, max, waitMs, turn, holding, done };
+}
+
+export function takeFromWire(wire: gen.TakeJobsRequest): api.TakeRequest {
+  const { worker, workerName, max, waitMs, turn } = wire;
+  const { log, logId, name, id } = present(wire.queue, "queue");
+  const [holding, done] = [wire.holding?.items, wire.done?.items];
+  return { log, logId, name, id, worker, workerName, max, waitMs, turn, holding, done };
+}
+
+export function takenToWire(taken: api.Taken): gen.TakeJobsResponse {
+  const { leaseMs, waitedMs, turn, isLimited, cancelled = [] } = taken;
+  const [jobs, lost] = [taken.jobs.map(jobToWire), listToWire(taken.lost)];
+  return { jobs, leaseMs, waitedMs, turn, isLimited, lost, cancelled: [...cancelled] };
+}
+
+export function takenFromWire(wire: gen.TakeJobsResponse): api.Taken {
+  return { ...wire, jobs: wire.jobs.map(jobFromWire), lost: wire.lost?.items };
+}
+
 export function settleToWire(request: api.SettleRequest): gen.SettleJobsRequest {
   const { done = [], failed = [], renew = [], release = [] } = request;
   const leases = { done: [...done], renew: [...renew], release: [...release] };
@@ -134,7 +157,8 @@ export function settleToWire(request: api.SettleRequest): gen.SettleJobsRequest 
     ...one,
     value: progressText(one.value),
   }));
-  return { ...named(request), ...leases, failed: failures, progress };
+  const { worker, leave } = request;
+  return { queue: request, worker, leave, failed: failures, progress, ...leases };
 }
 
 export function settleFromWire(wire: gen.SettleJobsRequest): api.SettleRequest {

@@ -213,8 +213,10 @@ export class Calls {
   ): Promise<Out<N>> {
     const { transport, clock } = this.parts;
     const waitMs = waitMsOf(name, request);
+    const { kind, isSlow } = operations[name];
+    const { repeat = operations[name].repeat, tryMsMax } = own;
     return withRetries(
-      { clock, route: transport.route(), rules: { ...operations[name], ...own, waitMs } },
+      { clock, route: transport.route(), rules: { kind, isSlow, repeat, tryMsMax, waitMs } },
       { ...limits, deadlineMs: limits.deadlineMs + waitMs },
       async (server, one) => transport.call(server, name, request, one),
     );

@@ -43,11 +43,12 @@ export interface Route {
 }
 
 /** What the table of operations says about a call. */
-export interface Rules extends Pick<Operation, "kind" | "repeat" | "isSlow"> {
+export interface Rules extends Pick<Operation, "kind" | "repeat"> {
+  readonly isSlow?: true | undefined;
   /** How long the server may hold the call on purpose. */
   readonly waitMs?: number;
   /** Limits the try of a call that is never repeated. By default, it may take all the time. */
-  readonly tryMsMax?: number;
+  readonly tryMsMax?: number | undefined;
 }
 
 export const readRules: Rules = { kind: "read", repeat: "safe" };

@@ -354,6 +354,12 @@ export class Servers {
     return this.#refreshing;
   }
 
+  /** Like `refresh()` in the background, but asks only one node, which is serving this client. */
+  refreshAt(address: string): void {
+    this.#refreshedMs = this.#parts.clock.now();
+    void this.#ask(undefined, [address]);
+  }
+
   /**
    * Like `refresh()`, but only waits until the deadline.
    *
@@ -395,10 +401,9 @@ export class Servers {
     throw new ProglogError("unavailable", `The node at ${address} belongs to another cluster.`);
   }
 
-  async #ask(suspect: string | undefined): Promise<boolean> {
+  async #ask(suspect: string | undefined, asked = this.#someToAsk(suspect)): Promise<boolean> {
     const patientMs = Math.min(askTimeouts.mostMs, askTimeouts.leastMs * 2 ** this.#silentRounds);
     const timeoutMs = suspect === undefined ? patientMs : suspectAskMs;
-    const asked = this.#someToAsk(suspect);
     let answers = 0;
     let isTold = false;
     let hasLeader = false;

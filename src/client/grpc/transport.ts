@@ -24,8 +24,6 @@ const backoff = { baseMs: 25, maxMs: 1000 };
 const balancedIdleMs = 3000;
 /** A server that has answered a call this recently gets the next one without a question first. */
 const recentMs = 1000;
-/** How often a busy client without a known leader asks for one. */
-const leaderlessMs = 5000;
 
 export class GrpcTransport implements Transport {
   readonly #reads: LogReads;
@@ -74,9 +72,7 @@ export class GrpcTransport implements Transport {
     const { servers, clock } = this.#reads.parts;
     const { address, atMs = -Infinity } = this.#answered ?? {};
     if (clock.now() - atMs >= recentMs || !servers.choice.mayCall()) return undefined;
-    const isDue =
-      servers.isStale || (servers.leader === undefined && servers.isOlderThan(leaderlessMs));
-    if (isDue) void servers.refresh();
+    if (servers.isStale && address !== undefined) servers.refreshAt(address);
     return servers.writeTarget(address) === address ? address : undefined;
   }
 

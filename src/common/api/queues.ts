@@ -203,6 +203,8 @@ export interface TakeRequest extends InQueue {
    * call then only returns the current one. Without it, a late call can release running jobs.
    */
   readonly turn?: string | undefined;
+  /** Finishes these jobs, as `settleJobs` does. The call then ignores `waitMs`. */
+  readonly done?: readonly string[] | undefined;
 }
 
 /** A `LogRecord`, without the types of Node.js, which programs for browsers don't have. */
@@ -233,6 +235,8 @@ export interface Taken<Item = JobRecord> {
   readonly cancelled?: readonly string[] | undefined;
   /** True if the queue has `activeMax` or `startsMax`, so the worker shouldn't take jobs ahead. */
   readonly isLimited?: boolean | undefined;
+  /** Those leases in `done` that had ended. Without it, an older server has ignored `done`. */
+  readonly lost?: readonly string[] | undefined;
 }
 
 /** A failed attempt. */

@@ -143,7 +143,7 @@ const cancelled = { ...leases, description: "Stop these jobs, and then release t
 const takenFields = { jobs: jobList, leaseMs: integer, waitedMs: integer, turn: text };
 const taken = {
   ...objectOf(takenFields),
-  properties: { ...takenFields, cancelled, isLimited: flag },
+  properties: { ...takenFields, cancelled, isLimited: flag, lost: leases },
 };
 
 const take = jsonRoute({
@@ -162,6 +162,7 @@ const take = jsonRoute({
       waitMs: { type: "integer", ...queueRanges.waitMs },
       holding: { ...leases, description: "All leases that the worker has. Others are released" },
       turn: { ...text, description: "The turn of the last answer" },
+      done: { ...leases, description: "Finishes these jobs. The call then ignores waitMs" },
     },
   },
   responses: { 200: answerOf("The jobs; none if the wait is over", taken) },

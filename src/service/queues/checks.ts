@@ -41,12 +41,13 @@ export function checkPut(request: api.PutQueueRequest): Partial<api.QueueSetting
 }
 
 export function checkTake(request: api.TakeRequest): void {
-  const { worker, workerName = worker, max, waitMs, holding } = request;
+  const { worker, workerName = worker, max, waitMs, holding, done } = request;
   checkHolder(worker, "worker");
   checkHolder(workerName, "workerName");
   checkRange("max", max);
   checkRange("waitMs", waitMs);
   checkRange("items", holding?.length, "The number of leases");
+  checkRange("items", done?.length, "The number of leases");
 }
 
 export function checkSettle(request: api.SettleRequest): void {

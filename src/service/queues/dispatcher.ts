@@ -363,6 +363,27 @@ export class Dispatcher {
 
   /** @throws ProglogError; the signal's reason. */
   async take(request: api.TakeRequest, signal: AbortSignal | undefined): Promise<api.Taken> {
+    const { log, name, worker, done } = request;
+    if (done === undefined) return this.#take(request, signal);
+    const settling = this.settle({ log, name, worker, done });
+    try {
+      const [{ lost, cancelled = [] }, taken] = await Promise.all([
+        settling,
+        this.#take(request, signal, settling),
+      ]);
+      if (cancelled.length === 0) return { lost, ...taken };
+      return { lost, ...taken, cancelled: [...cancelled, ...(taken.cancelled ?? [])] };
+    } catch (error) {
+      throw error instanceof ProglogError && error.outcome !== "unknown" ? unsettled(error) : error;
+    }
+  }
+
+  /** @param settling If it fails, the new leases are released. */
+  async #take(
+    request: api.TakeRequest,
+    signal: AbortSignal | undefined,
+    settling?: Promise<unknown>,
+  ): Promise<api.Taken> {
     const { clock, replica } = this.parts;
     const startMs = clock.now();
     const worker = this.holders.heard(request.worker, request.workerName);
@@ -387,7 +408,12 @@ export class Dispatcher {
         throw error;
       });
       const noting = this.#crashes.note(worker, leases);
-      const [read] = await Promise.all([reading, noting, leases.length > 0 && this.confirm()]);
+      const [read] = await Promise.all([
+        reading,
+        noting,
+        leases.length > 0 && this.confirm(),
+        settling,
+      ]);
       this.#checkOpen();
       if (read.length < leases.length)
         this.#throttle.unsent(leases.length - read.length, grantedMs);
@@ -414,7 +440,9 @@ export class Dispatcher {
     signal?: AbortSignal,
   ): Promise<Waiting | undefined> {
     const { clock } = this.parts;
-    const { max, waitMs = 0, holding } = request;
+    const { max, holding } = request;
+    // The worker must hear soon that its jobs are finished.
+    const waitMs = request.done === undefined ? (request.waitMs ?? 0) : 0;
     if (!this.holders.has(worker)) return undefined;
     if (holding !== undefined) this.holders.report(worker, holding);
     const isListing = request.turn !== undefined;

@@ -94,7 +94,7 @@ export class AtomicAppends {
     signal?: AbortSignal,
   ): Promise<AtomicAnswer[]> {
     // All of them may wait for their keys.
-    if (signal !== undefined) setMaxListeners(0, signal);
+    if (signal !== undefined && calls.length > 1) setMaxListeners(0, signal);
     const asAnswer = (error: unknown): ProglogError => {
       if (error instanceof ProglogError) return error;
       throw error;

@@ -370,9 +370,21 @@ export class CursorLoop {
     await this.#checkLog(limits);
     // A cursor's id names its log too.
     const which = this.#id === undefined ? { logId: this.#log.id } : { id: this.#id };
-    const meant = { ...which, ...(from > 0 && { from }) };
     const epoch = await this.#epochNow(limits);
-    return this.#change({ type: "put", ...this.#place, ...meant, offset: to, epoch }, limits);
+    const { clock } = this.#calls.parts;
+    const sentMs = clock.now();
+    const put = {
+      type: "put",
+      offset: to,
+      epoch,
+      ...this.#place,
+      ...which,
+      ...(from > 0 && { from }),
+    } as const;
+    const cursor = await this.#change(put, limits);
+    // No restored copy can answer this soon, so a loop that keeps committing needs no check.
+    if (clock.now() - this.#sameMs < restoreMsMin) this.#sameMs = Math.max(this.#sameMs, sentMs);
+    return cursor;
   }
 
   /** A loop's moves, renewals and releases do no harm if they are made twice. */

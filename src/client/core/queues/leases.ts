@@ -40,6 +40,9 @@ export class Leases<Job extends AnyJob> {
   /** The queue's setting, from the last answer. */
   leaseMs = queueDefaults.leaseMs;
   readonly #parts: LeasesParts<Job>;
+  /** The finished job that a call for more jobs is settling. */
+  #handedOver: Held<Job> | undefined;
+  #isCalling = false;
   #isRenewalDue = false;
   #isLeaving = false;
   /** How late the last look at the leases was. */
@@ -65,6 +68,20 @@ export class Leases<Job extends AnyJob> {
     if (!this.all.has(held)) return;
     held.outcome ??= outcome;
     this.#sending ??= this.#send();
+  }
+
+  /** If the worker's only job is done, lets the caller settle it. Then call `takeBack`. */
+  handOver(): Held<Job> | undefined {
+    const [held] = this.all;
+    const isFree = this.all.size === 1 && !this.#isCalling && this.#handedOver === undefined;
+    return isFree && held?.outcome === "done" ? (this.#handedOver = held) : undefined;
+  }
+
+  /** Ends a handover. Without an answer, the job is settled in the usual way. */
+  takeBack(held: Held<Job>, answer: Settled | undefined): void {
+    this.#handedOver = undefined;
+    if (answer === undefined) this.settle(held, "done");
+    else this.#note({ ended: [held], running: [], leave: false }, answer, 0);
   }
 
   /**
@@ -135,14 +152,18 @@ export class Leases<Job extends AnyJob> {
   async #send(): Promise<void> {
     // Jobs that end in the same turn share a call.
     await nextTurn(this.calls.parts.clock);
+    const isDue = (held: Held<Job>): boolean =>
+      held.outcome !== undefined && held !== this.#handedOver;
+    this.#isCalling = true;
     try {
-      while (this.#isLeaving || this.#isRenewalDue || [...this.all].some((held) => held.outcome)) {
+      while (this.#isLeaving || this.#isRenewalDue || [...this.all].some(isDue)) {
         await this.#call();
         this.#parts.onSettled();
       }
     } catch (error) {
       this.#parts.onFatal(error);
     }
+    this.#isCalling = false;
     this.#sending = undefined;
   }
 
@@ -151,8 +172,10 @@ export class Leases<Job extends AnyJob> {
     const terms = { name: "settleJobs", leaseMs: this.leaseMs } as const;
     const { answer, sentMs } = await persist(this.#parts, terms, () => {
       for (const held of sent.ended) held.mayBeOver = true;
+      // This call names that job too, and either of the two may come first.
+      if (this.#handedOver !== undefined) this.#handedOver.mayBeOver = true;
       sent = this.#choose(sent.running.length > 0);
-      return { ...this.place, ...fieldsOf(sent) };
+      return Object.assign(fieldsOf(sent), this.place);
     });
     if (sent.leave) this.#isLeaving = false;
     this.#note(sent, answer, sentMs);

@@ -4,10 +4,14 @@
  * Each call lists the leases that the worker holds, and the leader releases all others. So a worker
  * gives a job back by leaving it out.
  *
+ * A worker that runs one job at a time finishes it with the call for the next. Others don't, because
+ * such a call waits for a commit, and their other slots would wait too.
+ *
  * Invariant: only the jobs of the newest call are used. The next call doesn't list the jobs of any
  * other answer, so the leader releases them.
  */
-import type { Taken } from "../../../common/api/queues.js";
+import type { Settled, Taken } from "../../../common/api/queues.js";
+import { hasCode } from "../errors.js";
 import type { AnyJob } from "./job.js";
 import type { Leases } from "./leases.js";
 import type { WorkerLine } from "./worker-calls.js";
@@ -24,6 +28,8 @@ type WhileWanted = <T>(step: Promise<T>) => Promise<T | undefined>;
 
 /** How long the leader may hold the call of an idle worker, unless the transport has a limit. */
 const idleMsMax = 20_000;
+/** How long jobs are settled separately after a server of an older release has answered. */
+const olderMs = 60_000;
 
 export class Taker<Job extends AnyJob> {
   readonly #line: WorkerLine;
@@ -35,6 +41,7 @@ export class Taker<Job extends AnyJob> {
   #hadJobs: boolean | undefined;
   /** An idle worker stays with its server. Otherwise, each call would ask for the members. */
   #idleServer: string | undefined;
+  #olderUntilMs = -Infinity;
 
   constructor(line: WorkerLine, leases: Leases<Job>, workerName: string) {
     this.#line = line;
@@ -45,25 +52,53 @@ export class Taker<Job extends AnyJob> {
   /**
    * Asks for up to `max` jobs. With 0, the call only tells the leader what the worker holds.
    *
-   * @returns Undefined if the call was left behind. The leader ends it when the next one arrives.
+   * @returns Undefined if the call must be made again. The next one ends it at the leader.
    * @throws ProglogError that a retry can't fix.
    */
   async next(max: number, whileWanted: WhileWanted): Promise<Batch | undefined> {
     const { all, place, leaseMs } = this.#leases;
-    const terms = { name: "takeJobs", leaseMs, first: this.#idleServer } as const;
-    let waitMs = this.#waitMs;
+    const { clock } = this.#line.calls.parts;
+    let finished =
+      max === 1 && clock.now() >= this.#olderUntilMs ? this.#leases.handOver() : undefined;
+    let waitMs = finished === undefined ? this.#waitMs : 0;
     let isLeftBehind = false;
+    const takeBack = (answer?: Settled): void => {
+      if (finished !== undefined) this.#leases.takeBack(finished, answer);
+      finished = undefined;
+    };
+    const onFailure = (): void => {
+      if (finished !== undefined) finished.mayBeOver = true;
+      takeBack();
+    };
+    const terms = { name: "takeJobs", leaseMs, first: this.#idleServer, onFailure } as const;
     const call = persist(this.#line, terms, () => {
       // Another try would end the newer call.
       if (isLeftBehind) throw new Error("The worker has made a newer call.");
       const holding = Array.from(all, ({ lease }) => lease);
-      const request = { ...place, workerName: this.#workerName, max, waitMs, holding };
+      const [workerName, turn, done] = [this.#workerName, this.#turn, finished && [finished.lease]];
+      const request = { workerName, max, waitMs, holding, turn, done, ...place };
       // A further try may reach a frozen leader again, so it must fail soon.
       waitMs = 0;
-      return { ...request, turn: this.#turn };
-    });
-    // Even an answer that is left behind may be the only early news of a cancelled job.
-    call.then(({ answer }) => this.#leases.cancel(answer.cancelled)).catch(() => undefined);
+      return request;
+    }).then(
+      (answered) => {
+        const { lost, cancelled } = answered.answer;
+        // Even an answer that is left behind may be the only early news of a cancelled job.
+        this.#leases.cancel(cancelled);
+        if (finished !== undefined && lost === undefined)
+          this.#olderUntilMs = clock.now() + olderMs;
+        takeBack(lost && { lost, leaseMs });
+        return answered;
+      },
+      (error: unknown) => {
+        // Over HTTP, an older server refuses the field.
+        const isOlder = finished !== undefined && hasCode(error, "invalid-request");
+        takeBack();
+        if (!isOlder) throw error;
+        this.#olderUntilMs = clock.now() + olderMs;
+        return undefined;
+      },
+    );
     const answered = await whileWanted(call);
     isLeftBehind = true;
     this.#idleServer = answered?.answer.jobs.length === 0 ? answered.server : undefined;

@@ -34,12 +34,14 @@ interface Terms<N> {
   readonly leaseMs: number;
   /** The server for the first try; by default, the transport chooses. */
   readonly first?: string | undefined;
+  /** Called before each further try. */
+  readonly onFailure?: () => void;
 }
 
 /** @throws ProglogError that a retry can't fix; what `requestNow` throws; the signal's reason. */
 export async function persist<N extends "takeJobs" | "settleJobs">(
   { calls, signal, onError }: WorkerLine,
-  { name, leaseMs, first }: Terms<N>,
+  { name, leaseMs, first, onFailure }: Terms<N>,
   requestNow: () => In<N>,
 ): Promise<{ readonly answer: Out<N>; readonly sentMs: number; readonly server: string }> {
   const { transport, clock, readTimeoutMs } = calls.parts;
@@ -48,7 +50,7 @@ export async function persist<N extends "takeJobs" | "settleJobs">(
   let lateMs = Infinity;
   let reportMs: number | undefined;
   const route = {
-    ...usual,
+    note: usual.note.bind(usual),
     next: (one: Deadline) => (reportMs === undefined ? first : undefined) ?? usual.next(one),
     pauseMs: (attempt: number) =>
       Math.min(
@@ -57,6 +59,7 @@ export async function persist<N extends "takeJobs" | "settleJobs">(
       ),
     check: async (error: ProglogError): Promise<void> => {
       if (!isPassing(error)) return Promise.reject(error);
+      onFailure?.();
       if (clock.now() >= lateMs) silenceMs *= 2;
       lateMs = Infinity;
       if (clock.now() < (reportMs ??= clock.now() + readTimeoutMs)) return;
@@ -71,7 +74,7 @@ export async function persist<N extends "takeJobs" | "settleJobs">(
     const timeoutMs = waitMsOf(name, request) + Math.ceil(Math.min(silenceMs, silence.mostMs));
     lateMs = sentMs + timeoutMs - silence.leastMs / 2;
     return {
-      answer: await transport.call(server, name, request, { ...limits, timeoutMs }),
+      answer: await transport.call(server, name, request, { timeoutMs, ...limits }),
       sentMs,
       server,
     };

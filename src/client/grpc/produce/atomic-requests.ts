@@ -9,11 +9,11 @@ import { forwardAbort, unlessAborted } from "../../../common/abort.js";
 import { atomicCallsMax, bytesOfAtomic, logsOfAtomic } from "../../../common/api/atomic.js";
 import type { AtomicAnswer, AtomicReceipt, AtomicRequest } from "../../../common/api/atomic.js";
 import { sendUnlessOlder } from "../../../common/api/older-servers.js";
-import type { In, Limits, Name, Out } from "../../../common/api/operations.js";
+import type { In, Name, Out } from "../../../common/api/operations.js";
 import type { Clock } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
 import type { Try } from "../../core/retries.js";
-import type { ClientChannels } from "../node-calls.js";
+import type { CallLimits, ClientChannels } from "../node-calls.js";
 import type { LeaderWatch } from "./leader-watch.js";
 
 /** A larger call travels alone, so that a shared request stays quick on a thin link. */
@@ -69,7 +69,7 @@ export class AtomicRequests {
     to: string,
     name: N,
     request: In<N>,
-    one: Limits,
+    one: CallLimits,
     calls: readonly AtomicRequest[],
   ): Promise<Out<N>> {
     const node = this.#channels.to(to);
@@ -80,7 +80,8 @@ export class AtomicRequests {
       bytes: () => calls.reduce((bytes, call) => bytes + bytesOfAtomic(call), 0),
       giveUp: () => stop.abort(new ProglogError("outcome-unknown", `The node at ${to} is silent.`)),
     };
-    const limits = { ...one, signal: stop.signal };
+    const { timeoutMs, deadlineMs, traceparent } = one;
+    const limits = { timeoutMs, deadlineMs, traceparent, signal: stop.signal };
     this.#watch.begin(waiter);
     try {
       return await sendUnlessOlder(name, request, async (...asked) => node.call(...asked, limits));
