@@ -109,6 +109,8 @@ export class Calls {
   /** True once the cluster has said that it knows the options of single jobs. */
   hasJobOptions = false;
   readonly #controllers = new Set<AbortController>();
+  /** At most one, which only `close()` aborts. A new signal is a tenth of a small call's cost. */
+  readonly #spare: AbortController[] = [];
   #isClosed = false;
 
   constructor(parts: CallsParts) {
@@ -128,10 +130,13 @@ export class Calls {
    *   is closed, and `invalid-request` for anything that isn't a signal.
    */
   begin(...given: readonly (AbortSignal | undefined)[]): OpenCall {
+    return this.#begin(new AbortController(), given);
+  }
+
+  #begin(controller: AbortController, given: readonly (AbortSignal | undefined)[]): OpenCall {
     if (this.#isClosed) throw closedError(null);
     const signals = given.map(signalOf).filter((signal) => signal !== undefined);
     for (const signal of signals) signal.throwIfAborted();
-    const controller = new AbortController();
     const forget = forwardAbort(signals, controller);
     this.#controllers.add(controller);
     this.parts.hold?.take();
@@ -149,11 +154,14 @@ export class Calls {
   async within<T>(options: CallOptions, steps: (limits: Deadline) => Promise<T>): Promise<T> {
     const { clock, readTimeoutMs } = this.parts;
     const deadlineMs = clock.now() + (options.timeoutMs ?? readTimeoutMs);
-    const open = this.begin(options.signal);
+    const isPlain = options.signal === undefined;
+    const controller = (isPlain ? this.#spare.pop() : undefined) ?? new AbortController();
+    const open = this.#begin(controller, [options.signal]);
     try {
       return await steps({ signal: open.signal, deadlineMs });
     } finally {
       open.end();
+      if (isPlain) this.#spare[0] = controller;
     }
   }
 

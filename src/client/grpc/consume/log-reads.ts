@@ -64,6 +64,7 @@ const finalCodes: ReadonlySet<string> = new Set([
   ...["invalid-request", "offset-trimmed", "offset-out-of-range", "unknown-log", "keys-not-kept"],
   ...["unauthenticated", "permission-denied", "tombstones-purged"],
 ]);
+const patientRules = { isSlow: true, ...readRules } as const;
 const offsetMax = Number.MAX_SAFE_INTEGER;
 
 /** Asks a node for the offset that the next record of a log gets. */
@@ -241,13 +242,13 @@ export class LogReads {
     );
   }
 
-  /** Like `ask`, with one try. */
+  /** Like `ask`, with one long try. */
   async askOnce<T>(
     limits: Deadline,
     ask: (address: string, limits: CallLimits) => Promise<T>,
   ): Promise<T> {
     const route = Object.assign(this.#route(), { pauseMs: () => Infinity });
-    return withRetries({ clock: this.parts.clock, route, rules: readRules }, limits, ask);
+    return withRetries({ clock: this.parts.clock, route, rules: patientRules }, limits, ask);
   }
 
   #route(): Route {

@@ -1157,7 +1157,11 @@ export interface TakeJobsRequest {
    * The turn of the last answer, or "" at first. If it is outdated, the call only returns the
    * current one.
    */
-  turn?: string | undefined;
+  turn?:
+    | string
+    | undefined;
+  /** Finishes these jobs, as SettleJobs does. The call then ignores wait_ms. */
+  done: Texts | undefined;
 }
 
 export interface TakeJobsResponse {
@@ -1169,7 +1173,14 @@ export interface TakeJobsResponse {
   /** The worker's leases whose jobs were cancelled. It should stop them, and then release them. */
   cancelled: string[];
   /** True if the queue has limits for all workers, so the worker shouldn't take jobs ahead. */
-  isLimited?: boolean | undefined;
+  isLimited?:
+    | boolean
+    | undefined;
+  /**
+   * Those leases in `done` that had ended. If this is missing, a server of a release before 0.6.0
+   * has ignored `done`.
+   */
+  lost: Texts | undefined;
 }
 
 export interface LeasedJob {
@@ -8579,6 +8590,7 @@ function createBaseTakeJobsRequest(): TakeJobsRequest {
     waitMs: undefined,
     holding: undefined,
     turn: undefined,
+    done: undefined,
   };
 }
 
@@ -8604,6 +8616,9 @@ export const TakeJobsRequest: MessageFns<TakeJobsRequest> = {
     }
     if (message.turn !== undefined) {
       writer.uint32(58).string(message.turn);
+    }
+    if (message.done !== undefined) {
+      Texts.encode(message.done, writer.uint32(66).fork()).join();
     }
     return writer;
   },
@@ -8677,6 +8692,14 @@ export const TakeJobsRequest: MessageFns<TakeJobsRequest> = {
             message.turn = reader.string();
             continue;
           }
+          case 8: {
+            if (tag !== 66) {
+              break;
+            }
+
+            message.done = Texts.decode(reader, reader.uint32());
+            continue;
+          }
         }
         if ((tag & 7) === 4 || tag === 0) {
           break;
@@ -8691,7 +8714,7 @@ export const TakeJobsRequest: MessageFns<TakeJobsRequest> = {
 };
 
 function createBaseTakeJobsResponse(): TakeJobsResponse {
-  return { jobs: [], leaseMs: 0, waitedMs: 0, turn: "", cancelled: [], isLimited: undefined };
+  return { jobs: [], leaseMs: 0, waitedMs: 0, turn: "", cancelled: [], isLimited: undefined, lost: undefined };
 }
 
 export const TakeJobsResponse: MessageFns<TakeJobsResponse> = {
@@ -8713,6 +8736,9 @@ export const TakeJobsResponse: MessageFns<TakeJobsResponse> = {
     }
     if (message.isLimited !== undefined) {
       writer.uint32(48).bool(message.isLimited);
+    }
+    if (message.lost !== undefined) {
+      Texts.encode(message.lost, writer.uint32(58).fork()).join();
     }
     return writer;
   },
@@ -8776,6 +8802,14 @@ export const TakeJobsResponse: MessageFns<TakeJobsResponse> = {
             }
 
             message.isLimited = reader.bool();
+            continue;
+          }
+          case 7: {
+            if (tag !== 58) {
+              break;
+            }
+
+            message.lost = Texts.decode(reader, reader.uint32());
             continue;
           }
         }
