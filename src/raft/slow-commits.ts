@@ -39,10 +39,14 @@ export function checkCommits(state: RaftState): void {
   if (log.lastIndex > (commitWaits.at(-1)?.index ?? commitIndex))
     commitWaits.push({ index: log.lastIndex, tick });
   const waitTicks = commitWaitTicks(state);
+  const timelyTicks = Math.floor(options.commitTicksMax / 2);
+  if (waitTicks <= timelyTicks) state.timelyTick = tick;
   if (waitTicks <= options.commitTicksMax) return;
+  // Clients send little to a slow leader, so its commits may stay slow without getting slower.
+  const slowTicks = timelyTicks + tick - state.timelyTick;
   if (tick - state.slowLeaders.tick < pauseTicks(state)) return;
   // A voter that this leader doesn't hear is probably down, but the others may still reach it.
-  const isLastResort = waitTicks > options.slowTimeoutsMax * options.electionTicks;
+  const isLastResort = slowTicks > options.slowTimeoutsMax * options.electionTicks;
   if (!isLastResort && !hasQuorum(state.configuration.voters, (id) => state.isHeard(id))) return;
   const successor = nextVoter(state) ?? furthestVoter(state);
   if (successor === undefined) return;

@@ -173,6 +173,8 @@ export class RaftState {
   slowLeaders = { tick: -Infinity, count: 0 };
   /** Leader only: the uncommitted ends that the log has had at ticks, oldest first. */
   commitWaits: { readonly index: number; readonly tick: number }[] = [];
+  /** Leader only: the last tick at which no entry had waited for half of `commitTicksMax`. */
+  timelyTick = 0;
   /**
    * Leader only, while its disk is stalled: the no-op that tries the other disks, and the last tick
    * at which it wasn't committed.

@@ -38,8 +38,12 @@ test("stays if each commit is in time, although some entries always wait", () =>
   expect(reign(new LoneCore(options).lead(), { lagTicks: 90 })).toBeUndefined();
 });
 
-test("stays if the others are no quorum without it", () => {
-  expect(reign(new LoneCore(options).lead(), { heard: ["2"] })).toBeUndefined();
+test("if the others are no quorum, stays until commits have been slow for 60 timeouts", () => {
+  expect(reign(new LoneCore(options).lead(), { heard: ["2"] })).toEqual({
+    ticks: 601,
+    cause: "commits-slow",
+    to: "2",
+  });
 });
 
 test("lets one try all the same once a commit has taken 60 election timeouts", () => {
