@@ -95,7 +95,9 @@ export function linkedAbort(...given: readonly (AbortSignal | undefined)[]): Lin
   const forget = forwardAbort(sources, controller);
   const end = (): void => {
     forget();
-    controller.abort((endReason ??= AbortSignal.abort().reason));
+    if (controller.signal.aborted) return;
+    controller.abort(endReason);
+    endReason = controller.signal.reason;
   };
   return { signal: controller.signal, end };
 }

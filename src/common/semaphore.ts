@@ -1,6 +1,7 @@
 /**
  * A number of places, and a line of callers that wait for them. A place can stand for a piece of
- * work, or for a byte. Unlike a `Budget`, which refuses what exceeds its limit, it lets callers wait.
+ * work, or for a byte. Unlike a `Budget`, which refuses what exceeds its limit, it lets callers
+ * wait.
  *
  * Invariants:
  * - Callers get their places in the order in which they came, as soon as enough are free.
@@ -94,7 +95,8 @@ export class Semaphore {
   /**
    * Takes places, which the caller returns with `give`. The signal only ends a wait.
    *
-   * @throws The signal's reason; the timeout's error; ProglogError `overloaded` if the line is full.
+   * @throws The signal's reason; the timeout's error; ProglogError `overloaded` if the line is
+   *   full.
    */
   async take(count: number, signal?: AbortSignal, timeout?: WaitTimeout): Promise<void> {
     if (this.tryTake(count)) return;

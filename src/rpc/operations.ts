@@ -39,20 +39,28 @@ const bytes = {
 
 /** Adds all operations to a server, and the stream that the frequent ones may share. */
 export function addOperations(server: Server, parts: OperationsParts): void {
-  const { gate, clock } = parts;
-  const methods = new Map<string, ServedMethod>();
   for (const name of operationNames) {
     const { path, handle } = served(name, parts);
-    if (operations[name].isFrequent === true) methods.set(methodOf(path), { path, handle });
     const unary = { path, requestStream: false, responseStream: false, ...bytes };
-    server.addService({ unary }, { unary: gate.unary(handle) });
+    server.addService({ unary }, { unary: parts.gate.unary(handle) });
   }
-  const serve = async (
-    call: ServerDuplexStream<Buffer, Buffer>,
-    context: CallContext,
-  ): Promise<void> => new CallsStream(call, context, { gate, clock, methods }).run();
   const calls = { path: callsPath, requestStream: true, responseStream: true, ...bytes };
-  server.addService({ calls }, { calls: gate.stream(serve, () => "calls") });
+  server.addService({ calls }, { calls: callsHandler(parts) });
+}
+
+/** Returns the handler of the stream `Calls`. */
+export function callsHandler(
+  parts: OperationsParts,
+): (call: ServerDuplexStream<Buffer, Buffer>) => void {
+  const { gate, clock } = parts;
+  const frequent = operationNames.filter((name) => operations[name].isFrequent);
+  const methods = new Map(
+    frequent.map((name) => [methodOf(bindings[name].path), served(name, parts)]),
+  );
+  return gate.stream(
+    async (call, context) => new CallsStream(call, context, { gate, clock, methods }).run(),
+    () => "calls",
+  );
 }
 
 // eslint-disable-next-line @typescript-eslint/no-unnecessary-type-parameters -- one row's types

@@ -59,7 +59,10 @@ export class CallStream {
   readonly openedMs: number;
   readonly #parts: CallStreamParts;
   readonly #pending = new Map<number, Pending>();
-  /** The items that wait for the end of the turn, or for the node to accept the stream, by the id of their call. */
+  /**
+   * The items that wait for the end of the turn, or for the node to accept the stream, by the id of
+   * their call.
+   */
   readonly #unsent = new Map<number, Buffer>();
   #state: "open" | "retired" | "ended" = "open";
   #wasAccepted = false;

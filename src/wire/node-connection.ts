@@ -9,18 +9,18 @@
 import { Metadata } from "@grpc/grpc-js";
 import type { ChannelCredentials, Client, ServiceError } from "@grpc/grpc-js";
 
-import { isLocal, operations, subjectOf, waitMsOf } from "../common/api/operations.js";
+import { isLocal, operations } from "../common/api/operations.js";
 import type { In, Name, Out } from "../common/api/operations.js";
 import type { Clock, Timer } from "../common/clock.js";
 import { ProglogError } from "../common/errors.js";
 import { traceHeaders } from "../common/traceparent.js";
 import { requireAddress } from "./addresses.js";
-import { bindings, methodOf } from "./bindings.js";
+import { bindings } from "./bindings.js";
 import { fromServiceError, isTimeout, withoutRefusal } from "./call-errors.js";
 import { CallStream } from "./call-stream.js";
 import { lateError, withOvertime } from "./call-terms.js";
 import type { CallMarks, CallTerms } from "./call-terms.js";
-import { callsPath, sharedMax } from "./calls-codec.js";
+import { callsPath } from "./calls-codec.js";
 import { ConnectionPool } from "./connection-pool.js";
 import type { PooledCall } from "./connection-pool.js";
 import { holdChannel } from "./held-channel.js";
@@ -114,32 +114,15 @@ export class NodeConnection {
     given: Omit<CallTerms, "kind">,
   ): Promise<Out<N>> {
     const { path, encodeRequest, decodeAnswer } = bindings[name];
-    const { kind, isFrequent = false } = operations[name];
+    const { kind } = operations[name];
     const { timeoutMs, deadlineMs, signal, isForwarded, isForAnybody } = given;
     const traceparent = given.traceparent ?? this.#parts.traceparent?.();
     const terms = { kind, timeoutMs, deadlineMs, signal, traceparent, isForwarded, isForAnybody };
     const message = encodeRequest(request);
-    signal?.throwIfAborted();
-    const isSmall = message.length <= sharedMax.requestBytes;
-    const mayShare = isFrequent && isSmall && subjectOf(name, request) === undefined;
-    const stream = mayShare ? this.#shared.find(waitMsOf(name, request) > 0) : undefined;
-    if (stream !== undefined) {
-      const startMs = this.#parts.clock.now();
-      try {
-        const answer = await stream.ask(methodOf(path), message, terms);
-        if (answer !== undefined) {
-          this.#shared.answered();
-          return decodeAnswer(answer)();
-        }
-      } catch (error) {
-        throw isForwarded === true && error instanceof ProglogError ? withoutRefusal(error) : error;
-      }
-      terms.timeoutMs = Math.max(1, timeoutMs - (this.#parts.clock.now() - startMs));
-    }
-    const method = { path, requestSerialize: same, responseDeserialize: decodeAnswer };
-    const convert = await this.ask(method, message, { isLocal: isLocal(request), ...terms });
-    if (mayShare) this.#shared.answered();
-    return convert();
+    return this.#shared.call({ name, request, message }, terms, async (one) => {
+      const method = { path, requestSerialize: same, responseDeserialize: decodeAnswer };
+      return (await this.ask(method, message, { isLocal: isLocal(request), ...one }))();
+    });
   }
 
   /** Makes a unary call. @throws ProglogError; the signal's reason. */

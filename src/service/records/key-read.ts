@@ -1,5 +1,7 @@
 /**
  * Answers `readKey`: the start of what a stream of one key would send, in one small answer.
+ *
+ * Invariant: an answer is whole only if that stream has reached its confirmed end.
  */
 import { lastMax } from "../../common/api/keys.js";
 import type { KeyRead, KeyReadRequest } from "../../common/api/keys.js";

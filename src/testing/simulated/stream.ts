@@ -69,7 +69,10 @@ export class SimulatedStream {
    * @throws ProglogError `unavailable` if the connection is broken. The function may still have
    *   run. The error's `cause` has the reason.
    */
-  async ask<T>(work: (core: NodeCore) => Promise<T>, name?: string): Promise<T> {
+  async ask<T>(
+    work: (core: NodeCore, clock: SimulatedProcess) => Promise<T>,
+    name?: string,
+  ): Promise<T> {
     const { network, host, process } = this.#parts;
     const before = this.#begun;
     let begin: () => void = () => undefined;
@@ -86,7 +89,7 @@ export class SimulatedStream {
           if (this.#served !== at) throw new ProglogError("unavailable", "The node has restarted.");
           answer ??= this.#heldUp(before, at.process, name).then(() => {
             begin();
-            return work((at as CallEndpoint).core());
+            return work((at as CallEndpoint).core(), at.process);
           });
           return within(at.process, answer, timeoutMs / 2);
         });

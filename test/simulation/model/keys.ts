@@ -62,11 +62,33 @@ export function keys(scene: Scene): Feature {
     actions: {
       appendIf: { weight: 12, run: appendIf },
       update: { weight: 6, run: async (program) => update(scene, program) },
+      last: { weight: 2, run: async (program) => readLast(scene, program) },
     },
     judge: () => {
       for (const write of writes.all) checkConditions(scene, write);
     },
   };
+}
+
+/** No newer record of the key was there when the call began. */
+async function readLast(scene: Scene, program: Program): Promise<void> {
+  const handle = program.anyHandle();
+  const key = program.random.pick(usedKeys);
+  let offset: number | undefined;
+  const starts: Starts = (...where) =>
+    offset === undefined ? afterErasure(key)(...where) : [offset];
+  const read = new Reading(scene, handle, { key }, starts);
+  const work = handle.api
+    .stream(key)
+    .last()
+    .then((record) => {
+      offset = record?.offset;
+      if (record !== undefined) read.got(record);
+      read.reachedEnd();
+    });
+  const call = program.begin(`last of ${key} through ${String(handle)}`, work);
+  await call.ended;
+  handle.checkError(call);
 }
 
 /** What `update` was told, if it decides again. */

@@ -20,6 +20,7 @@ import type { Call } from "./call.js";
 import type { Scene } from "./feature.js";
 import { Handle } from "./handle.js";
 import type { ModelPlan } from "./plan.js";
+import { SharingChannels } from "./sharing-channels.js";
 
 export class Program {
   readonly name: string;
@@ -77,6 +78,8 @@ export class Program {
     }
     const hold = new Hold();
     hold.release();
+    const shares = new SeededRandom(seed, `streams of ${name}`).chance(0.5);
+    const channels = shares ? new SharingChannels(from) : new SimulatedChannels(from);
     return new PartedClient(
       {
         ...options,
@@ -86,7 +89,7 @@ export class Program {
         appendsInFlightMax: this.keepsOrder ? 1 : 5,
         batchRecordsMax: this.random.pick([plan.hasPipelines === true ? 4096 : 1, 3, 4096]),
       },
-      { channels: new SimulatedChannels(from), hold, attend: async (work) => work },
+      { channels, hold, attend: async (work) => work },
     );
   }
 

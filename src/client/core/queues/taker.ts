@@ -4,8 +4,8 @@
  * Each call lists the leases that the worker holds, and the leader releases all others. So a worker
  * gives a job back by leaving it out.
  *
- * A worker that runs one job at a time finishes it with the call for the next. Others don't, because
- * such a call waits for a commit, and their other slots would wait too.
+ * A worker that runs one job at a time finishes it with the call for the next. Others don't,
+ * because such a call waits for a commit, and their other slots would wait too.
  *
  * Invariant: only the jobs of the newest call are used. The next call doesn't list the jobs of any
  * other answer, so the leader releases them.

@@ -1,8 +1,8 @@
 /**
  * Reads the records of a key in one call, which costs a fraction of a loop.
  *
- * The call is tried once. If it fails, a loop takes over, which has the rules for slow nodes, trims,
- * damage and older releases.
+ * The call is tried once. If it fails, a loop takes over, which has the rules for slow nodes,
+ * trims, damage and older releases.
  */
 import type { KeyRead, KeyReadRequest } from "../../../common/api/keys.js";
 import { ProglogError } from "../../../common/errors.js";

@@ -48,6 +48,7 @@ function newGate(limits = options): CallGate {
 /** A call on the server. Its connection takes each answer at once, unless it is stalled. */
 class Call<Answer> extends EventEmitter {
   readonly answers: Answer[] = [];
+  readonly getPath = () => "";
   readonly metadata = { get: (): unknown[] => [] };
   cancelled = false;
   isPaused = false;

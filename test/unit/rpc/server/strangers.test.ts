@@ -151,7 +151,7 @@ test("requests aren't read while the caller doesn't read its answers", async () 
     // The callback is never called, as if the caller read nothing.
     write: () => undefined,
   });
-  Object.assign(call, { cancelled: false, metadata: { get: () => [] } });
+  Object.assign(call, { cancelled: false, getPath: () => "", metadata: { get: () => [] } });
   (Echo as unknown as (call: Duplex) => void)(call);
   await expect.poll(() => call.isPaused()).toBe(true);
   expect(answers).toBeLessThan(100);

@@ -1,0 +1,150 @@
+/**
+ * Channels whose frequent operations share a stream. Both ends of that stream, and the node's gate,
+ * are production code. Only the gRPC call between them is simulated.
+ */
+import { EventEmitter, once } from "node:events";
+
+import { Metadata } from "@grpc/grpc-js";
+
+import type { NodeCore } from "../../../src/agent/node-core.js";
+import type { NodeCalls } from "../../../src/client/grpc/node-calls.js";
+import { operations } from "../../../src/common/api/operations.js";
+import type { Clock } from "../../../src/common/clock.js";
+import { callsHandler } from "../../../src/rpc/operations.js";
+import { resolveRpcOptions } from "../../../src/rpc/options.js";
+import { CallGate } from "../../../src/rpc/server/call-gate.js";
+import { ReaderMemory } from "../../../src/service/readers/reader-memory.js";
+import { SimulatedChannels } from "../../../src/testing/simulated/channel.js";
+import { hostOf } from "../../../src/testing/simulated/network.js";
+import { SimulatedStream } from "../../../src/testing/simulated/stream.js";
+import type { StreamParts } from "../../../src/testing/simulated/stream.js";
+import { bindings } from "../../../src/wire/bindings.js";
+import { CallStream } from "../../../src/wire/call-stream.js";
+import { callsPath } from "../../../src/wire/calls-codec.js";
+import { clusterIdKey } from "../../../src/wire/node-connection.js";
+import { SharedCalls } from "../../../src/wire/shared-calls.js";
+
+const options = resolveRpcOptions({ recordBytesMax: 1024, streamsMax: 1 });
+
+type Event = readonly [name: string, value?: unknown];
+
+/** The call as the node sees it. */
+class NodeEnd extends EventEmitter {
+  readonly metadata = new Metadata();
+  readonly getPath = (): string => callsPath;
+  cancelled = false;
+  readonly #events: Event[] = [];
+
+  serve(core: NodeCore, clock: Clock): void {
+    const gate = new CallGate(options, { error: () => undefined }, () => core.cluster.identify());
+    this.on("error", (status: object) => {
+      this.#send(["error", Object.assign(new Error(), status)], ["status"]);
+    });
+    callsHandler({ gate, clock, call: core.call, readers: new ReaderMemory(clock) })(this as never);
+  }
+
+  sendMetadata(): void {
+    this.#send(["metadata"]);
+  }
+
+  write(wire: Buffer, taken: () => void): void {
+    this.#send(["data", wire]);
+    queueMicrotask(taken);
+  }
+
+  end(): void {
+    this.#send(["status"]);
+  }
+
+  #send(...events: Event[]): void {
+    this.#events.push(...events);
+    this.emit("sent");
+  }
+
+  async next(): Promise<Event[]> {
+    // An error is one of the events.
+    if (this.#events.length === 0) await once(this, "sent").catch(() => undefined);
+    return this.#events.splice(0);
+  }
+}
+
+/** The call as the client sees it. */
+class ClientEnd extends EventEmitter {
+  readonly readableEnded = true;
+  readonly #stream: SimulatedStream;
+  readonly #far = new NodeEnd();
+  #isOver = false;
+
+  constructor(stream: SimulatedStream, clusterId: string | null) {
+    super();
+    this.#stream = stream;
+    if (clusterId !== null) this.#far.metadata.set(clusterIdKey, clusterId);
+    stream.ask(async (core, clock) => this.#far.serve(core, clock)).catch(this.#break);
+    this.#listen().catch(this.#break);
+  }
+
+  async #listen(): Promise<void> {
+    while (!this.#isOver) {
+      for (const event of await this.#stream.ask(async () => this.#far.next())) this.emit(...event);
+    }
+  }
+
+  readonly #break = (error: unknown): void => {
+    this.emit("error", error);
+    this.emit("status");
+  };
+
+  write(wire: Buffer): void {
+    this.#stream.ask(async () => this.#far.emit("data", wire)).catch(this.#break);
+  }
+
+  cancel(): void {
+    this.#isOver = true;
+    this.#stream.tell(() => {
+      this.#far.cancelled = true;
+      this.#far.emit("cancelled");
+    });
+  }
+}
+
+export class SharingChannels extends SimulatedChannels {
+  readonly #parts: StreamParts;
+  readonly #shared = new Map<string, SharedCalls>();
+  #clusterId = (): string | null => null;
+
+  constructor(parts: StreamParts) {
+    super(parts);
+    this.#parts = parts;
+  }
+
+  override nameCluster(clusterId: () => string | null): void {
+    super.nameCluster(clusterId);
+    this.#clusterId = clusterId;
+  }
+
+  override to(address: string): NodeCalls {
+    const node = super.to(address);
+    const { call: unary } = node;
+    const shared = this.#shared.get(address) ?? this.#share(address);
+    const call: NodeCalls["call"] = async (name, request, limits) => {
+      const message = bindings[name].encodeRequest(request);
+      const terms = { kind: operations[name].kind, ...limits };
+      return shared.call({ name, request, message }, terms, async (one) =>
+        unary(name, request, { ...limits, timeoutMs: one.timeoutMs }),
+      );
+    };
+    return Object.assign(node, { call });
+  }
+
+  #share(address: string): SharedCalls {
+    const clock = this.#parts.process;
+    const open = (): CallStream => {
+      const stream = new SimulatedStream(this.#parts, hostOf(address));
+      const call = new ClientEnd(stream, this.#clusterId());
+      return new CallStream({ address, clock, call, isMoving: () => false });
+    };
+    const shared = new SharedCalls({ clock, open, clusterId: () => this.#clusterId() });
+    this.#shared.set(address, shared);
+    return shared;
+  }
+}

@@ -1,0 +1,137 @@
+/** How many calls a job, a commit and a read of a key take, and what happens if those fail. */
+import { expect, onTestFinished, test, vi } from "vitest";
+
+import { ProglogError } from "../../../../src/common/errors.js";
+import { SimulatedChannels } from "../../../../src/testing/simulated/channel.js";
+import { start } from "../queues/cluster.js";
+
+type Send = (request: object) => Promise<unknown>;
+type Detour = (request: Record<string, unknown>, send: Send) => Promise<unknown>;
+
+/** Counts the calls of all clients from now on. */
+function watchCalls(detours: Record<string, Detour> = {}): Record<string, number> {
+  const counts: Record<string, number> = {};
+  const note = (name: string) => (counts[name] = (counts[name] ?? 0) + 1);
+  const to = Reflect.get(SimulatedChannels.prototype, "to");
+  const spy = vi.spyOn(SimulatedChannels.prototype, "to");
+  onTestFinished(() => spy.mockRestore());
+  spy.mockImplementation(function (this: SimulatedChannels, address) {
+    const node = to.call(this, address);
+    return {
+      address,
+      produceBatch: () => node.produceBatch(),
+      consumeBatches: (request) => (note("loop"), node.consumeBatches(request)),
+      read: async (...asked) => (note("read"), node.read(...asked)),
+      call: async (name, request, limits) => {
+        note(name);
+        const send: Send = async (one) => node.call(name, one as never, limits);
+        return (detours[name]?.(request as never, send) ?? send(request)) as never;
+      },
+    };
+  });
+  return counts;
+}
+
+async function runJobs(takeJobs?: Detour) {
+  const { cluster, log, queue, until } = await start();
+  await log.produceBatch(["a", "b", "c", "d"]);
+  const counts = watchCalls(
+    takeJobs && { takeJobs: async (one, send) => (one["done"] ? takeJobs(one, send) : send(one)) },
+  );
+  const [runs, onError]: [string[], () => void] = [[], vi.fn()];
+  queue.work(
+    async (job) => {
+      runs.push(`${job.text()}${job.attempt}`);
+      await cluster.clock.sleep(10);
+    },
+    { onError },
+  );
+  await until("done", 4);
+  expect(runs.sort()).toEqual(["a1", "b1", "c1", "d1"]);
+  expect(onError).not.toHaveBeenCalled();
+  return counts;
+}
+
+test("a worker with one slot finishes each job with the call for the next", async () => {
+  expect(await runJobs()).not.toHaveProperty("settleJobs");
+});
+
+const lost = async () => Promise.reject(new ProglogError("outcome-unknown", "Lost."));
+
+test.each<[string, Detour, number]>([
+  ["an older node ignores that", async (one, send) => send({ ...one, done: undefined }), 1],
+  [
+    "an older gateway refuses that",
+    async () => Promise.reject(new ProglogError("invalid-request", "No.")),
+    1,
+  ],
+  ["the request is lost", lost, 2],
+  ["the answer is lost", async (one, send) => send(one).then(lost), 2],
+])("each job runs once if %s", async (_, detour, tries) => {
+  const spy = vi.fn(detour);
+  expect(await runJobs(spy)).toHaveProperty("settleJobs");
+  expect(Math.min(2, spy.mock.calls.length)).toBe(tries);
+});
+
+test.each([true, false])(
+  "steady commits need no other calls (discovery: %s)",
+  async (discovery) => {
+    const { cluster, log } = await start();
+    await log.produceBatch(Array<string>(11).fill("x"));
+    let counts: object | undefined;
+    for await (const record of cluster
+      .client({ discovery })
+      .log("jobs")
+      .consume({ cursor: "c", limit: 11 })) {
+      await record.commit();
+      counts ??= watchCalls();
+      await cluster.advance(300);
+    }
+    expect(counts).toEqual({ changeCursor: 10 });
+  },
+);
+
+async function keyWith(count: number, bytes = 1) {
+  const { client } = await start();
+  const log = client.log("keys", { create: { keys: true } });
+  const stream = log.stream("k");
+  for (let at = 0; at < count; at += 1) await stream.append("x".repeat(bytes));
+  const offsets = async () => (await stream.read()).records.map(({ offset }) => offset);
+  return { log, stream, offsets, all: Array.from({ length: count }, (_, at) => at) };
+}
+
+test.each([
+  [0, 1, 0],
+  [64, 1, 0],
+  [65, 1, 1],
+  [5, 5000, 1],
+  [2, 20_000, 2],
+])("read() and last() of %i records of %i bytes start %i loops", async (count, bytes, loops) => {
+  const { stream, offsets, all } = await keyWith(count, bytes);
+  const counts = watchCalls();
+  expect([await offsets(), (await stream.last())?.offset]).toEqual([all, all.at(-1)]);
+  expect([counts["readKey"], counts["loop"] ?? 0]).toEqual([2, loops]);
+});
+
+test.each([
+  ["not-found", 1],
+  ["data-damaged", 2],
+  ["overloaded", 2],
+] as const)("a loop reads the key after %s", async (code, calls) => {
+  const { offsets, all } = await keyWith(3);
+  const counts = watchCalls({ readKey: async () => Promise.reject(new ProglogError(code, "No.")) });
+  expect([await offsets(), await offsets()]).toEqual([all, all]);
+  expect(counts).toMatchObject({ readKey: calls, loop: 2 });
+});
+
+test("a long read starts again if its first part was of another history", async () => {
+  const { stream } = await keyWith(5, 5000);
+  const { records } = await stream.read();
+  watchCalls({
+    readKey: async (one, send) => {
+      const { batches } = (await send(one)) as { batches: object[] };
+      return { batches: batches.map((batch) => ({ ...batch, timestampMs: 1 })), isWhole: false };
+    },
+  });
+  expect((await stream.read()).records).toEqual(records);
+});
