@@ -134,7 +134,7 @@ export class Semaphore {
   }
 
   /** Takes places at once, even beyond the limit and ahead of the line. */
-  protected force(count: number): void {
+  force(count: number): void {
     this.#takenCount += count;
   }
 
