@@ -43,8 +43,6 @@
  *
  * Invariant: blocks are in the order of their records and don't overlap.
  */
-import { crc32 } from "node:zlib";
-
 import { assert } from "../common/assert.js";
 import { parseJson } from "../common/text/parse-json.js";
 import {
@@ -58,6 +56,7 @@ import {
   sealFrame,
 } from "../storage/frame.js";
 import type { FrameHeader, FrameKind } from "../storage/frame.js";
+import { checksumOfRecords } from "../storage/record-cuts.js";
 import type { CursorStep } from "./cursor-table.js";
 import type { ProducerSequence } from "./producers.js";
 import type { JobStep } from "./queues/queue-table.js";
@@ -194,7 +193,8 @@ export function encodeAppends(appends: readonly Append[], timestampMs: number): 
   const at = { conditions: frameHeaderBytes, body: frameHeaderBytes + preambleBytes };
   const count = writeAppends(frame, appends, at);
   const kind = frameKinds.records;
-  sealFrame(frame, { kind, preambleBytes, bodyBytes, timestampMs, count, ...unplaced });
+  const bodyCrc = checksumOfRecords(frame.subarray(at.body, at.body + bodyBytes));
+  sealFrame(frame, { kind, preambleBytes, bodyBytes, timestampMs, count, ...unplaced }, bodyCrc);
   return frame;
 }
 
@@ -228,7 +228,7 @@ function frameOfParts(kind: FrameKind, parts: readonly Part[], timestampMs: numb
     frame.writeUInt32BE(log, blockAt);
     frame.writeUInt32BE(count, blockAt + 4);
     frame.writeUInt32BE(size.bodyBytes, blockAt + 8);
-    frame.writeUInt32BE(crc32(frame.subarray(body, end)), blockAt + 12);
+    frame.writeUInt32BE(checksumOfRecords(frame.subarray(body, end)), blockAt + 12);
     frame.writeUInt32BE(size.preambleBytes, blockAt + 16);
     blockAt += partBytes + size.preambleBytes;
     body = end;

@@ -37,6 +37,7 @@
 import { crc32 } from "node:zlib";
 
 import { assert, assertSafe } from "../common/assert.js";
+import { checksumOfRecords } from "./record-cuts.js";
 
 export const frameHeaderBytes = 64;
 /** Frames start at multiples of this number. */
@@ -278,11 +279,26 @@ export function isOfNewerVersion(buffer: Buffer, position: number): boolean {
 
 /** Rule 4: true if the frame is complete, the body's checksum matches, and the padding is zero. */
 export function isBodyValid(buffer: Buffer, position: number, header: FrameHeader): boolean {
+  return (
+    isWhole(buffer, position, header) &&
+    checksumOfRecords(frameBody(buffer, position, header)) === header.bodyCrc
+  );
+}
+
+/** Like `isBodyValid`, but quicker, for records that are in a commit log and need no cuts. */
+export function isStoredBodyValid(buffer: Buffer, position: number, header: FrameHeader): boolean {
+  return (
+    isWhole(buffer, position, header) &&
+    crc32(frameBody(buffer, position, header)) === header.bodyCrc
+  );
+}
+
+function isWhole(buffer: Buffer, position: number, header: FrameHeader): boolean {
   const end = position + frameBytesOf(header);
   if (end > buffer.length) return false;
   const bodyEnd = position + frameHeaderBytes + header.preambleBytes + header.bodyBytes;
   for (let at = bodyEnd; at < end; at += 1) if (buffer[at] !== 0) return false;
-  return crc32(frameBody(buffer, position, header)) === header.bodyCrc;
+  return true;
 }
 
 /** A view of the preamble. */

@@ -16,7 +16,7 @@ import { Semaphore } from "../../common/semaphore.js";
 import type { Logger } from "../../observability/logger.js";
 import { unknownLog } from "../../replica/refusals.js";
 import type { Replica } from "../../replica/replica.js";
-import { pieceBytes } from "../../storage/commit-log/pieces/piece-table.js";
+import { pieceBytes } from "../../storage/record-cuts.js";
 import { isTrimmedError } from "../../storage/commit-log/trimmed.js";
 import { DamageError } from "../../storage/damage.js";
 import { ColdPlaces } from "../records/read-places.js";

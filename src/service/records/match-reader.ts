@@ -15,7 +15,7 @@ import type { Span } from "../../common/api/record-match.js";
 import type { Lane } from "../../common/work-budget.js";
 import { cutOut, isHole, slicesOf } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
-import { pieceBytes } from "../../storage/commit-log/pieces/piece-table.js";
+import { pieceBytes } from "../../storage/record-cuts.js";
 import type { KeyIndex, KeyMatches } from "../../storage/keys/key-index.js";
 
 export interface MatchReaderParts {

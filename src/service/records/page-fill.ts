@@ -11,7 +11,7 @@ import {
   slicesOf,
 } from "../../common/record.js";
 import type { LogRecord, RecordBatch } from "../../common/record.js";
-import { pieceBytes } from "../../storage/commit-log/pieces/piece-table.js";
+import { pieceBytes } from "../../storage/record-cuts.js";
 import type { ListRequest } from "../api.js";
 
 const sliceCount = 1024;

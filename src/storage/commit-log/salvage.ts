@@ -10,7 +10,7 @@
 import { holeOf } from "../../common/holes.js";
 import type { RecordBatch } from "../../common/record.js";
 import { isDamage } from "../damage.js";
-import { frameAlignmentBytes, frameBytesOf, isBodyValid, readHeader } from "../frame.js";
+import { frameAlignmentBytes, frameBytesOf, isStoredBodyValid, readHeader } from "../frame.js";
 import { blockBytes } from "./compressed-file.js";
 import { isFrameOf } from "./segment.js";
 import type { LocatedFrame, Segment, SegmentRef } from "./segment.js";
@@ -85,7 +85,7 @@ export function* intactFrames(
       continue;
     }
     const bytes = plain.subarray(position, position + frameBytesOf(header));
-    if (isBodyValid(bytes, 0, header)) yield { header, position, bytes };
+    if (isStoredBodyValid(bytes, 0, header)) yield { header, position, bytes };
     position += bytes.length;
     offset = header.key + header.count;
     latestMs = header.timestampMs;

@@ -29,16 +29,17 @@ import {
   frameBytesOf,
   frameHeaderBytes,
   frameKinds,
-  isBodyValid,
+  isStoredBodyValid,
   isOfNewerVersion,
   readHeader,
 } from "../frame.js";
 import type { FrameHeader } from "../frame.js";
 import type { PageCache } from "../page-cache.js";
+import { pieceBytes } from "../record-cuts.js";
 import { CompressedFile, isCompressed } from "./compressed-file.js";
 import type { RemoteSegments, StoredRef, TimeMark } from "./eviction/remote-segments.js";
 import { PieceFile } from "./pieces/piece-file.js";
-import { PieceTable, pieceBytes, pieceIn } from "./pieces/piece-table.js";
+import { PieceTable, pieceIn } from "./pieces/piece-table.js";
 import type { AddedFrame, Piece } from "./pieces/piece-table.js";
 import type { SegmentBytes, StoredBytes } from "./segment-bytes.js";
 import type { SegmentId, SegmentRef, StoredSegment } from "./segment-ref.js";
@@ -903,7 +904,9 @@ export class Segment {
 
   #isOurs(header: FrameHeader, chunk: Buffer, at: number): boolean {
     return (
-      header.key >= this.baseOffset && isFrameOf(this.id, header) && isBodyValid(chunk, at, header)
+      header.key >= this.baseOffset &&
+      isFrameOf(this.id, header) &&
+      isStoredBodyValid(chunk, at, header)
     );
   }
 }

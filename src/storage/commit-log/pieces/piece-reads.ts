@@ -6,7 +6,7 @@
 import { crc32 } from "node:zlib";
 
 import type { RecordBatch } from "../../../common/record.js";
-import { frameBytesOf, isBodyValid, readHeader, skipFramesBelow } from "../../frame.js";
+import { frameBytesOf, isStoredBodyValid, readHeader, skipFramesBelow } from "../../frame.js";
 import { isFrameOf } from "../segment.js";
 import type { Segment } from "../segment.js";
 import { batchesIn } from "../survivors.js";
@@ -37,7 +37,8 @@ function batchesFrom(
   let bytes = 0;
   for (let at = skipFramesBelow(frames, offset); bytes === 0 || bytes < bytesMax;) {
     const header = readHeader(frames, at);
-    if (header === undefined || !isFrameOf(id, header) || !isBodyValid(frames, at, header)) break;
+    if (header === undefined || !isFrameOf(id, header) || !isStoredBodyValid(frames, at, header))
+      break;
     if (bytes > 0 ? header.key !== next : header.key > next) break;
     for (const batch of batchesIn({ header, bytes: frames.subarray(at) }, offset)) {
       // A hole counts too, or a read of one batch would return many.

@@ -15,14 +15,11 @@
  */
 import { crc32 } from "node:zlib";
 
-import { nextRecordPosition } from "../../../common/record.js";
 import { crc32After } from "../../crc32-after.js";
 import { frameBody, frameHeaderBytes, frameKinds } from "../../frame.js";
 import type { FrameHeader } from "../../frame.js";
-import { blockBytes } from "../compressed-file.js";
+import { cutsOf, pieceBytes } from "../../record-cuts.js";
 
-/** The largest piece with several records. A read of at most this many bytes gets one piece. */
-export const pieceBytes = 8 * 1024;
 export const rowBytes = 20;
 const wholeFrames = -1;
 const noRows = Buffer.alloc(0);
@@ -72,7 +69,7 @@ export class PieceTable {
     const isLarge = body !== undefined && count > 1 && body.records.length > this.#pieceBytes;
     if (!(isLarge && this.#cut(body, count)) && this.bytes + bytes > this.#joinsUpTo) {
       this.#push(this.count, this.bytes, 0, wholeFrames);
-      this.#joinsUpTo = this.#limitFrom(this.bytes);
+      this.#joinsUpTo = this.bytes + this.#pieceBytes;
     }
     this.bytes += bytes;
     this.count += count;
@@ -97,34 +94,18 @@ export class PieceTable {
     this.add({ count, bytes, checksum, body: { records, recordsCrc, timestampMs } });
   }
 
-  /** A piece stays in one compressed block, unless its only record or frame doesn't. */
-  #limitFrom(position: number): number {
-    return position + Math.min(this.#pieceBytes, blockBytes - (position % blockBytes));
-  }
-
   /** @returns False, and adds nothing, if the records aren't those that their frame describes. */
   #cut({ records, recordsCrc, timestampMs }: Body, count: number): boolean {
-    const usedBytes = this.#usedBytes;
+    const cuts = cutsOf(records, { count, crc: recordsCrc }, this.#pieceBytes);
+    if (cuts === undefined) return false;
     const base = this.bytes + frameHeaderBytes;
-    let ordinal = 0;
-    let crc = 0;
-    let at = 0;
-    while (at < records.length) {
-      this.#push(this.count + ordinal, base + at, crc, timestampMs);
-      const start = at;
-      const limit = this.#limitFrom(base + at) - base;
-      for (; at < records.length; ordinal += 1) {
-        const next = nextRecordPosition(records, at);
-        if (next > limit && at > start) break;
-        at = next;
-      }
-      crc = crc32(records.subarray(start, at), crc);
+    this.#push(this.count, base, 0, timestampMs);
+    for (const cut of cuts) {
+      const stamp = cut.count < count ? timestampMs : wholeFrames;
+      this.#push(this.count + cut.count, base + cut.bytes, cut.crc, stamp);
     }
-    const isSame = crc === recordsCrc && ordinal === count && at === records.length;
-    if (isSame) this.#push(this.count + count, base + at, crc, wholeFrames);
-    else this.#usedBytes = usedBytes;
     this.#joinsUpTo = 0;
-    return isSame;
+    return true;
   }
 
   #push(offset: number, position: number, crc: number, timestampMs: number): void {

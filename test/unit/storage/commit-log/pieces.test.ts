@@ -16,6 +16,7 @@ import { incomingName, segmentPath } from "../../../../src/storage/commit-log/se
 import { SurvivorFrames, removedBy } from "../../../../src/storage/commit-log/survivors.js";
 import { DamageError } from "../../../../src/storage/damage.js";
 import { readWholeFile, replaceFile } from "../../../../src/storage/disk/disk.js";
+import { checksumOfRecords } from "../../../../src/storage/record-cuts.js";
 import { quickDisk } from "../simulated.js";
 import { checkpointOf, closeAll, crashed, open } from "./commit-logs-bench.js";
 import type { Node } from "./commit-logs-bench.js";
@@ -39,7 +40,13 @@ function appendOf(offset: number, count: number, firstMs = 0) {
   const records = encodeRecords(
     Array.from({ length: count }, (_, nth) => ({ value: valueOf(offset + nth) })),
   );
-  return { count, term: 1, timestampMs: firstMs + offset, records, recordsCrc: crc32(records) };
+  return {
+    count,
+    term: 1,
+    timestampMs: firstMs + offset,
+    records,
+    recordsCrc: (offset < 1000 ? crc32 : checksumOfRecords)(records),
+  };
 }
 
 async function filled({ firstMs = 0, pieceBytes = 8192 } = {}): Promise<Node> {
@@ -147,6 +154,22 @@ test("records that don't have their frame's checksum get no checksums of their o
   body.records.write("changed", 10);
   pieces.add({ count: 500, bytes: 64 + body.records.length, checksum: 0, body });
   expect(pieceIn(pieces.rows(), 0)).toMatchObject({ timestampMs: undefined, end: { offset: 500 } });
+});
+
+test("a record that changes in memory after its entry was checked isn't served", async () => {
+  const node = await filled();
+  const append = appendOf(2000, 500);
+  append.records.write("changed", 10);
+  node.logs.at(1).append(append, Infinity);
+  await node.logs.at(1).sync();
+  await expect(node.logs.at(1).read(2000, 1)).rejects.toThrow(DamageError);
+  // Only the cuts from before the change can vouch for this one.
+  await expectRecord(node, 2250);
+});
+
+test.each([0, 1, 255])("a body of the byte %i, which isn't records, gets its checksum", (byte) => {
+  const body = Buffer.alloc(20_001, byte);
+  expect(checksumOfRecords(body)).toBe(crc32(body));
 });
 
 test("a damaged or stale table changes no answer, and is built again", async () => {
