@@ -144,7 +144,8 @@ const holeFrame = {
 export class CommitLog {
   readonly evicted: EvictedSegments;
   readonly #disk: Disk;
-  readonly #options: CommitLogOptions & SegmentPlace;
+  readonly #options: CommitLogOptions;
+  readonly #place: SegmentPlace;
   readonly #shares: CommitLogShares;
   readonly #load: WriteLoad;
   readonly #open: OpenSegments;
@@ -216,7 +217,8 @@ export class CommitLog {
 
   private constructor({ disk, clock, options, shares, onFailed }: CommitLogParts) {
     this.#disk = disk;
-    this.#options = { ...options, pages: shares.pages };
+    this.#options = options;
+    this.#place = { ...options, pages: shares.pages };
     this.#shares = shares;
     this.#load = shares.load;
     this.#open = shares.open;
@@ -261,7 +263,7 @@ export class CommitLog {
   #unread(ref: SegmentRef, isActive: boolean): Segment {
     const index = this.#shares.indexes.get(ref);
     this.#shares.indexes.delete(ref);
-    const segment = new Segment(this.#disk, this.#options, ref.baseOffset, index);
+    const segment = new Segment(this.#disk, this.#place, ref.baseOffset, index);
     return isActive ? segment.resumeAsActive(ref) : segment.sealAs(ref);
   }
 
@@ -346,7 +348,7 @@ export class CommitLog {
       if (!this.#options.isRepairable || !isRepairable(error)) throw error;
       if (!this.#damaged.has(baseOffset)) this.#damaged.set(baseOffset, error);
     };
-    const parts = { disk: this.#disk, place: this.#options, accept };
+    const parts = { disk: this.#disk, place: this.#place, accept };
     this.#segments = await restoreSegments(parts, state.segments, kept);
     this.#sealedBytes = undefined;
     this.#startOffset = state.startOffset;
@@ -417,7 +419,7 @@ export class CommitLog {
     this.#segments.at(-1)?.seal();
     const segment = new Segment(
       this.#disk,
-      this.#options,
+      this.#place,
       this.#endOffset,
       new SparseIndex(this.#options.pieceBytes),
     );
@@ -454,7 +456,7 @@ export class CommitLog {
     const id = segmentId(this.#options.log, baseOffset, result.generation);
     const evicted = stored && ({ stored, isEvicted: true } as const);
     const ref = { ...id, endOffset, bytes: result.bytes, checksum: result.checksum, ...evicted };
-    const output = new Segment(this.#disk, this.#options, baseOffset);
+    const output = new Segment(this.#disk, this.#place, baseOffset);
     if (stored === undefined) this.#rewrites.add({ inputs, output, runs, index, lost }, ref);
     else output.sealAs(ref);
     const first = ordinalFrom(this.#segments, baseOffset);
@@ -921,7 +923,7 @@ export class CommitLog {
       // If the segment was trimmed in the meantime, `removeTrimmed` deletes the file by its name.
       const ordinal = this.#segments.indexOf(segment);
       if (ordinal < 0) return undefined;
-      const fresh = new Segment(this.#disk, this.#options, ref.baseOffset).sealAs(ref);
+      const fresh = new Segment(this.#disk, this.#place, ref.baseOffset).sealAs(ref);
       this.#segments[ordinal] = fresh.storeAs(segment);
       this.#state = undefined;
       if (isChanged) this.#shares.replacedCount += 1;

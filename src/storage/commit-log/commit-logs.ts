@@ -215,7 +215,16 @@ export class CommitLogs {
     const { disk, clock, options: common, onFailed } = this.#ports;
     const state = existing(this.#resting.get(log), log);
     const directory = logDirectory(log);
-    const options = { ...common, log, directory, writeDelayMs: Infinity };
+    const options = {
+      ...common,
+      log,
+      directory,
+      writeDelayMs: Infinity,
+      // Other members may join while the log is awake.
+      get isRepairable(): boolean {
+        return common.isRepairable;
+      },
+    };
     const parts = { disk, clock, options, shares: this.#shares, onFailed };
     const resumed = CommitLog.resume(parts, state);
     resumed.onDamage((baseOffset, damage) => {
