@@ -7,6 +7,7 @@ import { realParts } from "../../../client/client.js";
 import type { ClientParts } from "../../../client/client.js";
 import { Calls } from "../../../client/core/calls.js";
 import { LogLookup } from "../../../client/core/log-lookup.js";
+import { overdueMs } from "../../../client/core/lookout.js";
 import { WaitLimit } from "../../../client/core/wait-limit.js";
 import { LogReads, endOf } from "../../../client/grpc/consume/log-reads.js";
 import { RangeReader } from "../../../client/grpc/consume/range-reader.js";
@@ -99,7 +100,13 @@ export class LogSource {
    */
   async clusterId(): Promise<string> {
     const { servers } = this.#reads.parts;
-    await servers.learn(this.#limits());
+    const limits = this.#limits();
+    // A node that is down refuses at once. One that is only slow gets more time in each round.
+    for (let isSlow = true; isSlow;) {
+      const startMs = this.#clock.now();
+      const hasAnswer = (await servers.learn(limits)) || servers.choice.tie !== undefined;
+      isSlow = !hasAnswer && this.#clock.now() - startMs >= overdueMs;
+    }
     const { id, tie } = servers.choice;
     if (tie !== undefined) throw new ProglogError("wrong-cluster", tie.message);
     if (id === null) throw servers.refusal ?? servers.noAnswer();
