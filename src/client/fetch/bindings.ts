@@ -267,7 +267,8 @@ export function dataPath({ name, id }: LogLookup, query = ""): string {
 /** Refuses names that would change the path of a request. The server checks all other names. */
 function segment(name: string): string {
   if (!/^\.{0,2}$|\p{Surrogate}/u.test(name)) return encodeURIComponent(name);
-  throw invalid("A name has 1 to 249 characters: letters, digits, dots, hyphens and _.");
+  const detail = "A name has 1 to 249 characters: letters, digits, dots, hyphens and _.";
+  throw invalid(`${detail} It can't be "." or "..".`);
 }
 
 /** Checks only that the field is a list. `never` lets each row of the table type the items. */

@@ -359,7 +359,7 @@ export function checkName(whole: string, what = "log"): void {
   const name = what === "log" ? topicOf(whole) : whole;
   if (namePattern.test(name) && name !== "." && name !== "..") return;
   const detail = `A ${what}'s name has 1 to 249 characters: letters, digits, dots, hyphens and _.`;
-  throw new ProglogError("invalid-request", detail);
+  throw new ProglogError("invalid-request", `${detail} It can't be "." or "..".`);
 }
 
 export function checkSettings(settings: LogSettings): void {
