@@ -18,10 +18,29 @@ interface Decoder {
 
 /** The HTTP/2 stream of a call, and its decoder. */
 export function partsOf(call: Call): {
-  readonly stream?: ServerHttp2Stream;
-  readonly decoder?: Decoder;
+  readonly stream: ServerHttp2Stream | undefined;
+  readonly decoder: Decoder | undefined;
 } {
-  return call as object;
+  const { stream, decoder } = call as { stream?: ServerHttp2Stream; decoder?: Decoder };
+  return { stream, decoder: typeof decoder?.write === "function" ? decoder : undefined };
+}
+
+const callFields = [
+  "stream",
+  "decoder",
+  "deadlineTimer",
+  "maxReceiveMessageSize",
+  "serializeMessage",
+];
+const decoderFields = ["write", "maxReadMessageLength", "readPartialMessage"];
+
+/** The private fields that this file uses and a new call lacks. */
+export function missingFieldsOf(call: Call): string[] {
+  const missing = callFields.filter((field) => !(field in call));
+  if (missing.includes("decoder")) return missing;
+  const decoder = Object(Reflect.get(call, "decoder")) as object;
+  const inner = decoderFields.filter((field) => !(field in decoder));
+  return [...missing, ...inner.map((field) => `decoder.${field}`)];
 }
 
 /**

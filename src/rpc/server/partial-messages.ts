@@ -4,7 +4,7 @@
  * grpc-js buffers the parts of a message until the message is complete, however long that takes,
  * and does so for any number of calls. It only limits the size of each message. So this module
  * counts the bytes itself, through private fields of grpc-js's calls. If a later version doesn't
- * have these fields, incomplete messages aren't counted.
+ * have these fields, incomplete messages aren't counted, and the first call reports that.
  *
  * Invariant: if the limit is exceeded, the call with the oldest incomplete message is ended. This
  * rarely affects honest clients, because their messages are soon complete.
@@ -19,7 +19,13 @@ import type {
 
 import type { Clock } from "../../common/clock.js";
 import { RaftService } from "../../gen/raft/v1/raft.js";
-import { discardMessages, dropParts, liftDeadlineAtAnswer, partsOf } from "./grpc-internals.js";
+import {
+  discardMessages,
+  dropParts,
+  liftDeadlineAtAnswer,
+  missingFieldsOf,
+  partsOf,
+} from "./grpc-internals.js";
 import { LargeRequests } from "./large-requests.js";
 
 /** The memory that a part uses in addition to its bytes. A client may send single bytes. */
@@ -52,11 +58,25 @@ class PartialMessages {
   }
 }
 
-/** Must be the first interceptor, because only that one gets the original call of grpc-js. */
-export function partialMessageInterceptor(bytesMax: number, clock: Clock): ServerInterceptor {
+/**
+ * Must be the first interceptor, because only that one gets the original call of grpc-js.
+ *
+ * @param report Called once with their names if this version of grpc-js lacks private fields.
+ */
+export function partialMessageInterceptor(
+  bytesMax: number,
+  clock: Clock,
+  report?: (fields: string) => void,
+): ServerInterceptor {
   const partials = new PartialMessages(bytesMax);
   const requests = new LargeRequests(bytesMax, clock);
+  let isChecked = false;
   return (method, call) => {
+    if (!isChecked) {
+      isChecked = true;
+      const missing = missingFieldsOf(call);
+      if (missing.length > 0) report?.(missing.join(", "));
+    }
     if (!method.responseStream) liftDeadlineAtAnswer(call);
     const { stream, decoder } = partsOf(call);
     // Clients must not crowd out a leader's entries. The transport limits the number of its lanes.
