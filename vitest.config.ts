@@ -194,6 +194,14 @@ export default defineConfig({
       "./scripts/ci-reporter.ts",
       "./scripts/stuck-reporter.ts",
     ],
+    // For `npm run coverage`. It's there to be read, so it has no threshold.
+    coverage: {
+      provider: "v8",
+      include: ["src/**/*.ts"],
+      exclude: ["src/gen/**", "src/dashboard/**"],
+      reporter: [["text", { skipFull: true }], "html", "json"],
+      reportOnFailure: true,
+    },
     projects: Object.entries(suites).map(([name, suite], place) => ({
       extends: true as const,
       test: {
