@@ -1,13 +1,14 @@
 /**
  * Builds dist. With `--bundles`, it only makes the bundles and their licences.
  *
- *   dist/**.js                     the library, as ES modules
+ *   dist/**.js                     the library, as ES modules; most code is in dist/chunks
  *   dist/**.d.ts, *.d.cts          its types, for `import` and for `require`
  *   dist/commonjs                  a copy for loaders that can't `require` an ES module, as Jest
  *   dist/bin                       the two commands, bundled
  *   dist/THIRD-PARTY-LICENSES.txt  the licences of what is bundled
  *
  * Invariant: a package in `dependencies` is never bundled, so that users can audit and replace it.
+ * The one exception is jose in dist/commonjs (ADR-0085).
  * Development dependencies that the code imports are bundled (ADR-0026, ADR-0046, ADR-0055).
  *
  * The build doesn't check types, so that it's quick. `npm run types` does.
@@ -31,13 +32,11 @@ const root = resolve(import.meta.dirname, "..");
 /** What `exports` in package.json names. tsconfig.build.json lists them too. */
 const entryPoints = ["index", "client/http", "testing/index"];
 /** The only modules of the library that import development dependencies. */
-const bundledModules = [
-  "src/observability/otlp-tracer.ts",
-  "src/agent/bucket/s3-bucket.ts",
-  "src/security/jwt.ts",
-];
-/** Their bundles import this module. With a copy, `instanceof BucketError` would be false. */
-const bucketPort = /\/storage\/bucket\/bucket\.js$/;
+const bundledModules = ["src/observability/otlp-tracer.ts", "src/agent/bucket/s3-bucket.ts"];
+/** jose is only an ES module, so the loaders of dist/commonjs need a copy of it in this one. */
+const joseModule = "src/security/jwt.ts";
+/** The bundle for S3 imports this module. A copy would break `instanceof BucketError`. */
+const bucketPort = "storage/bucket/bucket";
 
 /** The packages in src/gen/dashboard-assets.ts, which is bundled before the build. */
 const dashboardPackages = ["node_modules/preact", "node_modules/uplot"];
@@ -74,20 +73,54 @@ function manifestOf(directory: string): Manifest {
   return JSON.parse(readFileSync(join(root, directory, "package.json"), "utf8")) as Manifest;
 }
 
-/** Compiles each module that the entry points load, directly or not, into a file of its own. */
+/** Leaves out the modules that have bundles of their own. The paths start in dist/chunks. */
+const skipBundled: Plugin = {
+  name: "skip-bundled",
+  setup(builder) {
+    for (const module of bundledModules) {
+      const path = module.replace(/^src(.*)ts$/, "..$1js");
+      const filter = new RegExp(`/${basename(path)}$`);
+      builder.onResolve({ filter }, () => ({ path, external: true }));
+    }
+  },
+};
+
+/**
+ * In a bundle, esbuild calls a class `_Client` if it refers to itself, and `Client2` if the name is
+ * taken. Programs print these names. The option `keepNames` would slow down every closure.
+ */
+function restoreClassNames(code: string): string {
+  const renamed = /^var (?:\w+ = class _(\w+?)\d*|(\w+?)\d+ = class) .*\{$/gm;
+  return code.replace(renamed, (line, inner?: string, outer?: string) => {
+    const value = JSON.stringify(inner ?? outer);
+    return `${line} static { Object.defineProperty(this, "name", { value: ${value} }); }`;
+  });
+}
+
+/** Our modules have no side effects (package.json), so a user's bundler would warn of these. */
+function dropBareImports(code: string): string {
+  return code.replace(/^import "\..*";$/gm, "");
+}
+
+/** Joins our modules into chunks that the entry points share. CommonJS can't have such chunks. */
 async function compileLibrary(): Promise<void> {
   const { metafile } = await build({
     ...common,
     ...esModules,
-    entryPoints: entryPoints.map((entry) => `src/${entry}.ts`),
+    entryPoints: [...entryPoints, bucketPort].map((entry) => `src/${entry}.ts`),
     bundle: true,
+    splitting: true,
+    chunkNames: "chunks/[name]-[hash]",
     packages: "external",
-    sourcemap: false,
+    plugins: [skipBundled],
     metafile: true,
-    write: false,
   });
-  const modules = Object.keys(metafile.inputs).filter((path) => !bundledModules.includes(path));
-  await build({ ...common, ...esModules, entryPoints: modules });
+  for (const output of Object.keys(metafile.outputs).filter((path) => path.endsWith(".js"))) {
+    const path = join(root, output);
+    // Neither step moves any code, so the source maps stay right.
+    writeFileSync(path, dropBareImports(restoreClassNames(readFileSync(path, "utf8"))));
+  }
+  const modules = Object.keys(metafile.inputs).filter((path) => path !== joseModule);
   await build({ ...common, ...commonJs, entryPoints: modules });
   writeFileSync(join(root, commonJs.outdir, "package.json"), '{ "type": "commonjs" }\n');
 }
@@ -109,9 +142,9 @@ async function bundle(options: BuildOptions): Promise<string[]> {
   const external = Object.keys(manifestOf(".").dependencies ?? {});
   const { metafile } = await build({
     ...common,
+    external,
     ...options,
     bundle: true,
-    external,
     metafile: true,
   });
   return Object.values(metafile.outputs)
@@ -123,7 +156,10 @@ async function bundle(options: BuildOptions): Promise<string[]> {
 const sharePort: Plugin = {
   name: "share-port",
   setup(builder) {
-    builder.onResolve({ filter: bucketPort }, ({ path }) => ({ path, external: true }));
+    builder.onResolve({ filter: new RegExp(`/${bucketPort}.js$`) }, ({ path }) => ({
+      path,
+      external: true,
+    }));
   },
 };
 
@@ -132,6 +168,7 @@ async function writeBundles(): Promise<void> {
   const packages = await Promise.all([
     bundle({ ...esModules, ...library, banner: defineRequire }),
     bundle({ ...commonJs, ...library }),
+    bundle({ ...commonJs, entryPoints: [joseModule], external: [] }),
     bundle({
       ...esModules,
       entryPoints: ["src/cli/proglog-node.ts", "src/cli/proglog.ts"],

@@ -7,12 +7,7 @@
  *
  * Most programs need only a client, so the node's modules are loaded only when a node starts.
  */
-import { hostname } from "node:os";
-
-import { readAccess } from "./agent/options/access-file.js";
 import type { NodeOptions as AllOptions } from "./agent/options/options.js";
-import { containerMemoryBytes } from "./agent/options/memory.js";
-import { nodeOptions } from "./agent/options/options.js";
 import type { RunningNode } from "./agent/running-node.js";
 import { UsageError } from "./common/usage-error.js";
 import { Client } from "./client/client.js";
@@ -21,7 +16,6 @@ import type { ClusterStatus } from "./client/grpc/cluster-admin.js";
 import type { SecretOptions } from "./client/grpc/secrets.js";
 import { ProglogError, errorTable } from "./common/errors.js";
 import type { Logger } from "./observability/logger.js";
-import { guardedLogger, silentLogger } from "./observability/logger.js";
 import type { MembershipEvent } from "./service/api.js";
 
 /** Options that came after the release of the type `NodeOptions`, which can't require them. */
@@ -230,14 +224,12 @@ class NodeWithClient implements EmbeddedNode {
  */
 export async function startNode(
   given: Partial<NodeOptions> = {},
-  logger: Logger = silentLogger,
+  logger?: Logger,
 ): Promise<EmbeddedNode> {
   if (Object(given) !== given) throw new UsageError("The options must be an object.");
-  const { memoryBytes = containerMemoryBytes() } = given;
-  const options = nodeOptions({ ...given, memoryBytes }, hostname());
-  const { accessFile, tls, tlsCa, tlsCert, tlsKey } = options;
-  const token = readAccess(accessFile, { requiresTls: tls === "require" })?.nodeToken;
-  const secrets = tls === "off" ? { token } : { token, tlsCa, tlsCert, tlsKey };
-  const { startNode: startResolved } = await import("./agent/node.js");
-  return new NodeWithClient(await startResolved(options, guardedLogger(logger)), secrets);
+  // The program may change its object while the modules load.
+  const options = { ...given };
+  const { startEmbedded } = await import("./agent/embedded.js");
+  const { node, secrets } = await startEmbedded(options, logger);
+  return new NodeWithClient(node, secrets);
 }

@@ -1,6 +1,6 @@
 /**
- * Everything that uses `jose`. The build bundles this file with that library, so it must import no
- * other code of ours. An address or a key inside a token is never used.
+ * Everything that uses `jose`. For CommonJS, the build bundles this file with that library, so it
+ * must import no other code of ours. An address or a key inside a token is never used.
  */
 import { createLocalJWKSet, decodeJwt, decodeProtectedHeader, errors, jwtVerify } from "jose";
 import type { JSONWebKeySet, JWTVerifyGetKey, JWTVerifyOptions } from "jose";

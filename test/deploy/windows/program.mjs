@@ -35,7 +35,7 @@ await TestCluster.run({ seed: 1 }, async (cluster) => {
 });
 
 // A repair replaces a file while it's being read.
-const { NodeDisk } = await import(pathToFileURL("dist/storage/disk/node-disk.js").href);
+const { NodeDisk } = await import(pathToFileURL("dist/commonjs/storage/disk/node-disk.js").href);
 const disk = new NodeDisk("disk");
 await disk.makeDirectory("log");
 for (const name of ["old", "new"]) writeFileSync(`disk/log/${name}`, name);

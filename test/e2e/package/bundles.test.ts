@@ -15,14 +15,15 @@ interface Manifest {
 
 /** It also covers the parts of the library that have no such file. */
 const awsLicence = "node_modules/@aws-sdk/client-s3/LICENSE";
+const joseCopy = "commonjs/security/jwt.js";
 
 const manifestOf = (directory: string): Manifest =>
   JSON.parse(read(join(directory, "package.json"))) as Manifest;
 
 /** The directories of the packages whose code is in dist, as esbuild's comments tell. */
-function bundled(): string[] {
+function bundled(except?: string): string[] {
   const directories = readdirSync(join(root, "dist"), { recursive: true, encoding: "utf8" })
-    .filter((path) => path.endsWith(".js"))
+    .filter((path) => path.endsWith(".js") && path !== except)
     .flatMap((path) => read(join("dist", path)).match(/(?<=^\/\/ )node_modules\/.*/gm) ?? [])
     .flatMap((source) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(source) ?? []);
   return [...new Set(directories)];
@@ -30,10 +31,15 @@ function bundled(): string[] {
 
 test("packages that read from the network are dependencies, and no dependency is bundled", () => {
   const dependencies = Object.keys(manifestOf(".").dependencies);
-  const facing = ["@grpc/grpc-js", "@bufbuild/protobuf", "prom-client"];
+  const facing = ["@grpc/grpc-js", "@bufbuild/protobuf", "jose", "prom-client"];
   expect(dependencies).toEqual(expect.arrayContaining(facing));
-  const copies = bundled();
+  const copies = bundled(joseCopy);
   expect(dependencies.filter((name) => copies.includes(`node_modules/${name}`))).toEqual([]);
+});
+
+test("loaders that can't require an ES module get a copy of jose", () => {
+  expect(read(join("dist", joseCopy))).toContain("// node_modules/jose/");
+  expect(read(join("dist", joseCopy))).not.toContain('require("jose');
 });
 
 test("each bundled package is listed with its version and the text of its licence", () => {

@@ -22,7 +22,7 @@ test("an ES module that esbuild has bundled with Client appends and reads", asyn
   `;
   // The directory has no node_modules, so the bundle must have all that it needs.
   const outfile = join(cluster.directory, "program.mjs");
-  await build({
+  const { warnings } = await build({
     stdin: { contents, resolveDir: root },
     bundle: true,
     platform: "node",
@@ -30,6 +30,7 @@ test("an ES module that esbuild has bundled with Client appends and reads", asyn
     banner: { js: banner },
     outfile,
   });
+  expect(warnings).toEqual([]);
   const { stdout } = await promisify(execFile)(process.execPath, [
     outfile,
     cluster.node(0).rpcAddr,

@@ -5,7 +5,6 @@ import { join } from "node:path";
 
 import { expect, onTestFinished, test } from "vitest";
 
-import { read } from "../../repo/tidy/tree.js";
 import { TestCluster } from "../../support/cluster/harness.js";
 import { shopContent, shopToken } from "../../support/security/provider.js";
 import { accessContent, tokenOf } from "../../support/security/tokens.js";
@@ -23,7 +22,9 @@ test("a node loads only what its access file needs, and no level hides the audit
     launch: { env: { NODE_DEBUG: "esm" } },
   });
   const loaded = () =>
-    ["/access-watch-", "/signed-tokens-"].map((name) => node.log(Infinity).includes(name));
+    ["/access-watch-", "/signed-tokens-", "/node_modules/jose/"].map((name) =>
+      node.log(Infinity).includes(name),
+    );
   const createAs = async (caller: string | null, token: string): Promise<void> => {
     const init = { method: "PUT", headers: { authorization: `Bearer ${token}` } };
     await expect
@@ -38,21 +39,13 @@ test("a node loads only what its access file needs, and no level hides the audit
   };
   node.start();
   await createAs(null, "none");
-  expect(loaded()).toEqual([false, false]);
+  expect(loaded()).toEqual([false, false, false]);
   await node.terminate();
   writeFileSync(path, JSON.stringify(accessContent));
   node.restart(["--access-file", path]);
   await createAs("admins", tokenOf("admin"));
-  expect(loaded()).toEqual([true, false]);
+  expect(loaded()).toEqual([true, false, false]);
   writeFileSync(path, JSON.stringify(shopContent));
   await createAs("pages", await shopToken());
-  expect(loaded()).toEqual([true, true]);
-});
-
-test("jose is bundled, so an install gains no package", () => {
-  expect(JSON.parse(read("package-lock.json")).packages["node_modules/jose"].dev).toBe(true);
-  for (const path of ["dist/security/jwt.js", "dist/commonjs/security/jwt.js"]) {
-    expect(read(path)).toContain("// node_modules/jose/");
-    expect(read(path)).not.toMatch(/(?:from |require\()"jose/);
-  }
+  expect(loaded()).toEqual([true, true, true]);
 });

@@ -110,7 +110,7 @@ const restrictions: readonly Restriction[] = [
   {
     imports: /^jose(\/|$)/,
     allowedIn: within("src/security/jwt.ts"),
-    reason: "the build bundles it into that file",
+    reason: "for CommonJS, the build bundles it into that file",
   },
   { imports: /^level$/, allowedIn: within("src/storage/"), reason: "only storage uses level" },
   {

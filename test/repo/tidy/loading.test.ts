@@ -49,11 +49,7 @@ test("a node doesn't load what only some callers need", async () => {
 });
 
 test("a program with a client doesn't load a node", async () => {
-  expect(await packagesOf("src/index.ts")).toEqual([
-    "@bufbuild/protobuf/wire",
-    "@grpc/grpc-js",
-    "yaml",
-  ]);
+  expect(await packagesOf("src/index.ts")).toEqual(["@bufbuild/protobuf/wire", "@grpc/grpc-js"]);
 });
 
 test("proglog-node loads neither a node nor a client before it has read its command", async () => {

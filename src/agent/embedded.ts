@@ -1,0 +1,35 @@
+/**
+ * Starts the node of a program from the options that the program gives. The library loads this
+ * module only then, so a program that only has a client loads nothing of a node (ADR-0085).
+ */
+import { hostname } from "node:os";
+
+import type { Logger } from "../observability/logger.js";
+import { guardedLogger, silentLogger } from "../observability/logger.js";
+import { startNode } from "./node.js";
+import { readAccess } from "./options/access-file.js";
+import { containerMemoryBytes } from "./options/memory.js";
+import type { NodeOptions } from "./options/options.js";
+import { nodeOptions } from "./options/options.js";
+import type { RunningNode } from "./running-node.js";
+
+interface Started {
+  readonly node: RunningNode;
+  /** The node's own token and certificate. */
+  readonly secrets: Partial<Pick<NodeOptions, "tlsCa" | "tlsCert" | "tlsKey">> & {
+    readonly token: string | undefined;
+  };
+}
+
+/** Checks the options, and starts the node. @throws UsageError, StartError */
+export async function startEmbedded(
+  given: Partial<NodeOptions>,
+  logger: Logger = silentLogger,
+): Promise<Started> {
+  const { memoryBytes = containerMemoryBytes() } = given;
+  const options = nodeOptions({ ...given, memoryBytes }, hostname());
+  const { accessFile, tls, tlsCa, tlsCert, tlsKey } = options;
+  const token = readAccess(accessFile, { requiresTls: tls === "require" })?.nodeToken;
+  const secrets = tls === "off" ? { token } : { token, tlsCa, tlsCert, tlsKey };
+  return { node: await startNode(options, guardedLogger(logger)), secrets };
+}
