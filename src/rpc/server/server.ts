@@ -97,7 +97,9 @@ export class RpcServer {
       // stream that exceeds `streamsMax` still reaches the server and gets an error.
       "grpc.max_concurrent_streams": options.streamsMax + options.callsPerConnectionMax,
       interceptors: [
-        partialMessageInterceptor(options.partialBytesMax, clock),
+        partialMessageInterceptor(options.partialBytesMax, clock, (fields) =>
+          logger.warn({ fields }, "rpc-limits-missing"),
+        ),
         ...(access === undefined ? [] : [accessInterceptor(this.#port, admissions)]),
       ],
     });
