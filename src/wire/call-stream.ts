@@ -7,7 +7,7 @@
  * A stream stays with one node, even behind a load balancer. So it retires at any doubt about that
  * node, and after some time. It then takes no more calls, and ends with its last one.
  *
- * Invariant: a call is handed back for a unary try only if the node certainly hasn't started it.
+ * Invariant: a call is handed back for a unary try only if the node certainly hasn't applied it.
  */
 import { onAbort } from "../common/abort.js";
 import type { Clock, Timer } from "../common/clock.js";
@@ -198,7 +198,10 @@ export class CallStream {
     else if (kind === AnswerKind.ERROR) {
       const error = withoutStranger(fromProduceError(ProduceError.decode(joined(parts))));
       if (castsDoubt(error)) this.retire();
-      this.#take(id)?.reject(error);
+      // The caller may have a newer token than the stream, and would take that one for refused.
+      if (error.code === "unauthenticated" && error.outcome !== "unknown")
+        this.#take(id)?.resolve(undefined);
+      else this.#take(id)?.reject(error);
     } else if (kind === AnswerKind.DECLINED) {
       this.retire();
       this.#take(id)?.resolve(undefined);

@@ -9,12 +9,15 @@ import type { CallsResponse, SharedCall } from "../../../src/gen/log/v1/log.js";
 import type { RpcServerSettings } from "../../../src/rpc/server/server.js";
 import { Access } from "../../../src/security/access.js";
 import { Audit } from "../../../src/security/audit.js";
+import { SignedTokens } from "../../../src/security/signed-tokens.js";
 import { checkScope } from "../../../src/service/handlers.js";
 import type { Context } from "../../../src/service/handlers.js";
 import { CallStream } from "../../../src/wire/call-stream.js";
 import { credentialsWith } from "../../../src/wire/credentials.js";
 import { NodeConnection } from "../../../src/wire/node-connection.js";
-import { accessContent } from "../../support/security/tokens.js";
+import { shopContent, shopToken } from "../../support/security/provider.js";
+import { accessContent, tokenOf } from "../../support/security/tokens.js";
+import { HandClock } from "../client/hand-clock.js";
 import { Collected, startLoopback, testClusterId, until } from "./loopback.js";
 import type { LoopbackSettings } from "./loopback.js";
 
@@ -27,7 +30,7 @@ function rulesWith(right: string) {
 }
 
 /** `readKey` answers at once, with as many bytes as `last` says. Other calls wait for the test. */
-async function start(settings: LoopbackSettings = {}) {
+async function start(settings: LoopbackSettings = {}, caller = { token }) {
   const held: (Context & { readonly answer: () => void })[] = [];
   const call = (async (name: string, request: { last?: number }, context: Context) => {
     checkScope(request, context.scope);
@@ -44,7 +47,8 @@ async function start(settings: LoopbackSettings = {}) {
   const cluster = { id: testClusterId };
   const connection = new NodeConnection(node.address, {
     clock: systemClock,
-    credentials: () => credentialsWith({ token }),
+    credentials: () =>
+      credentialsWith({ token: { token: async () => Promise.resolve(caller.token) } }),
     clusterId: () => cluster.id,
   });
   const shared = vi.spyOn(CallStream.prototype, "ask");
@@ -148,6 +152,30 @@ test.each([
   held[1]?.answer();
   await started;
   await until("the end of all visits", () => access.visits.size === 0);
+});
+
+test("a wait outlives the stream's token, if the caller has a newer one", async () => {
+  const [access, caller] = [new Access(rulesWith("write")), { token }];
+  const { take, held, untilHeld } = await start({ access }, caller);
+  caller.token = tokenOf("write");
+  const waiting = take();
+  await untilHeld(1);
+  access.replace(access.nextRules(accessContent));
+  await Promise.race([waiting, untilHeld(2)]);
+  held[1]?.answer();
+  expect((await waiting).jobs).toEqual([]);
+});
+
+test("no call starts after the stream's token has expired", async () => {
+  const [access, clock] = [new Access(accessContent), new HandClock()];
+  const signed = new SignedTokens({ clock, readKeys: vi.fn(), logger: console });
+  const rules = access.nextRules(shopContent);
+  signed.trust(rules.issuers);
+  access.replace(rules, signed);
+  const caller = { token: await shopToken({ exp: clock.wallNow() / 1000 }) };
+  const { read } = await start({ access }, caller);
+  await clock.advance(60_000);
+  expect(await errorOf(read())).toMatchObject({ code: "unauthenticated" });
 });
 
 test("calls count towards the node's limits, and an overload keeps the stream", async () => {
