@@ -390,7 +390,7 @@ export class Dispatcher {
     await this.holders.join(worker, request.workerName ?? request.worker);
     this.#checkOpen();
     const isCurrent = (request.turn ?? worker.turn) === worker.turn;
-    const call = isCurrent ? await this.#wait(worker, request, signal) : undefined;
+    const call = isCurrent ? await this.#wait(worker, request, signal, settling) : undefined;
     const { leases = [], grantedMs = startMs } = call ?? {};
     const { turn } = worker;
     // The setting may have changed since the leases were given.
@@ -438,6 +438,7 @@ export class Dispatcher {
     worker: Worker,
     request: api.TakeRequest,
     signal?: AbortSignal,
+    settling?: Promise<unknown>,
   ): Promise<Waiting | undefined> {
     const { clock } = this.parts;
     const { max, holding } = request;
@@ -455,7 +456,9 @@ export class Dispatcher {
       this.#waiting.add(call);
       this.#pumpSoon();
       // Even a call that doesn't wait gets the jobs that are in the log already.
-      const timer = clock.setTimer(waitMs, () => void this.#whenRead().then(listener));
+      const end = (): void => void this.#whenRead().then(listener);
+      // The next job may wait for a finished one, because of its key or of `activeMax`.
+      const timer = clock.setTimer(waitMs, settling ? () => void settling.then(end, end) : end);
       return () => {
         timer.cancel();
         if (call !== undefined) this.#waiting.delete(call);

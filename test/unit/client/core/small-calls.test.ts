@@ -3,7 +3,7 @@ import { expect, onTestFinished, test, vi } from "vitest";
 
 import { ProglogError } from "../../../../src/common/errors.js";
 import { SimulatedChannels } from "../../../../src/testing/simulated/channel.js";
-import { start } from "../queues/cluster.js";
+import { fail, start } from "../queues/cluster.js";
 
 type Send = (request: object) => Promise<unknown>;
 type Detour = (request: Record<string, unknown>, send: Send) => Promise<unknown>;
@@ -54,6 +54,49 @@ async function runJobs(takeJobs?: Detour) {
 
 test("a worker with one slot finishes each job with the call for the next", async () => {
   expect(await runJobs()).not.toHaveProperty("settleJobs");
+});
+
+test.each([{ order: "key" }, { activeMax: 1 }] as const)(
+  "with %o, that call gets the job that has waited for the finished one",
+  async (options) => {
+    const { cluster, log, queue, until } = await start(options, 3);
+    await log.produceBatch(["a", "b", "c"].map((value) => ({ key: "k", value })));
+    cluster.network({ delayMs: [3, 3] });
+    const counts: number[] = [];
+    watchCalls({
+      takeJobs: async (one, send) => {
+        const answer = (await send(one)) as { jobs: unknown[] };
+        if (one["done"]) counts.push(answer.jobs.length);
+        return answer;
+      },
+    });
+    queue.work(async () => cluster.clock.sleep(10));
+    await until("done", 3);
+    expect(counts.slice(0, 2)).toEqual([1, 1]);
+  },
+);
+
+test("that call doesn't finish a job that has failed", async () => {
+  const { cluster, log, queue } = await start({ attempts: 1 });
+  await log.produce("a");
+  queue.work(async () => cluster.clock.sleep(10).then(() => fail("No.")), { onError: vi.fn() });
+  await cluster.advance(500);
+  expect(await queue.status()).toMatchObject({ done: 0, dead: 1 });
+});
+
+test("that call tells the worker of a lease that had ended", async () => {
+  const { cluster, log, queue } = await start();
+  await log.produce("a");
+  watchCalls({
+    takeJobs: async (one, send) => {
+      if (one["done"]) await send({ ...one, done: undefined, holding: [], max: 0 });
+      return send(one);
+    },
+  });
+  const onError = vi.fn();
+  queue.work(async () => cluster.clock.sleep(10), { onError });
+  await cluster.advance(200);
+  expect(onError.mock.calls[0]?.[0]).toMatchObject({ code: "lease-lost" });
 });
 
 const lost = async () => Promise.reject(new ProglogError("outcome-unknown", "Lost."));
