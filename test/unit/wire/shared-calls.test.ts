@@ -1,0 +1,70 @@
+/** When a caller opens and ends the stream that frequent calls share, with a scripted node. */
+import { EventEmitter } from "node:events";
+
+import { expect, test, vi } from "vitest";
+
+import { ProglogError } from "../../../src/common/errors.js";
+import { AnswerKind, ProduceError } from "../../../src/gen/log/v1/log.js";
+import { produceErrorFrom } from "../../../src/rpc/server/grpc-errors.js";
+import { CallStream, streamIdleMs } from "../../../src/wire/call-stream.js";
+import { decodeCalls, encodeAnswer, noBytes } from "../../../src/wire/calls-codec.js";
+import { SharedCalls } from "../../../src/wire/shared-calls.js";
+import { HandClock, turns } from "../client/hand-clock.js";
+
+/** Makes calls until the caller opens a stream, which the node hasn't accepted yet. */
+async function start() {
+  const clock = new HandClock();
+  const call = Object.assign(new EventEmitter(), {
+    readableEnded: true,
+    write: vi.fn<(wire: Buffer) => void>(),
+    cancel: vi.fn(),
+  });
+  const open = vi.fn(() => new CallStream({ address: "a:1", clock, call, isMoving: () => false }));
+  const shared = new SharedCalls({ clock, open, clusterId: () => null });
+  const read = async (message = noBytes) =>
+    shared.call(
+      { name: "readKey", request: { key: "k" }, message },
+      { kind: "read", timeoutMs: 1000 },
+      async () => Promise.resolve({ batches: [], isWhole: true }),
+    );
+  while (open.mock.calls.length === 0) await read();
+  return { clock, call, open, read };
+}
+
+test("an idle stream ends, and leaves no timer that keeps a process alive", async () => {
+  const { clock, call } = await start();
+  call.emit("metadata");
+  await clock.advance(2 * streamIdleMs);
+  expect([call.cancel.mock.calls.length, clock.timerCount]).toEqual([1, 0]);
+});
+
+test("a node that has refused the stream is asked again only after a pause", async () => {
+  const { clock, call, open, read } = await start();
+  call.emit("status");
+  for (const count of [1, 2]) {
+    for (let nth = 0; nth < 3; nth += 1) await read();
+    expect(open).toHaveBeenCalledTimes(count);
+    await clock.advance(10_000);
+  }
+});
+
+test.each([
+  ["no-leader", 1],
+  ["key-changed", 0],
+] as const)("the error %s ends %i streams", async (code, count) => {
+  const { call, read } = await start();
+  call.emit("metadata");
+  const reading = read();
+  const body = ProduceError.encode(produceErrorFrom(new ProglogError(code, "No."))).finish();
+  call.emit("data", encodeAnswer({ id: 1, kind: AnswerKind.ERROR, body: Buffer.from(body) }));
+  await expect(reading).rejects.toMatchObject({ code });
+  expect(call.cancel).toHaveBeenCalledTimes(count);
+});
+
+test("the calls of one turn share messages that a node accepts", async () => {
+  const { call, read } = await start();
+  call.emit("metadata");
+  for (let nth = 0; nth < 5; nth += 1) void read(Buffer.alloc(16_000));
+  await turns();
+  expect(call.write.mock.calls.map(([wire]) => decodeCalls(wire).length)).toEqual([4, 1]);
+});
