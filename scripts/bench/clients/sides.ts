@@ -95,7 +95,8 @@ export async function withProglog<T>(
     },
   };
   try {
-    const launch = { checkout, env: probeVariables(profiles) };
+    // The nodes get as many threads as in the image.
+    const launch = { checkout, env: { UV_THREADPOOL_SIZE: "16", ...probeVariables(profiles) } };
     for (const more of [[], ["--no-formation"], ["--no-formation", "--compress"]]) {
       (await cluster.prepare([...flags, ...more], { launch })).start();
     }

@@ -269,7 +269,11 @@ export class KeyStream<Item extends Placed, Value, Terms extends KeyTerms> {
       // An update has already taken its turn in the loop.
       return failAppend(this.#parts, move === undefined ? terms.after : undefined, error);
     }
-    const { offset, timestampMs } = await transport.append(records, { ...terms, ...check }, move);
+    const { offset, timestampMs } = await transport.append(
+      records,
+      Object.assign(terms, check),
+      move,
+    );
     return { offset, lastOffset: offset + records.length - 1, timestampMs };
   }
 
@@ -284,7 +288,7 @@ export class KeyStream<Item extends Placed, Value, Terms extends KeyTerms> {
 
   #withKey(input: RecordInput): RecordInput {
     const { key } = this;
-    if (input.key === undefined || input.key === key) return { ...input, key };
+    if (input.key === undefined || input.key === key) return Object.assign({}, input, { key });
     throw invalid("The record's key differs from the stream's key.");
   }
 
@@ -358,7 +362,7 @@ export class KeyStream<Item extends Placed, Value, Terms extends KeyTerms> {
         try {
           const isOld = clock.now() - readMs >= restoreMsMin;
           if (isOld) await this.#checkNewest(state, { signal, timeoutMs: leftMs() });
-          const terms = { ...(options as Terms), lastOffset, timeoutMs: leftMs() };
+          const terms = Object.assign({}, options as Terms, { lastOffset, timeoutMs: leftMs() });
           return await this.#append(values, terms, move);
         } catch (error) {
           if (expected !== undefined || !this.#isConflict(error)) throw error;
