@@ -76,7 +76,7 @@ test("a call that waits holds up no other, and neither does a large answer", asy
   const { read, take, held, unary } = await start();
   const [waiting, large, small] = [take(), read(3_000_000), read(3)];
   expect(await Promise.race([waiting, large, small])).toBe(await small);
-  const [{ records = new Uint8Array() } = {}] = (await large).batches;
+  const records = (await large).batches[0]?.records ?? new Uint8Array();
   expect(Buffer.alloc(3_000_000, "abc").equals(records)).toBe(true);
   held[0]?.answer();
   expect((await waiting).jobs).toEqual([]);

@@ -24,7 +24,7 @@ function watchCalls(detours: Record<string, Detour> = {}): Record<string, number
       read: async (...asked) => (note("read"), node.read(...asked)),
       call: async (name, request, limits) => {
         note(name);
-        const send: Send = async (one) => node.call(name, one as never, limits);
+        const send: Send = async (one) => node.call(name, one, limits);
         return (detours[name]?.(request as never, send) ?? send(request)) as never;
       },
     };
