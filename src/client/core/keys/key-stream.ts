@@ -53,6 +53,7 @@ export interface KeyReadOptions {
   readonly signal?: AbortSignal | undefined;
   /**
    * How long to wait for the next record, in milliseconds; default `readTimeoutMs` of the client.
+   * The wait for the first one can be a quarter longer.
    */
   readonly timeoutMs?: number | undefined;
 }
@@ -212,10 +213,10 @@ export class KeyStream<Item extends Placed, Value, Terms extends KeyTerms> {
     const { calls, readFirst, consume } = this.#parts;
     const { clock, readTimeoutMs } = calls.parts;
     const deadlineMs = clock.now() + (given.timeoutMs ?? readTimeoutMs);
-    const first = readFirst ? await readFirst(given, last) : { records: [], isWhole: false };
+    const first = readFirst && (await readFirst(given, last));
     if (first?.isWhole === true) return first.records;
-    const timeoutMs = first ? given.timeoutMs : Math.max(1, Math.ceil(deadlineMs - clock.now()));
-    const options = { key: this.key, signal: given.signal, timeoutMs };
+    // The loop gets all of its time, so that the call before it never makes a read fail.
+    const options = { key: this.key, ...given };
     for (let records = first?.records ?? []; ; records = []) {
       // The loop must find this record again. Otherwise it was removed, or the log was restored.
       let seam = records.pop();

@@ -36,7 +36,7 @@ export class KeyReads {
   ): Promise<FirstRecords<ConsumedRecord> | undefined> {
     const nowMs = this.#reads.parts.clock.now();
     if (nowMs < this.#pausedUntilMs) return undefined;
-    // Most of the time is left for the loop.
+    // This time is lost if the loop has to take over.
     const limits = { signal, deadlineMs: nowMs + (deadlineMs - nowMs) / 4 };
     try {
       const { batches, isWhole } = await this.#reads.askOnce(limits, (to, one) =>

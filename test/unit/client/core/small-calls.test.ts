@@ -135,12 +135,12 @@ test.each([true, false])(
 );
 
 async function keyWith(count: number, bytes = 1) {
-  const { client } = await start();
+  const { client, cluster } = await start();
   const log = client.log("keys", { create: { keys: true } });
   const stream = log.stream("k");
   for (let at = 0; at < count; at += 1) await stream.append("x".repeat(bytes));
   const offsets = async () => (await stream.read()).records.map(({ offset }) => offset);
-  return { log, stream, offsets, all: Array.from({ length: count }, (_, at) => at) };
+  return { cluster, stream, offsets, all: Array.from({ length: count }, (_, at) => at) };
 }
 
 test.each([
@@ -165,6 +165,12 @@ test.each([
   const counts = watchCalls({ readKey: async () => Promise.reject(new ProglogError(code, "No.")) });
   expect([await offsets(), await offsets()]).toEqual([all, all]);
   expect(counts).toMatchObject({ readKey: calls, loop: 2 });
+});
+
+test("the loop has all of its time after a slow call", async () => {
+  const { stream, cluster } = await keyWith(1);
+  watchCalls({ readKey: async () => cluster.clock.sleep(300).then(lost) });
+  expect(await stream.last({ timeoutMs: 300 })).toMatchObject({ offset: 0 });
 });
 
 test("a long read starts again if its first part was of another history", async () => {
