@@ -27,14 +27,14 @@ export class RecordFinder {
   }
 
   /**
-   * @param own The reader's own server, if it may have the record although the stream is silent.
+   * @param last Asked only if none of the others answers, such as the reader's own server.
    * @returns A server that has the record, or undefined if the search didn't find one.
    */
   async find(
     servers: readonly string[],
     offset: number,
     signal: AbortSignal,
-    own?: string,
+    last?: string,
   ): Promise<string | undefined> {
     const first = servers.indexOf(this.#lastAsked ?? "") + 1;
     for (const server of [...servers.slice(first), ...servers.slice(0, first)]) {
@@ -42,8 +42,8 @@ export class RecordFinder {
       const isThere = await this.#ask(server, offset, signal);
       if (isThere !== undefined) return isThere ? server : undefined;
     }
-    const isThere = own !== undefined && (await this.#ask(own, offset, signal)) === true;
-    return isThere ? own : undefined;
+    const isThere = last !== undefined && (await this.#ask(last, offset, signal)) === true;
+    return isThere ? last : undefined;
   }
 }
 

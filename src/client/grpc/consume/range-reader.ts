@@ -44,6 +44,11 @@ export interface RangeRequest extends Range {
 const backoff = { baseMs: 25, maxMs: 1000 };
 /** After this time without data, other nodes are asked whether they have more. */
 const quietMsDefault = 3000;
+/**
+ * The first checks of a silent stream ask all nodes in turn. After that, the leader gets only one
+ * in this many, unless no follower answers. Thousands of idle loops would otherwise keep it busy.
+ */
+const leaderChecks = { firstCount: 2, oneIn: 8 };
 /** How long a node may take to confirm where the log ends. */
 const confirmMs = 1000;
 /** The reader gives up after this many `nodeFaults` without a batch in between. */
@@ -74,6 +79,8 @@ export class RangeReader {
   readonly #resumption: Resumption;
   /** How many times the reader has left a silent stream for another node since the last batch. */
   #left = 0;
+  /** How often other nodes have been asked since the last batch. */
+  #checkCount = 0;
   /** A node that has the next record, which the last stream failed to deliver. */
   #better: string | undefined;
 
@@ -246,12 +253,17 @@ export class RangeReader {
   async #ask(reader: BatchReader, address: string): Promise<void> {
     const { signal } = this.#request;
     const { servers } = this.#reads.parts;
-    const others = servers.addresses().filter((other) => other !== address);
+    const nth = (this.#checkCount += 1) - leaderChecks.firstCount;
+    const spared = nth > 0 && servers.leader !== address ? servers.leader : undefined;
+    const only = spared !== undefined && nth % leaderChecks.oneIn === 0 ? [spared] : undefined;
+    const others =
+      only ?? servers.addresses().filter((other) => other !== address && other !== spared);
     others.push(...servers.lookout.turnsAt(address));
     const search = linkedAbort(signal);
     const stop = reader.onNext(() => search.end());
     try {
-      const holderOf = async (offset: number) => this.#holders.find(others, offset, search.signal);
+      const holderOf = async (offset: number) =>
+        this.#holders.find(others, offset, search.signal, only ? undefined : spared);
       const ownEnd = async () => this.#endAt(address, search.signal);
       const { lag, parts } = this.#reads;
       this.#better = await (this.#request.match === undefined || servers.lookout.isBalanced(address)
@@ -334,6 +346,7 @@ export class RangeReader {
     this.#rounds = 0;
     this.#faults = 0;
     this.#left = 0;
+    this.#checkCount = 0;
     this.#failed = [];
     this.#trouble = undefined;
     this.#reads.parts.servers.succeeded(address);

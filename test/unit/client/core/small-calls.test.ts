@@ -1,6 +1,7 @@
 /** How many calls a job, a commit and a read of a key take, and what happens if those fail. */
 import { expect, onTestFinished, test, vi } from "vitest";
 
+import { LogReads } from "../../../../src/client/grpc/consume/log-reads.js";
 import { ProglogError } from "../../../../src/common/errors.js";
 import { SimulatedChannels } from "../../../../src/testing/simulated/channel.js";
 import { fail, start } from "../queues/cluster.js";
@@ -133,6 +134,20 @@ test.each([true, false])(
     expect(counts).toEqual({ changeCursor: 10 });
   },
 );
+
+test("an idle loop rarely asks the leader whether there are more records", async () => {
+  const { cluster, log } = await start({}, 3);
+  log
+    .consume({ follow: true })
+    .next()
+    .catch(() => undefined);
+  await cluster.advance(7000);
+  const holds = vi.spyOn(LogReads.prototype, "holds");
+  onTestFinished(() => holds.mockRestore());
+  while (holds.mock.calls.length < 8) await cluster.advance(1000);
+  const leader = cluster.leader()?.life?.self.rpcAddr;
+  expect(holds.mock.calls.filter(([address]) => address === leader)).toHaveLength(1);
+});
 
 async function keyWith(count: number, bytes = 1) {
   const { client, cluster } = await start();
