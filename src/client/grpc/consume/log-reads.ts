@@ -59,6 +59,8 @@ export interface GatewayReads {
 const backoff = { baseMs: 25, maxMs: 1000 };
 /** How long a node may take to say whether it has a record. */
 const askMs = 1000;
+/** How long loops share the answer that a node lacks a record. One loop asks less often. */
+const lackingMs = 2500;
 /** Errors that a retry can't fix, whether at another node or later. */
 const finalCodes: ReadonlySet<string> = new Set([
   ...["invalid-request", "offset-trimmed", "offset-out-of-range", "unknown-log", "keys-not-kept"],
@@ -87,6 +89,8 @@ export async function endOf(
 export class LogReads {
   readonly lag = new LagCheck();
   readonly parts: ReadParts;
+  /** The offset that each node has recently lacked. */
+  readonly #lacking = new Map<string, { readonly offset: number; readonly untilMs: number }>();
 
   constructor(parts: ReadParts) {
     this.parts = parts;
@@ -203,13 +207,19 @@ export class LogReads {
   async holds(address: string, offset: number, signal: AbortSignal): Promise<boolean | undefined> {
     const { gateway } = this.parts;
     if (gateway?.holds !== undefined) return gateway.holds(address, offset);
+    const nowMs = this.parts.clock.now();
+    for (const [node, { untilMs }] of this.#lacking)
+      if (untilMs <= nowMs) this.#lacking.delete(node);
+    if (this.#lacking.get(address)?.offset === offset) return false;
     const limits = { timeoutMs: askMs, signal };
     try {
       await this.parts.channels.to(address).read({ offset, consistency: "local" }, limits);
       return true;
     } catch (error) {
       signal.throwIfAborted();
-      return isThereAfter(error);
+      const isThere = isThereAfter(error);
+      if (isThere === false) this.#lacking.set(address, { offset, untilMs: nowMs + lackingMs });
+      return isThere;
     }
   }
 

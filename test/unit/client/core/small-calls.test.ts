@@ -149,6 +149,20 @@ test("an idle loop rarely asks the leader whether there are more records", async
   expect(holds.mock.calls.filter(([address]) => address === leader)).toHaveLength(1);
 });
 
+test("idle loops of one log share their questions", async () => {
+  const { cluster, log } = await start({}, 3);
+  for (let count = 0; count < 30; count += 1) {
+    log
+      .consume({ follow: true })
+      .next()
+      .catch(() => undefined);
+    await cluster.advance(100);
+  }
+  const counts = watchCalls();
+  await cluster.advance(3000);
+  expect(counts["read"]).toBeLessThanOrEqual(6);
+});
+
 async function keyWith(count: number, bytes = 1) {
   const { client, cluster } = await start();
   const log = client.log("keys", { create: { keys: true } });
