@@ -155,6 +155,7 @@ test.each(clients)(
     // The loop that follows is still running, so its signal has listeners.
     expect(Math.max(0, ...listenersLeft())).toBeLessThan(count / 2);
     await following.return();
-    expect(listenersLeft()).toEqual([]);
+    // A question in the background may still be under way.
+    await expect.poll(listenersLeft, { timeout: 5000 }).toEqual([]);
   },
 );
