@@ -14,7 +14,7 @@ const help = `npm run bench -- [options]
   --peer bullmq    instead, compare work queues with BullMQ on Redis
   --clients N      instead, measure N clients with one small call in flight each: alone, or with
                    --peer etcd, --peer bullmq or --against. Its defaults are --warm-up 10,
-                   --seconds 5, --records 1600000 and
+                   --seconds 5, --records 400000 and
                    --only jobs,last,update,commit,atomic,offset,compressed,append
   --idle N         with --clients: N more workers or cursors wait beside the busy ones
   --profiles DIR   with --clients: write CPU profiles of the leader and the client for each row

@@ -157,7 +157,7 @@ export async function compareClients(
   options: BenchOptions,
   say: (line: string) => void,
 ): Promise<object> {
-  const { idle, records = 1_600_000, timing, within, profiles } = options;
+  const { idle, records = 400_000, timing, within, profiles } = options;
   const rows = rowsOf(options);
   // The load also runs while its clients and the profilers start.
   const runMs = timing.warmUpMs + timing.measureMs + 2000;

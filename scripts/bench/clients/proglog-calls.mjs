@@ -94,7 +94,7 @@ async function readOffsets(load, { httpAddr }) {
 async function openIdle(load, make) {
   if (idle === undefined) return;
   const clients = await load.open(connect, Math.ceil(idle / idlePerClient));
-  await load.open((at) => make(clients[at % clients.length], at), idle);
+  await load.open((at) => make(clients[at % clients.length], at), idle, 40);
 }
 
 /** Commits the last record of the feed, and then waits for one that never comes. */

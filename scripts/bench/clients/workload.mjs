@@ -48,9 +48,12 @@ export class Load {
   #opened = [];
 
   /** Opens things one after the other. `end` closes them. */
-  async open(make, count = settings.clients) {
+  async open(make, count = settings.clients, atOnce = 1) {
     const made = [];
-    while (made.length < count) made.push(await make(made.length));
+    while (made.length < count) {
+      const length = Math.min(atOnce, count - made.length);
+      made.push(...(await Promise.all(Array.from({ length }, (_, at) => make(made.length + at)))));
+    }
     this.#opened.unshift(made);
     return made;
   }
