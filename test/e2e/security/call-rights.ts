@@ -31,7 +31,7 @@ export const restRights: Decisions = {
 export const grpcRights: Decisions = {
   limited: "Explain",
   "limited narrowed": `
-    Calls GetGroup GetServers GetStatus Identify ListAllCursors ListLogs ListTopics`,
+    GetGroup GetServers GetStatus Identify ListAllCursors ListLogs ListTopics`,
   nobody: `
     AcceptDamage AddMember Backup ChangeCursor ChangeJobs ChangeTopic CompactLog CompareState
     Consume ConsumeBatches ConsumeStream CreateTopic DeleteLog DeleteQueue DeleteSchedule
@@ -40,7 +40,7 @@ export const grpcRights: Decisions = {
     ListGroups ListJobs ListQueues ListSchedules Produce ProduceBatch ProduceStream
     PromoteMember PutLog PutQueue PutSchedule ReadSegment RemoveMember ResetGroup RunBucketTask
     SettleJobs TakeJobs TakeTicket TransferLeader TrimPartition ProduceAtomic ProduceSeries
-    ProduceAtomics GetKeyedJob ListFinishedJobs CheckJobOptions ReadKey`,
+    ProduceAtomics GetKeyedJob ListFinishedJobs CheckJobOptions ReadKey Calls`,
 };
 
 /** SyncGroup, Heartbeat and LeaveGroup need a member's random id, which such a caller can't see. */

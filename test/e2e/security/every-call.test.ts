@@ -14,6 +14,7 @@ import {
   LogService,
   ProduceAtomicRequest,
   QueueName,
+  SharedCall,
   Record as WireRecord,
 } from "../../../src/gen/log/v1/log.js";
 import { RaftService } from "../../../src/gen/raft/v1/raft.js";
@@ -166,9 +167,20 @@ type Method = MethodDefinition<object, object>;
 function messageOf(method: Method): Buffer {
   if (!method.path.startsWith("/log.")) return Buffer.alloc(0);
   const blank = method.requestDeserialize(Buffer.alloc(0));
+  if (nameOf(method) === "Calls") {
+    const calls = ([LogService.readKey, LogService.takeJobs] as unknown as Method[]).map(
+      (one, id) => ({
+        ...SharedCall.decode(Buffer.alloc(0)),
+        id,
+        method: nameOf(one),
+        request: messageOf(one),
+      }),
+    );
+    return method.requestSerialize({ calls });
+  }
   const value = Buffer.from("new");
   const batch = { records: encodeRecords([{ value }]), count: 1 };
-  const isByNumber = /\/(?:Produce|Consume|GetOutcome)/.test(method.path);
+  const isByNumber = /\/(?:Produce|Consume|GetOutcome|ReadKey)/.test(method.path);
   const fields: Readonly<Record<string, object>> = {
     GetOutcome: { producerId: "p" },
     ChangeCursor: { change: { $case: "delete", value: {} } },
@@ -182,6 +194,7 @@ function messageOf(method: Method): Buffer {
       })),
     },
     ProduceBatch: batch,
+    ReadKey: { key: secret },
   };
   return method.requestSerialize({
     ...blank,
@@ -214,7 +227,7 @@ test("every gRPC method", async () => {
     expect
       .soft([status.INVALID_ARGUMENT, status.UNAUTHENTICATED], `${method.path}: ${details}`)
       .not.toContain(code);
-    // ProduceBatch refuses each batch in its answer.
+    // ProduceBatch and Calls refuse each item in its answer.
     const isRefused = code === status.PERMISSION_DENIED || text.includes("permission-denied");
     return { isRefused, text: text + details + Object.values(metadata.getMap()).join() };
   };
