@@ -12,7 +12,8 @@ export function shareClass(kind: { readonly prototype: object }, name: string): 
       // A subclass inherits this method, but has only its own instances.
       if (this !== kind) return Function.prototype[Symbol.hasInstance].call(this, value);
       try {
-        return typeof value === "object" && value !== null && mark in value;
+        // Each append asks several times. V8 caches a read, but not the answer of `in`.
+        return (value as Partial<Record<symbol, unknown>> | null | undefined)?.[mark] === true;
       } catch {
         // A program's handler may throw anything, even a revoked proxy.
         return false;
