@@ -88,6 +88,11 @@ async function untilDeleted(work: () => Promise<void>): Promise<void> {
   }
 }
 
+/** If a try was lost with the leader, the next one's refusal is the cause of an unknown outcome. */
+function throwRefusal(error: ProglogError): never {
+  throw error.code === "outcome-unknown" ? (error.cause ?? error) : error;
+}
+
 test("100 readers and writers of a log that is deleted and created again never confuse the old log with the new one", async () => {
   const rounds = 5;
   const manager = newClient();
@@ -102,7 +107,7 @@ test("100 readers and writers of a log that is deleted and created again never c
     const write = async (writer: string): Promise<void> => {
       for (let nth = 0; ; nth += 1) {
         const value = `${name} ${writer} ${nth}`;
-        session.written.set(value, (await log.produce(value)).offset);
+        session.written.set(value, (await log.produce(value).catch(throwRefusal)).offset);
       }
     };
     const read = async (): Promise<void> => {
