@@ -15,7 +15,8 @@ import { filesUnder, root } from "../../repo/tidy/tree.js";
 const run = promisify(execFile);
 /** Jest isn't a development dependency: it has 300 packages, which each install would fetch. */
 const jestVersion = "30.5.2";
-export const installTimeoutMs = 280_000;
+/** It ends an install that hangs. A slow, busy machine needs four minutes. */
+export const installTimeoutMs = 600_000;
 
 export interface Project {
   readonly directory: string;
