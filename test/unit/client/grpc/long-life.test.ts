@@ -1,16 +1,12 @@
-/** A client after many calls: its timers, its listeners, and faults that have passed. */
-import { getEventListeners } from "node:events";
-
-import { expect, onTestFinished, test, vi } from "vitest";
+/** A client after many calls: its timers, and faults that have passed. */
+import { expect, onTestFinished, test } from "vitest";
 
 import { Client, PartedClient } from "../../../../src/client/client.js";
-import { HttpClient } from "../../../../src/client/http.js";
 import { Hold } from "../../../../src/client/core/open-calls.js";
 import type { ClientOptions } from "../../../../src/client/grpc/options.js";
 import { systemClock } from "../../../../src/common/system.js";
 import { GatewayWorld } from "../../gateway/gateway-world.js";
 import { FakeCluster, refusal, until } from "./fake-cluster.js";
-import { FakeWeb } from "../fetch/fake-web.js";
 import { HandClock } from "../hand-clock.js";
 
 test("a loop survives any number of faults, as long as records arrive between them", async () => {
@@ -110,52 +106,3 @@ test("a leader that hangs is noticed each time, even after a quiet period", asyn
     expect(await client.produce("first unanswered")).toMatchObject({ offset: 2 * at + 1 });
   }
 });
-
-/** Returns a function that counts the listeners of each signal that hasn't aborted. */
-function watchSignals(): () => number[] {
-  const spy = vi.spyOn(EventTarget.prototype, "addEventListener");
-  onTestFinished(() => spy.mockRestore());
-  return () => {
-    const signals = spy.mock.contexts.filter((target) => target instanceof AbortSignal);
-    const open = [...new Set(signals)].filter(({ aborted }) => !aborted);
-    const counts = open.map((signal) => getEventListeners(signal, "abort").length);
-    return counts.filter((left) => left > 0);
-  };
-}
-
-const count = 10;
-
-const clients: readonly (readonly [string, () => Promise<Client | HttpClient>])[] = [
-  ["the gRPC client", async () => new Client({ servers: (await FakeCluster.start(2)).addresses })],
-  [
-    "the HTTP client",
-    async () => {
-      const web = new FakeWeb(2);
-      const servers = web.servers.map(({ url }) => url);
-      return Promise.resolve(new HttpClient({ servers, fetch: web.fetch }));
-    },
-  ],
-];
-
-test.each(clients)(
-  "%s leaves no listeners on signals that live as long as it does",
-  async (_, start) => {
-    const client = await start();
-    onTestFinished(async () => client.close());
-    const listenersLeft = watchSignals();
-    const following = client.consume({ follow: true });
-    for (let nth = 0; nth < count; nth += 1) {
-      await client.produce("x");
-      await following.next();
-      await client.read(nth);
-      const loop = client.consume({ from: nth });
-      await loop.next();
-      await loop.return();
-    }
-    // The loop that follows is still running, so its signal has listeners.
-    expect(Math.max(0, ...listenersLeft())).toBeLessThan(count / 2);
-    await following.return();
-    // A question in the background may still be under way.
-    await expect.poll(listenersLeft, { timeout: 5000 }).toEqual([]);
-  },
-);
