@@ -34,7 +34,8 @@ export const timeoutMs = { type: "integer", minimum: 1, maximum: 600_000 } as co
 
 export const delayMs = { type: "integer", ...queueRanges.delayMs } as const;
 
-export const queueSettings = {
+/** Release 0.5.0 promises these in every status of a queue. Later settings are optional. */
+const requiredSettings = {
   attempts: { type: "integer", ...queueRanges.attempts },
   backoffMs: { type: "integer", ...queueRanges.backoffMs },
   backoffMsMax: { type: "integer", ...queueRanges.backoffMsMax },
@@ -46,8 +47,10 @@ export const queueSettings = {
   startsMax: { type: "integer", ...queueRanges.startsMax },
   startsPerMs: { type: "integer", ...queueRanges.startsPerMs },
   only: { type: "string", enum: ["all", "newest"] },
-  priorities: { type: "boolean" },
 } as const;
+const laterSettings = { priorities: { type: "boolean" } } as const;
+
+export const queueSettings = { ...requiredSettings, ...laterSettings } as const;
 
 /** The options of single jobs. */
 export const jobRules = {
@@ -368,7 +371,7 @@ export const schemas = {
   },
   Queue: objectOf(
     {
-      ...{ log: text, name: text, id: integer, ...queueSettings },
+      ...{ log: text, name: text, id: integer, ...requiredSettings },
       ...{ waiting: integer, active: integer, delayed: integer, dead: integer, done: integer },
       skipped: {
         ...integer,
@@ -378,6 +381,7 @@ export const schemas = {
       workers: { type: "array", items: objectOf({ name: text, active: integer }) },
     },
     {
+      ...laterSettings,
       erased: { ...integer, description: "How many of the skipped jobs were erased, if any" },
       counting: { const: true, description: "Some delayed jobs still count as waiting" },
       provisional: { const: true, description: "It takes the first options, even with ifNew" },
