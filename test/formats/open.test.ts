@@ -16,7 +16,7 @@ import type { EmbeddedNode } from "../../src/index.js";
 import { inspectDirectory } from "../../src/storage/inspect/inspect.js";
 import { unpackFormat } from "./packed.js";
 
-const formats = [1, 2, 3, 4, 5];
+const formats = [1, 2, 3, 4, 5, 6];
 const anywhere = { httpAddr: "127.0.0.1:0", rpcAddr: "127.0.0.1:0" };
 const values = [
   "first",

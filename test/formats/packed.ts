@@ -1,19 +1,23 @@
 /**
  * Data that a release wrote, in one small JSON file. A file consists of its size and of the blocks
- * that aren't all zeros. write.ts adds a format.
+ * that aren't all zeros, or is compressed if it has many. write.ts adds a format.
  */
 import { mkdirSync, readFileSync, readdirSync, statSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { gunzipSync, gzipSync } from "node:zlib";
 
 interface PackedFile {
   readonly bytes: number;
   /** Position and base64 text. */
   readonly blocks: readonly (readonly [number, string])[];
+  /** Instead of blocks: the whole file, in base64. */
+  readonly gzip?: string;
 }
 
 type Packed = Readonly<Record<string, PackedFile>>;
 
 const blockBytes = 512;
+const blocksMax = 32;
 
 function packFile(path: string): PackedFile {
   const content = readFileSync(path);
@@ -22,12 +26,14 @@ function packFile(path: string): PackedFile {
     const block = content.subarray(at, at + blockBytes);
     if (block.some((byte) => byte !== 0)) blocks.push([at, block.toString("base64")]);
   }
-  return { bytes: content.length, blocks };
+  if (blocks.length <= blocksMax) return { bytes: content.length, blocks };
+  return { bytes: content.length, blocks: [], gzip: gzipSync(content).toString("base64") };
 }
 
 function unpack(packed: Packed, directory: string): void {
-  for (const [name, { bytes, blocks }] of Object.entries(packed)) {
+  for (const [name, { bytes, blocks, gzip }] of Object.entries(packed)) {
     const content = Buffer.alloc(bytes);
+    if (gzip !== undefined) gunzipSync(Buffer.from(gzip, "base64")).copy(content);
     for (const [at, text] of blocks) Buffer.from(text, "base64").copy(content, at);
     mkdirSync(dirname(join(directory, name)), { recursive: true });
     writeFileSync(join(directory, name), content);

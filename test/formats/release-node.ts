@@ -59,6 +59,22 @@ export class ReleaseNode {
     await this.#parts.cluster.untilVoters(1);
   }
 
+  async clusterId(): Promise<string> {
+    return String((await this.must("GET /cluster"))["clusterId"]);
+  }
+
+  /** Makes a new cluster of the node. @returns The id of the former one. */
+  async recover(): Promise<string> {
+    const id = await this.clusterId();
+    await this.node.terminate();
+    const command = [join(this.#parts.checkout, "bin/proglog-node.js"), "recover"];
+    const flags = ["--data-dir", this.node.dataDir, "--yes-i-lose-data", id];
+    await promisify(execFile)(process.execPath, [...command, ...flags]);
+    this.node.restart();
+    await this.#parts.cluster.untilVoters(1);
+    return id;
+  }
+
   readonly must = async (
     request: string,
     body?: object,
