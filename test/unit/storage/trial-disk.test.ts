@@ -1,10 +1,11 @@
 /** A trial sees its own changes, and the disk beneath it sees none. */
 import { expect, test } from "vitest";
 
+import { randomInteger } from "../../../src/common/random.js";
 import { readWholeFile, replaceFile, writeAll } from "../../../src/storage/disk/disk.js";
 import type { Disk } from "../../../src/storage/disk/disk.js";
 import { TrialDisk, TrialLimitError } from "../../../src/storage/disk/trial-disk.js";
-import { quickDisk } from "./simulated.js";
+import { quickDisk, randomFrom } from "./simulated.js";
 
 async function filesOf(disk: Disk): Promise<Record<string, string>> {
   const files: Record<string, string> = {};
@@ -53,3 +54,23 @@ test("a trial takes writes beyond its limit, but can't read them", async () => {
   expect([await file.size(), (await file.read(0, 4)).toString()]).toEqual([8, "kept"]);
   await expect(file.read(0, 5)).rejects.toThrow(TrialLimitError);
 });
+
+test.each([1, 2, 3])(
+  "a trial's file reads like a real one after any writes and cuts: %i",
+  async (seed) => {
+    const [real, random] = [quickDisk(), randomFrom(seed)];
+    const pick = (): number => randomInteger(random, 30);
+    await replaceFile(real, "file", Buffer.alloc(40, "abc"));
+    const files = [await new TrialDisk(real.fork("kill")).open("file"), await real.open("file")];
+    for (let step = 1; step < 40; step += 1) {
+      const [at, bytes, from] = [pick(), Buffer.from([step, step + 1, step + 2]), pick()];
+      const seen = [];
+      for (const file of files) {
+        await (step % 3 === 0 ? file.truncate(at) : writeAll(file, at, bytes));
+        seen.push([await file.size(), await file.read(from, 20)]);
+      }
+      expect(seen[0]).toEqual(seen[1]);
+    }
+    for (const file of files) await file.close();
+  },
+);
