@@ -40,3 +40,15 @@ test("a full table is summed in short steps", () => {
   const steps = [...digestOf({ ...emptyCheckpoint, schedules })];
   expect([steps.length > 10_000, Math.max(...steps) < 10]).toEqual([true, true]);
 });
+
+test.each([
+  ["bucket", { bucket: { cleanIndex: 1 } }],
+  ["logs", { startOffset: 1 }],
+  ["logs", { named: { defaultRetention: { keys: true } } }],
+  ["counters", { named: { position: 1 } }],
+  ["counters", { wipes: { index: 1 } }],
+  ["counters", { timestampMs: 1 }],
+  ["counters", { segmentBytes: 1 }],
+])("the checksum %s covers %j", (name, other) => {
+  expect(differences({ named: {} }, { named: {}, ...other })).toEqual([name]);
+});

@@ -496,3 +496,8 @@ test.each([
   expect(read).toThrow(why);
   expect(read).not.toThrow(shop.secret);
 });
+
+test("a token is valid from 30 s before its start, and its subject may be a number", async () => {
+  const pass = await world().passOf(shopToken({ nbf: now + 30, sub: 7 }));
+  expect([pass.refusal, pass.name]).toEqual([undefined, "pages:7"]);
+});

@@ -1,0 +1,290 @@
+/** How rights add up and shrink, and which visits end when they change. */
+import { expect, test, vi } from "vitest";
+
+import { plainCaller as caller } from "../../../src/common/caller.js";
+import { ProglogError } from "../../../src/common/errors.js";
+import { Access } from "../../../src/security/access.js";
+import {
+  commonKeys,
+  hasRange,
+  keepsKeys,
+  rangeOf,
+  rangesFor,
+} from "../../../src/security/key-scope.js";
+import type { KeyScope } from "../../../src/security/key-scope.js";
+import { commonLogs, LogScope } from "../../../src/security/log-scope.js";
+import { Pass } from "../../../src/security/pass.js";
+import type { SignedToken } from "../../../src/security/pass.js";
+import { Visit } from "../../../src/security/visit.js";
+import { shop } from "../../support/security/provider.js";
+import { turns } from "../client/hand-clock.js";
+
+const token = "a-token-of-sixteen-letters";
+const node = { name: "node", right: "node", token: "the-token-of-the-nodes" };
+const contentOf = (entry: object = {}) => ({
+  tokens: [node, { name: "app", right: "read", token, ...entry }],
+});
+
+async function visitOf(access: Access, proof = {}): Promise<Visit> {
+  const visit = new Visit({ access }, "http", () => "");
+  expect(visit.pass.find("read")).toBeUndefined();
+  await visit.identify({ token, caller, ...proof });
+  visit.onRevoked = vi.fn();
+  visit.watch({ rights: ["read"] });
+  return visit;
+}
+
+const names = ["a", "ab", "abc", "ac", "b", "ba"];
+/** Patterns, and the names that they allow. */
+const scopes: [string[] | undefined, string[]][] = [
+  [undefined, names],
+  [[], []],
+  [["a"], ["a"]],
+  [["ab"], ["ab"]],
+  [["a*"], ["a", "ab", "abc", "ac"]],
+  [["ab*"], ["ab", "abc"]],
+  [
+    ["a", "b*"],
+    ["a", "b", "ba"],
+  ],
+];
+
+test.each(scopes)("the logs and keys %j combine as sets do", (some, allowed) => {
+  const logsOf = (...lists: (readonly string[] | undefined)[]) =>
+    new LogScope(lists.map((logs) => ({ shown: "", logs })));
+  const logsIn = (scope: LogScope) => names.filter((name) => scope.has(name));
+  const keysIn = (scope: KeyScope) =>
+    names.filter((name) => !scope || hasRange(scope, rangeOf(name)));
+  for (const [others, theirs] of scopes) {
+    const [former, next] = [some, others].map((list) => list?.map(rangeOf));
+    const both = allowed.filter((name) => theirs.includes(name));
+    const either = names.filter((name) => [...allowed, ...theirs].includes(name));
+    const isKept = both.length === allowed.length;
+    expect([logsIn(logsOf(commonLogs(some, others))), keysIn(commonKeys(former, next))]).toEqual([
+      both,
+      both,
+    ]);
+    expect([logsOf(others).covers(logsOf(some)), keepsKeys({ former, next })]).toEqual([
+      isKept,
+      isKept,
+    ]);
+    expect(logsIn(logsOf(some, others))).toEqual(either);
+    const reader = { name: "", shown: "", right: "read" } as const;
+    const keysWith = (logs: string[]) =>
+      keysIn(
+        new Pass(
+          [
+            { ...reader, keys: former },
+            { ...reader, logs, keys: next },
+          ],
+          { keyedLog: "x" },
+        ).keys,
+      );
+    expect([keysWith(["x"]), keysWith(["y"])]).toEqual([either, allowed]);
+    const pass = new Pass([
+      { ...reader, right: "write", logs: some },
+      { ...reader, logs: others },
+    ]);
+    expect([pass.scopeOf("write"), pass.scopeOf("read")].map(logsIn)).toEqual([allowed, either]);
+  }
+});
+
+test.each([{ org: "a" }, { sub: "a" }, { org: "a", sub: "b/c" }, { org: "a:b", sub: "c" }])(
+  "a pattern needs all of its claims, which %j doesn't give",
+  (claims) => {
+    expect(rangesFor(["{org}:{sub}/*"], claims)).toEqual([]);
+  },
+);
+
+const again = "unavailable";
+
+test.each<[object, object, string?, string?]>([
+  [{}, { name: "renamed" }],
+  [{}, { token: `${token}-2` }, "unauthenticated", "unauthenticated"],
+  [{}, { keys: ["a"] }, "permission-denied", "permission-denied"],
+  [{}, { logs: ["a"] }, again, again],
+  [{ logs: ["a", "b"] }, { logs: ["a"] }, again, again],
+  [{ right: "write" }, {}, again, again],
+  [{}, { right: "write" }, again, again],
+  [{ logs: ["a"] }, { logs: ["a*"] }, "stays", again],
+])("a change from %j to %j ends the visits that depend on it", async (from, to, ...ends) => {
+  for (const takesRequests of [false, true]) {
+    const access = new Access(contentOf(from));
+    const [visit, over] = [await visitOf(access), await visitOf(access)];
+    over.end();
+    const branch = visit.branch();
+    for (const one of [visit, branch, over])
+      one?.watch({ rights: ["read", "write"], takesRequests });
+    const { digest } = access.rules;
+    access.replace(access.nextRules(contentOf(to)));
+    expect(access.rules.digest).not.toBe(digest);
+    access.replace(access.nextRules(contentOf(to)));
+    const end = ends[Number(takesRequests)] ?? "stays";
+    expect([visit, branch].map((one) => one?.revoked?.code ?? "stays")).toEqual([end, end]);
+    expect(visit.onRevoked).toHaveBeenCalledTimes(Number(end !== "stays"));
+    expect([visit.branch() !== undefined, access.visits.has(over)]).toEqual([
+      end === "stays",
+      false,
+    ]);
+  }
+});
+
+test("a right that a visit has gained can be lost again", async () => {
+  const access = new Access(contentOf({ logs: ["a"] }));
+  const visit = await visitOf(access);
+  for (const logs of [["a", "b"], ["a"]]) access.replace(access.nextRules(contentOf({ logs })));
+  expect(visit.revoked?.code).toBe(again);
+});
+
+test.each([
+  undefined,
+  { ...contentOf(), enforce: false },
+  { tokens: [{ ...node, token }] },
+  {
+    tokens: [
+      { ...node, token },
+      { ...node, name: "old", right: "admin" },
+    ],
+  },
+])("new rules %# neither open the server nor lock it out", (content) => {
+  expect(() => new Access(contentOf()).nextRules(content)).toThrow("The access file");
+});
+
+test("new rules still require TLS", async () => {
+  const access = new Access(contentOf(), { requiresTls: true });
+  access.replace(access.nextRules(contentOf()));
+  expect((await visitOf(access)).pass.refusal?.message).toContain("requires TLS");
+});
+
+test("a visit takes one share of its owner, and gives it back once", async () => {
+  const access = new Access(contentOf({ keys: ["a"] }));
+  const [first, second, third] = await Promise.all([
+    visitOf(access),
+    visitOf(access),
+    visitOf(access),
+  ]);
+  const take = (visit: Visit) => visit.takeShare("streams", 20)?.code ?? "ok";
+  expect([first, first, second, third].map(take)).toEqual(["ok", "ok", "ok", "overloaded"]);
+  for (const visit of [first, first, third]) visit.end();
+  take(third);
+  expect([...access.shares.values()]).toEqual([1]);
+  second.end();
+  expect(access.shares.size).toBe(0);
+});
+
+const refusal = new ProglogError("unauthenticated", "No.");
+
+function signedBy(issuer: string): SignedToken {
+  return {
+    issuers: [issuer],
+    claims: {},
+    subject: "ann",
+    owner: "ann",
+    expiresMs: 0,
+    narrowing: undefined,
+    isCurrent: () => true,
+    untimely: () => undefined,
+  };
+}
+
+/** A visit with a JWT, whose verifier answers as the test says. */
+async function withJwt(issuer = "shop") {
+  const pages = { name: "pages", right: "write", issuer: "shop", claims: {} };
+  const content = { issuers: [shop], tokens: [...contentOf().tokens, pages] };
+  const access = new Access(content);
+  const signed = signedBy(issuer);
+  const verify = vi.fn(async () => signed);
+  access.replace(access.rules, { verify });
+  const proof = { token: "a.b.c", caller };
+  return { access, signed, verify, proof, visit: await visitOf(access, proof) };
+}
+
+test("an entry gives nothing to the tokens of another issuer", async () => {
+  expect((await withJwt("other")).visit.pass.find("read")).toBeUndefined();
+});
+
+test("a stream carries no new call once its token has expired", async () => {
+  const { visit, signed } = await withJwt();
+  signed.untimely = () => refusal;
+  expect([visit.branch(), visit.revoked]).toEqual([undefined, refusal]);
+});
+
+test("a stream carries no call while its token is checked again, and is watched after it", async () => {
+  const { access, visit, signed, verify } = await withJwt();
+  signed.isCurrent = () => false;
+  verify.mockResolvedValue(signedBy("shop"));
+  expect(visit.branch()).toBeUndefined();
+  await turns();
+  expect(visit.branch()?.pass.name).toBe("pages:ann");
+  access.replace(access.nextRules(contentOf()));
+  expect(visit.revoked?.code).toBe("unauthenticated");
+});
+
+test("the late result for an earlier token doesn't replace the caller", async () => {
+  const { visit, proof } = await withJwt();
+  await Promise.all([visit.identify(proof), visit.identify({ token, caller })]);
+  expect(visit.pass.name).toBe("app");
+});
+
+test.each(["rules", "keys"])("%s that change during a token's check count", async (what) => {
+  const { access, signed, verify, proof } = await withJwt();
+  const finding = access.passOf(proof);
+  verify.mockRejectedValue(refusal);
+  if (what === "rules") access.replace(access.nextRules(contentOf()));
+  else signed.isCurrent = () => false;
+  expect((await finding).find("read")).toBeUndefined();
+});
+
+test.each<[object, object?]>([
+  [{ log: ["a"] }],
+  [{ right: "node", logs: ["a"] }],
+  [{ right: "admin", keys: ["a"] }],
+  [{ keys: ["a", ""] }],
+  [{ keys: ["a", "{sub}"] }],
+  [{ logs: ["a", "*b"] }],
+  [{ scope: "a" }],
+  [{ claims: {} }],
+  [{ token: "x".repeat(15) }],
+  [{ token: node.token }],
+  [{ token: undefined, certificate: "a", right: "node" }],
+  [{ token: undefined, certificate: "a", issuer: "shop", claims: {} }],
+  [{}, { name: "shop" }],
+  [{}, { audiences: "a" }],
+  [{}, { issuer: "" }],
+  [{}, { secret: "x".repeat(31) }],
+  ...[
+    "https://a@a.example",
+    "https://:b@a.example",
+    "ftp://localhost",
+    "http://notlocalhost",
+    "https://",
+  ].map((jwks): [object, object] => [{}, { secret: undefined, jwks }]),
+])("refuses the entry %j beside the issuer %j", (entry, issuer) => {
+  const other = { ...shop, name: "other" };
+  const access = new Access({ ...contentOf(), issuers: [shop, other] });
+  const content = { ...contentOf(entry), issuers: [shop, { ...other, ...issuer }] };
+  expect(() => access.nextRules(content)).toThrow("The access file");
+});
+
+test("a caller that is left with keys alone calls again, to take its share", async () => {
+  const { access, proof } = await withJwt();
+  const entry = { right: "read", issuer: "shop", claims: {} };
+  const load = (...more: object[]) => {
+    const tokens = [node, { ...entry, name: "own", keys: ["k"] }, ...more];
+    access.replace(access.nextRules({ issuers: [shop], tokens }), {
+      verify: () => signedBy("shop"),
+    });
+  };
+  load({ ...entry, name: "wide", logs: ["b"] });
+  const visit = await visitOf(access, { ...proof, keyedLog: "a" });
+  load();
+  expect(visit.revoked?.code).toBe(again);
+});
+
+test("a narrowed token can't be used for what shows all logs", async () => {
+  const { visit, signed } = await withJwt();
+  const check = () => visit.check((pass) => pass.refuseNarrowed());
+  check();
+  Object.assign(signed, { narrowing: { right: "admin" } });
+  expect(check).toThrow("is narrowed");
+});

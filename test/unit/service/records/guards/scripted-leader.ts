@@ -1,0 +1,135 @@
+/**
+ * The services for records, on a leader whose state a test changes at any moment. Its proposals
+ * wait until the test answers them. Log 1 is called `a`, and has the offsets 0 to 9.
+ */
+import { vi } from "vitest";
+
+import { ProglogError } from "../../../../../src/common/errors.js";
+import { encodeRecords } from "../../../../../src/common/record.js";
+import type { RecordBatch } from "../../../../../src/common/record.js";
+import { WorkBudget } from "../../../../../src/common/work-budget.js";
+import type { Append } from "../../../../../src/machine/command.js";
+import type { Repeat, Settlement, Standing } from "../../../../../src/machine/producers.js";
+import type { AppendDone, Appended } from "../../../../../src/replica/proposals.js";
+import { KeyGuard } from "../../../../../src/service/records/key-guard.js";
+import type { ReplicatedLogParts } from "../../../../../src/service/records/log-handle.js";
+import { ReplicatedLog } from "../../../../../src/service/records/replicated-log.js";
+import { HandClock, turns } from "../../../client/hand-clock.js";
+import { memberOf } from "../../cluster-world.js";
+
+export const place = { offset: 3, count: 1, timestampMs: 1 };
+export const lost = new ProglogError("outcome-unknown", "Lost.");
+export const full = new ProglogError("overloaded", "Full.");
+
+/** One record for each letter, which is its key. */
+export function recordsOf(keys: string): Buffer {
+  return encodeRecords([...keys].map((key) => ({ key, value: Buffer.from("v") })));
+}
+
+export function indexOf(lastOffsets: Record<string, number>, to = 10) {
+  return {
+    to,
+    isStuck: false,
+    lastOffset: (key: string) => lastOffsets[key] ?? null,
+    follow: async () => new Promise<void>(() => undefined),
+    firstFrom: async () => 3,
+    find: async (_: unknown, offset: number) => ({ to: offset }),
+  };
+}
+
+export function scriptedLeader() {
+  const clock = new HandClock();
+  const proposals: { append: Append; done: AppendDone }[] = [];
+  const index = indexOf({ k: 3 });
+  const stored = {
+    startOffset: 0,
+    endOffset: 10,
+    generation: 0,
+    evicted: { at: () => undefined },
+    read: vi.fn(async (offset: number): Promise<RecordBatch[]> => [
+      { ...place, offset, records: recordsOf("k") },
+    ]),
+  };
+  const compaction = { purgeCount: 0, purgedOffset: 0 };
+  const state = {
+    repeatOf: vi.fn<() => Repeat | undefined>(),
+    settlementOf: vi.fn((): Settlement => "open"),
+    standingOf: vi.fn<(producer: { id: string }) => Standing>(),
+    logTable: {
+      nameOf: () => "a",
+      find: (name: string) => (name === "a" ? 1 : undefined),
+      settingsOf: vi.fn().mockReturnValue({ keys: true }),
+    },
+    cursors: { find: (log: number) => (log === 1 ? { cursor: 4 } : undefined) },
+    cleaning: { compactionOf: () => compaction },
+  };
+  const replica = {
+    state,
+    term: 1,
+    isLeader: true,
+    hasAppliedInTerm: true,
+    mayForgetUnapplied: false,
+    areTablesBehind: false,
+    pendingAppendBytes: 0,
+    budget: new WorkBudget(clock),
+    serving: { check: vi.fn() },
+    formats: { applied: 6, ensure: vi.fn(), raise: vi.fn(), require: vi.fn() },
+    logs: { has: (log: number): boolean => log === 1, at: () => stored, boundsOf: () => stored },
+    keys: {
+      find: () => index,
+      open: async () => index,
+      later: { find: vi.fn(), reach: index.follow },
+    },
+    addresses: { current: (member: object) => member },
+    status: () => ({ leaderId: "n", configuration: { voters: [memberOf("n")], learners: [] } }),
+    onApplied: () => () => undefined,
+    confirm: vi.fn(async (): Promise<unknown> => undefined),
+    propose: vi.fn((append: Append, _: number, done: AppendDone) => {
+      replica.pendingAppendBytes += 1;
+      proposals.push({ append, done });
+    }),
+  };
+  const free = vi.fn();
+  const ids = { isTaken: vi.fn(() => true), voidsAmong: vi.fn(async (): Promise<number[]> => []) };
+  const jobs = {
+    stepOf: vi.fn().mockReturnValue({ queue: 1 }),
+    keep: () => free,
+    idsIn: (_: number, queue: string) => (queue === "q" ? ids : undefined),
+  };
+  const peers = { produce: vi.fn(), call: vi.fn() };
+  const options = { recordBytesMax: 100, appendBytesMax: 1000, requestTimeoutMs: 1000 };
+  const given = {
+    replica,
+    clock,
+    options,
+    peers,
+    jobs: () => jobs,
+  } as unknown as ReplicatedLogParts;
+  const parts = { ...given, guard: new KeyGuard(given.replica, clock, given.jobs) };
+  /** Answers the oldest proposal, and returns it. */
+  const answer = async (result: Appended | ProglogError = place) => {
+    await turns();
+    const first = proposals.shift();
+    first?.done(result);
+    await turns();
+    return first?.append;
+  };
+  const log = new ReplicatedLog(parts, 1, "a");
+  return {
+    parts,
+    replica,
+    state,
+    stored,
+    compaction,
+    index,
+    ids,
+    jobs,
+    free,
+    peers,
+    proposals,
+    answer,
+    log,
+  };
+}
+
+export type Scene = ReturnType<typeof scriptedLeader>;
