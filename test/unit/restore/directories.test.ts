@@ -7,7 +7,7 @@ import { encodeCommand } from "../../../src/machine/command.js";
 import type { Entry } from "../../../src/raft/index.js";
 import { whyNotBefore } from "../../../src/restore/dropped-entries.js";
 import { foundCluster, founded, keepAll, whileLocked } from "../../../src/restore/founding.js";
-import { logEnd } from "../../../src/restore/held-entries.js";
+import { entriesAfter, logEnd } from "../../../src/restore/held-entries.js";
 import { spareBytes } from "../../../src/restore/offline-logs.js";
 import { recover } from "../../../src/restore/recover.js";
 import { replayed } from "../../../src/restore/replay.js";
@@ -250,4 +250,21 @@ describe("a restore", () => {
     room.check(5);
     expect(() => room.check(6)).toThrow("free bytes");
   });
+});
+
+test("an entry that goes bad after the Raft log was checked isn't skipped", async () => {
+  const disk = await directoryWith({}, 1, [recordAt(3)]);
+  const found = await findRaftLog(disk, "raft");
+  await expect(entriesAfter(disk, { ...found, files: [] }, firstState).next()).rejects.toThrow(
+    "entry 3 is missing",
+  );
+  for (const { path } of found.files) disk.truncateFile(path, 0);
+  await expect(entriesAfter(disk, found, firstState).next()).rejects.toThrow("entry 3 is damaged");
+});
+
+test("a log isn't restored under the name of a partition", async () => {
+  const backup = { contents: { kind: "log" } } as RestoreParts["backup"];
+  await expect(
+    restore({ ...partsOf(quickDisk()), backup, logName: "a~1", segmentBytes: 4096 }),
+  ).rejects.toThrow("is a partition");
 });

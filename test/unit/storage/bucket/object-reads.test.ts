@@ -202,3 +202,21 @@ test("`forget` drops an object's ranges, and `close` ends all waits", async () =
   expect(new Set(all.map(({ end }) => end))).toEqual(new Set(["unavailable"]));
   expect([open().length, clock.pendingCount]).toEqual([0, 0]);
 });
+
+test("other bytes in the place of the index are damage", async () => {
+  const { stored, ...ref } = refOf(1);
+  await expect(
+    start().reads.indexOf({ ...ref, stored: { ...stored, storeBytes: 8 } }),
+  ).rejects.toThrow("index is damaged");
+});
+
+test("a read of two ranges waits for the slower one, even after `forget`", async () => {
+  const { read, reads, bucket, pass } = start();
+  bucket.verdict = (nth) => ({ delayMs: 100 + 200 * nth });
+  const both = [watch(read(1, 0)), watch(read(1, mebibyte - 10))];
+  reads.forget(refOf(1));
+  await pass(200);
+  expect(both).toEqual([{ end: "ok" }, {}]);
+  await pass(200);
+  expect(both).toEqual([{ end: "ok" }, { end: "ok" }]);
+});

@@ -4,6 +4,7 @@ import { describe, expect, test, vi } from "vitest";
 import { oldestNeeded } from "../../../../../src/service/bucket/bases.js";
 import { Deletion } from "../../../../../src/service/bucket/deletion.js";
 import { Keeping } from "../../../../../src/service/bucket/keeping.js";
+import { mayBeInBackup } from "../../../../../src/service/bucket/last-copies.js";
 import { fateOf, withTwins } from "../../../../../src/service/bucket/leftovers.js";
 import { survey } from "../../../../../src/service/bucket/survey.js";
 import type { Survey } from "../../../../../src/service/bucket/survey.js";
@@ -19,6 +20,7 @@ import {
   limits,
   localAt,
   nameAt,
+  newBase,
   nowMs,
   oldBase,
   startTerm,
@@ -338,3 +340,28 @@ describe("the time to keep", () => {
     expect(notes.now.keepMs).toBe(keepMs);
   });
 });
+
+test("an expiry looks for lost segments first, even if two bases stay", async () => {
+  const { deletion, notes, onSurvey, state } = await start({
+    notes: { keepMs: 1000 },
+    segments: [evictedAt(0)],
+    state: { bases: [oldBase, newBase, { ...newBase, index: 70, atMs: nowMs }] },
+  });
+  onSurvey.mockImplementation(async () => notes.update(() => ({ missing: [nameAt(0)] })));
+  await deletion.expire({ trustsClock: true });
+  expect([state().bases.length, deletion.heldBy]).toEqual([3, nameAt(0)]);
+});
+
+test.each([
+  [0, true],
+  [-1, false],
+])(
+  "a segment without a mark that ends %i ms after a base may be in the backup: %s",
+  async (laterMs, is) => {
+    const { parts } = await start({});
+    const { stored, ...ref } = localAt(0);
+    const unmarked = { ...stored, name: "a", lastMs: oldBase.atMs + laterMs };
+    expect(mayBeInBackup(parts.replica, { ...ref, stored: unmarked })).toBe(is);
+    expect(mayBeInBackup(parts.replica, ref)).toBe(true);
+  },
+);

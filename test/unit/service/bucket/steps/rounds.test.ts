@@ -206,3 +206,15 @@ test.each(["put", "get", "list", "remove"])(
     });
   },
 );
+
+test("an operator's task fails if it can't have its effect", async () => {
+  const { node, round } = await start({
+    notes: { keepMs: 0 },
+    objects: [nameAt(0, { writer: writerIds.copy })],
+  });
+  await round();
+  await expect(node.task({ action: "base", index: 0 })).rejects.toThrow("keeps no backup");
+  const { index } = await node.task({ action: "expire", index: 0 });
+  await round();
+  await expect(node.task({ action: "expire", index })).rejects.toThrow("Nothing was deleted");
+});

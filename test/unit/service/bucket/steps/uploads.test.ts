@@ -319,3 +319,51 @@ test("a recovered cluster keeps its sources until it has copied the last object"
   expect([await inheritance.round(), await inheritance.round()]).toEqual([false, true]);
   expect([store.keys("c/segments/"), state().sources]).toEqual([keys, undefined]);
 });
+
+test.each([
+  [true, false, "fulfilled"],
+  [false, true, "fulfilled"],
+  [true, true, "rejected"],
+])(
+  "with a full disk (%s) and deleted records (%s), a base is %s",
+  async (isLow, hasTrimmed, status) => {
+    const { parts, replica } = await startTerm();
+    replica.disk.isLow = isLow;
+    Object.assign(replica.logs, { hasTrimmed });
+    expect(await Promise.allSettled([takeBase(parts)])).toMatchObject([{ status }]);
+  },
+);
+
+test.each([true, false])(
+  "a journal that the Raft log can't confirm is foreign after a fork: %s",
+  async (wasForked) => {
+    const name = entriesName(21, 30);
+    const { parts, replica } = await startTerm({
+      objects: [name],
+      state: wasForked ? { isForked: true } : {},
+    });
+    replica.journal.read = async () => "gone" as const;
+    expect(await parts.journal.find()).toBe(wasForked ? name : undefined);
+    await expect(parts.journal.flush(parts.signal)).rejects.toThrow(
+      wasForked ? "a copy" : "no longer has",
+    );
+  },
+);
+
+test("the journal waits for an entry that isn't on the disk yet, and leaves no gap", async () => {
+  const { parts, wait, types, store } = await startTerm();
+  vi.spyOn(parts.replica.journal, "read")
+    .mockResolvedValueOnce("later")
+    .mockRejectedValueOnce(new Error("disk"));
+  await wait(parts.journal.step());
+  await expect(parts.journal.step()).rejects.toThrow("disk");
+  expect([parts.journal.index, types(), store.counts.put]).toEqual([15, [], 0]);
+});
+
+test("a name has no writers if the leader may have forgotten the right one", async () => {
+  const writers = Array.from({ length: 256 }, () => ({ id: writerIds.first, index: 40 }));
+  writers[1] = { id: writerIds.second, index: 20 };
+  const { notes } = await startTerm({ notes: { writers } });
+  expect([notes.now.writers?.length, notes.isCommittedWriter]).toEqual([256, true]);
+  expect(parentOf(notes.linked(entriesName(30, 60), 30)).writers).toEqual([]);
+});
