@@ -4,6 +4,7 @@ import { expect, test, vi } from "vitest";
 import { plainCaller as caller } from "../../../src/common/caller.js";
 import { ProglogError } from "../../../src/common/errors.js";
 import { Access } from "../../../src/security/access.js";
+import { Audit } from "../../../src/security/audit.js";
 import {
   commonKeys,
   hasRange,
@@ -17,7 +18,7 @@ import { Pass } from "../../../src/security/pass.js";
 import type { SignedToken } from "../../../src/security/pass.js";
 import { Visit } from "../../../src/security/visit.js";
 import { shop } from "../../support/security/provider.js";
-import { turns } from "../client/hand-clock.js";
+import { HandClock, turns } from "../client/hand-clock.js";
 
 const token = "a-token-of-sixteen-letters";
 const node = { name: "node", right: "node", token: "the-token-of-the-nodes" };
@@ -287,4 +288,25 @@ test("a narrowed token can't be used for what shows all logs", async () => {
   check();
   Object.assign(signed, { narrowing: { right: "admin" } });
   expect(check).toThrow("is narrowed");
+});
+
+test("without enforce, a bad JWT passes, and the trail has the first refusal", async () => {
+  const access = new Access({ ...contentOf({ logs: ["a"] }), enforce: false });
+  access.replace(access.rules, { verify: async () => Promise.reject(refusal) });
+  const info = vi.fn();
+  const audit = new Audit({ info }, new HandClock());
+  for (const shown of [token, "a.b.c"]) {
+    const visit = new Visit({ access, audit }, "http", () => "");
+    await visit.identify({ token: shown, caller });
+    for (const log of "abc") visit.scopeOf("read").check(log);
+  }
+  expect(info.mock.calls.map(([line]) => line)).toMatchObject([
+    { caller: "app", log: "b", result: "would-be-permission-denied" },
+    { caller: null, log: "a", result: "would-be-unauthenticated" },
+  ]);
+});
+
+test("a scope that is observed keeps its limits", () => {
+  const scope = new LogScope([{ shown: "", logs: ["a"] }]).observed(vi.fn());
+  expect(() => scope.check("b")).toThrow("may not use");
 });

@@ -1,6 +1,7 @@
 /** What both clients send with a try, and that no strange answer passes for a certain one. */
 import { expect, test, vi } from "vitest";
 
+import { partsOf } from "../../../../src/client/core/log-base.js";
 import { openDesk, timestamp } from "../fetch/http-desk.js";
 import { refusal } from "../grpc/fake-cluster.js";
 import { HandNodes, watch } from "../grpc/hand-nodes.js";
@@ -170,4 +171,64 @@ test("an answer from before the commit isn't a receipt", async () => {
   await client.close();
   await turns();
   expect(call.end).toMatchObject(unknown);
+});
+
+test.each(["k", "kl"])(
+  "HTTP: the keys %s wait while their log's queue is created",
+  async (keys) => {
+    const { a, clock, requests } = await knownDesk();
+    const hold = vi.spyOn(partsOf(a).log, "hold", "get");
+    hold.mockReturnValue(
+      new Promise((resolve) => {
+        clock.setTimer(10, () => {
+          hold.mockRestore();
+          resolve();
+        });
+      }),
+    );
+    const { length } = requests;
+    for (const idempotencyKey of keys) watch(a.produce("x", { idempotencyKey }));
+    await clock.advance(9);
+    expect(requests).toHaveLength(length);
+    await clock.advance(1);
+    expect(requests).toHaveLength(length + 1);
+  },
+);
+
+test("an append outlasts a lookup of its log that runs out of time", async () => {
+  const nodes = new HandNodes();
+  const findLog = vi.fn().mockRejectedValue(refusal("unavailable"));
+  const read = vi
+    .fn()
+    .mockRejectedValue(refusal("offset-out-of-range", { fields: { endOffset: 0 } }));
+  nodes.calls = () => ({ findLog, read });
+  watch(nodes.client({ readTimeoutMs: 100 }).log("a").produce("x"));
+  await nodes.clock.advance(500);
+  findLog.mockResolvedValue({ id: 4 });
+  await nodes.clock.advance(500);
+  expect(nodes.appends.requests).toMatchObject([{ log: 4, logName: "a" }]);
+});
+
+test("a series leaves out an aborted call, and keeps the limit of an append", async () => {
+  const nodes = new HandNodes();
+  const produceSeries = vi.fn().mockResolvedValue([]);
+  nodes.calls = () => ({ produceSeries });
+  const [client, stop] = [nodes.client({ batchRecordsMax: 2 }), new AbortController()];
+  for (const key of "abcd")
+    watch(
+      client.produce("x", { idempotencyKey: key, ...(key === "b" && { signal: stop.signal }) }),
+    );
+  stop.abort();
+  await nodes.clock.advance(1);
+  expect(produceSeries.mock.lastCall?.[0].appends).toMatchObject([
+    { idempotencyKey: "a" },
+    { idempotencyKey: "c" },
+  ]);
+});
+
+test("a producer with an id refuses a key, which would replace its sequence", async () => {
+  const producer = new HandNodes().client().producer({ id: "till", sequence: 1 });
+  const call = watch(producer.produce("x", { idempotencyKey: "k" }));
+  await turns();
+  expect(call.end).toMatchObject({ code: "invalid-request" });
 });

@@ -218,3 +218,12 @@ test("the cleaner hears of each changed partition, and of an erasure", async () 
   plain({ ...one, erases: true });
   expect([heard, machine.cleaning.unfinishedCount]).toEqual([[1, 2, 2], 1]);
 });
+
+test("a producer of Kafka may start anywhere only once its log is deleted", async () => {
+  const { changeLogs, plain, machine } = await start();
+  const gapless = { id: "q/1", sequence: 0 };
+  plain({ ...one, producer: gapless });
+  expect(machine.standingOf(gapless, 0).mayBeForgotten).toBe(false);
+  changeLogs({ delete: [1] });
+  expect(machine.standingOf(gapless, 0).mayBeForgotten).toBe(true);
+});

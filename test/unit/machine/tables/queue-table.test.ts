@@ -295,3 +295,18 @@ test("a captured page never changes, and an empty one goes", () => {
   table.trimmed(1, 15);
   expect([rows, table.capture().jobPages]).toEqual([copy, []]);
 });
+
+test("a change of a queue that is gone has no effect", () => {
+  expect(mixed().table.apply({ type: "done", queue: 2, offsets }, 1)).toEqual({ count: 0 });
+});
+
+test("errors are cut short only beyond 50 000 parked jobs", () => {
+  const { table, apply, own } = mixed();
+  const jobs = [16, 17].map((offset) => ({ ...job(offset, "dead"), error: "x".repeat(101) }));
+  table.parkedCount = 50_000;
+  apply({ type: "park", queue, jobs });
+  expect([16, 17].map((at) => own().jobs.parked(at))).toEqual([
+    jobs[0],
+    { ...jobs[1], error: "x".repeat(100) },
+  ]);
+});

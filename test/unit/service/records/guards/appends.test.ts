@@ -1,6 +1,7 @@
 /** What a leader proposes, waits for and refuses, while its state changes under an append. */
 import { describe, expect, test, vi } from "vitest";
 
+import { keyConditionsMax } from "../../../../../src/common/api/keys.js";
 import type { KeyCondition } from "../../../../../src/common/api/keys.js";
 import { ProglogError } from "../../../../../src/common/errors.js";
 import { erasureTombstone, holeOf, withoutErasures } from "../../../../../src/common/holes.js";
@@ -8,6 +9,7 @@ import { encodeRecords } from "../../../../../src/common/record.js";
 import type { Settlement } from "../../../../../src/machine/producers.js";
 import type { AppendRequest } from "../../../../../src/service/api.js";
 import { AtomicAppends } from "../../../../../src/service/records/atomic-appends.js";
+import { namedProducer, producerFrom } from "../../../../../src/service/records/producer.js";
 import { ReplicatedLog } from "../../../../../src/service/records/replicated-log.js";
 import { SeriesAppends } from "../../../../../src/service/records/series-appends.js";
 import { UnderwayKeys } from "../../../../../src/service/records/underway-keys.js";
@@ -83,6 +85,7 @@ describe.each(Object.entries({ plain, atomic }))("an append of the kind %s", (ki
       { epoch: 2 ** 32 },
     ].map((wrong) => ({ cursor: { ...cursor, ...wrong } })),
     { expectedOffset: -1 },
+    { ifUnchanged: Array.from({ length: keyConditionsMax + 1 }, (_, nth) => at(0, `${nth}`)) },
     { timeoutMs: NaN },
     { producer: { ...producer, since: -1 } },
     { ifUnchanged: [at(0), at(-1, "x")] },
@@ -161,6 +164,12 @@ describe.each(Object.entries({ plain, atomic }))("an append of the kind %s", (ki
       "unavailable",
       ({ stored }) => stored.read.mockRejectedValue(new Error("EIO")),
     ],
+    [
+      "is in a log that is just deleted",
+      "unknown-log",
+      ({ replica }) =>
+        replica.confirm.mockImplementation(async () => (replica.logs.has = () => false)),
+    ],
     ["has an index that lacks one record", "waiting", ({ index }) => (index.to = 9)],
     [
       "is on a leader without a quorum",
@@ -205,6 +214,25 @@ describe.each(Object.entries({ plain, atomic }))("an append of the kind %s", (ki
     scene.ids.voidsAmong.mockResolvedValueOnce(voids);
     expect(await fateOf(scene, { ifUnchanged: [id("k"), id("x")], job })).toBe(fate);
     expect(scene.ids.isTaken).toHaveBeenCalledWith(3, { queue: "q" }, { queue: 1 });
+  });
+
+  test("with an id needs the format for it", async () => {
+    const scene = scriptedLeader();
+    const { formats } = scene.replica;
+    formats.applied = 5;
+    formats.ensure.mockImplementation(async (format) => {
+      if (format === 6) throw new ProglogError("unsafe-change", "Too old.");
+    });
+    expect(await fateOf(scene, { ifUnchanged: [id("x")] })).toBe("unsafe-change");
+  });
+
+  test("is refused if its job ends after the first check", async () => {
+    const scene = scriptedLeader();
+    scene.jobs.stepOf
+      .mockReturnValueOnce({})
+      .mockReturnValue(new ProglogError("lease-lost", "Over."));
+    const call = watch(send(scene, { job }));
+    expect([await scene.answer(), call.error]).toEqual([undefined, refusedWith("lease-lost")]);
   });
 
   test("waits for earlier appends again after a failure, a new term or new settings", async () => {
@@ -419,4 +447,31 @@ test("a node that has stopped serving doesn't answer a repeat", async () => {
     throw full;
   });
   await expect(plain(scene)).rejects.toBe(full);
+});
+
+test.each([
+  { producerId: "a", idempotencyKey: "k" },
+  ...[undefined, -1, 0.5, 2 ** 53].map((sequence) => ({ producerId: "a", sequence })),
+  ...["", "\n", "\ud800", "\ufffd", "é".repeat(64)].flatMap((name) => [
+    { producerId: name, sequence: 0 },
+    { idempotencyKey: name },
+  ]),
+])("name %# can't be stored as it is, so it's refused", (fields) => {
+  expect(() => producerFrom(fields, namedProducer)).toThrow(refusedWith("invalid-request"));
+});
+
+test("an append that can't wait for its copies isn't proposed", async () => {
+  const scene = scriptedLeader();
+  Object.assign(scene.replica, { copies: { isFull: true } });
+  const call = watch(plain(scene, { writeConcern: "all" }));
+  expect([await scene.answer(), call.error]).toEqual([undefined, refusedWith("overloaded")]);
+});
+
+test("an outcome that earlier entries decide needs no entry of its own", async () => {
+  const { replica, state, log, answer } = scriptedLeader();
+  replica.mayForgetUnapplied = true;
+  state.settlementOf.mockReturnValueOnce("open").mockReturnValue(duplicate.original);
+  const call = watch(log.outcome(producer));
+  await answer();
+  expect(call.value).toEqual({ type: "applied", ...place });
 });

@@ -131,7 +131,7 @@ test.each([
   [wrapSequence, {}, "wrapped"],
   [wrapSequence, { digest: 1 }, "gap"],
   [wrapSequence, { sequence: epochSequences + 1 }, "gap"],
-  [undefined, {}, undefined],
+  [null, {}, undefined],
 ])("if %s is due, a refused batch with %j has the fault %s", (nextSequence, terms, fault) => {
   const error = new ProglogError("sequence-too-old", "No.", { fields: { nextSequence } });
   expect(gaplessFault(error, { id: "q/1", sequence: 0, ...terms })).toBe(fault);

@@ -9,6 +9,7 @@ import { readKey } from "../../../../../src/service/records/key-read.js";
 import { MatchReader } from "../../../../../src/service/records/match-reader.js";
 import { startOfNewest } from "../../../../../src/service/records/newest-of-key.js";
 import { searchPage, streamTo } from "../../../../../src/service/records/search.js";
+import { batchesOf, Tails } from "../../../../../src/service/records/tails.js";
 import { offsetTrimmed } from "../../../../../src/storage/commit-log/trimmed.js";
 import type { KeyIndex } from "../../../../../src/storage/keys/key-index.js";
 import { turns } from "../../../client/hand-clock.js";
@@ -196,4 +197,56 @@ test.each([
   const wait = { clock: scriptedLeader().parts.clock, timeoutMs: 1, later: async () => index };
   const start = startOfNewest(index, { key: "k", last: 2 }, { from: 0, to: 10 }, wait);
   expect(await start.catch((error: unknown) => error)).toBe(end);
+});
+
+test("a reader doesn't pass a match that is trimmed between two reads", async () => {
+  const reader = new MatchReader({
+    match: { key: "k" },
+    lane: { take: () => undefined },
+    index: async () => ({ to: 99, find: async () => ({ offsets: [1, 5], to: 99 }) }),
+    read: async (from) => (from === 1 ? [batchAt(1)] : undefined),
+  });
+  expect(await reader.next(0, 9999)).toMatchObject([{ offset: 1 }, { offset: 5, count: 0 }]);
+  expect(await reader.next(5, 9999)).toBeUndefined();
+});
+
+test.each([2, 3, 4, 5, 6])(
+  "a follower that joins the round from 1 to 5 at %i gets each record once",
+  async (ahead) => {
+    const { log, stored, parts } = scriptedLeader();
+    stored.endOffset = 1;
+    const own = [batchAt(0), batchAt(0, "k".repeat(ahead))];
+    const opened = vi.spyOn(log, "stream").mockImplementation(async function* ({ consistency }) {
+      if (consistency !== "local") {
+        yield* own.splice(0, 1);
+        return;
+      }
+      await turns();
+      yield* [batchAt(1, "kk"), batchAt(3, "kk")];
+      throw full;
+    });
+    const tails = new Tails(parts.clock, { take: () => undefined });
+    const found: RecordBatch[][] = [[], []];
+    const ends = await Promise.allSettled(
+      found.map(async (batches) => {
+        for await (const one of tails.stream({}, log, { from: earliest, follow: true }))
+          batches.push(...batchesOf(one));
+      }),
+    );
+    const round = [0, 1, 2, 3, 4];
+    expect(await Promise.all(found.map(offsetsOf))).toEqual([
+      round,
+      ahead > 5 ? [...round, 5] : round,
+    ]);
+    // The tail's error doesn't concern a follower that is beyond it.
+    expect([ends[1]?.status, opened.mock.lastCall?.[0].from]).toEqual(
+      ahead > 5 ? ["fulfilled", at(6)] : ["rejected", at(1)],
+    );
+  },
+);
+
+test.each([-1, 0.5])("a range can't start at %d", async (offset) => {
+  await expect(page(scriptedLeader(), { from: at(offset) })).rejects.toMatchObject({
+    code: "invalid-request",
+  });
 });
