@@ -114,3 +114,9 @@ test("a file looks like a backup only with its own header and trailer", async ()
     await file.close();
   }
 });
+
+test.each([16, 24, 32])("a header with too large a number at %i is refused", async (at) => {
+  const bytes = (await backupOf(cluster)).fill(1, at, at + 1);
+  bytes.writeUInt32BE(crc32(bytes.subarray(0, 108)), 108);
+  await expect(readerOf(bytes)).rejects.toThrow("the header is damaged");
+});

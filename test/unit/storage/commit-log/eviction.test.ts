@@ -151,6 +151,13 @@ describe.each([0, 1])("log %i", (log) => {
     expect([forgotten, node.damaged]).toEqual([["at0", "at0"], []]);
   });
 
+  test("repeats a search by time in the object if the file is damaged", async () => {
+    const { node, logs, first } = await offloaded();
+    logs.evict(first, "at0");
+    node.disk.corrupt(segmentPath(first), 100, 1);
+    expect(await logs.at(log).offsetAt(5)).toBe(1);
+  });
+
   test("keeps an object that arrives during a replacement, which an eviction ends", async () => {
     const { node, logs, first, second } = await offloaded();
     const stored = { ...second.stored, name: "new" };

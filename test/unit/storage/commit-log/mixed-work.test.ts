@@ -3,11 +3,12 @@ import { afterEach, describe, expect, test } from "vitest";
 
 import { randomInteger } from "../../../../src/common/random.js";
 import { checkFrames } from "../../../../src/storage/commit-log/segment-check.js";
-import { bytesIn, segmentPath } from "../../../../src/storage/commit-log/segment.js";
+import { Segment, bytesIn, segmentPath } from "../../../../src/storage/commit-log/segment.js";
 import { SparseIndex } from "../../../../src/storage/commit-log/sparse-index.js";
+import { DamageError } from "../../../../src/storage/damage.js";
 import { replaceFile, writeAll } from "../../../../src/storage/disk/disk.js";
 import { gatedDisk } from "../gated-disk.js";
-import { quickDisk, randomFrom, settled } from "../simulated.js";
+import { outcomeOf, quickDisk, randomFrom, settled } from "../simulated.js";
 import { checkpointOf, closeAll, open } from "./commit-logs-bench.js";
 import {
   afterPowerCut,
@@ -199,4 +200,55 @@ test("with too many logs in use, a file is synced before it is closed", async ()
   grow(node, 1, 8);
   await node.logs.write(1);
   expect(await served(await afterPowerCut(node), 1)).toBe("01234567");
+});
+
+test.each(["trimmed", "deleted"])(
+  "damage in a segment that is %s during its check isn't reported",
+  async (fate) => {
+    const { logs, disk, damaged } = await paired(1);
+    disk.corrupt(segmentPath({ log: 1, baseOffset: 6 }), 100, 1);
+    const checking = logs.checkNewest(1, async () => undefined);
+    if (fate === "trimmed") logs.trim(1, 7);
+    else logs.delete(1);
+    await checking;
+    expect(damaged).toEqual([]);
+  },
+);
+
+test("a search by time reports a header that was damaged after it was indexed", async () => {
+  const node = await paired(0, { tailCacheBytes: 1e6 });
+  node.disk.corrupt(segmentPath(refAt(node, 0, 2)), 50, 1);
+  await expect(node.logs.default.offsetAt(25)).rejects.toThrow(DamageError);
+  expect(node.damaged).toEqual([{ log: 0, baseOffset: 2 }]);
+});
+
+test("an expansion writes zeros for a damaged block, but not for one that can't be read now", async () => {
+  const node = await paired(0);
+  const ref = refAt(node, 0, 0);
+  await pack(node, ref);
+  node.disk.corrupt(segmentPath(ref), 50, 1);
+  const packed = bytesAt(node, ref);
+  const segment = new Segment(node.disk, { log: 0, directory: "log" }, 0).resumeAsActive(ref);
+  node.disk.onCall = ({ operation, position }) =>
+    operation === "read" && position !== 0 ? "io" : "ok";
+  await expect(segment.expand()).rejects.toThrow("can't read");
+  expect(bytesAt(node, ref)).toEqual(packed);
+  node.disk.onCall = undefined;
+  await segment.expand();
+  expect(bytesAt(node, ref)).toEqual(Buffer.alloc(ref.bytes));
+});
+
+test("a log that fails during a repair writes nothing more", async () => {
+  const node = await paired(0);
+  const repairing = node.logs.default.rewriteActive(6, async (_, draft) => {
+    node.disk.onCall = () => "io";
+    grow(node, 0, 8);
+    await outcomeOf(node.logs.sync());
+    node.disk.onCall = undefined;
+    await writeAll(draft, 0, Buffer.alloc(8));
+  });
+  await expect(repairing).rejects.toMatchObject({
+    cause: { message: "the commit log has failed" },
+  });
+  expect(node.failures.splice(0)).toHaveLength(1);
 });

@@ -13,6 +13,7 @@ import {
 } from "../../../../src/storage/commit-log/compressed-file.js";
 import { PieceFile } from "../../../../src/storage/commit-log/pieces/piece-file.js";
 import { readPiece } from "../../../../src/storage/commit-log/pieces/piece-reads.js";
+import { PieceTable } from "../../../../src/storage/commit-log/pieces/piece-table.js";
 import {
   batchesAround,
   intactFrames,
@@ -34,8 +35,11 @@ import {
   frameHeaderBytes,
   frameKinds,
   sealFrame,
+  stampSlot,
 } from "../../../../src/storage/frame.js";
 import type { NewHeader } from "../../../../src/storage/frame.js";
+import { inspectLogs } from "../../../../src/storage/inspect/inspect-logs.js";
+import { Report } from "../../../../src/storage/inspect/inspect-report.js";
 import { quickDisk } from "../simulated.js";
 import { closeAll, open } from "./commit-logs-bench.js";
 
@@ -213,4 +217,33 @@ test("a compressed file of a newer version isn't taken for damage", async () => 
   await writeAll(file, 0, header);
   await expect(new CompressedFile(file).size()).rejects.toThrow(NewerFormatError);
   await file.close();
+});
+
+test("an inspection finds a missing offset, and doesn't call a newer frame damage", async () => {
+  const faultsOf = async (frame: Buffer): Promise<unknown> => {
+    const [report, bytes] = [new Report(), around(frame)];
+    const segments = [{ ...ref, checksum: crc32(bytes) }];
+    await inspectLogs(await diskWith(bytes), report, {
+      ...emptyCheckpoint,
+      segments,
+      startOffset: 4,
+    });
+    return report.faults;
+  };
+  expect(await faultsOf(frameAt(4))).toMatchObject([{ what: "offset 5 is missing" }]);
+  const newer = frameAt(5).fill(2, 4, 5);
+  stampSlot(newer, 5, 1);
+  await expect(faultsOf(newer)).rejects.toThrow(NewerFormatError);
+});
+
+test("an index of another version isn't used", () => {
+  const bytes = new SparseIndex().encode(ref).fill(2, 7, 8);
+  bytes.writeUInt32BE(crc32(bytes.subarray(0, 32)), 32);
+  expect(SparseIndex.decode(bytes, ref)).toBeUndefined();
+});
+
+test("a table that can't be written leaves no file", async () => {
+  const disk = quickDisk(1, { onCall: ({ operation }) => (operation === "write" ? "full" : "ok") });
+  const file = new PieceFile(disk, "table", { ...ref, bytes: 0, checksum: 0 }, undefined);
+  expect([await file.save(new PieceTable()), await disk.list("")]).toEqual([false, []]);
 });

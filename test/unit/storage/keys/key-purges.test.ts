@@ -310,6 +310,8 @@ test.each([
 test.each([4095, 4096, 4097])("an answer from %i matches in memory skips none", async (count) => {
   const index = await new Log("a".repeat(count)).index(5000);
   await index.follow();
+  const withPrefix = await index.find({ keyPrefix: "a" }, 0);
+  expect(withPrefix.offsets?.length).toBe(count > 4096 ? undefined : count);
   const { offsets, to } = await index.find({ key: "a" }, 0);
   expect([offsets?.length, to]).toEqual([Math.min(count, 4096), Math.min(count, 4096)]);
 });
@@ -342,4 +344,15 @@ test("a purge that meets too many holes claims only the generations that it has 
     async () => undefined,
   );
   expect(generation).toBe(6);
+});
+
+test("a run that is trimmed away during its purge doesn't come back", async () => {
+  const log = new Log("abcd");
+  const index = await written(log);
+  log.remove(0);
+  log.duringRead = () => {
+    log.startOffset = 4;
+  };
+  await Promise.all([index.purge(), index.purge()]);
+  expect(await log.disk.list("keys")).toEqual([]);
 });

@@ -1,6 +1,10 @@
 /** Searches in one run, at every border of its pages and sections. */
+import { crc32 } from "node:zlib";
+
 import { expect, onTestFinished, test } from "vitest";
 
+import { DamageError } from "../../../../src/storage/damage.js";
+import { readWholeFile, replaceFile } from "../../../../src/storage/disk/disk.js";
 import { encodeRows } from "../../../../src/storage/keys/key-rows.js";
 import type { KeyRow } from "../../../../src/storage/keys/key-rows.js";
 import { KeyRun } from "../../../../src/storage/keys/key-run.js";
@@ -44,3 +48,15 @@ test("a run that takes several writes has all its rows", async () => {
   const run = await runOf(parts);
   expect(await run.oldest({ key, offset: 0 }, Infinity)).toHaveLength(24_000);
 });
+
+test.each([0, 7, 28])(
+  "a footer with a right checksum and another byte at %i is refused",
+  async (at) => {
+    const files = sharedParts(quickDisk());
+    await (await KeyRun.write(files, "run", { from: 0, to: 1, mark: 0 }, [])).close();
+    const footer = Buffer.from(await readWholeFile(files.disk, "run")).fill(3, at, at + 1);
+    footer.writeUInt32BE(crc32(footer.subarray(0, 40)), 40);
+    await replaceFile(files.disk, "run", footer);
+    await expect(KeyRun.open(files, "run")).rejects.toThrow(DamageError);
+  },
+);

@@ -4,11 +4,19 @@ import { expect, onTestFinished, test } from "vitest";
 import { present } from "../../../../src/common/assert.js";
 import { formatVersionMax } from "../../../../src/storage/checkpoint/checkpoint.js";
 import { NewerFormatError } from "../../../../src/storage/damage.js";
-import { writeAll } from "../../../../src/storage/disk/disk.js";
+import { replaceFile, writeAll } from "../../../../src/storage/disk/disk.js";
 import { controlFrame, frameKinds } from "../../../../src/storage/frame.js";
 import { RaftFilePool } from "../../../../src/storage/raft-log/raft-file-pool.js";
-import { raftFileName, readRaftFile } from "../../../../src/storage/raft-log/raft-file.js";
-import { findRaftLog, salvageRaftLog } from "../../../../src/storage/raft-log/raft-log-recovery.js";
+import {
+  draftName,
+  raftFileName,
+  readRaftFile,
+} from "../../../../src/storage/raft-log/raft-file.js";
+import {
+  findRaftLog,
+  reachesFile,
+  salvageRaftLog,
+} from "../../../../src/storage/raft-log/raft-log-recovery.js";
 import { manualClock, outcomeOf, quickDisk, randomFrom, settled } from "../simulated.js";
 import {
   append,
@@ -81,6 +89,9 @@ test.each([frameKinds.format, frameKinds.settings])(
     });
     await append(log, { frames: [...frames, entry(3, 1)] });
     await expect(salvageRaftLog(disk, "raft")).rejects.toThrow(NewerFormatError);
+    const damaged = disk.fork("kill");
+    await replaceFile(damaged, pathOf(2), Buffer.alloc(8));
+    await expect(salvageRaftLog(damaged, "raft")).rejects.toThrow(NewerFormatError);
     await append(log, { truncateFrom: 2, frames: [] });
     expect((await findRaftLog(disk, "raft")).places.lastIndex).toBe(1);
   },
@@ -198,3 +209,47 @@ test.each([true, false])(
     await next?.file.close();
   },
 );
+
+test("a start needs every file up to the newest, and each under its own name", async () => {
+  const disk = quickDisk();
+  const { log } = await opened(disk);
+  await append(log, { frames: [1, 2, 3, 4].map((index) => large(index)) });
+  await log.close();
+  for (const newest of [5, 4]) {
+    const found = await findRaftLog(disk, "raft");
+    expect([reachesFile(found, newest), reachesFile(found, newest + 1)]).toEqual([true, false]);
+    await disk.remove(pathOf(newest));
+  }
+  await disk.remove(pathOf(2));
+  await expect(findRaftLog(disk, "raft")).rejects.toThrow(`${raftFileName(2)}, is missing`);
+  await disk.rename(pathOf(3), pathOf(2));
+  await expect(findRaftLog(disk, "raft")).rejects.toThrow("another name");
+});
+
+test.each(["full", "io"] as const)(
+  "a next file that fails with %s frees its room or stops the log",
+  async (fault) => {
+    const disk = quickDisk();
+    const { log, failures } = await opened(disk);
+    await settled();
+    disk.onCall = ({ operation, path }) =>
+      operation === "write" && path.endsWith(draftName) ? fault : "ok";
+    await append(log, { frames: [large(1), large(2)] });
+    await settled();
+    expect([log.isFull, failures.length]).toEqual(fault === "full" ? [true, 0] : [false, 1]);
+    if (fault === "full") expect(await disk.list("raft")).not.toContain(draftName);
+  },
+);
+
+test("a wipe zeroes the files that it recycles", async () => {
+  const disk = quickDisk();
+  const { log } = await opened(disk, { spareCount: 9 });
+  log.truncatePrefix(9);
+  await append(log, { frames: [1, 2, 3, 4].map((index) => large(index)) });
+  await settled();
+  await log.startAfresh();
+  await log.dropStale(4);
+  await log.close();
+  for (const name of await disk.list("raft"))
+    expect(disk.snapshotBytes(`raft/${name}`)?.includes("xxxxxxxx"), name).toBe(false);
+});
