@@ -90,7 +90,7 @@ async function untilDeleted(work: () => Promise<void>): Promise<void> {
 
 /** If a try was lost with the leader, the next one's refusal is the cause of an unknown outcome. */
 function throwRefusal(error: ProglogError): never {
-  throw error.code === "outcome-unknown" ? (error.cause ?? error) : error;
+  throw error.code === "outcome-unknown" && error.cause instanceof Error ? error.cause : error;
 }
 
 test("100 readers and writers of a log that is deleted and created again never confuse the old log with the new one", async () => {

@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 
 import { catalogOf, UnreachableTime } from "../../../../../src/restore/bucket/backup-catalog.js";
 import { LaterErasures } from "../../../../../src/restore/bucket/later-erasures.js";
-import { Replay } from "../../../../../src/restore/replay.js";
+import type { Replay } from "../../../../../src/restore/replay.js";
 import { clusterId, indexesOf, minuteMs, recordAt, startBackup } from "./backup-bench.js";
 
 const erasureAt = (index: number) => recordAt(index, { erases: true });

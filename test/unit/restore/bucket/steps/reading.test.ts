@@ -4,11 +4,8 @@ import { describe, expect, test } from "vitest";
 import type { Entry } from "../../../../../src/raft/index.js";
 import { encodeEntries } from "../../../../../src/replica/entry-frame.js";
 import { catalogOf } from "../../../../../src/restore/bucket/backup-catalog.js";
-import {
-  BucketCalls,
-  checkedBytesMax,
-  objectOf,
-} from "../../../../../src/restore/bucket/bucket-calls.js";
+import type { BucketCalls } from "../../../../../src/restore/bucket/bucket-calls.js";
+import { checkedBytesMax, objectOf } from "../../../../../src/restore/bucket/bucket-calls.js";
 import { checkBucket } from "../../../../../src/restore/bucket/check-bucket.js";
 import { describeCluster } from "../../../../../src/restore/bucket/describe-cluster.js";
 import { isForeignBase, isInFork } from "../../../../../src/restore/bucket/histories.js";
