@@ -66,6 +66,20 @@ export function namedWith(
   };
 }
 
+/** Each puts fields into one value of a checkpoint. */
+const checkpointsWithFields = {
+  checkpoint: (fields: object): Checkpoint => ({ ...checkpointWith(1), ...fields }),
+  log(fields: object): Checkpoint {
+    const { named } = namedWith([1]);
+    const logs = named.logs.map(({ row, state }) => ({ row: { ...row, ...fields }, state }));
+    return { ...checkpointWith(1), named: { ...named, logs } };
+  },
+  cursor(fields: object): Checkpoint {
+    const { named, cursors } = namedWith([1]);
+    return { ...checkpointWith(1), named, cursors: cursors.map((row) => ({ ...row, ...fields })) };
+  },
+};
+
 /** Declares the contract tests. */
 export function checkpointContract(name: string, makePlace: () => Promise<CheckpointPlace>): void {
   describe(`${name} as a checkpoint store`, () => {
@@ -159,6 +173,27 @@ export function checkpointContract(name: string, makePlace: () => Promise<Checkp
       }
       await store.close();
       expect((await reopened())?.named?.logs[0]?.row.retentionMs).toBe(0);
+    });
+
+    test.each([
+      ["checkpoint", { formerClusterId: "old" }, {}],
+      ["checkpoint", { raftFile: 3 }, { raftFile: undefined }],
+      ["log", { compact: true }, {}],
+      ["log", { compact: true }, { partitions: 2 }],
+      ["log", { config: { a: "1" } }, { config: { a: "2" } }],
+      ["cursor", { usedMs: 0 }, {}],
+    ] as const)("saves a %s that only changes from %j to %j, or back", async (kind, one, other) => {
+      const make = checkpointsWithFields[kind];
+      for (const [before, after] of [
+        [one, other],
+        [other, one],
+      ] as const) {
+        const store = await place.open();
+        await store.save(make(before));
+        await store.save(make(after));
+        await store.close();
+        expect(await reopened()).toEqual(make(after));
+      }
     });
 
     test("keeps exactly the named logs and cursors of the last checkpoint, however they change", async () => {
