@@ -145,7 +145,9 @@ describe("a segment", () => {
       const term = await startTerm({ settings: { localMs: 1 }, segments: [localAt(0)] });
       term.store.onRequest = ({ operation, keys: [key = ""], range }) => {
         if (operation !== "get" || !key.includes("segments/") || range?.position !== 0) return "ok";
-        return harm === "down" ? harm : void term.store[harm](key);
+        if (harm === "down") return harm;
+        term.store[harm](key);
+        return undefined;
       };
       return term;
     }

@@ -376,7 +376,10 @@ test("a large append that ends while its keys are read doesn't come back", async
   const settle = keys.add(1, recordsOf("k".repeat(5000)));
   vi.spyOn(lane, "take")
     .mockReturnValueOnce(undefined)
-    .mockImplementation(() => settle());
+    .mockImplementation(() => {
+      settle();
+      return undefined;
+    });
   await keys.blockerOf(1, ["k"]);
   expect(keys.blockerOf(1, ["k"])).toBeUndefined();
 });
