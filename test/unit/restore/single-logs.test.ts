@@ -1,0 +1,77 @@
+/** The restore of a large log, and of a log that joins the directory of an older release. */
+import { Readable } from "node:stream";
+
+import { expect, test } from "vitest";
+
+import { present } from "../../../src/common/assert.js";
+import { formatFor } from "../../../src/common/formats.js";
+import { encodeRecords } from "../../../src/common/record.js";
+import { keepAll } from "../../../src/restore/founding.js";
+import { syncBytes } from "../../../src/restore/offline-logs.js";
+import { restore } from "../../../src/restore/restore.js";
+import { BackupReader, BackupWriter } from "../../../src/storage/backup-file.js";
+import { formatVersionMax } from "../../../src/storage/checkpoint/checkpoint.js";
+import { SeededRandom } from "../../../src/testing/seeded-random.js";
+import { SimulatedCheckpoints } from "../../../src/testing/simulated/checkpoints.js";
+import type { SimulatedDisk } from "../../../src/testing/simulated/disk.js";
+import { manualClock, quickDisk } from "../storage/simulated.js";
+import { clusterId } from "./bucket/steps/backup-bench.js";
+
+/** The parts to restore a log whose records have these sizes. */
+async function partsOf(disk: SimulatedDisk, name: string, sizes = [1]) {
+  const random = new SeededRandom(1);
+  const chunks: Buffer[] = [];
+  const writer = new BackupWriter(
+    async (bytes) => void chunks.push(bytes),
+    random,
+    { clusterId, startOffset: 0, takenMs: 1 },
+    { kind: "log", log: { name, ...keepAll } },
+  );
+  for (const [offset, size] of sizes.entries()) {
+    const records = encodeRecords([{ value: Buffer.alloc(size) }]);
+    await writer.add({ offset, count: 1, timestampMs: 1, records });
+  }
+  await writer.finish();
+  return {
+    disk,
+    random,
+    clock: manualClock(),
+    backup: await BackupReader.open(name, Readable.from(chunks)),
+    nodeName: "n",
+    raftLogFileBytes: 8192,
+    segmentBytes: 2 * syncBytes,
+    openCheckpoints: async () => new SimulatedCheckpoints(disk),
+  };
+}
+
+test.each([
+  [formatFor.uniqueSchedules - 1, true],
+  [formatFor.uniqueSchedules, false],
+])(
+  "a log that is added to a directory of format %i skips numbers: %s",
+  async (format, isSkipping) => {
+    const disk = quickDisk();
+    const { checkpoint: first } = await restore(await partsOf(disk, "a"));
+    const { logs, nextLog } = present(first.named, "it has a named log");
+    await new SimulatedCheckpoints(disk).save({ ...first, format });
+    const { checkpoint } = await restore(await partsOf(disk, "b"));
+    expect(checkpoint).toMatchObject({
+      format: formatVersionMax,
+      named: { logs: [...logs, { row: { name: "b" }, state: { endOffset: 1 } }] },
+    });
+    expect(checkpoint.named?.nextLog !== nextLog + 1).toBe(isSkipping);
+  },
+);
+
+test("a large log is synced on the way, but not after each record", async () => {
+  const disk = quickDisk();
+  const steps: string[] = [];
+  disk.onCall = ({ operation, path }) => {
+    if (operation === "sync" && path.startsWith("logs/") && steps.at(-1) === "record")
+      steps.push("sync");
+    return "ok";
+  };
+  const parts = await partsOf(disk, "a", [syncBytes / 2, syncBytes / 2, 1, 1]);
+  await restore({ ...parts, onProgress: () => void steps.push("record") });
+  expect(steps).toEqual(["record", "record", "sync", "record", "record", "sync"]);
+});

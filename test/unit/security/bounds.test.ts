@@ -1,0 +1,67 @@
+/** The limits of an access file and of waiting tokens, and checks that end too late to count. */
+import { expect, test, vi } from "vitest";
+
+import { plainCaller as caller } from "../../../src/common/caller.js";
+import { readContent } from "../../../src/security/access-content.js";
+import { Access } from "../../../src/security/access.js";
+import { SignedTokens } from "../../../src/security/signed-tokens.js";
+import { Visit } from "../../../src/security/visit.js";
+import { refusedWith } from "../../support/refused.js";
+import { shop } from "../../support/security/provider.js";
+import { HandClock } from "../client/hand-clock.js";
+
+const entryOf = (name: string) => ({ name, right: "read", token: `a-token-for-tests-${name}` });
+
+test.each([
+  ["tokens", 1024, entryOf],
+  ["issuers", 32, (name: string) => ({ ...shop, name })],
+] as const)("the list of %s may have %i items", (field, countMax, itemOf) => {
+  const read = (length: number) =>
+    readContent({ tokens: [], [field]: Array.from({ length }, (_, at) => itemOf(`n${at}`)) });
+  expect(() => read(countMax)).not.toThrow();
+  expect(() => read(countMax + 1)).toThrow(refusedWith("invalid-request", String(countMax)));
+});
+
+test.each([
+  ["a list", shop],
+  ["a field other than", [{ ...shop, audienceclaim: "azp" }]],
+  ["for jwks", [{ ...shop, secret: undefined, jwks: "https://" }]],
+])("wrong issuers are refused with the words: %s", (words, issuers) => {
+  expect(() => readContent({ tokens: [], issuers })).toThrow(refusedWith("invalid-request", words));
+});
+
+test("10 000 different tokens may wait for their check", async () => {
+  const tokens = new SignedTokens({
+    clock: new HandClock(),
+    readKeys: vi.fn(),
+    logger: { warn: vi.fn() },
+  });
+  const endOf = async (nth: number) =>
+    Promise.resolve(tokens.verify(String(nth))).catch((error: unknown) => error);
+  const ends = await Promise.all([...Array(10_001).keys(), 0].map(endOf));
+  expect(ends.slice(-3)).toMatchObject([
+    { code: "unauthenticated" },
+    { code: "overloaded" },
+    { code: "unauthenticated" },
+  ]);
+  expect(await endOf(10_000)).toMatchObject({ code: "unauthenticated" });
+});
+
+const node = { ...entryOf("node"), right: "node" };
+const app = entryOf("app");
+
+test.each([false, true])(
+  "a visit is told of its revocation unless it's over: %s",
+  async (isOver) => {
+    const access = new Access({ tokens: [node, app] });
+    const visit = new Visit({ access }, "http", () => "");
+    await visit.identify({ token: app.token, caller });
+    visit.onRevoked = vi.fn();
+    visit.watch({ rights: ["read"] });
+    if (isOver) visit.end();
+    access.replace(access.nextRules({ tokens: [node] }));
+    visit.review();
+    expect(visit.revoked?.code).toBe("unauthenticated");
+    expect(visit.onRevoked).toHaveBeenCalledTimes(isOver ? 0 : 1);
+  },
+);
