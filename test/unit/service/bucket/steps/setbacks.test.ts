@@ -22,7 +22,9 @@ describe("the journal", () => {
       plant(name, frameAt(30, 7));
       store.onRequest = () => {
         if (store.counts.get < 2) return "ok";
-        return fault === "lost" ? void store.lose(`c/${name}`) : fault;
+        if (fault !== "lost") return fault;
+        store.lose(`c/${name}`);
+        return undefined;
       };
       const finding = wait(parts.journal.find());
       if (fault === "down") await expect(finding).rejects.toThrow("down");
@@ -65,8 +67,11 @@ describe("a read-back", () => {
 
   test("notes a base whose end marker is lost after the listing", async () => {
     const { parts, store, notes } = await startTerm({ notes: { reading } });
-    store.onRequest = ({ operation }) =>
-      operation === "get" ? void store.lose(`c/${baseName(newBase, "end")}`) : "ok";
+    store.onRequest = ({ operation }) => {
+      if (operation !== "get") return "ok";
+      store.lose(`c/${baseName(newBase, "end")}`);
+      return undefined;
+    };
     await new ReadBack({ ...parts, healing: new Healing(parts) }).step();
     expect(notes.now.gapIndex).toBe(newBase.index + 1);
   });
