@@ -482,8 +482,9 @@ describe("with --leave-on-terminate", () => {
 });
 
 describe("with --dead-server-after", () => {
-  const patienceMs = 3_000;
-  const flags = ["--dead-server-after", "3", ...calmFlags];
+  // On a busy machine, a node that joins can be silent for over 3 s.
+  const patienceMs = 8_000;
+  const flags = ["--dead-server-after", String(patienceMs / 1000), ...calmFlags];
 
   test.each(["follower", "leader"])(
     "a learner replaces a dead %s, which learns that it was removed",
