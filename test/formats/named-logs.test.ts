@@ -2,11 +2,9 @@
  * This version opens the named logs, cursors and keys of every release that has them. write.ts says
  * what the release was asked to do, and `answers.json` has what the release made of it.
  */
-import { execFile } from "node:child_process";
 import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { promisify } from "node:util";
 
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 
@@ -14,6 +12,7 @@ import { startNode } from "../../src/index.js";
 import { ask, everything } from "./answers.js";
 import type { LogAnswers } from "./answers.js";
 import { unpackFormat } from "./packed.js";
+import { restoreInto } from "./unpacked.js";
 
 let directory: string;
 let answers: Record<string, LogAnswers>;
@@ -41,9 +40,7 @@ async function withNode(name: string, work: (httpAddr: string) => Promise<void>)
 }
 
 async function restore(backup: string, ...flags: string[]): Promise<void> {
-  const command = join(import.meta.dirname, "../../bin/proglog.js");
-  const places = [join(directory, backup), "--data-dir", join(directory, "restored")];
-  await promisify(execFile)(process.execPath, [command, "restore", ...places, ...flags]);
+  await restoreInto(join(directory, "restored"), join(directory, backup), ...flags);
 }
 
 /** Repeats appends from before and after the last checkpoint. */

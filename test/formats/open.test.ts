@@ -3,11 +3,9 @@
  * offsets, and the node, the cluster and the producers are the same. Each format's data comes from
  * a node that was killed.
  */
-import { execFile } from "node:child_process";
 import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { promisify } from "node:util";
 
 import { afterEach, beforeEach, expect, test } from "vitest";
 
@@ -15,6 +13,7 @@ import { startNode } from "../../src/index.js";
 import type { EmbeddedNode } from "../../src/index.js";
 import { inspectDirectory } from "../../src/storage/inspect/inspect.js";
 import { unpackFormat } from "./packed.js";
+import { restoreInto } from "./unpacked.js";
 
 const formats = [1, 2, 3, 4, 5, 6];
 const anywhere = { httpAddr: "127.0.0.1:0", rpcAddr: "127.0.0.1:0" };
@@ -87,9 +86,7 @@ test.each(formats)("opens a data directory of format %i, and loses nothing", asy
 test.each(formats)("restores a backup of format %i, and loses nothing", async (format) => {
   unpacked(format);
   const dataDir = join(directory, "restored");
-  const command = join(import.meta.dirname, "../../bin/proglog.js");
-  const file = join(directory, "log.backup");
-  await promisify(execFile)(process.execPath, [command, "restore", file, "--data-dir", dataDir]);
+  await restoreInto(dataDir, join(directory, "log.backup"));
   const node = await startNode({ ...anywhere, dataDir });
   expect(await recordsOf(node)).toEqual(values);
   await node.close();

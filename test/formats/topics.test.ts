@@ -1,9 +1,7 @@
 /** This version opens the topics, groups and delayed jobs of format 3 (write-topics.ts). */
-import { execFile } from "node:child_process";
 import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { promisify } from "node:util";
 
 import { ConfigResourceTypes } from "kafkajs";
 import { expect, onTestFinished, test } from "vitest";
@@ -14,6 +12,7 @@ import { freePort } from "../support/cluster/ports.js";
 import { ask, everything } from "./answers.js";
 import type { LogAnswers } from "./answers.js";
 import { unpackFormat } from "./packed.js";
+import { restoreInto } from "./unpacked.js";
 
 test.each(["data", "restored"])("the directory %s has everything", async (name) => {
   const directory = await mkdtemp(join(tmpdir(), "proglog-format-"));
@@ -21,9 +20,7 @@ test.each(["data", "restored"])("the directory %s has everything", async (name) 
   unpackFormat("3-topics", directory);
   const dataDir = join(directory, name);
   if (name === "restored") {
-    const command = join(import.meta.dirname, "../../bin/proglog.js");
-    const places = [join(directory, "all.backup"), "--data-dir", dataDir];
-    await promisify(execFile)(process.execPath, [command, "restore", ...places]);
+    await restoreInto(dataDir, join(directory, "all.backup"));
   }
   const text = await readFile(join(directory, "answers.json"), "utf8");
   const answers = JSON.parse(text) as Record<string, LogAnswers>;

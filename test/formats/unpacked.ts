@@ -1,15 +1,14 @@
 /** Gives each test a fresh copy of what release-node.ts has saved, and runs this version on it. */
-import { execFile } from "node:child_process";
 import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { promisify } from "node:util";
 
 import { afterEach, beforeEach, expect, vi } from "vitest";
 
 import { startNode } from "../../src/index.js";
 import { LevelCheckpointStore } from "../../src/storage/checkpoint/level-checkpoint.js";
 import { freePort } from "../support/cluster/ports.js";
+import { runWith } from "../unit/cli/proglog/run-with.js";
 import type { Answer } from "./answers.js";
 import { unpackFormat } from "./packed.js";
 
@@ -63,9 +62,18 @@ export async function withNode<T>(
   }
 }
 
+/** Runs `proglog restore` in this process. */
+export async function restoreInto(dataDir: string, ...source: string[]): Promise<void> {
+  const words = ["restore", ...source, "--data-dir", dataDir];
+  const { code, complaints } = await runWith({}, words, {
+    env: process.env,
+    writeError: () => undefined,
+  });
+  expect(code, complaints.join("\n")).toBe(0);
+}
+
 export async function restore(...source: string[]): Promise<void> {
-  const command = [join(import.meta.dirname, "../../bin/proglog.js"), "restore", ...source];
-  await promisify(execFile)(process.execPath, [...command, "--data-dir", join(directory, "new")]);
+  await restoreInto(join(directory, "new"), ...source);
 }
 
 export async function checkpointOf(name: string) {

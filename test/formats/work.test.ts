@@ -1,9 +1,7 @@
 /** This version goes on with the queues and topics that release 0.3.0 left (write-work.ts). */
-import { execFile } from "node:child_process";
 import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { promisify } from "node:util";
 
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
 
@@ -16,6 +14,7 @@ import { freePort } from "../support/cluster/ports.js";
 import { ask, everything, queuesOf } from "./answers.js";
 import type { Answer, LogAnswers, QueueAnswers } from "./answers.js";
 import { unpackFormat } from "./packed.js";
+import { restoreInto } from "./unpacked.js";
 import { sendPair } from "./sequenced.js";
 
 let directory: string;
@@ -162,9 +161,7 @@ test("the directory has everything, and the worker keeps its job", async () => {
 });
 
 test("the backup has everything, and the worker's job runs again", async () => {
-  const command = join(import.meta.dirname, "../../bin/proglog.js");
-  const places = [join(directory, "all.backup"), "--data-dir", join(directory, "restored")];
-  await promisify(execFile)(process.execPath, [command, "restore", ...places]);
+  await restoreInto(join(directory, "restored"), join(directory, "all.backup"));
   await withNode("restored", async (node) => {
     await expectSameState(node);
     for (const log of Object.keys(answers.leases)) {
