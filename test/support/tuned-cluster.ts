@@ -6,12 +6,18 @@ import { present } from "../../src/common/assert.js";
 import { TestCluster } from "../../src/testing/index.js";
 import { insidesOf } from "../../src/testing/insides.js";
 import type { SimulatedDisk } from "../../src/testing/simulated/disk.js";
+import type { SimulatedNode } from "../../src/testing/simulated/node.js";
 
-const disks = new Map<string, SimulatedDisk>();
+const started = new Map<string, SimulatedNode>();
+
+/** The inside of a node of the newest cluster. */
+export function simulatedOf({ name }: { readonly name: string }): SimulatedNode {
+  return present(started.get(name), "the node has started");
+}
 
 /** The disk of a node of the newest cluster. */
-export function diskOf({ name }: { readonly name: string }): SimulatedDisk {
-  return present(disks.get(name), "the node has started");
+export function diskOf(node: { readonly name: string }): SimulatedDisk {
+  return simulatedOf(node).disk;
 }
 
 export async function tunedCluster(
@@ -20,7 +26,7 @@ export async function tunedCluster(
 ): Promise<TestCluster> {
   const given = { nodes };
   insidesOf.set(given, () => (parts, node) => {
-    disks.set(node.name, node.disk);
+    started.set(node.name, node);
     const options = { ...parts.options, ...optionsOf(parts.self.name) };
     // The network has the same object.
     Object.assign(parts.self, { tags: options.tag, leaderZone: options.leaderZone ?? "" });

@@ -1,7 +1,7 @@
 /**
  * Members that are removed, replaced, demoted or moved, or that leave, on real processes. Checks
  * which nodes are members afterwards, what the others notice, and that no acknowledged record is
- * lost.
+ * lost. More cases run on simulated nodes, in test/unit/membership/scenarios.test.ts.
  */
 import { execFile } from "node:child_process";
 import { createServer } from "node:net";
@@ -15,7 +15,7 @@ import { clusterClient, expectProblem } from "../../support/cluster/error-table.
 import { TestCluster } from "../../support/cluster/harness.js";
 import type { ClusterOptions, NodeProcess } from "../../support/cluster/harness.js";
 import { produce } from "../../support/cluster/http-client.js";
-import type { Answer, Status } from "../../support/cluster/http-client.js";
+import type { Answer } from "../../support/cluster/http-client.js";
 import {
   addMember,
   calmFlags,
@@ -118,28 +118,6 @@ describe("a node that was removed", () => {
       expect(grown.members.find(({ name }) => name === old.name)).toMatchObject({ voter: true });
     });
   });
-
-  test("while stopped: learns of its removal when it starts, and causes no election", async () => {
-    const cluster = await started({ flags: calmFlags });
-    await underLoad(cluster, async (workload) => {
-      const { leader, followers } = await rolesOf(cluster);
-      const victim = nth(followers, 0);
-      const { id } = await memberOf(cluster, victim.name);
-      await victim.kill9();
-      const removed = await removeMember(nth(followers, 1), id);
-      expect(removed.status, removed.text).toBe(204);
-      await workload.untilMore(30);
-      const before = await leader.status();
-      expect(idsOf(before)).not.toContain(id);
-
-      victim.restart();
-      await expectRemoved(victim, id);
-      const after = await leader.status();
-      expect(after.term).toBe(before.term);
-      expect(after.leader).toEqual(before.leader);
-      expect(idsOf(after)).toEqual(idsOf(before));
-    });
-  });
 });
 
 describe("an addition", () => {
@@ -188,29 +166,6 @@ describe("two changes at once", () => {
     expectProblem(answer, "unsafe-change");
     return false;
   }
-
-  test("two removals: both are made, or one is refused", async () => {
-    const cluster = await started({ nodeCount: 5 });
-    await underLoad(cluster, async () => {
-      const { followers } = await rolesOf(cluster);
-      const victims = followers.slice(0, 2);
-      const ids = await Promise.all(
-        victims.map(async ({ name }) => (await memberOf(cluster, name)).id),
-      );
-      const answers = await Promise.all(
-        ids.map(async (id, at) => removeMember(nth(followers, 2 + at), id)),
-      );
-      const done = answers.map((answer) => isDone(answer, 204));
-      expect(done).toContain(true);
-      for (const [at, id] of ids.entries()) {
-        if (done[at] === true) await expectRemoved(nth(victims, at), id);
-      }
-      const count = 5 - done.filter(Boolean).length;
-      const { members } = await cluster.untilVoters(count);
-      expect(members).toHaveLength(count);
-      report(`two removals at once: ${answers.map(({ status }) => status).join(", ")}`);
-    });
-  });
 
   test("the same removal twice: the member is removed once", async () => {
     const cluster = await started();
@@ -410,30 +365,6 @@ describe("with --leave-on-terminate", () => {
     for (const exit of exits) expect(exit).toEqual(asAsked);
   }
 
-  test.each(["two followers", "the leader and a follower"])(
-    "%s of five leave at once: three members stay, and two of them are a quorum",
-    async (who) => {
-      const cluster = await started({ nodeCount: 5, flags });
-      await underLoad(cluster, async (workload) => {
-        const { leader, followers } = await rolesOf(cluster);
-        const leaving =
-          who === "two followers" ? followers.slice(0, 2) : [leader, nth(followers, 0)];
-        await terminateAll(leaving);
-        const { members } = await cluster.untilVoters(3);
-        expect(members.map(({ name }) => name).sort()).toEqual(
-          cluster.awake.map(({ name }) => name).sort(),
-        );
-        await workload.untilMore(30);
-        const { followers: left } = await rolesOf(cluster);
-        const killed = nth(left, 0);
-        await killed.kill9();
-        await workload.untilMore(30);
-        killed.restart();
-        await cluster.untilVoters(3);
-      });
-    },
-  );
-
   test("no node leaves if all are stopped at once", async () => {
     const cluster = await started({ flags });
     const before = await cluster.untilVoters(3);
@@ -443,23 +374,6 @@ describe("with --leave-on-terminate", () => {
       const after = await untilMembers(cluster, { voters: 3, learners: 0 });
       expect(after.clusterId).toBe(before.clusterId);
       expect(idsOf(after)).toEqual(idsOf(before));
-    });
-  });
-
-  test("a node that left returns under its id, and votes again", async () => {
-    const cluster = await started({ flags });
-    const before = await cluster.untilVoters(3);
-    await underLoad(cluster, async (workload) => {
-      const { followers } = await rolesOf(cluster);
-      for (const left of followers) {
-        await terminateAll([left]);
-        await cluster.untilVoters(2);
-        await workload.untilMore(30);
-        left.restart();
-        const after = await untilMembers(cluster, { voters: 3, learners: 0 });
-        expect(idsOf(after)).toEqual(idsOf(before));
-        expect(complaintsOf(left)).toEqual([]);
-      }
     });
   });
 
@@ -475,6 +389,7 @@ describe("with --leave-on-terminate", () => {
       await workload.untilMore(30);
       for (const node of leaving) node.restart();
       const after = await untilMembers(cluster, { voters: 3, learners: 0 });
+      expect(leaving.flatMap(complaintsOf)).toEqual([]);
       expect(after.clusterId).toBe(before.clusterId);
       expect(idsOf(after)).toEqual(idsOf(before));
     });
@@ -483,50 +398,7 @@ describe("with --leave-on-terminate", () => {
 
 describe("with --dead-server-after", () => {
   // On a busy machine, a node that joins can be silent for over 3 s.
-  const patienceMs = 8_000;
-  const flags = ["--dead-server-after", String(patienceMs / 1000), ...calmFlags];
-
-  test.each(["follower", "leader"])(
-    "a learner replaces a dead %s, which learns that it was removed",
-    async (who) => {
-      const cluster = await started({ flags });
-      (await cluster.prepare()).start();
-      await untilMembers(cluster, { voters: 3, learners: 1 });
-      await underLoad(cluster, async (workload) => {
-        const { leader } = await rolesOf(cluster);
-        const voter = cluster.nodes.slice(0, 3).find((node) => node !== leader);
-        const dead = who === "leader" ? leader : (voter ?? leader);
-        const { id } = await memberOf(cluster, dead.name);
-        const start = performance.now();
-        await dead.kill9();
-        const after = await untilMembers(cluster, { voters: 3, learners: 0 });
-        report(`a dead ${who} was replaced in ${Math.round(performance.now() - start)} ms`);
-        expect(idsOf(after)).not.toContain(id);
-        await workload.untilMore(30);
-        const { term } = await (await cluster.leader()).status();
-        dead.restart();
-        await expectRemoved(dead, id);
-        expect((await (await cluster.leader()).status()).term).toBe(term);
-      });
-    },
-  );
-
-  test("two dead members of five are removed, and three voters stay", async () => {
-    const cluster = await started({ nodeCount: 5, flags });
-    await underLoad(cluster, async (workload) => {
-      const { followers } = await rolesOf(cluster);
-      const dead = followers.slice(0, 2);
-      await Promise.all(dead.map(async (node) => node.kill9()));
-      const { members } = await untilMembers(cluster, { voters: 3, learners: 0 });
-      for (const { name } of dead) expect(members.map((member) => member.name)).not.toContain(name);
-      // Two nodes are a quorum of three voters, but not of five.
-      const { followers: left } = await rolesOf(cluster);
-      await nth(left, 0).kill9();
-      await workload.untilMore(30);
-      nth(left, 0).restart();
-      await untilMembers(cluster, { voters: 3, learners: 0 });
-    });
-  });
+  const flags = ["--dead-server-after", "8", ...calmFlags];
 
   test("a node that lost its disk takes its old place, at its old address", async () => {
     const cluster = await started({ flags });
@@ -543,27 +415,6 @@ describe("with --dead-server-after", () => {
       });
     });
     expect(idsOf(await cluster.untilVoters(3))).toHaveLength(before.members.length);
-  });
-
-  test("a dead member of three stays a member, because no node can take its place", async () => {
-    const cluster = await started({ flags });
-    const before = await cluster.untilVoters(3);
-    await underLoad(cluster, async (workload) => {
-      const { leader, followers } = await rolesOf(cluster);
-      const dead = nth(followers, 0);
-      await dead.kill9();
-      const end = performance.now() + 3 * patienceMs;
-      while (performance.now() < end) {
-        const status: Status = await leader.status();
-        expect(idsOf(status)).toEqual(idsOf(before));
-        expect(status.members.every(({ voter }) => voter)).toBe(true);
-        await briefly(200);
-      }
-      dead.restart();
-      await cluster.untilVoters(3);
-      await workload.untilMore(30);
-    });
-    expect(idsOf(await cluster.untilVoters(3))).toEqual(idsOf(before));
   });
 });
 
@@ -628,26 +479,5 @@ describe("a voter that is demoted", () => {
       });
       await cluster.untilVoters(3);
     }
-  });
-
-  test("as the leader: hands over leadership first", async () => {
-    const cluster = await started();
-    await underLoad(cluster, async (workload) => {
-      const { leader, followers } = await rolesOf(cluster);
-      const { id } = await memberOf(cluster, leader.name);
-      const client = clusterClient(nth(followers, 0).rpcAddr);
-      onTestFinished(() => client.close());
-      await client.call("DemoteMember", { id });
-      const { leader: next } = await untilMembers(cluster, { voters: 2, learners: 1 });
-      expect(next?.name).not.toBe(leader.name);
-      await workload.untilMore(30);
-      await expectStaysLearner(cluster, leader.name);
-      expect(leader.isRunning).toBe(true);
-      await until("the learner to catch up", async () => {
-        await client.call("PromoteMember", { id });
-        return true;
-      });
-      await cluster.untilVoters(3);
-    });
   });
 });
