@@ -116,6 +116,8 @@ export class Offloading {
         signal.throwIfAborted();
       },
     });
+    // If the format was raised in this term, no entry may have told later leaders of the mark yet.
+    if (!notes.isCommittedWriter) await notes.addWriter();
     this.underWay.add(name);
     try {
       await access.put(name, buffers, signal);

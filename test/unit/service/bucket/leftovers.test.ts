@@ -1,8 +1,8 @@
 /** Uploads of earlier terms that were never recorded, and that another history may need. */
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 
 import { contentsOf, withChecksum } from "../../../../src/storage/bucket/objects.js";
-import { codesOf, copyDirectory, restart, runTask } from "./operator.js";
+import { codesOf, copyDirectory, inFormat4, restart, runTask } from "./operator.js";
 import { startWithBucket } from "./world.js";
 
 const settings = { localBytes: 1, keys: true, tombstoneMs: 0 };
@@ -93,4 +93,27 @@ test("the next leader deletes the tries that the last one has replaced", async (
   expect(world.names("segments/")).toHaveLength(3);
   await restart(world);
   expect(world.names("segments/")).toEqual([world.segments()[0]?.stored?.name]);
+});
+
+test("the next leader knows the uploads of one that has raised the format in its term", async () => {
+  const world = await startWithBucket(settings, {
+    ...noBackup,
+    ...inFormat4(),
+    bucketLimits: { retiredMs: 500, lookMs: 1000 },
+  });
+  await world.cluster.advance(3000);
+  vi.restoreAllMocks();
+  await world.run(world.core().replica.formats.raise());
+  world.store.onRequest = ({ operation, keys }) =>
+    operation === "put" && keys.join().includes("segments/") ? "lost-answer" : undefined;
+  await world.fill(4, "ada");
+  await world.cluster.until(() => world.objectsWith("ada-value").length > 0);
+  world.cluster.node("n1").crash();
+  await restart(world);
+  expect(await codesOf(world)).not.toContain("bucket-foreign-objects");
+  await world.erase("ada");
+  await world.cluster.advance(5000);
+  world.store.onRequest = undefined;
+  await world.untilErased();
+  expect(world.objectsWith("ada-value")).toEqual([]);
 });
