@@ -7,7 +7,7 @@
  * name.
  */
 import type { Configuration, Entry, HardState, Message, Raft } from "../../../src/raft/index.js";
-import type { LogMirror } from "./log-mirror.js";
+import type { LogMirror, MirrorBase } from "./log-mirror.js";
 
 /** The parts of a node that the checker looks at. */
 export interface Observed {
@@ -67,6 +67,22 @@ export class Checker {
     const added = [...fresh].filter((id) => !old.has(id)).length;
     holds(gone + added <= 1, "I11 one voter at a time", () => `${gone} gone, ${added} new`);
     holds(fresh.size > 0, "I11 a configuration has a voter", () => "none left");
+  }
+
+  /** I11: a leader appends a configuration only after the one before it is committed. */
+  changes(leader: Observed): void {
+    const index = leader.memory.configurationAt()?.index ?? 0;
+    holds(index <= this.commitIndex, "I11 one change at a time", () => {
+      return `leader ${leader.id} changes the uncommitted configuration at ${index}`;
+    });
+  }
+
+  /** I2: the entries after a snapshot stay exactly if they follow from its last entry. */
+  installs(node: Observed, { index, chain }: MirrorBase, keepsSuffix: boolean): void {
+    const isMatch = node.memory.chainAt(index) === chain;
+    holds(isMatch === keepsSuffix, "I2 the log after a snapshot", () => {
+      return `node ${node.id} ${keepsSuffix ? "keeps" : "drops"} its entries after ${index}`;
+    });
   }
 
   /** I11: the configuration in force is the last one in the log or the snapshot. */

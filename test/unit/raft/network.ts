@@ -244,6 +244,7 @@ export class Network {
     const base = snapshot === undefined ? undefined : node.fetched.get(snapshot.index);
     node.queue.push({ persist, base });
     if (snapshot !== undefined && base !== undefined) {
+      this.checker.installs(node, base, snapshot.keepsSuffix);
       node.memory.install(base, snapshot.keepsSuffix);
       node.applied = Math.max(node.applied, base.index);
       node.applyTo = Math.max(node.applyTo, base.index);
@@ -252,6 +253,8 @@ export class Network {
     if (hardState !== undefined) this.checker.sees(node.id, hardState.term, hardState.vote);
     for (const entry of entries) {
       const before = node.memory.configurationAt()?.configuration;
+      const isChange = entry.configuration !== undefined && node.core?.role === "leader";
+      if (isChange) this.checker.changes(node);
       this.checker.appended(node.id, entry, node.memory.append(entry), before);
     }
     this.#log(`${node.id} persist #${persist.token}${describePersist(persist)}`);
