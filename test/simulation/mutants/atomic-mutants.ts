@@ -25,6 +25,7 @@ export const atomicMutants: readonly Mutant[] = [
     file: "src/service/records/key-guard.ts",
     find: "at = verdict === undefined ? at + 1 : 0;",
     replace: "at = verdict === undefined ? at + 1 : at;",
+    needs: ({ model }) => model?.atomic?.keys.length === 2 && model.waveActionsMax >= 8,
   },
   {
     name: "atomic-entry-checks-only-its-first-part",

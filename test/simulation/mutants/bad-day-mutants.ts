@@ -19,6 +19,7 @@ export const badDayMutants: readonly Mutant[] = [
           "get isHeld() { return [...this.#lines.values()].some((line) => line.heldCount); }",
       },
     ],
+    needs: ({ limits, badDay }) => badDay?.busyRate === 0.9 && (limits.queues?.aheadMax ?? 0) <= 3,
   },
   {
     name: "bad-day-keys-share-their-crc",
@@ -58,6 +59,8 @@ export const badDayMutants: readonly Mutant[] = [
     file: "src/replica/watch/cluster-time.ts",
     find: "if (offsets.length === 1) return undefined;",
     replace: "return undefined;",
+    needs: ({ badDay }) => badDay?.hasWrongClocks === true,
+    family: "takeovers",
   },
   {
     name: "bad-day-earlier-clock-wins",

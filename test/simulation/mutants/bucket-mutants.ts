@@ -20,6 +20,8 @@ export const bucketMutants: readonly Mutant[] = [
     file: "src/service/bucket/survey.ts",
     find: "listed.filter((name) => !offloading.underWay.has(name))",
     replace: "listed",
+    needs: ({ model, bucket }) =>
+      bucket?.slowsRewrites === true && model?.removal?.compactRate === 0,
   },
   {
     name: "bucket-evicts-without-reading-back",
@@ -52,6 +54,7 @@ export const bucketMutants: readonly Mutant[] = [
     file: "src/restore/bucket/restore-from-bucket.ts",
     find: "copies.hasBegun = refs.length > 0;",
     replace: "",
+    needs: ({ options, bucket }) => bucket?.hasTwin === true && options.backupKeepMs > 0,
   },
   {
     name: "bucket-restore-brings-back-erased-keys",
@@ -60,6 +63,7 @@ export const bucketMutants: readonly Mutant[] = [
     file: "src/restore/bucket/later-erasures.ts",
     find: "await replay.erase(erasure);",
     replace: "",
+    needs: ({ options, model }) => model?.removal !== undefined && options.backupKeepMs === 3000,
   },
   {
     name: "bucket-keeps-orphans",

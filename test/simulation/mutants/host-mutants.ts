@@ -45,6 +45,15 @@ export const hostMutants: readonly Mutant[] = [
     file: "src/replica/proposals.ts",
     find: "if (group.term !== term) {",
     replace: "if (group.term > term) {",
+    needs: ({ faults, options, clients }) =>
+      faults.has("usurpers") && clients.timeoutMs >= 2000 && options.requestTimeoutMs > 1000,
+    tuning: [
+      {
+        file: "src/replica/loop.ts",
+        find: "this.proposals.leadershipLost(electionTicks * tickMs);",
+        replace: "this.proposals.leadershipLost(20 * electionTicks * tickMs);",
+      },
+    ],
   },
   {
     name: "called-not-applied-on-losing-leadership",
@@ -89,6 +98,8 @@ export const hostMutants: readonly Mutant[] = [
     file: "src/machine/state-machine.ts",
     find: "const actualOffset = offset + condition.firstRecord - droppedCount;",
     replace: "const actualOffset = offset + condition.firstRecord;",
+    needs: ({ clients, link }) =>
+      clients.conditionalRate > 0.5 && clients.writers > 3 && link.gridMs === 40,
   },
   {
     name: "answers-count-dropped-records",
@@ -121,6 +132,8 @@ export const hostMutants: readonly Mutant[] = [
     file: "src/replica/snapshot/snapshot-installing.ts",
     find: "if (!snapshot.keepsSuffix) {",
     replace: "if (!snapshot.keepsSuffix && snapshot.index < 0) {",
+    needs: ({ faults, options }) =>
+      faults.has("usurpers") && faults.has("kills") && options.raftLogKeepBytes === 0,
   },
   {
     name: "two-transfers-in-one-place",
@@ -129,7 +142,15 @@ export const hostMutants: readonly Mutant[] = [
     file: "src/replica/snapshot/snapshot-installing.ts",
     find: "this.#installing !== undefined || this.#isRefused",
     replace: "this.#isRefused",
-    tuning: keepNothing,
+    tuning: [
+      ...keepNothing,
+      {
+        file: "src/raft/replication.ts",
+        find: "progress.offeredTick >= electionTicks;",
+        replace: "progress.offeredTick >= 1;",
+      },
+    ],
+    needs: ({ faults, diskLatencyMsMax }) => faults.has("usurpers") && diskLatencyMsMax > 2,
   },
   {
     name: "producers-left-out-of-the-checkpoint",

@@ -41,6 +41,8 @@ export const kafkaMutants: readonly Mutant[] = [
     file: "src/kafka/groups/coordinator.ts",
     find: "Promise.all([saving, this.#parts.store.confirmLead()])",
     replace: "Promise.all([saving])",
+    needs: ({ faults, model }) =>
+      faults.has("stale-leaders") && faults.size <= 3 && model?.kafka?.sessionMs !== 2000,
   },
   {
     name: "kafka-election-starts-rebalance",
@@ -57,6 +59,7 @@ export const kafkaMutants: readonly Mutant[] = [
     file: "src/kafka/groups/group.ts",
     find: "roster.seats.length > 0 && !roster.isStable",
     replace: "false",
+    needs: ({ faults }) => faults.has("transfers"),
   },
   {
     name: "kafka-generation-starts-again",

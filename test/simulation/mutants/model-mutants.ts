@@ -20,6 +20,8 @@ export const modelMutants: readonly Mutant[] = [
     file: "src/service/logs/replicated-logs.ts",
     find: "if (known !== undefined && known.id === (id ?? known.id)) return known;",
     replace: "if (known !== undefined) return known;",
+    needs: ({ model }) =>
+      model?.logNames.length === 1 && model.httpRate === 0 && model.waveMs === 60,
   },
   {
     name: "commit-undoes-a-reset",
@@ -52,6 +54,8 @@ export const modelMutants: readonly Mutant[] = [
           "if (producer === undefined || this.#log.isOther || this.#replica.mayForgetUnapplied) return undefined;",
       },
     ],
+    needs: ({ faults, limits }) =>
+      limits.producers?.clients === 6 && faults.has("silent-connections"),
   },
   {
     name: "deposed-leader-judges-keys",
@@ -60,6 +64,8 @@ export const modelMutants: readonly Mutant[] = [
     file: "src/service/records/key-guard.ts",
     find: "if (!confirmation.isDone) {",
     replace: "if (false) {",
+    needs: ({ faults, model }) =>
+      faults.has("stale-leaders") && faults.size <= 3 && model?.retentionRate === 0,
   },
   {
     name: "index-finds-nothing-where-it-was-trimmed",
@@ -68,6 +74,10 @@ export const modelMutants: readonly Mutant[] = [
     file: "src/storage/keys/key-index.ts",
     find: "if (from < start) return { offsets: undefined, to: start };",
     replace: "",
+    needs: ({ options, limits, model }) =>
+      model?.retentionRate === 1 &&
+      options.segmentBytes === 256 &&
+      limits.replica?.recentKeysMax === 3,
   },
   {
     name: "all-members-asked-for-each-log",
@@ -76,6 +86,7 @@ export const modelMutants: readonly Mutant[] = [
     file: "src/replica/formats.ts",
     find: "if ((format === formatFor.logs ? this.needed : this.applied) >= format) return;",
     replace: "",
+    needs: ({ model, healsQuorumFirst }) => healsQuorumFirst && model?.restartsQuorum === true,
   },
   {
     name: "paused-disks-depose-the-leader",
@@ -102,6 +113,14 @@ export const modelMutants: readonly Mutant[] = [
     file: "src/raft/stalls.ts",
     find: 'if (state.role === "leader") checkEntries(state);',
     replace: "",
+    needs: ({ faults, healsQuorumFirst }) => healsQuorumFirst && faults.has("silent-connections"),
+    also: [
+      {
+        file: "src/raft/stalls.ts",
+        find: 'if (state.role === "leader") checkCommits(state);',
+        replace: "",
+      },
+    ],
   },
   {
     name: "refusal-overtakes-its-first-try",

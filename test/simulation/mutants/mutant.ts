@@ -5,6 +5,7 @@
  * mutants.test.ts checks this.
  */
 import type { FamilyName } from "../families.js";
+import type { Plan } from "../plan.js";
 
 /** A place in the code, and its replacement. */
 export interface Edit {
@@ -24,6 +25,8 @@ export interface Mutant extends Edit {
   readonly why: string;
   /** The runs that have the bug's feature. The default is `core`. */
   readonly family?: FamilyName;
+  /** For a rare bug: the seeds that are worth a run, by the faults and limits that they plan. */
+  readonly needs?: (plan: Plan) => boolean;
   /** More edits, if one alone would have no effect or would trip an assertion. */
   readonly also?: readonly Edit[];
   /**

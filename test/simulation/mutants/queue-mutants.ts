@@ -41,6 +41,7 @@ export const queueMutants: readonly Mutant[] = [
     file: "src/service/queues/holders.ts",
     find: "this.#awaited.set(worker, parts.clock.now() + leaseMs);",
     replace: "void leaseMs;",
+    family: "takeovers",
   },
   {
     name: "queue-line-ignores-its-running-job",
@@ -49,6 +50,7 @@ export const queueMutants: readonly Mutant[] = [
     file: "src/service/queues/lines.ts",
     find: "if (heldCount > 0) return undefined;",
     replace: "void heldCount;",
+    needs: ({ model }) => model?.queues?.delayRate === 0.5 && model.queues.slowRate === 0.3,
   },
   {
     name: "queue-retry-leaves-its-line",
@@ -65,6 +67,8 @@ export const queueMutants: readonly Mutant[] = [
     file: "src/service/queues/level.ts",
     find: "const mustPark = this.#parking.mustPark(",
     replace: "const mustPark = this.#parking.room > 0 && this.#parking.mustPark(",
+    needs: ({ limits, model }) =>
+      model?.queues?.delayRate === 0.5 && limits.queues?.parkedMax === 2,
   },
   {
     name: "queue-worker-outlives-its-lease",
@@ -73,6 +77,7 @@ export const queueMutants: readonly Mutant[] = [
     file: "src/client/core/queues/leases.ts",
     find: "if (held.untilMs < nowMs + 1) this.#lose(held);",
     replace: "if (held.untilMs < nowMs + 1) continue;",
+    needs: ({ model }) => model?.queues?.slowRate === 0.3 && model.queues.settings.leaseMs <= 400,
   },
   {
     name: "queue-worker-lists-no-leases",

@@ -12,6 +12,9 @@ export const removalMutants: readonly Mutant[] = [
     file: "src/service/cleaning/compaction-pass.ts",
     find: "offset < below.expiredBelow && !isLast",
     replace: "!isLast",
+    needs: ({ model }) =>
+      model?.removal?.compactRate === 1 &&
+      model.removal.delays.every(({ tombstoneMs }) => tombstoneMs === 600),
   },
   {
     name: "removal-of-later-records-by-an-erasure",
@@ -20,6 +23,8 @@ export const removalMutants: readonly Mutant[] = [
     file: "src/service/cleaning/eraser.ts",
     find: "keys.get(records, position) > offset",
     replace: "keys.get(records, position) >= 0",
+    needs: ({ options, model }) =>
+      model?.removal?.compactRate === 0 && options.segmentBytes === 4096,
   },
   {
     name: "removal-changes-the-time-of-survivors",
@@ -99,5 +104,7 @@ export const removalMutants: readonly Mutant[] = [
     file: "src/service/records/log-reads.ts",
     find: "this.#log.requireTables();",
     replace: "",
+    needs: ({ options, model }) =>
+      options.raftLogKeepBytes === 0 && model?.removal?.compactRate === 1,
   },
 ];

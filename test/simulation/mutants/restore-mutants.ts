@@ -26,5 +26,6 @@ export const restoreMutants: readonly Mutant[] = [
     file: "src/restore/recover.ts",
     find: "if (!isDamaged) await syncRaftLog(disk, found);",
     replace: "",
+    needs: ({ successions }) => successions?.[0] === "recovery",
   },
 ];

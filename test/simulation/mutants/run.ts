@@ -20,7 +20,7 @@ import type { Trial } from "./workshop.js";
 const help = `Usage: npm run test:mutants -- [options]
 
   --only A,B       only mutants whose names contain A or B
-  --seeds A..B     seeds to try after the one that worked last time (default 1..500)
+  --seeds A..B     seeds to try after the one that worked last time (default 1..2000)
   --steps K        steps of a run of the family core (default 20000)
   --seconds S      time limit for each mutant (default 60)
   --jobs N         number of processes (default: one per processor)
@@ -30,7 +30,7 @@ const help = `Usage: npm run test:mutants -- [options]
 const { values: options } = parseArgs({
   options: {
     only: { type: "string", default: "" },
-    seeds: { type: "string", default: "1..500" },
+    seeds: { type: "string", default: "1..2000" },
     steps: { type: "string", default: "20000" },
     seconds: { type: "string", default: "60" },
     jobs: { type: "string", default: String(availableParallelism()) },
@@ -40,7 +40,7 @@ const { values: options } = parseArgs({
 });
 
 const steps = Number(options.steps);
-const [seedFrom = 1, seedTo = 500] = options.seeds.split("..").map(Number);
+const [seedFrom = 1, seedTo = 2000] = options.seeds.split("..").map(Number);
 
 /** The result for a mutant. */
 interface Kill {
@@ -69,21 +69,18 @@ const arenas = {
 } as const;
 
 /**
- * Returns the runs to try: the seed that worked last time, and then storms and other seeds in turn,
- * because storms find most mutants. In between, mutants of the core run on cores alone, and those
- * of the Raft log on a log alone. Such runs are a hundred times as fast at finding bugs that need a
- * rare order of events.
+ * Returns storms and other seeds in turn, because storms find most mutants. In between, mutants of
+ * the core run on cores alone, and those of the Raft log on a log alone. Such runs are a hundred
+ * times as fast at finding bugs that need a rare order of events.
  */
-function* trialsFor(hint: Trial | undefined, file = ""): Generator<Trial, void, undefined> {
-  if (hint !== undefined && !options.cold) yield hint;
+function* coreTrials(all: readonly number[], file: string): Generator<Trial, void, undefined> {
   const arena = (["cores", "raft-log"] as const).find((name) => arenas[name].isOf(file));
   let arenaSeed = seedFrom;
-  const all = Array.from({ length: seedTo - seedFrom + 1 }, (_, at) => seedFrom + at);
   const isStorm = (seed: number): boolean =>
     planOf({ family: "core", seed }).faults.has("usurpers");
   const storms = all.filter(isStorm);
   const others = all.filter((seed) => !isStorm(seed));
-  for (let at = 0; at < others.length; at += 1) {
+  for (let at = 0; at < Math.max(storms.length, others.length); at += 1) {
     for (const seed of [storms[at], others[at]]) {
       if (seed !== undefined) yield { arena: "core", seed, steps };
     }
@@ -96,15 +93,14 @@ function* trialsFor(hint: Trial | undefined, file = ""): Generator<Trial, void, 
   }
 }
 
-/** Returns the runs to try for a bug that only one family can find. */
-function* familyTrials(
-  hint: Trial | undefined,
-  family: FamilyName,
-): Generator<Trial, void, undefined> {
+/** Returns the runs to try: the one that worked last time, and then the seeds that fit the bug. */
+function* trialsFor(mutant: Mutant, hint: Trial | undefined): Generator<Trial, void, undefined> {
   if (hint !== undefined && !options.cold) yield hint;
-  for (let seed = seedFrom; seed <= seedTo; seed += 1) {
-    yield { arena: family, seed, steps: runOf(family, seed).steps };
-  }
+  const { family = "core", needs, file } = mutant;
+  const all = Array.from({ length: seedTo - seedFrom + 1 }, (_, at) => seedFrom + at);
+  const seeds = all.filter((seed) => needs?.(planOf({ family, seed })) ?? true);
+  if (family === "core") yield* coreTrials(seeds, file);
+  else yield* seeds.map((seed) => ({ arena: family, seed, steps: runOf(family, seed).steps }));
 }
 
 /** Runs seeds until one finds the mutant or the time is up. */
@@ -118,9 +114,7 @@ async function hunt(workshop: Workshop, mutant: Mutant, hint: Trial | undefined)
   const startMs = performance.now();
   const secondsSoFar = (): number => (performance.now() - startMs) / 1000;
   let runs = 0;
-  const { family, file } = mutant;
-  const trials = family === undefined ? trialsFor(hint, file) : familyTrials(hint, family);
-  for (const trial of trials) {
+  for (const trial of trialsFor(mutant, hint)) {
     if (secondsSoFar() > Number(options.seconds)) break;
     const result = await workshop.run(trial);
     runs += 1;

@@ -25,6 +25,7 @@ export const scheduleMutants: readonly Mutant[] = [
     file: "src/machine/schedule-table.ts",
     find: "isSameRule(before, change) ? before.nextMs : change.nextMs",
     replace: "false ? before.nextMs : change.nextMs",
+    needs: ({ model }) => model?.schedules?.changeRate === 0.4,
   },
   {
     name: "limit-forgets-earlier-leases",
@@ -43,6 +44,8 @@ export const scheduleMutants: readonly Mutant[] = [
     file: "src/service/queues/throttle.ts",
     find: "this.#inherit();",
     replace: "",
+    needs: ({ model }) =>
+      model?.queues?.settings.startsMax === 2 && model.queues.settings.startsPerMs === 2500,
   },
   {
     name: "newest-job-is-swept-away",
@@ -51,6 +54,7 @@ export const scheduleMutants: readonly Mutant[] = [
     file: "src/service/queues/newest.ts",
     find: "await this.#dropReplaced(later.filter(",
     replace: "await this.#parts.backlog.cancel(later.filter(",
+    needs: ({ model }) => model?.queues?.settings.only === "newest",
   },
   {
     name: "cancel-spares-running-jobs",
@@ -59,5 +63,6 @@ export const scheduleMutants: readonly Mutant[] = [
     file: "src/service/queues/job-states.ts",
     find: '? now !== "finished" :',
     replace: '? now !== "finished" && now !== "active" :',
+    needs: ({ model }) => model?.queues?.slowRate === 0.3,
   },
 ];

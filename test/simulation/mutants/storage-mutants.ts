@@ -136,5 +136,7 @@ export const storageMutants: readonly Mutant[] = [
     file: "src/storage/raft-log/raft-log.ts",
     find: "if (oldest.lastIndex > this.#coveredIndex || oldest.bytes < bytesMin) return undefined;",
     replace: "if (this.#coveredIndex === 0 || oldest.bytes < bytesMin) return undefined;",
+    needs: ({ options }) =>
+      options.checkpointBytes > options.raftLogFileBytes && options.raftLogKeepBytes === 0,
   },
 ];

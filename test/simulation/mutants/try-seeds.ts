@@ -55,6 +55,9 @@ async function attempt(trial: Trial): Promise<TrialResult> {
   }
 }
 
+// Stacks take time, and only the first line of a failure is shown.
+Error.stackTraceLimit = 0;
+
 process.on("message", (trial: Trial) => {
   void attempt(trial).then((result) => process.send?.(result));
 });
