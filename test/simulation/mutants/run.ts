@@ -9,7 +9,6 @@ import { availableParallelism } from "node:os";
 import { parseArgs } from "node:util";
 
 import { planOf, runOf } from "../families.js";
-import type { FamilyName } from "../families.js";
 import { cachedKills, cacheKill } from "./kill-cache.js";
 import { mutants } from "./mutants.js";
 import { editsOf } from "./mutant.js";
