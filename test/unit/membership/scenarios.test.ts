@@ -17,7 +17,9 @@ async function underLoad(cluster: TestCluster, ...steps: (() => unknown)[]): Pro
     const client = cluster.client();
     for (let count = 0; !isOver; count += 1) {
       const value = `${writer}${count}`;
-      acknowledged[(await client.produce(value)).offset] = value;
+      const { offset } = await client.produce(value);
+      expect(acknowledged[offset], "an earlier record at this offset").toBeUndefined();
+      acknowledged[offset] = value;
       await cluster.clock.sleep(100);
     }
   };
