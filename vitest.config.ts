@@ -186,6 +186,8 @@ function patternsOf({ files }: Suite): string[] {
 export default defineConfig({
   test: {
     pool: "forks",
+    // Keeps the transformed source between runs, which halves the time of a run of a few files.
+    experimental: { fsModuleCache: true },
     // As in the built commands. yargs lays out the help for each command line, which is slow.
     alias: { "string-width": join(import.meta.dirname, "src/cli/text-width.ts") },
     server: { deps: { inline: [/node_modules\/(yargs|cliui|wrap-ansi)\//] } },

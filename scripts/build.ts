@@ -1,5 +1,6 @@
 /**
- * Builds dist. With `--bundles`, it only makes the bundles and their licences.
+ * Builds dist. With `--bundles`, it only makes the bundles and their licences. `--no-types` leaves
+ * out the type declarations, which take three quarters of the time.
  *
  *   dist/**.js                     the library, as ES modules; most code is in dist/chunks
  *   dist/**.d.ts, *.d.cts          its types, for `import` and for `require`
@@ -215,5 +216,6 @@ function writeLicences(directories: readonly string[]): void {
 if (process.argv.includes("--bundles")) await writeBundles();
 else {
   rmSync(join(root, "dist"), { recursive: true, force: true });
-  await Promise.all([writeTypes(), compileLibrary(), writeBundles()]);
+  const types = process.argv.includes("--no-types") ? [] : [writeTypes()];
+  await Promise.all([...types, compileLibrary(), writeBundles()]);
 }
