@@ -56,7 +56,7 @@ interface Pending {
 }
 
 export class CallStream {
-  readonly openedMs: number;
+  readonly #openedMs: number;
   readonly #parts: CallStreamParts;
   readonly #pending = new Map<number, Pending>();
   /**
@@ -72,7 +72,7 @@ export class CallStream {
   constructor(parts: CallStreamParts) {
     const { call, clock } = parts;
     this.#parts = parts;
-    this.openedMs = clock.now();
+    this.#openedMs = clock.now();
     let failure: unknown;
     call.on("metadata", () => {
       this.#wasAccepted = true;
@@ -132,7 +132,7 @@ export class CallStream {
     const { clock } = this.#parts;
     this.#idle = clock.setTimer(streamIdleMs, () => {
       const isIdle = seenId === this.#lastId && this.#pending.size === 0;
-      const ageMs = clock.now() - this.openedMs;
+      const ageMs = clock.now() - this.#openedMs;
       if (!this.#wasAccepted) this.#handBack();
       if (this.isSpent || (this.#wasAccepted ? isIdle || ageMs >= lifeMs : ageMs >= acceptMs))
         this.retire();

@@ -2,6 +2,7 @@
  * Decides when the frequent operations to one node share a stream (ADR-0083). A stream costs as
  * much as a call, so only a caller whose calls succeed and follow each other closely gets one.
  */
+import { Features } from "../common/api/features.js";
 import { operations, subjectOf, waitMsOf } from "../common/api/operations.js";
 import type { In, Name, Out } from "../common/api/operations.js";
 import type { Clock } from "../common/clock.js";
@@ -29,11 +30,10 @@ export interface SharedCallsParts {
 
 /** How many calls must follow each other closely. */
 const closeCountMin = 3;
-/** The pause after a stream wasn't accepted, as by a node of an older release. */
-const againMs = 10_000;
 
 export class SharedCalls {
   readonly #parts: SharedCallsParts;
+  readonly #features: Features;
   #stream: CallStream | undefined;
   #clusterId: string | null = null;
   #answeredMs = -Infinity;
@@ -41,6 +41,7 @@ export class SharedCalls {
 
   constructor(parts: SharedCallsParts) {
     this.#parts = parts;
+    this.#features = new Features(parts.clock);
   }
 
   /**
@@ -88,9 +89,9 @@ export class SharedCalls {
     this.#closeCount = nowMs - this.#answeredMs < streamIdleMs ? this.#closeCount + 1 : 1;
     if (this.#clusterId !== clusterId()) this.#stream?.retire();
     if (this.#stream?.isSpent !== false) {
-      const isPaused =
-        this.#stream?.wasAccepted === false && nowMs - this.#stream.openedMs < againMs;
-      if (this.#closeCount < closeCountMin || isPaused) return undefined;
+      if (this.#stream?.wasAccepted === false) this.#features.refused("sharedCalls");
+      this.#stream = undefined;
+      if (this.#closeCount < closeCountMin || !this.#features.has("sharedCalls")) return undefined;
       this.#stream = open();
       this.#clusterId = clusterId();
     }

@@ -8,6 +8,7 @@
  * client closes.
  */
 import { forwardAbort, signalOf } from "../../common/abort.js";
+import { Features } from "../../common/api/features.js";
 import { operations, subjectOf, waitMsOf } from "../../common/api/operations.js";
 import type { In, Name, Out } from "../../common/api/operations.js";
 import type { Clock } from "../../common/clock.js";
@@ -93,6 +94,7 @@ export interface OpenCall {
 export class Calls {
   readonly parts: CallsParts;
   readonly attend: Attend;
+  readonly features: Features;
   /** After `close()`: the workers that still give back their jobs, and the releases of claims. */
   readonly leaving: Promise<void>[] = [];
   /** Only if `close()` should free the claims of loops: their releases, which never reject. */
@@ -115,6 +117,7 @@ export class Calls {
 
   constructor(parts: CallsParts) {
     this.parts = parts;
+    this.features = new Features(parts.clock);
     this.attend = parts.attend ?? ((work) => work);
   }
 

@@ -9,24 +9,22 @@
  * Invariant: appends leave the line in their order. The producer must send nothing else meanwhile.
  */
 import type { SeriesResult } from "../../common/api/series.js";
-import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
+import type { LogLookup } from "./log-lookup.js";
 
-/** How long no series is sent after a lasting refusal, or after `failuresMax` failures in a row. */
-const pauseMs = 10_000;
+/** This many failures in a row count as a lasting refusal. */
 const failuresMax = 3;
 /** Refusals that another series would only repeat. */
 const verdicts: ReadonlySet<string> = new Set(["key-changed", "sequence-reused", "keys-not-kept"]);
 
 export class SeriesLine<Item> {
-  readonly #clock: Pick<Clock, "now">;
+  readonly #log: LogLookup;
   #items: Item[] = [];
   readonly #alone = new Set<Item>();
   #failures = 0;
-  #pausedUntilMs = -Infinity;
 
-  constructor(clock: Pick<Clock, "now">) {
-    this.#clock = clock;
+  constructor(log: LogLookup) {
+    this.#log = log;
   }
 
   get items(): readonly Item[] {
@@ -35,7 +33,7 @@ export class SeriesLine<Item> {
 
   /** True while it's no use to start a series. */
   get isPaused(): boolean {
-    return this.#clock.now() < this.#pausedUntilMs;
+    return !this.#log.calls.features.has("series", this.#log.name);
   }
 
   add(item: Item): void {
@@ -80,7 +78,7 @@ export class SeriesLine<Item> {
       if (isRefused) missing = { outcome: "not_applied", code };
       this.#failures += 1;
       const isLasting = (isRefused && !retryable) || this.#failures >= failuresMax;
-      if (isLasting) this.#pausedUntilMs = this.#clock.now() + pauseMs;
+      if (isLasting) this.#log.calls.features.refused("series", this.#log.name);
     }
     this.#items = [];
     this.#alone.clear();

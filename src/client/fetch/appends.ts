@@ -302,7 +302,7 @@ export class HttpAppends {
     const { order, readiness } = parts.log;
     this.#lane = new Lane({ role, order, readiness, shared: parts.workload });
     this.#parts = parts;
-    this.#series = new SeriesLine(parts.clock);
+    this.#series = new SeriesLine(parts.log);
   }
 
   /** The cluster keeps ids that start with ~ apart from those that programs have chosen. */

@@ -6,6 +6,7 @@
  * on by one server, not by two.
  */
 import { linkedAbort, withTimeout } from "../../common/abort.js";
+import { Features } from "../../common/api/features.js";
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import { setSilenceTimer } from "../../common/silence.js";
@@ -49,8 +50,6 @@ export interface Asked {
   readonly traceparent?: string | null | undefined;
 }
 
-/** How long a server counts as one of release 0.2.0 or earlier. It may be upgraded at any time. */
-const oldMs = 10_000;
 /** How long calls avoid a server that was silent while others answered. */
 const avoidMs = 5000;
 
@@ -61,8 +60,7 @@ export class HttpServers {
   readonly position: KnownPosition;
   readonly #urls: readonly string[];
   readonly #clock: Clock;
-  /** By server: until when it gets only the fields and parameters that release 0.2.0 knows. */
-  readonly #oldUntilMs = new Map<string, number>();
+  readonly #features: Features;
   /** By server: until when calls avoid it. */
   readonly #avoidedUntilMs = new Map<string, number>();
   readonly lookout: Lookout;
@@ -88,6 +86,7 @@ export class HttpServers {
     this.cluster = new OneCluster(this.#urls, fetch, clock);
     this.traceparent = traceparent;
     this.#clock = clock;
+    this.#features = new Features(clock);
     this.readTimes = new ReadTimes(clock);
     this.lookout = new Lookout({
       clock,
@@ -172,13 +171,13 @@ export class HttpServers {
     names: readonly string[],
     send: (isOld: boolean) => Promise<T>,
   ): Promise<T> {
-    if (this.#clock.now() < (this.#oldUntilMs.get(server) ?? -Infinity)) return send(true);
+    if (!this.#features.has("newerFields", server)) return send(true);
     try {
       return await send(false);
     } catch (error) {
       const isRefused = error instanceof ProglogError && error.code === "invalid-request";
       if (!isRefused || !names.some((name) => name === error.fields["field"])) throw error;
-      this.#oldUntilMs.set(server, this.#clock.now() + oldMs);
+      this.#features.refused("newerFields", server);
       return send(true);
     }
   }

@@ -133,7 +133,7 @@ export class ClientLog extends LogBase<ConsumedRecord, CursorRecord, StreamValue
 
   constructor(log: LogLookup, parts: ClientLogParts) {
     const reads = parts.reads.ofLog(log);
-    const keyReads = new KeyReads(reads, parts.routes.nodes);
+    const keyReads = new KeyReads(reads, parts.routes.nodes, log.calls.features);
     super(log, {
       reader: parts.reader,
       attendLoop: parts.attendLoop as AttendLoop | undefined,

@@ -4,6 +4,7 @@
  * The call is tried once. If it fails, a loop takes over, which has the rules for slow nodes,
  * trims, damage and older releases.
  */
+import type { Features } from "../../../common/api/features.js";
 import type { KeyRead, KeyReadRequest } from "../../../common/api/keys.js";
 import { ProglogError } from "../../../common/errors.js";
 import type { RecordBatch } from "../../../common/record.js";
@@ -16,15 +17,13 @@ import { ConsumedRecord } from "../record.js";
 import { ownRecords } from "./consumed-batch.js";
 import type { LogReads } from "./log-reads.js";
 
-/** How long only loops are used after a node of an older release has answered. */
-const olderMs = 10_000;
-
 export class KeyReads {
   readonly #reads: LogReads;
   readonly #nodes: Pick<ClientChannels, "to">;
-  #pausedUntilMs = -Infinity;
+  readonly #features: Features;
 
-  constructor(reads: LogReads, nodes: Pick<ClientChannels, "to">) {
+  constructor(reads: LogReads, nodes: Pick<ClientChannels, "to">, features: Features) {
+    this.#features = features;
     this.#reads = reads;
     this.#nodes = nodes;
   }
@@ -35,7 +34,7 @@ export class KeyReads {
     { signal, deadlineMs }: Deadline,
   ): Promise<FirstRecords<ConsumedRecord> | undefined> {
     const nowMs = this.#reads.parts.clock.now();
-    if (nowMs < this.#pausedUntilMs) return undefined;
+    if (!this.#features.has("readKey")) return undefined;
     // This time is lost if the loop has to take over.
     const limits = { signal, deadlineMs: nowMs + (deadlineMs - nowMs) / 4 };
     try {
@@ -65,7 +64,7 @@ export class KeyReads {
       return await this.#nodes.to(address).call("readKey", request, limits);
     } catch (error) {
       if (!hasCode(error, "not-found")) throw error;
-      this.#pausedUntilMs = this.#reads.parts.clock.now() + olderMs;
+      this.#features.refused("readKey");
       return { batches: [], isWhole: false };
     }
   }

@@ -45,8 +45,6 @@ export class LeaderWatch {
   readonly #waits = new Map<Waiter, Wait>();
   /** The nodes that haven't answered during this silence. */
   readonly #mute = new Set<string>();
-  /** For addresses that aren't a member's: the node that answers there, or null if several do. */
-  readonly #behind = new Map<string, string | null>();
   #timer: Timer | undefined;
   #isAsking = false;
   #askedCount = 0;
@@ -134,15 +132,11 @@ export class LeaderWatch {
       const list = await this.#nodes.to(address).call("status", { isLocal: true }, { timeoutMs });
       if (list.clusterId === null || !(await servers.follows(address, list.clusterId))) return;
       servers.take(list, suspect);
-      if (address !== suspect) return;
-      const known = this.#behind.get(address);
-      this.#behind.set(
-        address,
-        known === undefined || known === list.node.id ? list.node.id : null,
-      );
+      if (address === suspect)
+        servers.lookout.hear(address, { term: list.term, node: list.node.id });
     } catch (error) {
       if (address !== suspect) this.#mute.add(address);
-      else if (this.#behind.get(address) !== null) this.#mute.clear();
+      else if (!servers.lookout.isBalanced(address)) this.#mute.clear();
       const stranger = strangerIn(error);
       if (stranger !== undefined) await servers.follows(address, stranger);
     }
@@ -182,7 +176,7 @@ export class LeaderWatch {
     // The node may have relayed the append to the old leader, and still wait for its answer.
     const isNews = term !== wait.term || (leader === address && leader !== wait.leader);
     if (isNews && members.some(({ isLeader }) => isLeader)) return true;
-    if (this.#behind.get(address) !== null) return false;
+    if (!this.#servers.lookout.isBalanced(address)) return false;
     const nowMs = this.#clock.now();
     const count = nowMs < this.#guesses.untilMs ? this.#guesses.count : 0;
     // Appends that were sent before the last guess don't show that it was wrong.

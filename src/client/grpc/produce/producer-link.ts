@@ -124,7 +124,7 @@ export class ProducerLink {
     this.#parts = parts;
     this.#backlog = backlog;
     this.#settle = settle;
-    this.#series = new SeriesLine(parts.clock);
+    this.#series = new SeriesLine(parts.log);
   }
 
   /** The error of the last try, if nothing has succeeded since. */
