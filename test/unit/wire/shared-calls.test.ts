@@ -68,3 +68,19 @@ test("the calls of one turn share messages that a node accepts", async () => {
   await turns();
   expect(call.write.mock.calls.map(([wire]) => decodeCalls(wire).length)).toEqual([4, 1]);
 });
+
+test.each([
+  ["not_applied", { isWhole: true }],
+  ["unknown", { code: "unauthenticated", outcome: "unknown" }],
+] as const)(
+  "a call whose token is refused with the outcome %s ends as %o",
+  async (outcome, end) => {
+    const { call, read } = await start();
+    call.emit("metadata");
+    const reading = read().catch((error: unknown) => error);
+    const error = new ProglogError("unauthenticated", "No.", { outcome });
+    const body = Buffer.from(ProduceError.encode(produceErrorFrom(error)).finish());
+    call.emit("data", encodeAnswer({ id: 1, kind: AnswerKind.ERROR, body }));
+    expect(await reading).toMatchObject(end);
+  },
+);
