@@ -61,4 +61,8 @@ export const formatFor = {
   recoveries: 6,
   /** Priorities, ids, retries and progress of single jobs. */
   jobOptions: 6,
+
+  // Release 0.7.0
+  /** Every member answers Kafka's ConsumerGroupHeartbeat, so all may offer it. */
+  newerGroupsRefused: 7,
 } as const;

@@ -100,7 +100,7 @@ test("the trail has changes, failures and backups, but no reads, appends, keys o
       cluster.leader.rpcAddr,
       credentialsWith({ token: tokenOf("admin") }),
     );
-    await client.backup({ format: 6 }).toArray();
+    await client.backup({ format: 7 }).toArray();
     client.close();
     await send("POST", "/erasures", { key: "private-key" });
     await ask(cluster.gateway, "/Data?key=private-key", "private-wrong-token");
