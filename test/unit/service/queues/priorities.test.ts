@@ -35,6 +35,27 @@ test("a key runs one job at a time, and a retry holds it up only in its level", 
   expect(await world.take()).toEqual(["1/2"]);
 });
 
+test("a busy key's jobs keep their levels when its line reads them again", async () => {
+  const world = await start({ priorities: true });
+  world.limit(1, 1000);
+  const [high, parked] = [job("high", "k"), job("low", "k", { "proglog-delay-ms": "500" })];
+  await world.add(...many(3, high), job("low", "k"), parked, high);
+  await world.status();
+  await world.cluster.advance(1000);
+  for (const offset of [0, 1, 2, 5, 3, 4]) {
+    expect(await world.take()).toEqual([`${offset}/1`]);
+    await world.done(offset);
+  }
+});
+
+test("a stalled level doesn't delay the others", async () => {
+  const world = await start({ priorities: true });
+  world.limit(1000, 0);
+  await world.add(job("low"), job("high", null, { "proglog-delay-ms": "60000" }));
+  expect(await world.take()).toEqual(["0/1"]);
+  expect(world.queues().troubles()).toMatchObject([{ isStalled: true }]);
+});
+
 test("delayed, retried and revived jobs keep their level through an election", async () => {
   const world = await start({ priorities: true }, 3);
   await world.add(
