@@ -5,13 +5,7 @@
  * before it says so. Any later leader therefore starts after that, and waits for the whole lease.
  * Tested in `test/unit/service/queues/bad-days.test.ts`: "a leader that is cut off neither grants
  * nor renews a lease".
- *
- * A worker starts the jobs of an answer in order, and one of them may kill it. So a job may lose an
- * attempt without having run. Its last attempt then comes first in an answer. If the lost attempt
- * was its only one, it gets another. A last attempt also goes only to a call that has just arrived,
- * because a worker that has waited for long may have lost its network meanwhile.
  */
-import { jobErrorBytesMax } from "../../common/api/job-error.js";
 import { progressText } from "../../common/api/job-options.js";
 import type * as api from "../../common/api/queues.js";
 import { present } from "../../common/assert.js";
@@ -25,15 +19,15 @@ import type { Logger } from "../../observability/logger.js";
 import type { Queue, QueueChange } from "../../machine/queues/queue-table.js";
 import { jobError } from "../../replica/refusals.js";
 import type { Replica } from "../../replica/replica.js";
-import type { ParkedJob } from "../../storage/checkpoint/rows.js";
 import type { WaitLimits } from "../waiting.js";
 import { waitForCall } from "../waiting.js";
+import type { Attempt, Failure } from "./attempts.js";
+import { afterFailure, crash, expiry, mayGive, needsNewCall, risksOf } from "./attempts.js";
 import type { BacklogParts } from "./backlog.js";
 import { Backlog } from "./backlog.js";
-import { crashError, Crashes, expiryError } from "./crashes.js";
+import { Crashes } from "./crashes.js";
 import { Holders, idleMsMax } from "./holders.js";
 import { Isolation } from "./isolation.js";
-import { levelOf } from "./job-levels.js";
 import { jobsOf, readRules } from "./leased-records.js";
 import type { Lease, Worker } from "./leases.js";
 import type { KeyedJob } from "./lines.js";
@@ -60,19 +54,15 @@ export interface DispatcherParts extends Pick<
   readonly confirmLead: () => Promise<void>;
 }
 
-type Failure = Omit<api.Failure, "lease">;
-
-const expiry: Failure = { error: expiryError };
-const crash: Failure = { error: crashError };
 /** How often a queue asks again while a job must run alone. */
 const isolationMs = 100;
 /** How long a pause waits for workers to start or give back their jobs, and how often it looks. */
 const pausing = { waitMs: 1000, lookMs: 10 };
 /**
- * A call counts as new for `ms`. If a last attempt finds no such call, `count` old ones are ended,
- * so that their workers call again. That is repeated after `againMs`.
+ * If a last attempt finds no new call, `count` old ones are ended, so that their workers call
+ * again. That is repeated after `againMs`.
  */
-const newCall = { ms: 250, count: 16, againMs: 100 };
+const newCall = { count: 16, againMs: 100 };
 /** Maximum number of jobs that a queue gives out in one turn of the event loop. */
 const pumpJobsMax = 5000;
 /** The pause after an entry has failed. */
@@ -211,7 +201,7 @@ export class Dispatcher {
       lease.over = "cancelled";
       this.parts.progress.delete(lease);
       const call = this.#waiting.get(lease.worker);
-      if (call?.isListing === true) call.end();
+      if (call?.reportsLeases === true) call.end();
     } else if (lease !== undefined && this.queue.jobs.parked(offset) === undefined) {
       // An append has finished the job. Other entries end their leases themselves.
       this.holders.end(lease);
@@ -291,28 +281,21 @@ export class Dispatcher {
       const { worker } = call;
       const job = count < countMax ? this.#firstFor(countMax - count) : undefined;
       if (job === undefined) break;
-      const { attempts = 0, attemptsMax, error } = this.queue.jobs.parked(job.offset) ?? {};
-      const isLast =
-        attempts + 1 >= (attemptsMax ?? this.queue.settings.attempts) ||
-        this.#singles.has(job.offset);
-      const isAlone = this.#crashes.mustRunAlone(job.offset, attempts + 1);
+      const next = this.#nextAttemptOf(job.offset);
+      const isAlone = this.#crashes.mustRunAlone(job.offset, next.attempt);
       if (!(isAlone ? isolation.mayStartAlone(worker) : isolation.mayStart(worker))) {
         this.#lookAt(nowMs + isolationMs);
         continue;
       }
-      // Other workers may not expect an early answer without jobs.
-      const isLate = call.isListing && nowMs - call.sinceMs > newCall.ms;
-      if (isLast && isLate) {
-        old.push(call);
-        continue;
-      }
-      const mayWait = call.isListing && call.leases.length > 0;
-      if (mayWait && isLast && error === expiry.error) continue;
+      const risks = risksOf(call, nowMs);
+      const answer = mayGive(next, risks);
+      if (answer === "only-to-a-new-call") old.push(call);
+      if (answer !== "yes") continue;
       count += 1;
       call.grantedMs = call.leases.length === 0 ? nowMs : call.grantedMs;
-      const lease = this.holders.grant(worker, job, attempts + 1);
-      lease.mayWait = mayWait;
-      lease.isLate = isLate;
+      const lease = this.holders.grant(worker, job, next.attempt);
+      lease.wasBehindOthers = risks.wasBehindOthers;
+      lease.wasCallOld = risks.wasCallOld;
       if (call.leases.push(lease) === 1) served.push(call);
     }
     if (this.#throttle.isOn) this.#throttle.started(count);
@@ -321,6 +304,16 @@ export class Dispatcher {
     for (const { end } of old.slice(-newCall.count)) end();
     for (const { end } of served) end();
     if (count === pumpJobsMax) this.#lookAt(nowMs);
+  }
+
+  #nextAttemptOf(offset: number): Attempt {
+    const { jobs, settings } = this.queue;
+    const { attempts = 0, attemptsMax = settings.attempts, error } = jobs.parked(offset) ?? {};
+    return {
+      attempt: attempts + 1,
+      attemptsMax: this.#singles.has(offset) ? 1 : attemptsMax,
+      error,
+    };
   }
 
   /** The next job, without those that must run alone while no worker is free. */
@@ -340,7 +333,7 @@ export class Dispatcher {
   async whenStarted(): Promise<void> {
     const { clock } = this.parts;
     const untilMs = clock.now() + pausing.waitMs;
-    while (this.#ended === undefined && this.holders.mayWait && clock.now() < untilMs)
+    while (this.#ended === undefined && this.holders.mayHaveUnstarted && clock.now() < untilMs)
       await sleep(clock, pausing.lookMs);
   }
 
@@ -446,13 +439,13 @@ export class Dispatcher {
     const waitMs = request.done === undefined ? (request.waitMs ?? 0) : 0;
     if (!this.holders.has(worker)) return undefined;
     if (holding !== undefined) this.holders.report(worker, holding);
-    const isListing = request.turn !== undefined;
-    for (const { over } of isListing ? worker.leases.values() : [])
+    const reportsLeases = request.turn !== undefined;
+    for (const { over } of reportsLeases ? worker.leases.values() : [])
       if (over === "cancelled") return undefined;
     let call: Waiting | undefined;
     const subscribe = (listener: () => void): (() => void) => {
       const sinceMs = clock.now();
-      call = { worker, max, isListing, sinceMs, leases: [], grantedMs: sinceMs, end: listener };
+      call = { worker, max, reportsLeases, sinceMs, leases: [], grantedMs: sinceMs, end: listener };
       this.#waiting.add(call);
       this.#pumpSoon();
       // Even a call that doesn't wait gets the jobs that are in the log already.
@@ -480,7 +473,7 @@ export class Dispatcher {
   async #jobsOf(leases: readonly Lease[], leaseMs: number): Promise<api.LeasedJob[]> {
     const { reader, clock } = this.parts;
     const jobs = await jobsOf({ reader, clock, queue: this.queue }, leases, leaseMs);
-    const late = leases.filter(({ isLate, rules }) => isLate === true && rules?.attempts === 1);
+    const late = leases.filter(needsNewCall);
     if (late.length === 0 || !this.#knowsRules) return jobs;
     for (const { offset } of late) this.#singles.add(offset);
     return jobs.filter(({ record }) => !this.#singles.has(record.offset));
@@ -529,7 +522,7 @@ export class Dispatcher {
     for (const lease of release.flatMap(open)) this.holders.release(lease);
     for (const lease of renew.flatMap(open)) {
       lease.untilMs = Math.max(lease.untilMs, clock.now() + leaseMs);
-      lease.mayWait = false;
+      lease.wasBehindOthers = false;
     }
     for (const { lease: text, value } of request.progress ?? []) {
       const lease = this.holders.held(worker, text);
@@ -583,49 +576,17 @@ export class Dispatcher {
       queue: this.queue.queue,
       jobs: leases.map((lease) => [
         lease.attempt,
-        this.#failed(lease, present(byLease.get(lease), "a failed lease has a failure")),
+        afterFailure(lease, present(byLease.get(lease), "a failed lease has a failure"), {
+          settings: this.queue.settings,
+          rules: this.#knowsRules ? lease.rules : undefined,
+          parked: this.queue.jobs.parked(lease.offset),
+          isSuspect: this.#crashes.isSuspect(lease.offset),
+          nowMs: this.parts.replica.nowMs(),
+          random: this.parts.random,
+        }),
       ]),
     });
     return this.#settle(all, changeOf, reading);
-  }
-
-  /** What a job becomes after a failed attempt. */
-  #failed({ offset, attempt, hash, mayWait, rules = {} }: Lease, failure: Failure): ParkedJob {
-    const { replica, random } = this.parts;
-    const { settings, jobs } = this.queue;
-    const own = this.#knowsRules ? rules : {};
-    const parked = jobs.parked(offset);
-    const level = parked === undefined ? levelOf(own.priority) : (parked.level ?? 0);
-    const { attempts: attemptsMax = parked?.attemptsMax, backoffMs = settings.backoffMs } = own;
-    const attempts = attemptsMax ?? settings.attempts;
-    const backoffMsMax = Math.max(settings.backoffMsMax, own.backoffMs ?? 0);
-    const kept = {
-      ...(level !== 0 && { level }),
-      ...(attemptsMax !== undefined && { attemptsMax }),
-    };
-    const nowMs = replica.nowMs();
-    const error = cutToBytes(failure.error ?? "The attempt has failed.", jobErrorBytesMax);
-    const job = {
-      offset,
-      state: "retry",
-      atMs: nowMs,
-      attempts: attempt,
-      hash,
-      error,
-      ...kept,
-    } as const;
-    if (failure.retryMs !== undefined && failure.giveUp !== true) {
-      return { ...job, atMs: nowMs + failure.retryMs, attempts: attempt - 1 };
-    }
-    const isLast = attempt >= attempts && !(failure === expiry && attempt === 1 && mayWait);
-    // The job didn't run alone, so another one may have caused the crash.
-    if (isLast && failure === crash && !this.#crashes.isSuspect(offset))
-      return { ...job, attempts: attempt - 1 };
-    if (failure.giveUp === true || isLast) return { ...job, state: "dead" };
-    if (failure.backoffMs !== undefined) return { ...job, atMs: nowMs + failure.backoffMs };
-    // Jobs that failed together shouldn't all come back together.
-    const pauseMs = backoffMs * 2 ** Math.min(attempt - 1, 40) * (1 + random.next() / 5);
-    return { ...job, atMs: nowMs + Math.round(Math.min(pauseMs, backoffMsMax)) };
   }
 }
 
@@ -637,10 +598,4 @@ function unsettled(cause: unknown): ProglogError {
     cause,
     retryable: true,
   });
-}
-
-/** The start of a text, without a part of a character. */
-function cutToBytes(text: string, bytesMax: number): string {
-  const bytes = Buffer.alloc(Math.min(bytesMax, 3 * text.length));
-  return bytes.toString("utf8", 0, bytes.write(text));
 }

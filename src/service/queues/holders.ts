@@ -60,8 +60,9 @@ export class Holders {
   }
 
   /** True if a worker may have a job that it hasn't started yet. */
-  get mayWait(): boolean {
-    for (const { mayWait, settling } of this.leases.values()) if (mayWait && !settling) return true;
+  get mayHaveUnstarted(): boolean {
+    for (const { wasBehindOthers, settling } of this.leases.values())
+      if (wasBehindOthers && !settling) return true;
     return false;
   }
 
@@ -137,7 +138,7 @@ export class Holders {
   report(worker: Worker, holding: readonly string[]): void {
     const texts = new Set(holding);
     for (const lease of worker.leases.values()) {
-      lease.mayWait = false;
+      lease.wasBehindOthers = false;
       if (!texts.has(lease.text)) this.release(lease);
     }
     if (!this.#awaited.has(worker.id)) return;

@@ -52,9 +52,9 @@ export interface Lease extends LeaseName {
   /** By the monotonic clock. */
   untilMs: number;
   /** True if other jobs stood before this one in its answer, until the worker lists it. */
-  mayWait?: boolean;
+  wasBehindOthers?: boolean;
   /** True if it went to a call that was too old for a last attempt. */
-  isLate?: boolean;
+  wasCallOld?: boolean;
   /** The job's own options, once its record has been read. */
   rules?: JobRules;
   /** True if only a note tells of it, because its worker was lost together with the leader. */

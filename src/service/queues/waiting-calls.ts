@@ -9,7 +9,7 @@ export interface Waiting {
   readonly worker: Worker;
   readonly max: number;
   /** True if the worker sends `turn`. Then its next call shows which jobs it has started. */
-  readonly isListing: boolean;
+  readonly reportsLeases: boolean;
   /** When the call arrived, by the monotonic clock. */
   readonly sinceMs: number;
   readonly leases: Lease[];

@@ -1,0 +1,121 @@
+/**
+ * The rules for a job's attempts: which call may get the next one, and what the job becomes if it
+ * fails. They do no I/O, and change nothing.
+ *
+ * A worker starts the jobs of an answer in order, and one of them may kill it. A worker that has
+ * waited for long may have lost its network. So a job can lose an attempt without having run.
+ *
+ * Invariants, which keep such a job from becoming dead: after an expired lease, a last attempt
+ * comes first in its answer. An only attempt that expires behind other jobs is followed by another.
+ * A last attempt goes only to a call that has just arrived.
+ * Tested in `test/unit/service/queues/attempts.test.ts`: "a job that is taken ahead: %s".
+ */
+import { jobErrorBytesMax } from "../../common/api/job-error.js";
+import type * as api from "../../common/api/queues.js";
+import type { Random } from "../../common/random.js";
+import type { ParkedJob } from "../../storage/checkpoint/rows.js";
+import { crashError, expiryError } from "./crashes.js";
+import { levelOf } from "./job-levels.js";
+import type { Lease } from "./leases.js";
+import type { Waiting } from "./waiting-calls.js";
+
+export type Failure = Omit<api.Failure, "lease">;
+
+/** The failures that the leader finds itself. */
+export const expiry: Failure = { error: expiryError };
+export const crash: Failure = { error: crashError };
+
+/** How long a call counts as new. */
+const newCallMs = 250;
+
+/** A job's next attempt. */
+export interface Attempt {
+  /** From 1. */
+  readonly attempt: number;
+  readonly attemptsMax: number;
+  /** Of the attempt before it. */
+  readonly error: string | undefined;
+}
+
+/** Why a job that goes to a call may never start. */
+type Risks = Required<Pick<Lease, "wasBehindOthers" | "wasCallOld">>;
+
+/** A worker that doesn't report its leases may not expect an early answer, so it gets any job. */
+export function risksOf(
+  { reportsLeases, sinceMs, leases }: Pick<Waiting, "reportsLeases" | "sinceMs" | "leases">,
+  nowMs: number,
+): Risks {
+  return {
+    wasBehindOthers: reportsLeases && leases.length > 0,
+    wasCallOld: reportsLeases && nowMs - sinceMs > newCallMs,
+  };
+}
+
+/** Says whether a call may get an attempt, or else what the attempt needs. */
+export function mayGive(
+  { attempt, attemptsMax, error }: Attempt,
+  { wasBehindOthers, wasCallOld }: Risks,
+): "yes" | "only-first" | "only-to-a-new-call" {
+  if (attempt < attemptsMax) return "yes";
+  if (wasCallOld) return "only-to-a-new-call";
+  return wasBehindOthers && error === expiryError ? "only-first" : "yes";
+}
+
+/** True if a job's record shows what `mayGive` couldn't know: its first attempt is its last. */
+export function needsNewCall({ wasCallOld, rules }: Lease): boolean {
+  return wasCallOld === true && rules?.attempts === 1;
+}
+
+/** What decides about a failed job, besides its lease. */
+interface Circumstances {
+  readonly settings: Pick<api.QueueSettings, "attempts" | "backoffMs" | "backoffMsMax">;
+  /** The job's own options, as far as they are known and the disk format has them. */
+  readonly rules: Lease["rules"];
+  /** The job's row, if it has one. */
+  readonly parked: ParkedJob | undefined;
+  /** As in `Crashes`. */
+  readonly isSuspect: boolean;
+  /** The cluster's time. */
+  readonly nowMs: number;
+  readonly random: Pick<Random, "next">;
+}
+
+/** What a job becomes after a failed attempt: a retry, or dead. */
+export function afterFailure(
+  lease: Pick<Lease, "offset" | "attempt" | "hash" | "wasBehindOthers">,
+  failure: Failure,
+  { settings, rules = {}, parked, isSuspect, nowMs, random }: Circumstances,
+): ParkedJob {
+  const { offset, attempt, hash, wasBehindOthers = false } = lease;
+  const level = parked === undefined ? levelOf(rules.priority) : (parked.level ?? 0);
+  const { attempts: attemptsMax = parked?.attemptsMax, backoffMs = settings.backoffMs } = rules;
+  const job: ParkedJob = {
+    offset,
+    state: "retry",
+    atMs: nowMs,
+    attempts: attempt,
+    hash,
+    error: cutToBytes(failure.error ?? "The attempt has failed.", jobErrorBytesMax),
+    ...(level !== 0 && { level }),
+    ...(attemptsMax !== undefined && { attemptsMax }),
+  };
+  if (failure.giveUp === true) return { ...job, state: "dead" };
+  if (failure.retryMs !== undefined)
+    return { ...job, atMs: nowMs + failure.retryMs, attempts: attempt - 1 };
+  const mayNeverHaveRun = failure === expiry && attempt === 1 && wasBehindOthers;
+  const isLast = attempt >= (attemptsMax ?? settings.attempts) && !mayNeverHaveRun;
+  // The job didn't run alone, so another one may have caused the crash.
+  if (isLast && failure === crash && !isSuspect) return { ...job, attempts: attempt - 1 };
+  if (isLast) return { ...job, state: "dead" };
+  if (failure.backoffMs !== undefined) return { ...job, atMs: nowMs + failure.backoffMs };
+  // Jobs that failed together shouldn't all come back together.
+  const pauseMs = backoffMs * 2 ** Math.min(attempt - 1, 40) * (1 + random.next() / 5);
+  const pauseMsMax = Math.max(settings.backoffMsMax, rules.backoffMs ?? 0);
+  return { ...job, atMs: nowMs + Math.round(Math.min(pauseMs, pauseMsMax)) };
+}
+
+/** The start of a text, without a part of a character. */
+function cutToBytes(text: string, bytesMax: number): string {
+  const bytes = Buffer.alloc(Math.min(bytesMax, 3 * text.length));
+  return bytes.toString("utf8", 0, bytes.write(text));
+}
