@@ -6,6 +6,7 @@
  * Tested in `test/unit/service/queues/priorities.test.ts`: "a key runs one job at a time, and a
  * retry holds it up only in its level".
  */
+import { nextTurn } from "../../common/callbacks.js";
 import type { ParkedJob } from "../../storage/checkpoint/rows.js";
 import type { KeyId } from "./job-keys.js";
 import { noKey } from "./job-keys.js";
@@ -92,7 +93,7 @@ export class Backlog {
       count += jobs.length + 1;
       if (count < turnJobsMax) continue;
       count = 0;
-      await new Promise<void>((resolve) => clock.defer(resolve));
+      await nextTurn(clock);
     }
     if (levels === this.#levels) this.#loading = undefined;
     onChange();
@@ -110,7 +111,7 @@ export class Backlog {
       count += jobs.length + 1;
       if (count < turnJobsMax) continue;
       count = 0;
-      await new Promise<void>((resolve) => this.#parts.clock.defer(resolve));
+      await nextTurn(this.#parts.clock);
     }
   }
 

@@ -9,6 +9,7 @@
 import { progressText } from "../../common/api/job-options.js";
 import type * as api from "../../common/api/queues.js";
 import { present } from "../../common/assert.js";
+import { nextTurn } from "../../common/callbacks.js";
 import type { Clock, Timer } from "../../common/clock.js";
 import { sleep } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
@@ -465,7 +466,7 @@ export class Dispatcher {
   async #whenRead(): Promise<void> {
     while (this.#tasks.any !== undefined) {
       await this.#tasks.any;
-      await new Promise<void>((resolve) => this.parts.clock.defer(resolve));
+      await nextTurn(this.parts.clock);
     }
   }
 

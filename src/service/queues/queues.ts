@@ -15,6 +15,7 @@ import {
   queueDefaults,
 } from "../../common/api/queues.js";
 import { assert } from "../../common/assert.js";
+import { nextTurn } from "../../common/callbacks.js";
 import { ProglogError } from "../../common/errors.js";
 import { formatFor } from "../../common/formats.js";
 import type { JobStep, Queue, QueueChange } from "../../machine/queues/queue-table.js";
@@ -113,9 +114,7 @@ export class Queues {
     this.#starting =
       queues.length === 0
         ? undefined
-        : new Promise<void>((resolve) => this.#parts.clock.defer(resolve)).then(() =>
-            this.#start(queues, term),
-          );
+        : nextTurn(this.#parts.clock).then(() => this.#start(queues, term));
   }
 
   #dispatcherOf(number: number | undefined): Dispatcher | undefined {
