@@ -28,8 +28,6 @@ type WhileWanted = <T>(step: Promise<T>) => Promise<T | undefined>;
 
 /** How long the leader may hold the call of an idle worker, unless the transport has a limit. */
 const idleMsMax = 20_000;
-/** How long jobs are settled separately after a server of an older release has answered. */
-const olderMs = 60_000;
 
 export class Taker<Job extends AnyJob> {
   readonly #line: WorkerLine;
@@ -41,7 +39,6 @@ export class Taker<Job extends AnyJob> {
   #hadJobs: boolean | undefined;
   /** An idle worker stays with its server. Otherwise, each call would ask for the members. */
   #idleServer: string | undefined;
-  #olderUntilMs = -Infinity;
 
   constructor(line: WorkerLine, leases: Leases<Job>, workerName: string) {
     this.#line = line;
@@ -57,9 +54,8 @@ export class Taker<Job extends AnyJob> {
    */
   async next(max: number, whileWanted: WhileWanted): Promise<Batch | undefined> {
     const { all, place, leaseMs } = this.#leases;
-    const { clock } = this.#line.calls.parts;
-    let finished =
-      max === 1 && clock.now() >= this.#olderUntilMs ? this.#leases.handOver() : undefined;
+    const { features } = this.#line.calls;
+    let finished = max === 1 && features.has("doneWithTake") ? this.#leases.handOver() : undefined;
     let waitMs = finished === undefined ? this.#waitMs : 0;
     let isLeftBehind = false;
     const takeBack = (answer?: Settled): void => {
@@ -85,8 +81,7 @@ export class Taker<Job extends AnyJob> {
         const { lost, cancelled } = answered.answer;
         // Even an answer that is left behind may be the only early news of a cancelled job.
         this.#leases.cancel(cancelled);
-        if (finished !== undefined && lost === undefined)
-          this.#olderUntilMs = clock.now() + olderMs;
+        if (finished !== undefined && lost === undefined) features.refused("doneWithTake");
         takeBack(lost && { lost, leaseMs });
         return answered;
       },
@@ -95,7 +90,7 @@ export class Taker<Job extends AnyJob> {
         const isOlder = finished !== undefined && hasCode(error, "invalid-request");
         takeBack();
         if (!isOlder) throw error;
-        this.#olderUntilMs = clock.now() + olderMs;
+        features.refused("doneWithTake");
         return undefined;
       },
     );
