@@ -146,6 +146,20 @@ export class Backlog {
     else this.#offer(offset);
   }
 
+  /**
+   * True if the end of a lease may set a job free that comes before `first`. The levels have read
+   * that far, so their lines have every such job.
+   */
+  holdsUpBetter({ offset, key, hash }: Lease, first: KeyedJob): boolean {
+    if (key === undefined) return hash !== noKey;
+    for (const { level, lines } of this.#levels) {
+      const next = lines.behind({ offset, key });
+      if (level === first.level) return next < first.offset;
+      if (next < Infinity) return true;
+    }
+    return false;
+  }
+
   #offer(offset: number): void {
     for (const { lines } of this.#levels) lines.offer(offset);
   }

@@ -66,6 +66,10 @@ const pausing = { waitMs: 1000, lookMs: 10 };
 const newCall = { count: 16, againMs: 100 };
 /** Maximum number of jobs that a queue gives out in one turn of the event loop. */
 const pumpJobsMax = 5000;
+/** Maximum number of a call's finished jobs that are compared with each job that it could get. */
+const comparedMax = 32;
+/** If an answer has taken this share of its leases' time, they begin again. */
+const slowAnswerShare = 1 / 10;
 /** The pause after an entry has failed. */
 const retryMs = 1000;
 /** The time may be corrected, so a due time is checked at least this often. */
@@ -282,6 +286,7 @@ export class Dispatcher {
       const { worker } = call;
       const job = count < countMax ? this.#firstFor(countMax - count) : undefined;
       if (job === undefined) break;
+      if (this.#freesBetter(call, job)) continue;
       const next = this.#nextAttemptOf(job.offset);
       const isAlone = this.#crashes.mustRunAlone(job.offset, next.attempt);
       if (!(isAlone ? isolation.mayStartAlone(worker) : isolation.mayStart(worker))) {
@@ -296,6 +301,7 @@ export class Dispatcher {
       call.grantedMs = call.leases.length === 0 ? nowMs : call.grantedMs;
       const lease = this.holders.grant(worker, job, next.attempt);
       lease.wasBehindOthers = risks.wasBehindOthers;
+      lease.isUnsent = true;
       lease.wasCallOld = risks.wasCallOld;
       if (call.leases.push(lease) === 1) served.push(call);
     }
@@ -305,6 +311,14 @@ export class Dispatcher {
     for (const { end } of old.slice(-newCall.count)) end();
     for (const { end } of served) end();
     if (count === pumpJobsMax) this.#lookAt(nowMs);
+  }
+
+  /** True if a call should wait for its own commit, which may set a more urgent job free. */
+  #freesBetter({ worker, done }: Waiting, job: KeyedJob): boolean {
+    return done.some((text) => {
+      const lease = worker.leases.get(text);
+      return lease?.settling !== undefined && this.backlog.holdsUpBetter(lease, job);
+    });
   }
 
   #nextAttemptOf(offset: number): Attempt {
@@ -397,10 +411,7 @@ export class Dispatcher {
       // A thousand workers may get their jobs at the same moment.
       const later = leases.length > 0 ? replica.budget.lane("queues").take(callWork) : undefined;
       if (later !== undefined) await later;
-      const reading = this.#jobsOf(leases, leaseMs).catch((error: unknown) => {
-        this.#throttle.unsent(leases.length, grantedMs);
-        throw error;
-      });
+      const reading = this.#jobsOf(leases, leaseMs);
       const noting = this.#crashes.note(worker, leases);
       const [read] = await Promise.all([
         reading,
@@ -409,8 +420,8 @@ export class Dispatcher {
         settling,
       ]);
       this.#checkOpen();
-      if (read.length < leases.length)
-        this.#throttle.unsent(leases.length - read.length, grantedMs);
+      const isSlow = read.length > 0 && clock.now() - grantedMs > slowAnswerShare * leaseMs;
+      const time = isSlow ? await this.#beginAgain(worker, leases) : { grantedMs, leaseMs };
       signal?.throwIfAborted();
       jobs = read.filter(({ lease: text }) => {
         const lease = this.holders.held(worker, text);
@@ -421,11 +432,28 @@ export class Dispatcher {
         ...(cancelled.length > 0 && { cancelled }),
         ...(this.#throttle.isOn && { isLimited: true }),
       };
-      return { jobs, leaseMs, waitedMs: Math.floor(grantedMs - startMs), turn, ...news };
+      const waitedMs = Math.floor(time.grantedMs - startMs);
+      return { jobs, leaseMs: time.leaseMs, waitedMs, turn, ...news };
     } finally {
       const given = new Set(jobs.map(({ record }) => record.offset));
-      for (const lease of leases) if (!given.has(lease.offset)) this.holders.release(lease);
+      for (const lease of leases) {
+        lease.isUnsent = false;
+        if (!given.has(lease.offset)) this.holders.release(lease);
+      }
+      if (jobs.length < leases.length)
+        this.#throttle.unsent(leases.length - jobs.length, grantedMs);
     }
+  }
+
+  /** Gives leases back the time that their answer has waited for the disk. @throws ProglogError */
+  async #beginAgain(
+    worker: Worker,
+    leases: readonly Lease[],
+  ): Promise<{ readonly grantedMs: number; readonly leaseMs: number }> {
+    const [grantedMs, leaseMs] = [this.parts.clock.now(), this.holders.leaseMsOf(worker)];
+    for (const lease of leases) lease.untilMs = Math.max(lease.untilMs, grantedMs + leaseMs);
+    await this.confirm();
+    return { grantedMs, leaseMs };
   }
 
   async #wait(
@@ -443,10 +471,20 @@ export class Dispatcher {
     const reportsLeases = request.turn !== undefined;
     for (const { over } of reportsLeases ? worker.leases.values() : [])
       if (over === "cancelled") return undefined;
+    const done = request.done?.slice(0, comparedMax) ?? [];
     let call: Waiting | undefined;
     const subscribe = (listener: () => void): (() => void) => {
       const sinceMs = clock.now();
-      call = { worker, max, reportsLeases, sinceMs, leases: [], grantedMs: sinceMs, end: listener };
+      call = {
+        worker,
+        max,
+        reportsLeases,
+        done,
+        sinceMs,
+        leases: [],
+        grantedMs: sinceMs,
+        end: listener,
+      };
       this.#waiting.add(call);
       this.#pumpSoon();
       // Even a call that doesn't wait gets the jobs that are in the log already.

@@ -295,6 +295,9 @@ export class Holders {
         nextMs = Math.min(nextMs, nowMs + Math.min(queue.settings.leaseMs, idleMsMax));
       }
     }
+    // The leader itself was slow, so these jobs lose no attempt.
+    for (const lease of this.leases.values())
+      if (lease.isUnsent === true && hasPassed(lease.untilMs)) this.release(lease);
     const expired = [...this.leases.values()].filter(
       (lease) => hasPassed(lease.untilMs) && !lease.settling,
     );

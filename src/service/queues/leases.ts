@@ -55,6 +55,8 @@ export interface Lease extends LeaseName {
   wasBehindOthers?: boolean;
   /** True if it went to a call that was too old for a last attempt. */
   wasCallOld?: boolean;
+  /** True until the answer with this lease is ready. Until then, its job can't have started. */
+  isUnsent?: boolean;
   /** The job's own options, once its record has been read. */
   rules?: JobRules;
   /** True if only a note tells of it, because its worker was lost together with the leader. */

@@ -177,6 +177,13 @@ export class Lines {
     this.#advance(line);
   }
 
+  /** No job that waits behind this held one has a lower offset. Infinity if none is known. */
+  behind({ offset, key }: KeyedJob): number {
+    const line = this.#lines.get(key);
+    const isOther = (other: number): boolean => other !== offset;
+    return line?.retries.find(isOther) ?? line?.offsets.find(isOther) ?? line?.from ?? Infinity;
+  }
+
   /** Like `hold`, for a job of an earlier term whose record hasn't been read. */
   holdHash(hash: number, change: 1 | -1): void {
     const holds = this.#hashHolds.get(hash) ?? { count: 0, lines: new Set() };

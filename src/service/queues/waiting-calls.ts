@@ -10,6 +10,8 @@ export interface Waiting {
   readonly max: number;
   /** True if the worker sends `turn`. Then its next call shows which jobs it has started. */
   readonly reportsLeases: boolean;
+  /** Leases that the call finishes. Their keys are free once that is committed. */
+  readonly done: readonly string[];
   /** When the call arrived, by the monotonic clock. */
   readonly sinceMs: number;
   readonly leases: Lease[];

@@ -116,3 +116,29 @@ test("the next job of a key waits for the entry that settles the one before", as
   await run(settling);
   expect(await take()).toEqual(["1/1"]);
 });
+
+/** Takes job 1 with the call that finishes job 0, while the disk pauses. */
+async function takeDuringPause(ms: number) {
+  const world = await start({ leaseMs: 1000, attempts: 1, startsMax: 20, startsPerMs: 60_000 });
+  await world.add(...Array.from({ length: 20 }, () => null));
+  await world.take("a", { max: 1 });
+  world.cluster.leader()?.slowDisk({ ms });
+  const taking = world.queues().take({ ...named, worker: "a", max: 1, done: [world.lease(0)] });
+  await world.cluster.advance(50);
+  world.cluster.leader()?.healDisk();
+  return { world, answer: await world.run(taking) };
+}
+
+test("a lease begins again after its answer has waited for the disk", async () => {
+  const { world, answer } = await takeDuringPause(800);
+  expect(answer.waitedMs).toBeGreaterThanOrEqual(799);
+  await world.cluster.advance(800);
+  expect(await world.settle({ done: [answer.jobs[0]?.lease ?? ""] })).toEqual([]);
+});
+
+test("a lease that ends before it's sent costs neither an attempt nor a start", async () => {
+  const { world, answer } = await takeDuringPause(1500);
+  expect(answer.jobs).toEqual([]);
+  const jobs = await world.take("a", { max: 20, waitMs: 500 });
+  expect([jobs[0], jobs.length]).toEqual(["1/1", 19]);
+});

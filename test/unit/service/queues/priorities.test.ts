@@ -48,6 +48,17 @@ test("a busy key's jobs keep their levels when its line reads them again", async
   }
 });
 
+test.each([
+  ["a higher level", true, [job("high", "k"), job("low"), job("high", "k")], "2/1"],
+  ["an older job", false, ["k", "k", null], "1/1"],
+  ["but no younger job", false, ["k", null, "k"], "1/1"],
+])("a call that finishes a job gets what that sets free: %s", async (_, priorities, jobs, next) => {
+  const world = await start({ priorities });
+  await world.add(...jobs);
+  await world.take("a", { max: 1 });
+  expect(await world.take("a", { max: 1, done: [world.lease(0)] })).toEqual([next]);
+});
+
 test("a stalled level doesn't delay the others", async () => {
   const world = await start({ priorities: true });
   world.limit(1000, 0);
