@@ -19,6 +19,10 @@ export interface AttemptsParts<Job extends AnyJob> {
   readonly leases: Leases<Job>;
   readonly pace: Pace;
   readonly handler: (job: Job) => unknown;
+  /** Gets what a handler has returned, unless that is undefined. An error fails the attempt. */
+  readonly store: (held: Held<Job>, value: unknown) => Promise<void> | undefined;
+  /** As in `WorkerParts`. */
+  readonly mayFreeUrgent: (job: Job) => boolean;
   /** As in `JobRecords`. */
   readonly addData: ((item: never) => unknown) | undefined;
   readonly timeoutMs: number | undefined;
@@ -40,19 +44,31 @@ const stopMs = 1000;
 export class Attempts<Job extends AnyJob> {
   readonly #parts: AttemptsParts<Job>;
   readonly #running = new Set<Held<Job>>();
+  /** Attempts that have ended, and keep their slots until they are settled. The oldest first. */
+  readonly #settling = new Set<Held<Job>>();
 
   constructor(parts: AttemptsParts<Job>) {
     this.#parts = parts;
   }
 
   /** The number of slots in use. */
+  get slotCount(): number {
+    for (const held of this.#settling) {
+      if (this.#parts.leases.all.has(held)) break;
+      this.#settling.delete(held);
+    }
+    return this.#running.size + this.#settling.size;
+  }
+
+  /** The number of attempts that haven't ended. */
   get size(): number {
     return this.#running.size;
   }
 
   /** Calls the handler at once. Never rejects. */
   async run(held: Held<Job>, startMs: number): Promise<void> {
-    const { clock, pace, handler, timeoutMs } = this.#parts;
+    const { clock, pace, handler, store, mayFreeUrgent, timeoutMs } = this.#parts;
+    let value: unknown;
     let thrown: Thrown | undefined;
     this.#running.add(held);
     if (timeoutMs !== undefined) {
@@ -63,17 +79,22 @@ export class Attempts<Job extends AnyJob> {
     }
     try {
       this.#addData(held.job);
-      await handler(held.job);
+      value = await handler(held.job);
     } catch (error) {
       thrown = { error };
     }
+    // From here on, the job only waits for the cluster.
+    if (held.reason === undefined) held.timer?.cancel();
     if (held.appends !== undefined) {
       // The handler hasn't awaited these. If the job were settled first, its result would be lost.
       for (const end of await Promise.allSettled(held.appends)) {
         if (end.status === "rejected") thrown ??= { error: end.reason };
       }
     }
-    pace.ran(held.job, clock.now() - startMs);
+    if (value !== undefined && thrown === undefined && held.reason === undefined)
+      await store(held, value)?.catch((error: unknown) => (thrown = { error }));
+    if (pace.ran(held.job, clock.now() - startMs, mayFreeUrgent(held.job)))
+      this.#settling.add(held);
     this.#end(held, thrown);
   }
 

@@ -145,6 +145,10 @@ export class Held<Item extends AnyJob> {
   timer: Timer | undefined;
   /** The appends with `after` that haven't ended. */
   appends: Set<Promise<unknown>> | undefined;
+  /** True once such an append has succeeded. */
+  hasAppended = false;
+  /** True once the worker appends the handler's value, which may take several tries. */
+  isStoring = false;
   readonly #holder: Holder;
   #controller: AbortController | undefined;
   #isFinished = false;
@@ -200,6 +204,7 @@ export class Held<Item extends AnyJob> {
     (this.appends ??= new Set()).add(call);
     try {
       const receipt = await call;
+      this.hasAppended ||= receipt !== undefined;
       // Nothing was appended, or the receipt may be that of an append without this job.
       if (receipt === undefined || Reflect.get(Object(receipt), "duplicate") === true)
         return receipt;

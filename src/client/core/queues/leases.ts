@@ -1,7 +1,7 @@
 /**
  * The leases of one worker: renews them, settles them, and notices when they end.
  *
- * Invariants: one call is under way at a time, so the worker leaves only after its jobs are
+ * Invariants: one call settles jobs at a time, so the worker leaves only after its jobs are
  * settled. A lease stays until its settling is answered, or its time has passed.
  */
 import type { InQueue, SettleRequest, Settled } from "../../../common/api/queues.js";
@@ -43,6 +43,9 @@ export class Leases<Job extends AnyJob> {
   /** The finished job that a call for more jobs is settling. */
   #handedOver: Held<Job> | undefined;
   #isCalling = false;
+  /** The jobs that the call under way settles. */
+  #ending: readonly Held<Job>[] = [];
+  #isRenewingAside = false;
   #isRenewalDue = false;
   #isLeaving = false;
   /** How late the last look at the leases was. */
@@ -144,9 +147,33 @@ export class Leases<Job extends AnyJob> {
       }
       this.#parts.onSettled();
       if (this.all.size > 0) this.#lookAt(nextMs);
+      if (this.#ending.length > 0) void this.#renewAside();
       void this.renew();
     });
     this.#look = { atMs, timer };
+  }
+
+  /** A call that settles jobs waits for the disk, and the other leases must not end meanwhile. */
+  async #renewAside(): Promise<void> {
+    if (this.#isRenewingAside) return;
+    this.#isRenewingAside = true;
+    let others: Held<Job>[] = [];
+    const line = { ...this.#parts, onError: () => undefined };
+    const terms = { name: "settleJobs", leaseMs: this.leaseMs } as const;
+    try {
+      const { answer, sentMs } = await persist(line, terms, () => {
+        const ending = new Set([...this.#ending, this.#handedOver]);
+        others = [...this.all].filter((held) => !ending.has(held));
+        return { ...this.place, renew: others.map(({ lease }) => lease) };
+      });
+      const lost = new Set(answer.lost);
+      // Another call may have settled a lease first, so only that call can tell if it's lost.
+      const running = others.filter(({ lease }) => !lost.has(lease));
+      this.#note({ ended: [], running, leave: false }, answer, sentMs);
+    } catch {
+      // The call that settles jobs meets the same error, and reports it.
+    }
+    this.#isRenewingAside = false;
   }
 
   async #send(): Promise<void> {
@@ -175,8 +202,10 @@ export class Leases<Job extends AnyJob> {
       // This call names that job too, and either of the two may come first.
       if (this.#handedOver !== undefined) this.#handedOver.mayBeOver = true;
       sent = this.#choose(sent.running.length > 0);
+      this.#ending = sent.ended;
       return Object.assign(fieldsOf(sent), this.place);
     });
+    this.#ending = [];
     if (sent.leave) this.#isLeaving = false;
     this.#note(sent, answer, sentMs);
   }
@@ -208,7 +237,8 @@ export class Leases<Job extends AnyJob> {
     for (const held of running) {
       if (!lost.has(held.lease)) held.untilMs = Math.max(held.untilMs, sentMs + answer.leaseMs);
       // An append that is under way may have finished the job.
-      else if (!held.isCancelled && (held.appends?.size ?? 0) === 0) this.#lose(held);
+      else if (!held.isCancelled && !held.isStoring && (held.appends?.size ?? 0) === 0)
+        this.#lose(held);
     }
   }
 }

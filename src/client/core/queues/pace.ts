@@ -10,6 +10,8 @@ import { queueRanges } from "../../../common/api/queues.js";
 
 /** A handler that ends within this time is quick. */
 const quickMs = 5;
+/** After this many quick handlers in a row, the next job is unlikely to keep another waiting. */
+const quickRunMin = 20;
 /** The most jobs that are taken ahead for each free slot. */
 const aheadPerSlot = 4;
 /** A batch may be this many times as large as one that didn't block. */
@@ -25,6 +27,8 @@ export function blockMsMax(leaseMs: number): number {
 export class Pace {
   /** First attempts that were quick since the last answer. A later one may kill its process. */
   #quickCount = 0;
+  /** Handlers that were quick since the last slow one. */
+  #quickRun = 0;
   #batchMax = 1;
   /** True if the queue limits all workers. Jobs that were taken ahead would use up its limits. */
   #isLimited = false;
@@ -41,9 +45,18 @@ export class Pace {
     this.#quickCount = 0;
   }
 
-  /** A handler has ended. */
-  ran({ attempt }: { readonly attempt: number }, tookMs: number): void {
+  /**
+   * A handler has ended.
+   *
+   * @param mayFreeUrgent True if an urgent job may wait for this one's key.
+   * @returns True if its slot must wait until the job is settled. Otherwise, a slow job of a low
+   *   priority would take the slot just before the urgent one may start.
+   */
+  ran({ attempt }: { readonly attempt: number }, tookMs: number, mayFreeUrgent = false): boolean {
+    this.#quickRun = tookMs <= quickMs ? this.#quickRun + 1 : 0;
+    if (mayFreeUrgent && this.#quickRun < quickRunMin) return true;
     if (attempt === 1 && tookMs <= quickMs) this.#quickCount += 1;
+    return false;
   }
 
   /** @param overrun The time until the event loop turned, as a multiple of `blockMsMax`. */

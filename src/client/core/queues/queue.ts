@@ -39,7 +39,7 @@ import { checkSettings, filterOf, selectionOf, settingNames } from "./queue-chec
 import type { JobFilter, QueueOptions, Settings } from "./queue-checks.js";
 import { checkSameJob, Results } from "./results.js";
 import { processOf, Worker } from "./worker.js";
-import type { JobRecords, RunningWorker, WorkOptions } from "./worker.js";
+import type { JobRecords, RunningWorker, WorkerParts, WorkOptions } from "./worker.js";
 import { warnOfUndefined } from "../options/undefined-options.js";
 
 export type { JobFilter, QueueOptions };
@@ -91,6 +91,8 @@ type Awaitable<Value> = Value | PromiseLike<Value>;
 type State = JobSelection["state"];
 
 const cancelStates = ["delayed", "waiting", "active", "any"] as const;
+/** For each log of a client: the names of the queues that were given the option `results`. */
+const queuesWithResults = new WeakMap<LogLookup, Set<string>>();
 
 /**
  * Shares the records of a log among workers, as jobs. `log.queue(name)` returns one.
@@ -125,6 +127,11 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
     this.#jobs = log;
     this.#options = { ...options };
     this.#results = results && new Results(results, () => this.#id);
+    if (results !== undefined)
+      queuesWithResults.set(
+        this.#log,
+        (queuesWithResults.get(this.#log) ?? new Set<string>()).add(name),
+      );
     this.#adder = new Adder({
       log,
       name,
@@ -181,22 +188,36 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
     const place = async (limits: Deadline): Promise<InQueue> => {
       const found = await this.#place(limits);
       if (options.backoff !== undefined) await this.#log.calls.requireJobOptions(found.log, limits);
-      if (this.#results !== undefined) await this.#results.prepare(limits);
+      if (this.#results !== undefined) await this.#results.prepareWorker(limits);
       this.#tellUnusedOptions(options.onError);
       return found;
     };
     const onFailure = (error: unknown): void => this.#log.note(error);
     const warn = (message: string): void => this.#log.warn(message);
     const parts = { calls: this.#log.calls, records: this.#records, place, onFailure, warn };
-    const storing = this.#results?.around(handler) ?? handler;
+    const store: WorkerParts["store"] = (...result) => {
+      if (this.#results === undefined) this.#tellDroppedValue();
+      return this.#results?.store(...result);
+    };
+    const mayFreeUrgent = ({ key }: PlainRecord): boolean =>
+      key !== undefined && this.#stored?.priorities === true && this.#stored.order === "key";
     const run = (job: RunningJob<Item>): unknown => {
       this.#tellUnusedPriority(job);
-      return storing(job);
+      return handler(job);
     };
     // A queue that starts at the end would miss what this client appends until the queue exists.
     const mayMiss = this.#options.from === "latest" && this.#id === undefined;
     const holdAppends = mayMiss ? () => this.#log.holdAppends() : undefined;
-    return new Worker({ ...parts, holdAppends }, run, options);
+    return new Worker({ ...parts, holdAppends, store, mayFreeUrgent }, run, options);
+  }
+
+  /** Many handlers return something by chance, so only a queue that has results gets a warning. */
+  #tellDroppedValue(): void {
+    if (queuesWithResults.get(this.#log)?.has(this.name) !== true) return;
+    const worker = `A worker of the queue ${JSON.stringify(this.name)}`;
+    this.#log.warn(
+      `${worker} drops its handler's values. Give its queue() the option results too.`,
+    );
   }
 
   #tellUnusedPriority({ headers }: PlainRecord): void {
@@ -316,16 +337,19 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
     offset: number,
     options: JobOptions = {},
   ): Promise<Status & { readonly record?: Stored }> {
-    if (this.#results === undefined) throw invalid("Give queue() the option results first.");
+    const results = this.#results;
+    if (results === undefined) throw invalid("Give queue() the option results first.");
     refuseUnknownOptions(options, ["waitMs", "signal", "timeoutMs"]);
     const { waitMs: _, ...limits } = options;
+    checkOffset(offset);
+    await results.prepareCaller(limits);
     const { clock } = this.#log.calls.parts;
     const startMs = clock.now();
     // Retention may delete the record as soon as the job is finished.
     const job = await this.#jobs.read(offset, limits);
     const status = await this.job(offset, options);
     const mayBeDone = status.outcome === "done" || status.outcome === "unknown";
-    const record = mayBeDone ? await this.#results.find(job, limits) : undefined;
+    const record = mayBeDone ? await results.find(job, limits) : undefined;
     if (clock.now() - startMs >= restoreMsMin) await checkSameJob(this.#jobs, job, limits);
     return record === undefined ? status : { ...status, record: record as Stored };
   }

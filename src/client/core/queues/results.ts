@@ -3,6 +3,8 @@
  *
  * Invariant: a result is appended in the commit that finishes its job, so a job has at most one.
  */
+import { sleep } from "../../../common/clock.js";
+import { ProglogError } from "../../../common/errors.js";
 import type { CallOptions } from "../calls.js";
 import { hasCode, invalid } from "../errors.js";
 import { standsForRemoved } from "../keys/markers.js";
@@ -13,8 +15,10 @@ import type { RecordValue } from "../options/record-input.js";
 import { checkRecord, json } from "../options/record-input.js";
 import type { Deadline } from "../retries.js";
 import type { JobLog, PlainRecord } from "./job-log.js";
-import type { AnyJob } from "./job.js";
-import { GiveUp, heldOf } from "./job.js";
+import type { AnyJob, Held } from "./job.js";
+import { GiveUp } from "./job.js";
+import { isPassing } from "./worker-calls.js";
+import type { StoreTroubles } from "./worker.js";
 
 /** A log of the same client, which takes values of the type `Result`, and returns `Stored`. */
 export interface ResultLog<Result = unknown, Stored = unknown> {
@@ -23,10 +27,15 @@ export interface ResultLog<Result = unknown, Stored = unknown> {
 }
 
 const jobHeader = "proglog-job";
+/** The pause before a result is sent again, after the client has given up on it. */
+const againMs = 1000;
+/** These refusals are about one job. If they ended its worker, that job would end every worker. */
+const ownFaults = ["lease-lost", "job-finished", "invalid-request"];
 
 export class Results {
   readonly #log: JobLog;
   readonly #queueId: () => number | undefined;
+  #isPrepared = false;
 
   constructor(log: JobLog, queueId: () => number | undefined) {
     this.#log = log;
@@ -38,28 +47,86 @@ export class Results {
     return { name, key: key ?? name };
   }
 
-  /** Finds or creates the log. Without it, each job would run until it's dead. */
-  async prepare(limits: Deadline): Promise<void> {
+  /**
+   * Finds or creates the log, and checks that results can be found in it.
+   *
+   * @throws ProglogError `unknown-log`, `keys-not-kept`
+   */
+  async #prepare(limits: Deadline): Promise<void> {
     const { lookup } = this.#log;
-    await lookup.find(limits, "linearizable", "append").catch((error: unknown) => {
+    await lookup.find(limits, "linearizable", "append");
+    const timeoutMs = Math.max(1, limits.deadlineMs - lookup.calls.parts.clock.now());
+    const probe = { key: jobHeader, from: "latest", signal: limits.signal, timeoutMs } as const;
+    try {
+      // Unlike the log's description, a read is confirmed by the leader.
+      for await (const _ of this.#log.consume(probe)) break;
+    } catch (cause) {
+      const detail = `Option results needs a log with the setting keys, which ${lookup.name} lacks.`;
+      if (hasCode(cause, "keys-not-kept"))
+        throw new ProglogError("keys-not-kept", detail, { cause });
+      // A worker needn't have the right to read its results.
+      if (!hasCode(cause, "permission-denied")) throw cause;
+    }
+    this.#isPrepared = true;
+  }
+
+  /** Like `#prepare`, but only once. A worker may still create a missing log. */
+  async prepareCaller(options: CallOptions): Promise<void> {
+    if (this.#isPrepared) return;
+    const prepare = async (limits: Deadline): Promise<void> => this.#prepare(limits);
+    await this.#log.lookup.calls.run(options, [], prepare).catch((error: unknown) => {
       if (!hasCode(error, "unknown-log")) throw error;
-      throw invalid(`Option results names the log ${lookup.name}, which doesn't exist.`, error);
     });
   }
 
-  /** Makes a handler store its value. */
-  around<Job extends AnyJob>(handler: (job: Job) => unknown): (job: Job) => Promise<void> {
-    return async (job) => {
-      const { name, key } = this.#namesOf(job);
-      const data = await handler(job);
-      const { appends, reason } = heldOf(job) ?? {};
-      // The handler has used `after`, or was told to stop.
-      if (data === undefined || appends !== undefined || reason !== undefined) return;
-      const record = { value: this.#encode(data), key, headers: { [jobHeader]: name } };
-      await this.#log.records.append([record], { after: job }).catch((error: unknown) => {
-        throw hasCode(error, "record-too-large") ? unstorable(error) : error;
-      });
-    };
+  /** Like `#prepare`. A worker's `unknown-log` would be taken for the log of its jobs. */
+  async prepareWorker(limits: Deadline): Promise<void> {
+    await this.#prepare(limits).catch((error: unknown) => {
+      if (!hasCode(error, "unknown-log")) throw error;
+      const { name } = this.#log.lookup;
+      throw invalid(`Option results names the log ${name}, which doesn't exist.`, error);
+    });
+  }
+
+  /**
+   * Finishes a job with its handler's value. It tries for as long as the worker holds the job.
+   *
+   * @throws what fails the attempt, unless the job's signal has aborted.
+   */
+  async store(held: Held<AnyJob>, data: unknown, troubles: StoreTroubles): Promise<void> {
+    const { lookup, records } = this.#log;
+    const { job } = held;
+    if (held.hasAppended || held.outcome === "done") {
+      const what = `A handler's value isn't stored in the log ${lookup.name}`;
+      lookup.warn(
+        `${what}, because its option after has already finished the job. Return nothing.`,
+      );
+      return;
+    }
+    const { name, key } = this.#namesOf(job);
+    const record = { value: this.#encode(data), key, headers: { [jobHeader]: name } };
+    held.isStoring = true;
+    for (let isFirst = true; ; isFirst = false) {
+      try {
+        await records.append([record], { after: job });
+        return;
+      } catch (error) {
+        if (!(error instanceof ProglogError) || held.reason !== undefined) throw error;
+        if (error.outcome === "applied" || (!isFirst && error.code === "job-finished")) return;
+        if (error.code === "record-too-large") throw unstorable(error);
+        if (ownFaults.includes(error.code)) throw error;
+        if (!isPassing(error)) troubles.onFatal(this.#named(error));
+        else if (isFirst) troubles.onError(this.#named(error));
+      }
+      // A fatal error has aborted the signal.
+      await sleep(lookup.calls.parts.clock, againMs, held.signal);
+    }
+  }
+
+  #named(cause: ProglogError): ProglogError {
+    const { code, message, outcome, retryable, fields } = cause;
+    const detail = `A result can't be stored in the log ${this.#log.lookup.name}. ${message}`;
+    return new ProglogError(code, detail, { outcome, retryable, fields, cause });
   }
 
   #encode(data: unknown): RecordValue {

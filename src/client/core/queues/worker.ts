@@ -36,7 +36,7 @@ import { isPassing } from "./worker-calls.js";
 export interface WorkOptions<Job = AnyJob> {
   /** How many jobs run at once, from 1 (the default) to 1000. */
   readonly concurrency?: number | undefined;
-  /** After this time, the job's signal aborts and the attempt has failed. Default: no limit. */
+  /** If the handler takes longer, its signal aborts and the attempt fails. Default: no limit. */
   readonly timeoutMs?: number | undefined;
   /** Returns the pause after a failed attempt, in milliseconds, or undefined for the usual one. */
   readonly backoff?: ((job: Job, error: unknown) => number | undefined) | undefined;
@@ -89,6 +89,14 @@ export function processOf({ reader }: JobRecords): string {
   return reader.slice(-160);
 }
 
+/** How a worker hears that a result can't be stored, although its job isn't to blame. */
+export interface StoreTroubles {
+  /** The result is sent again. */
+  readonly onError: (error: unknown) => void;
+  /** No retry can fix this error. */
+  readonly onFatal: (error: Error) => void;
+}
+
 export interface WorkerParts {
   readonly calls: Calls;
   readonly records: JobRecords;
@@ -96,7 +104,15 @@ export interface WorkerParts {
   readonly place: (limits: Deadline) => Promise<InQueue>;
   /** Only if the queue would miss earlier records: as in `LogLookup`. */
   readonly holdAppends?: (() => () => void) | undefined;
-  /** Hears first of the error that ends the worker. */
+  /** Gets what a handler has returned, unless that is undefined. An error fails the attempt. */
+  readonly store: (
+    held: Held<AnyJob>,
+    value: unknown,
+    troubles: StoreTroubles,
+  ) => Promise<void> | undefined;
+  /** True if the job holds up its key, in a queue with priorities. */
+  readonly mayFreeUrgent: (job: AnyJob) => boolean;
+  /** Hears first of an error of the queue that ends the worker. */
   readonly onFailure: (error: unknown) => void;
   /** Prints each message once. */
   readonly warn: (message: string) => void;
@@ -243,11 +259,14 @@ export class Worker<Job extends AnyJob> implements RunningWorker {
       // The id tells the leader which workers share a process, whatever their names.
       { ...queue, worker: `${calls.parts.random.uuid()}@${processOf(records)}` },
     );
+    const troubles = { onError: this.#report, onFatal: (error: Error) => this.#resign(error) };
     const attempts: Attempts<Job> = new Attempts({
       clock: this.#clock,
       leases,
       pace: this.#pace,
       handler: this.#handler,
+      store: (held, value) => this.#parts.store(held, value, troubles),
+      mayFreeUrgent: this.#parts.mayFreeUrgent,
       addData: records.addData,
       timeoutMs,
       backoff,
@@ -260,8 +279,10 @@ export class Worker<Job extends AnyJob> implements RunningWorker {
   /** A worker without room asks too, for no jobs, because a new leader waits to hear from it. */
   async #fetch({ taker }: Joined<Job>): Promise<Batch | undefined> {
     if (this.#unfollow === undefined) this.#follow();
-    const max = this.#pace.wanted(this.#room);
-    const isOutdated = (): boolean => (max === 0) !== (this.#room === 0);
+    const room = this.#room;
+    const max = this.#pace.wanted(room);
+    // Jobs that the worker has to give back would still count towards the queue's `startsMax`.
+    const isOutdated = (): boolean => (room === 0 ? this.#room > 0 : this.#room < room);
     const batch = await taker.next(max, async (call) => this.#unless(call, isOutdated));
     if (batch === undefined) return undefined;
     this.#pace.answered(batch);
@@ -320,7 +341,10 @@ export class Worker<Job extends AnyJob> implements RunningWorker {
   get #room(): number {
     if (this.#state !== "working" || this.#joined === undefined) return 0;
     const { attempts, leases } = this.#joined;
-    return Math.min(Math.max(0, this.#concurrency - attempts.size), leasesMax - leases.all.size);
+    return Math.min(
+      Math.max(0, this.#concurrency - attempts.slotCount),
+      leasesMax - leases.all.size,
+    );
   }
 
   /** Waits for a step. Returns undefined if the step is no longer wanted, or the worker leaves. */
@@ -371,6 +395,15 @@ export class Worker<Job extends AnyJob> implements RunningWorker {
     this.#parts.calls.leaving.push(this.close());
     this.#joined?.attempts.abandon(closingReason());
     this.#after(times.hurryMs, () => this.#ended.abort());
+  }
+
+  /** Like `#fail`, if the queue still answers. The jobs are given back, which costs no attempt. */
+  #resign(error: Error): void {
+    if (this.#failure !== undefined) return;
+    this.#failure = { error };
+    void this.close();
+    this.#joined?.attempts.stopAll(error);
+    this.#report(error);
   }
 
   /** Ends the worker because of an error that no retry can fix. */
