@@ -7,6 +7,7 @@
  * Asserted in `constructor`. Tested in `test/unit/service/queues/watching.test.ts`: "a new leader
  * starts many queues in several turns, and lists them all".
  */
+import type { FoundResult, ResultRequest } from "../../common/api/job-results.js";
 import type * as api from "../../common/api/queues.js";
 import {
   checkHolder,
@@ -43,6 +44,8 @@ import { parseLease } from "./leases.js";
 import type { QueueLimits } from "./parking.js";
 import { Processes } from "./processes.js";
 import { Progress } from "./progress.js";
+import { ResultSearch } from "./result-search.js";
+import type { Searcher } from "./result-search.js";
 
 export interface QueuesParts extends Pick<DispatcherParts, "replica" | "clock" | "random"> {
   readonly logger: Pick<Logger, "warn" | "error">;
@@ -78,6 +81,7 @@ export class Queues {
   /** Defined while some queues still wait for their dispatchers. */
   #starting: Promise<void> | undefined;
   #isClosed = false;
+  #results: ResultSearch | undefined;
   readonly #unsubscribe: () => void;
 
   constructor(parts: QueuesParts) {
@@ -393,6 +397,16 @@ export class Queues {
     const job = await newestJobOf(dispatcher, request.key);
     if (job === undefined) return { jobs: [] };
     return { jobs: [await findJob(dispatcher, job, { ...request, offset: job.offset }, signal)] };
+  }
+
+  /** @throws ProglogError, as a read of the results' log does; the signal's reason. */
+  async findResult(request: ResultRequest, searcher: Searcher): Promise<FoundResult> {
+    const { replica, logs, clock } = this.#parts;
+    await this.#lead();
+    await logs.confirmLead();
+    const { id: logId } = await logs.find(request.log, request.logId);
+    this.#results ??= new ResultSearch(clock, replica.budget.lane("reads"));
+    return this.#results.find(logs.records(logId), { ...request, logId }, searcher);
   }
 
   async listFinished(request: api.FinishedRequest): Promise<api.FinishedPage> {

@@ -1,0 +1,140 @@
+/**
+ * Finds a job's result in a log, so that no client downloads the results of other jobs (ADR-0090).
+ *
+ * Only a header says whose result a record is, so a search reads the key's records one by one.
+ * Collecting a batch would then cost the square of its size. So searches remember the lowest and
+ * the highest job of each stretch that they have read, and later ones skip it.
+ *
+ * Invariant: a search never skips its result, because a stretch of a log can only lose records.
+ * Tested in `test/unit/service/queues/result-search.test.ts`: "finds results in any order".
+ */
+import { resultHeader } from "../../common/api/job-results.js";
+import type { FoundResult, ResultRequest } from "../../common/api/job-results.js";
+import type { Clock } from "../../common/clock.js";
+import { batchWork, decodeBatch } from "../../common/record.js";
+import type { RecordBatch } from "../../common/record.js";
+import type { Lane } from "../../common/work-budget.js";
+import { isTrimmedError } from "../../storage/commit-log/trimmed.js";
+import type { LogService, RangeStart } from "../api.js";
+import type { ReaderMemory } from "../readers/reader-memory.js";
+import { batchesOf } from "../records/tails.js";
+
+/** Who waits for a search. */
+export interface Searcher {
+  readonly signal?: AbortSignal | undefined;
+  readonly readers?: ReaderMemory | undefined;
+}
+
+/** The records of one search in one block. Its next record is at `to`. */
+interface Stretch {
+  readonly from: number;
+  to: number;
+  lowestJob: number;
+  highestJob: number;
+}
+
+const blockOffsets = 64;
+/** These limit the memory to about 15 MB. */
+const remembered = { stretchesMax: 20_000, keyLengthMax: 256 };
+/** After this time, a call says where to go on. */
+const callMs = 500;
+
+export class ResultSearch {
+  readonly #clock: Pick<Clock, "now">;
+  readonly #lane: Pick<Lane, "take">;
+  /** By `nameOf`. */
+  readonly #stretches = new Map<string, Stretch>();
+
+  constructor(clock: Pick<Clock, "now">, lane: Pick<Lane, "take">) {
+    this.#clock = clock;
+    this.#lane = lane;
+  }
+
+  /**
+   * Searches the records that this node has.
+   *
+   * @param request It must have `logId`.
+   * @throws the errors of `LogService.stream`; the signal's reason.
+   */
+  async find(log: LogService, request: ResultRequest, searcher: Searcher): Promise<FoundResult> {
+    const untilMs = this.#clock.now() + callMs;
+    for (let { from } = request; ;) {
+      const batches = read(log, { ...request, from }, searcher);
+      const found = await this.#scan(batches, request, untilMs).catch((error: unknown) => {
+        if (!isTrimmedError(error)) throw error;
+        return { offset: null, next: log.bounds().startOffset };
+      });
+      if (found.next === null || this.#clock.now() >= untilMs) return found;
+      from = found.next;
+    }
+  }
+
+  /** Reads until it has the result, can skip records, or its time is over. */
+  async #scan(
+    batches: AsyncIterable<RecordBatch>,
+    request: ResultRequest,
+    untilMs: number,
+  ): Promise<FoundResult> {
+    const prefix = `${request.queueId}/`;
+    const wanted = `${prefix}${request.job}`;
+    let stretch: Stretch | undefined;
+    for await (const batch of batches) {
+      if (batch.records.length > 0) await this.#lane.take(batchWork(batch));
+      for (const { offset, headers } of decodeBatch(batch)) {
+        if (stretch === undefined || blockOf(offset) > blockOf(stretch.from)) {
+          if (stretch !== undefined) this.#remember(request, { ...stretch, to: offset });
+          const next = this.#skip(request, offset);
+          if (next > offset) return { offset: null, next };
+          stretch = { from: offset, to: offset, lowestJob: Infinity, highestJob: -Infinity };
+        }
+        const name = headers?.[resultHeader];
+        if (name === wanted) return { offset, next: null };
+        const job = name?.startsWith(prefix) === true ? Number(name.slice(prefix.length)) : NaN;
+        if (job < stretch.lowestJob) stretch.lowestJob = job;
+        if (job > stretch.highestJob) stretch.highestJob = job;
+      }
+      if (this.#clock.now() >= untilMs) return { offset: null, next: batch.offset + batch.count };
+    }
+    return { offset: null, next: null };
+  }
+
+  #remember(request: ResultRequest, stretch: Stretch): void {
+    if ((request.key?.length ?? 0) > remembered.keyLengthMax) return;
+    if (this.#stretches.size >= remembered.stretchesMax) this.#stretches.clear();
+    this.#stretches.set(nameOf(request, stretch.from), stretch);
+  }
+
+  /** The first offset from here on at which the result may be. */
+  #skip(request: ResultRequest, from: number): number {
+    for (let offset = from; ;) {
+      const known = this.#stretches.get(nameOf(request, offset));
+      if (known === undefined || offset < known.from) return offset;
+      if (known.lowestJob <= request.job && request.job <= known.highestJob) return offset;
+      offset = known.to;
+    }
+  }
+}
+
+function blockOf(offset: number): number {
+  return Math.floor(offset / blockOffsets);
+}
+
+function nameOf({ logId, queueId, key }: ResultRequest, offset: number): string {
+  return JSON.stringify([logId, queueId, key, blockOf(offset)]);
+}
+
+async function* read(
+  log: LogService,
+  { key, from: offset, fromMs: timestampMs = 0 }: ResultRequest,
+  { signal, readers }: Searcher,
+): AsyncGenerator<RecordBatch, void> {
+  const from: RangeStart =
+    offset === undefined ? { kind: "timestamp", timestampMs } : { kind: "offset", offset };
+  const match = key === undefined ? undefined : { key };
+  const range = { from, follow: false, consistency: "local", match, signal } as const;
+  const source = log.stream(range);
+  const metered = signal && readers?.stream({ log, signal, cut: () => undefined }, range, source);
+  for await (const delivery of metered ?? source) yield* batchesOf(delivery);
+  // An aborted stream ends early, without an error.
+  signal?.throwIfAborted();
+}
