@@ -9,14 +9,17 @@ import { basePartOf } from "../../storage/bucket/objects.js";
 import type { BaseEnd, BaseId } from "../../storage/bucket/objects.js";
 import { Inventory, partNamesOf, planRestore } from "../../storage/bucket/restore-plan.js";
 import type { RestorePlan } from "../../storage/bucket/restore-plan.js";
+import { markOfBase, originOfMark } from "../../storage/bucket/writers.js";
 import type { Checkpoint } from "../../storage/checkpoint/checkpoint.js";
 import { DamageError } from "../../storage/damage.js";
 import { UsageError } from "../../common/usage-error.js";
 import { asDamage, MissingObject, objectOf } from "./bucket-calls.js";
 import type { BucketCalls, ClusterObject } from "./bucket-calls.js";
-import { ForkSearch, isForeignBase } from "./histories.js";
+import { ForkSearch, isForeignBase, isInFork } from "./histories.js";
 import type { Fork, Writers } from "./histories.js";
 import { journalOf } from "./journal-reading.js";
+import { pastOf } from "./lineage.js";
+import type { Past } from "./lineage.js";
 import { workAhead } from "./work-ahead.js";
 
 /** The backup can't give the state at the wanted time. The message says which time it can give. */
@@ -49,6 +52,10 @@ export interface Catalog {
   readonly plan: RestorePlan<Base>;
   /** Oldest first. */
   readonly forks: readonly Fork[];
+  /** What the newest of several bases knows. No restore leaves its history (ADR-0088). */
+  readonly newest?: Past | undefined;
+  /** Older bases of another history. They aren't in the other lists. */
+  readonly foreign: readonly Base[];
 }
 
 /** A time in the form that `--until` takes. */
@@ -118,14 +125,52 @@ export async function catalogOf(calls: BucketCalls, clusterId: string): Promise<
     const parts = names.map((name) => objectOf(clusterId, name, inventory.bytesOf(name) ?? 0));
     bases.push({ ...marker, ...id, parts });
   }
-  const plan = planRestore(inventory, { bases });
+  const listed = planRestore(inventory, { bases }).starts.map(({ base }) => base);
+  const { unused, ...judged } = await judgeBases(calls, listed, search.forks);
+  const plan = planRestore(inventory, { bases: bases.filter((base) => !unused.includes(base)) });
   const broken = plan.brokenBases.map(({ base, missing }) => ({
     ...base,
     damage: base.damage ?? new MissingObject(`${clusterId}/${missing}`),
   }));
   const whole = plan.starts.map(({ base }) => base);
   const forks = search.forks.filter(({ last }) => last >= (whole[0]?.index ?? 0));
-  return { whole, broken, inventory, plan, forks };
+  return { whole, broken, inventory, plan, forks, ...judged };
+}
+
+/** Finds the bases that the newest one doesn't descend from. In a gap, no journal shows them. */
+async function judgeBases(
+  calls: BucketCalls,
+  bases: readonly Base[],
+  forks: readonly Fork[],
+): Promise<Pick<Catalog, "newest" | "foreign"> & { readonly unused: readonly Base[] }> {
+  const clear = bases.slice(1).filter(({ index }) => !isInFork(forks, index));
+  const state = await newestStateOf(calls, clear);
+  const [foreign, unused]: [Base[], Base[]] = [[], []];
+  if (state === undefined) return { foreign, unused };
+  const [newest, recorded] = [pastOf(state), state.bucket?.bases ?? []];
+  for (const base of bases.filter(({ index }) => index < newest.index)) {
+    if (recorded.some(({ index, term }) => index === base.index && term === base.term)) continue;
+    const read = await readBase(calls, base).catch(asDamage);
+    if (read instanceof DamageError) continue;
+    const origin = originOfMark(markOfBase(read.checkpoint), newest);
+    // A base before the recorded ones has probably just expired.
+    const isInDoubt = origin === "unknown" && base.index > (recorded[0]?.index ?? Infinity);
+    if (origin === "foreign") foreign.push(base);
+    if (origin === "foreign" || isInDoubt) unused.push(base);
+  }
+  return { newest, foreign, unused };
+}
+
+/** The state in the last of these bases that can be used. */
+export async function newestStateOf(
+  calls: BucketCalls,
+  bases: readonly Base[],
+): Promise<Checkpoint | undefined> {
+  for (const base of bases.toReversed()) {
+    const opened = await openBase(calls, base).catch(asDamage);
+    if (!(opened instanceof DamageError)) return opened.checkpoint;
+  }
+  return undefined;
 }
 
 export interface OpenBase {
@@ -135,15 +180,16 @@ export interface OpenBase {
 }
 
 /** Reads a base as far as its checkpoint. @throws DamageError */
-export async function openBase(
-  calls: BucketCalls,
-  { end, parts, writers }: Base,
-): Promise<OpenBase> {
+export async function openBase(calls: BucketCalls, base: Base): Promise<OpenBase> {
+  const opened = await readBase(calls, base);
+  if (!(await isForeignBase(calls, base.writers, opened.checkpoint))) return opened;
+  throw new DamageError(base.end.key, 0, "the base has another history than the journal");
+}
+
+async function readBase(calls: BucketCalls, { end, parts }: Base): Promise<OpenBase> {
   async function* contents(): AsyncGenerator<Buffer, void, undefined> {
     for (const part of parts) yield await calls.contentsOf(part);
   }
   const backup = await BackupReader.open(end.key.replace(/\/end$/, ""), contents());
-  const checkpoint = checkpointIn(backup);
-  if (!(await isForeignBase(calls, writers, checkpoint))) return { backup, checkpoint };
-  throw new DamageError(end.key, 0, "the base has another history than the journal");
+  return { backup, checkpoint: checkpointIn(backup) };
 }

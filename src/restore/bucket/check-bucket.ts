@@ -29,15 +29,18 @@ import { catalogOf, openBase } from "./backup-catalog.js";
 import type { Base, Catalog } from "./backup-catalog.js";
 import { asDamage, checkedBytesMax, MissingObject, objectOf } from "./bucket-calls.js";
 import type { BucketCalls, ClusterObject } from "./bucket-calls.js";
-import { forkAt, forkText } from "./histories.js";
+import { forkAt, forkText, rivalOf, rivalText } from "./histories.js";
 import { entriesIn, stampOf } from "./journal-reading.js";
 import type { JournalObject } from "./journal-reading.js";
-import { Lineage } from "./lineage.js";
+import { disowns, Lineage } from "./lineage.js";
+import type { Past } from "./lineage.js";
 import { downloadSegment, isStored } from "./segment-objects.js";
 import { workAhead } from "./work-ahead.js";
 
 /** The fault of a cluster that has neither a base nor a journal. */
 export const noBackup = "there is no backup, so the check can't tell whether segments are missing";
+
+const disowned = "it has another history than the newest base, because a copy of a node has run";
 
 export interface BucketFault {
   /** Below the bucket's prefix. */
@@ -102,6 +105,7 @@ class Checker {
   #bases: readonly Base[] = [];
   /** From the newest base that can be read. */
   #lineage: Lineage | undefined;
+  #newest: Past | undefined;
   #lastMs = 0;
 
   constructor(calls: BucketCalls, clusterId: string) {
@@ -111,7 +115,11 @@ class Checker {
 
   async run({ toEntry = 0, onProgress }: CheckOptions): Promise<BucketCheck> {
     const clusterId = this.#clusterId;
-    this.#bases = (await catalogOf(this.#calls, clusterId)).whole;
+    const { whole, newest, foreign } = await catalogOf(this.#calls, clusterId);
+    [this.#bases, this.#newest] = [whole, newest];
+    for (const { key } of foreign.flatMap(({ end, parts }) => [end, ...parts])) {
+      this.#faults.set(key, disowned);
+    }
     for (const base of this.#bases) await this.#report(base, this.#noteBase(base));
     const segments = new Inventory();
     let [objectCount, bytes] = [0, 0];
@@ -129,6 +137,8 @@ class Checker {
       if (need !== undefined) await this.#report(need.base, this.#lookAgain(need));
     }
     const gapCount = await this.#checkChain();
+    const rival = this.#lineage && (await rivalOf(this.#calls, this.#lineage));
+    if (rival !== undefined) this.#faults.set(rival.key, rivalText(rival));
     const lastIndex = this.#lineage?.index ?? 0;
     if (lastIndex < toEntry) {
       const what = `the backup reaches entry ${lastIndex}, not ${toEntry}`;
@@ -183,6 +193,10 @@ class Checker {
   async #readJournal(object: JournalObject): Promise<() => void> {
     const entries = await entriesIn(this.#calls, object);
     return () => {
+      if (this.#newest && disowns(this.#newest, object, entries)) {
+        this.#faults.set(object.key, disowned);
+        return;
+      }
       for (const entry of entries) this.#noteEntry(entry);
       const lineage = this.#lineage;
       if (lineage?.follow(object, entries) === false) {

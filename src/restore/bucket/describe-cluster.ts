@@ -9,9 +9,8 @@ import type { Marker } from "../../storage/bucket/objects.js";
 import { planRestore } from "../../storage/bucket/restore-plan.js";
 import type { JournalRun } from "../../storage/bucket/restore-plan.js";
 import { allSegments } from "../../storage/checkpoint/checkpoint.js";
-import type { Checkpoint } from "../../storage/checkpoint/checkpoint.js";
 import { DamageError } from "../../storage/damage.js";
-import { catalogOf, clustersIn, openBase } from "./backup-catalog.js";
+import { catalogOf, clustersIn, newestStateOf } from "./backup-catalog.js";
 import type { Catalog } from "./backup-catalog.js";
 import { asDamage, objectOf } from "./bucket-calls.js";
 import type { BucketCalls, ClusterObject } from "./bucket-calls.js";
@@ -74,7 +73,7 @@ export async function describeCluster(
     inventory.add(object);
     names.set(segmentStemOf(object.name), object.name);
   }
-  const state = await newestStateOf(calls, catalog);
+  const state = await newestStateOf(calls, whole);
   const segments = state && allSegments(state).flatMap(({ stored }) => stored ?? []);
   const { length: missingCount } = planRestore(inventory, {
     bases: [],
@@ -120,17 +119,6 @@ export async function sharersOf(calls: BucketCalls, clusterId: string): Promise<
       sharers.push(id);
   }
   return sharers;
-}
-
-async function newestStateOf(
-  calls: BucketCalls,
-  { whole }: Catalog,
-): Promise<Checkpoint | undefined> {
-  for (const base of whole.toReversed()) {
-    const opened = await openBase(calls, base).catch(asDamage);
-    if (!(opened instanceof DamageError)) return opened.checkpoint;
-  }
-  return undefined;
 }
 
 async function spansOf(

@@ -6,17 +6,19 @@
  * history overlap only after a failed upload or an election, so comparing them costs little.
  */
 import type { Entry } from "../../raft/index.js";
-import type { JournalRange } from "../../storage/bucket/objects.js";
-import { markOf } from "../../storage/bucket/writers.js";
+import { entryOfMarker } from "../../storage/bucket/objects.js";
+import type { BaseId, JournalRange } from "../../storage/bucket/objects.js";
+import { markOf, originOf } from "../../storage/bucket/writers.js";
 import type { Checkpoint } from "../../storage/checkpoint/checkpoint.js";
 import { DamageError } from "../../storage/damage.js";
 import { readHeader } from "../../storage/frame.js";
 import { bucketChangesIn } from "../replay.js";
 import { asDamage } from "./bucket-calls.js";
-import type { BucketCalls } from "./bucket-calls.js";
+import type { BucketCalls, ClusterObject } from "./bucket-calls.js";
 import { entriesIn, journalFromEntry } from "./journal-reading.js";
 import type { JournalObject } from "./journal-reading.js";
 import { Lineage } from "./lineage.js";
+import type { Past } from "./lineage.js";
 
 /** Entries of which the journal has two versions. No restore applies any of them. */
 export interface Fork {
@@ -91,6 +93,29 @@ async function lacksWriter(
     if (piece.last >= appliedIndex) return true;
   }
   return false;
+}
+
+/** A marker of another history. A forked leader uploads nothing else, and may be the original. */
+export type Rival = ClusterObject & BaseId;
+
+export function rivalText({ index }: Rival): string {
+  return `a copy of a node has run, and the other side has reached entry ${index}`;
+}
+
+/** The furthest marker that can't be of this past, or of a leader that went on from it. */
+export async function rivalOf(calls: BucketCalls, past: Past): Promise<Rival | undefined> {
+  const markers: Rival[] = [];
+  for await (const object of calls.objectsOf(past.clusterId, "markers/")) {
+    const entry = entryOfMarker(object.name);
+    if (entry !== undefined) markers.push({ ...object, ...entry });
+  }
+  const own = markers.filter(({ name }) => originOf(name, past) === "own");
+  // The past may end before the entry that notes the writer of its last term.
+  const knownTerm = Math.max(past.term - 1, own.at(-1)?.term ?? 0);
+  return markers.findLast(
+    ({ name, index, term }) =>
+      originOf(name, past) === "foreign" && (index <= past.index || term <= knownTerm),
+  );
 }
 
 interface Compared {

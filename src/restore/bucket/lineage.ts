@@ -6,23 +6,48 @@
  * that entry (Raft §5.3). Before format 5, no entry notes the writers, and only terms are compared.
  */
 import type { Entry } from "../../raft/index.js";
-import { parentOf } from "../../storage/bucket/writers.js";
-import type { Checkpoint } from "../../storage/checkpoint/checkpoint.js";
+import { historyOf, markOf, originOfMark, parentOf } from "../../storage/bucket/writers.js";
+import type { History } from "../../storage/bucket/writers.js";
+import type { Checkpoint, WriterRow } from "../../storage/checkpoint/checkpoint.js";
 import { bucketChangesIn } from "../replay.js";
 import type { JournalObject } from "./journal-reading.js";
 
-export class Lineage {
+/** A history, as far as one of its entries. */
+export interface Past extends History {
+  readonly index: number;
+  readonly term: number;
+}
+
+export function pastOf(state: Checkpoint): Past {
+  return { ...historyOf(state), index: state.appliedIndex, term: state.appliedTerm };
+}
+
+/** True if an object has entries that this past lacks. That needs no second version of them. */
+export function disowns(past: Past, { name }: JournalObject, entries: readonly Entry[]): boolean {
+  const mark = markOf(name);
+  // An unknown writer may be a later one, which has uploaded what its predecessor had left.
+  const isKnown = past.writers.some(({ id }) => id === mark?.writer);
+  if (isKnown) return originOfMark(mark, past) === "foreign";
+  const earlier = entries.filter(({ index }) => index <= past.index);
+  const noted = writersIn(earlier)?.at(-1);
+  if (noted === undefined || past.writers.some(({ id }) => id === noted.id)) return false;
+  return noted.index >= (past.writers[0]?.index ?? Infinity);
+}
+
+export class Lineage implements Past {
+  readonly clusterId: string;
   /** The last entry so far, and the key of the object that has it. */
   index: number;
   key: string;
-  #term: number;
-  #writer: string | undefined;
+  term: number;
+  writers: readonly WriterRow[];
 
-  constructor({ appliedIndex, appliedTerm, bucket }: Checkpoint, key = "") {
+  constructor({ clusterId, appliedIndex, appliedTerm, bucket }: Checkpoint, key = "") {
+    this.clusterId = clusterId;
     this.index = appliedIndex;
     this.key = key;
-    this.#term = appliedTerm;
-    this.#writer = bucket?.notes?.writers?.at(-1)?.id;
+    this.term = appliedTerm;
+    this.writers = bucket?.notes?.writers ?? [];
   }
 
   /**
@@ -36,21 +61,23 @@ export class Lineage {
     const parent = parentOf(name);
     const known = entries.slice(0, this.index + 1 - first);
     const theirTerm = known.at(-1)?.term ?? parent.term;
-    if (theirTerm > 0 && theirTerm !== this.#term) return false;
-    const noted = lastWriterIn(known);
+    if (theirTerm > 0 && theirTerm !== this.term) return false;
+    const noted = writersIn(known)?.at(-1)?.id;
+    const ours = this.writers.at(-1)?.id;
     const theirs = noted === undefined ? parent.writers : [noted];
-    if (this.#writer !== undefined && theirs.length > 0 && !theirs.includes(this.#writer))
-      return false;
+    if (ours !== undefined && theirs.length > 0 && !theirs.includes(ours)) return false;
     this.index = last;
     this.key = key;
-    this.#term = term;
-    this.#writer = lastWriterIn(entries) ?? this.#writer;
+    this.term = term;
+    this.writers = writersIn(entries) ?? this.writers;
     return true;
   }
 }
 
-function lastWriterIn(entries: readonly Entry[]): string | undefined {
+/** The last list of writers that these entries note. */
+function writersIn(entries: readonly Entry[]): readonly WriterRow[] | undefined {
   const changes = entries.flatMap(bucketChangesIn);
-  return changes.flatMap((one) => (one.type === "noted" ? (one.notes.writers ?? []) : [])).at(-1)
-    ?.id;
+  return changes
+    .map((one) => (one.type === "noted" ? one.notes.writers : undefined))
+    .findLast((writers) => writers !== undefined);
 }

@@ -12,9 +12,10 @@ import type { BucketCalls } from "./bucket-calls.js";
 import { forkAt, forkText } from "./histories.js";
 import type { Fork } from "./histories.js";
 import { journalFromEntry, stampOf } from "./journal-reading.js";
-import type { Hole } from "./journal-reading.js";
+import type { Hole, JournalPiece } from "./journal-reading.js";
 import { LaterErasures } from "./later-erasures.js";
 import type { RepeatedErasures } from "./later-erasures.js";
+import { disowns } from "./lineage.js";
 import type { Lineage } from "./lineage.js";
 
 /** Stamps may fall by this much when another member starts to lead. */
@@ -76,9 +77,7 @@ export async function replayJournal(
       await later.add(piece);
       continue;
     }
-    if (later === undefined && !lineage.follow(piece.object, piece.all)) {
-      fork = forkAt(lineage, piece.object);
-    }
+    if (later === undefined) fork = forkIn(piece, lineage, catalog) ?? fork;
     for (const entry of later === undefined ? piece.entries : []) {
       const stampMs = stampOf(entry);
       const parted = entry.index === fork?.first ? fork : undefined;
@@ -116,6 +115,16 @@ export async function replayJournal(
   );
   const erasures = await (later ?? (await LaterErasures.open({ ...source, replay }))).finish();
   return { index, atMs, isNewest, hasEarlierStamps, erasures };
+}
+
+/** Follows an object. @returns The fork before it, if it has another history. */
+function forkIn(
+  { object, all }: Exclude<JournalPiece, Hole>,
+  lineage: Lineage,
+  { newest }: Catalog,
+): Fork | undefined {
+  const isDisowned = newest !== undefined && disowns(newest, object, all);
+  return isDisowned || !lineage.follow(object, all) ? forkAt(lineage, object) : undefined;
 }
 
 /** @throws UnreachableTime unless the entries before a hole reach the wanted time. */

@@ -26,10 +26,11 @@ import type { Base, Catalog } from "./backup-catalog.js";
 import { BucketCalls } from "./bucket-calls.js";
 import type { BucketCallsParts } from "./bucket-calls.js";
 import { forgetCluster } from "./forget-cluster.js";
-import { forkText, isInFork } from "./histories.js";
-import type { Fork } from "./histories.js";
+import { forkText, isInFork, rivalOf, rivalText } from "./histories.js";
+import type { Fork, Rival } from "./histories.js";
+import type { Past } from "./lineage.js";
 import { givenUp } from "./missing-files.js";
-import type { Reached, RestoreGoal } from "./replay-journal.js";
+import type { JournalSource, Reached, RestoreGoal } from "./replay-journal.js";
 import { restoreLogs } from "./restore-logs.js";
 import { copySegments, ownersOf } from "./segment-objects.js";
 
@@ -62,6 +63,7 @@ export interface RestoredFromBucket extends RestoredIds, Reached {
   readonly holes: readonly SegmentRef[];
   /** Where the histories parted, if the result is the one of two that went further. */
   readonly fork: Fork | undefined;
+  readonly rival: Rival | undefined;
 }
 
 /**
@@ -88,7 +90,8 @@ export async function restoreFromBucket(parts: BucketRestoreParts): Promise<Rest
       if (isLack) await checkStillThere(calls, clusterId, usable[0]);
       throw error;
     });
-    const { base, lost: bad, ...replayed } = logs;
+    const { base, past, lost: bad, ...replayed } = logs;
+    const rival = await checkRival(source, past);
     await checkStillThere(calls, clusterId, bad.length > 0 ? base : undefined);
     let state = replayed.checkpoint;
     if (bad[0] !== undefined) {
@@ -114,7 +117,7 @@ export async function restoreFromBucket(parts: BucketRestoreParts): Promise<Rest
     const checkpoint = founded(parts, ids, { ...withInheritedObjects(state), segmentBytes });
     const fork = catalog.forks.findLast(({ last }) => last < base.index);
     const holes = bad.map(({ ref }) => ref);
-    return { ...replayed, checkpoint, lost, holes, fork, sourceClusterId: clusterId };
+    return { ...replayed, checkpoint, lost, holes, fork, rival, sourceClusterId: clusterId };
   };
   try {
     const found = async () => foundCluster(parts, { ids, bytes: 0 }, write);
@@ -130,6 +133,21 @@ export async function restoreFromBucket(parts: BucketRestoreParts): Promise<Rest
       cause: error,
     });
   }
+}
+
+/** @throws UnreachableTime if another history went further, unless the operator names an entry. */
+async function checkRival(
+  { calls, catalog, beforeEntry }: JournalSource,
+  past: Past,
+): Promise<Rival | undefined> {
+  const rival = await rivalOf(calls, past);
+  const isAhead = rival !== undefined && rival.index > catalog.plan.lastIndex;
+  if (!isAhead || beforeEntry !== undefined) return rival;
+  throw new UnreachableTime(
+    `The cluster has two histories: ${rivalText(rival)} (${rival.key}). So the backup may have ` +
+      "the copy's records. With --until, choose a time before the copy started. To restore this " +
+      `side anyway, add --before-entry ${past.index + 1}.`,
+  );
 }
 
 /** An object that the store withholds may be intact, so only the operator can pass it over. */

@@ -23,7 +23,8 @@ import { writeCluster } from "../restore-writing.js";
 import { openBase, UnreachableTime } from "./backup-catalog.js";
 import type { Base } from "./backup-catalog.js";
 import { asDamage } from "./bucket-calls.js";
-import { Lineage } from "./lineage.js";
+import { Lineage, pastOf } from "./lineage.js";
+import type { Past } from "./lineage.js";
 import { downloadMissing, setAside, sparesDirectory } from "./missing-files.js";
 import type { LostSegment } from "./missing-files.js";
 import { replayJournal } from "./replay-journal.js";
@@ -40,6 +41,7 @@ interface Source extends JournalSource {
 
 interface Attempt extends Reached {
   readonly base: Base;
+  readonly past: Past;
   readonly checkpoint: Checkpoint;
   /** The segments of that state that should have a file, but have none. */
   readonly lost: readonly LostSegment[];
@@ -130,8 +132,9 @@ async function fromBase(source: Source, base: Base): Promise<Attempt> {
   const replayed = await replayJournal(source, replay, base, new Lineage(saved, base.end.key))
     .then(async (reached) => ({ ...reached, base, checkpoint: await replay.finish() }))
     .finally(async () => replay.close());
-  if (lost.length === 0 && source.isLocal !== true) return { ...replayed, lost };
-  const { checkpoint: state } = replayed;
+  const { checkpoint: state, index } = replayed;
+  const past = { ...pastOf(state), index };
+  if (lost.length === 0 && source.isLocal !== true) return { ...replayed, past, lost };
   const refs = keptOf(source, state);
   room.check(bytesIn(refs));
   const onProgress = (bytes: number, all: number): void =>
@@ -139,6 +142,7 @@ async function fromBase(source: Source, base: Base): Promise<Attempt> {
   const owners = ownersOf(clusterId, state);
   return {
     ...replayed,
+    past,
     checkpoint: source.isLocal === true ? withoutBucket(state) : state,
     lost: await downloadMissing({ ...source, owners, lost, onProgress }, refs),
   };

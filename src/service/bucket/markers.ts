@@ -44,8 +44,9 @@ export class Markers {
   }
 }
 
-/** A marker whose writer is forgotten counts as foreign, because age proves nothing. */
+/** A marker of an unknown writer counts as foreign, because age proves nothing. */
 export function isOwnMarker({ replica, notes }: TermParts, name: string): boolean {
   const { index = 0, term } = entryOfMarker(name) ?? {};
-  return notes.originOf(name) === "own" && (replica.termAt(index) ?? term) === term;
+  const isKnown = notes.originOf(name) === "own" || notes.isOfFormerWriter(name);
+  return isKnown && (replica.termAt(index) ?? term) === term;
 }

@@ -18,6 +18,8 @@ import type { BucketNotes } from "../../storage/checkpoint/checkpoint.js";
 
 /** An orphan of an older writer than these is reported instead of deleted. */
 const writersMax = 256;
+/** What is kept of an older writer's id. So there are at most 4096 of those. */
+const formerDigits = 3;
 /** The parts of older tries stay until they expire. */
 const startedBasesMax = 1000;
 
@@ -30,6 +32,8 @@ interface NotesParts {
 }
 
 export class Notes {
+  /** Who wrote the bases of the last listing that no entry records (unrecorded-bases.ts). */
+  baseOrigins: ReadonlyMap<string, Origin> = new Map();
   readonly #parts: NotesParts;
   readonly #writerId: string;
   #startedBases: readonly BaseId[] = [];
@@ -81,8 +85,28 @@ export class Notes {
     let index = replica.appliedIndex;
     while (replica.termAt(index) === term) index -= 1;
     const row = { id: this.#writerId, index };
-    await this.update(({ writers = [] }) =>
-      writers.at(-1)?.id === row.id ? {} : { writers: [...writers, row].slice(-writersMax) },
+    await this.update(({ writers = [], formerWriters = [] }) => {
+      if (writers.at(-1)?.id === row.id) return {};
+      const all = [...writers, row];
+      const former = all.slice(0, -writersMax).map(({ id }) => id.slice(-formerDigits));
+      return {
+        writers: all.slice(-writersMax),
+        ...(former.length > 0 && { formerWriters: [...new Set([...formerWriters, ...former])] }),
+      };
+    });
+  }
+
+  /** True if an object is older than the list of writers, and fits one that has left it. */
+  isOfFormerWriter(name: string): boolean {
+    const { formerWriters = [] } = this.now;
+    return this.originOf(name) === "unknown" && formerWriters.includes(digitsOf(name));
+  }
+
+  /** Forgets the former writers that have none of these objects, so that a copy fits none. */
+  async keepFormerWriters(names: readonly string[]): Promise<void> {
+    const used = new Set(names.map(digitsOf));
+    await this.update(({ formerWriters }) =>
+      formerWriters ? { formerWriters: formerWriters.filter((one) => used.has(one)) } : {},
     );
   }
 
@@ -142,4 +166,8 @@ export class Notes {
     const writers = this.#unsaved.writers ?? bucket.state?.notes?.writers ?? [];
     return originOf(name, { clusterId, writers });
   }
+}
+
+function digitsOf(name: string): string {
+  return markOf(name)?.writer.slice(-formerDigits) ?? "";
 }

@@ -20,6 +20,7 @@ import { isOwnMarker } from "./markers.js";
 import type { Offloading } from "./offloading.js";
 import { change, stateOf } from "./term.js";
 import type { TermParts } from "./term.js";
+import { inForeignBases } from "./unrecorded-bases.js";
 
 export interface SurveyParts extends TermParts {
   readonly offloading: Pick<Offloading, "underWay">;
@@ -102,7 +103,7 @@ export async function survey(parts: SurveyParts): Promise<Survey> {
     ...replica.state.bucket.retired.keys(),
   ]);
   const unnamed = settled.filter((name) => !known.has(name));
-  sortOut(parts, unnamed, found);
+  const unrecorded = sortOut(parts, unnamed, found);
   const leftovers = withTwins(found.leftovers, known, inventory);
   const plan = planRestore(inventory, wanted);
   // The journal is about to fill the later ones.
@@ -110,10 +111,14 @@ export async function survey(parts: SurveyParts): Promise<Survey> {
   const missingRetired = retired.filter((name) => inventory.bytesOf(name) === undefined);
   const baseIndexes = [...new Set(listed.flatMap((name) => basePartOf(name)?.index ?? []))];
   const backup = { plan: { ...plan, holes }, baseIndexes, missingRetired, firstIndex };
+  found.foreign.push(...(await inForeignBases(parts, unrecorded, inventory)));
+  await parts.notes.keepFormerWriters(listed.filter((name) => entryOfMarker(name) !== undefined));
   return { ...began, ...found, ...backup, leftovers };
 }
 
-function sortOut(parts: SurveyParts, names: readonly string[], found: Unneeded): void {
+/** @returns The objects of the bases whose names don't show who wrote them. */
+function sortOut(parts: SurveyParts, names: readonly string[], found: Unneeded): string[] {
+  const unrecorded: string[] = [];
   const { replica, notes, term } = parts;
   const state = stateOf(parts);
   const keptTerms = new Map(state.bases.map((base) => [base.index, base.term]));
@@ -128,7 +133,7 @@ function sortOut(parts: SurveyParts, names: readonly string[], found: Unneeded):
       if (keptTerms.get(base.index) === base.term) continue;
       if (base.term > term || base.index > replica.appliedIndex) found.foreign.push(name);
       // If this is a copy, its original may have recorded that base. So it expires like the others.
-      else if (base.index > floorOf(state) && !notes.hasStarted(base)) continue;
+      else if (base.index > floorOf(state) && !notes.hasStarted(base)) unrecorded.push(name);
       else if (base.part === "end") found.needless.unshift(name);
       else found.needless.push(name);
     } else if (segmentOfObject(name)) {
@@ -138,4 +143,5 @@ function sortOut(parts: SurveyParts, names: readonly string[], found: Unneeded):
       else found.leftovers.push({ name, isOwn: origin !== "unknown" });
     }
   }
+  return unrecorded;
 }

@@ -13,7 +13,7 @@
 import { crc32 } from "node:zlib";
 
 import type { Random } from "../../common/random.js";
-import type { WriterRow } from "../checkpoint/checkpoint.js";
+import type { Checkpoint, WriterRow } from "../checkpoint/checkpoint.js";
 
 export interface Mark {
   readonly writer: string;
@@ -72,8 +72,21 @@ export function parentOf(name: string): Parent {
 }
 
 /** Judges a segment or an object of the journal. A later leader's objects look foreign. */
-export function originOf(name: string, { clusterId, writers }: History): Origin {
-  const mark = markOf(name);
+export function originOf(name: string, history: History): Origin {
+  return originOfMark(markOf(name), history);
+}
+
+export function historyOf({ clusterId, bucket }: Checkpoint): History {
+  return { clusterId, writers: bucket?.notes?.writers ?? [] };
+}
+
+/** The name of a base has no mark, but from format 5 on, its state ends with its writer. */
+export function markOfBase(base: Checkpoint): Mark | undefined {
+  const writer = historyOf(base).writers.at(-1)?.id;
+  return writer === undefined ? undefined : { writer, index: base.appliedIndex };
+}
+
+export function originOfMark(mark: Mark | undefined, { clusterId, writers }: History): Origin {
   if (mark === undefined) return "unknown";
   if (!mark.writer.startsWith(prefixOf(clusterId))) return "inherited";
   const at = writers.findLastIndex(({ id }) => id === mark.writer);

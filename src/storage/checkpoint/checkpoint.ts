@@ -110,6 +110,8 @@ export interface ReadBackRow {
 export interface BucketNotes {
   /** Oldest first. */
   readonly writers?: readonly WriterRow[];
+  /** The last digits of the writers that have left that list, while they may have a marker. */
+  readonly formerWriters?: readonly string[];
   /** How far back a restore can go. 0 keeps no backup. */
   readonly keepMs?: number;
   /** A lower value that doesn't apply yet, and since when all voters have it. */

@@ -7,7 +7,7 @@ import { resolve } from "node:path";
 import { openBucket } from "../../../agent/bucket/open-bucket.js";
 import type { BucketPlace } from "../../../agent/bucket/open-bucket.js";
 import { timeText } from "../../../restore/bucket/backup-catalog.js";
-import { forkText } from "../../../restore/bucket/histories.js";
+import { forkText, rivalText } from "../../../restore/bucket/histories.js";
 import type { RestoreStep } from "../../../restore/bucket/replay-journal.js";
 import { restoreFromBucket } from "../../../restore/bucket/restore-from-bucket.js";
 import type { RestoredFromBucket } from "../../../restore/bucket/restore-from-bucket.js";
@@ -129,6 +129,12 @@ function* notesOf(
   }
   if (restored.fork !== undefined) {
     yield `In the backup, ${forkText(restored.fork)}. This is the history that went further.`;
+  }
+  if (restored.rival !== undefined) {
+    yield (
+      `This may be a copy's history: ${rivalText(restored.rival)} (${restored.rival.key}). ` +
+      "Check the newest records, or restore with an --until before the copy started."
+    );
   }
   for (const { file, what } of passedOver) yield `An older base was used. ${file}: ${what}.`;
   if (lost[0] !== undefined) {

@@ -1,6 +1,7 @@
 /** Markers, and the way back after a copy has run (docs/operate/bucket.md). */
 import { expect, test } from "vitest";
 
+import { checkBucket } from "../../../../src/restore/bucket/check-bucket.js";
 import { isForked } from "../../../../src/storage/bucket/bucket-state.js";
 import { startSource } from "../../restore/bucket/source.js";
 import type { Source } from "../../restore/bucket/source.js";
@@ -48,13 +49,18 @@ test("a cluster knows its own markers, and keeps the newest", async () => {
 });
 
 /** Runs a copy, and puts the original's directory back. @returns The copy's objects. */
-async function runCopy(source: Source, count: number): Promise<Map<string, Buffer>> {
+async function runCopy(
+  source: Source,
+  count: number,
+  { takesBase = false } = {},
+): Promise<Map<string, Buffer>> {
   const { cluster, store } = source;
   await source.fill(1);
   await cluster.node("n1").stop();
   const [putBack, before] = [await copyDirectory(source), source.keys()];
   await restart(source);
   await source.fill(count, "copy");
+  if (takesBase) await runTask(source, "base");
   source.texts.length = 1;
   await cluster.node("n1").stop();
   await putBack();
@@ -62,9 +68,13 @@ async function runCopy(source: Source, count: number): Promise<Map<string, Buffe
   return new Map(added.map((key) => [key, store.read(key)]));
 }
 
-async function followTheManual(source: Source): Promise<void> {
+async function faultyKeys({ time, calls, clusterId }: Source): Promise<string[]> {
+  return (await time.wait(checkBucket(calls, clusterId))).faults.map(({ key }) => key);
+}
+
+async function followTheManual(source: Source, firstEvent = 0): Promise<void> {
   await expect(runTask(source, "base")).rejects.toThrow("A new base doesn't help");
-  for (const { event, fields } of source.events) {
+  for (const { event, fields } of source.events.slice(firstEvent)) {
     const { object = "" } = fields as { object?: string };
     if (event === "bucket-object-foreign") source.store.lose(`${source.clusterId}/${object}`);
   }
@@ -72,7 +82,62 @@ async function followTheManual(source: Source): Promise<void> {
   await source.fill(1);
   expect((await codesOf(source)).filter((code) => code !== "backup-has-gap")).toEqual([]);
   expect(await (await source.revive()).texts()).toEqual(source.texts);
+  expect(await faultyKeys(source)).toEqual([]);
 }
+
+test("a copy's objects in a gap are named, and no restore uses them", async () => {
+  const source = await startSource({}, patient);
+  const objects = await runCopy(source, 2, { takesBase: true });
+  const untilMs = source.time.clock.wallNow();
+  await restart(source);
+  await source.fill(100);
+  const { length: eventCount } = source.events;
+  await restart(source);
+  await followTheManual(source, eventCount);
+  expect(source.keys().filter((key) => objects.has(key))).toEqual([]);
+
+  await source.cluster.node("n1").stop();
+  for (const folder of ["/bases/", "/journal/"]) {
+    const planted = [...objects].filter(([key]) => key.includes(folder));
+    for (const [key, bytes] of planted) source.store.plant(key, bytes);
+    expect(await faultyKeys(source)).toContain(planted[0]?.[0]);
+    const refusal = await source.restore({ untilMs }).then(() => "", String);
+    const offered = Date.parse(/\d{4}-[\d-]+T[\d:.]+Z/.exec(refusal)?.[0] ?? "");
+    const { checkpoint } = await source.restore({ untilMs: offered });
+    expect(checkpoint.named?.logs[0]?.state.endOffset).toBe(1);
+  }
+});
+
+test("a restore notices a forked original by its markers", async () => {
+  const source = await startSource({}, patient);
+  await runCopy(source, 5);
+  await restart(source);
+  const { rival, index } = await source.restore();
+  expect(await faultyKeys(source)).toEqual([rival?.key]);
+  await source.fill(20);
+  await expect(source.restore()).rejects.toThrow(`anyway, add --before-entry ${index + 1}.`);
+  expect((await source.restore({ beforeEntry: index + 1 })).rival).toBeDefined();
+  const untilMs = source.bases()[0]?.atMs;
+  expect((await source.restore({ untilMs })).rival).toBeUndefined();
+});
+
+test("a cluster knows its marker after more elections than it remembers", async () => {
+  const source = await startSource();
+  const notes = () => source.core().replica.state.bucket.state?.notes;
+  const [marker] = source.keys("markers/");
+  source.store.faults.set("n1", "down");
+  const { replica } = source.core();
+  const later = Array.from({ length: 255 }, () => ({ id: "0", index: replica.appliedIndex }));
+  const writers = [...(notes()?.writers ?? []), ...later];
+  await source.time.wait(replica.change("bucket", { type: "noted", notes: { writers } }, 1));
+  await restart(source);
+  source.store.faults.clear();
+  await restart(source);
+  await runTask(source, "base");
+  await runTask(source, "base");
+  expect(source.keys("markers/")).not.toContain(marker);
+  expect([notes()?.strangers, notes()?.formerWriters]).toEqual([null, []]);
+});
 
 test.each([false, true])("a fork ends with the copy's objects; from 0.5.0: %s", async (isOld) => {
   const source = await startSource({}, patient);
