@@ -1,5 +1,5 @@
 /**
- * The entries that `recover --before-entry` drops: which may be dropped, what they hold, and where
+ * The entries that `recover` drops: which may be dropped, what they hold, and where
  * their files are kept (ADR-0059).
  */
 import { decodeConditions, decodeParts } from "../machine/command.js";
@@ -38,6 +38,19 @@ export function whyNotBefore(
     );
   }
   return index > 2 ? undefined : `${fault}, because the first two entries found the cluster.`;
+}
+
+export function noneDropped(firstIndex: number): DroppedEntries {
+  return { firstIndex, kinds: {}, records: {}, erasureCount: 0, unreadableCount: 0 };
+}
+
+/** Counts these entries. @returns undefined without any. */
+export async function allDropped(
+  entries: AsyncIterable<Entry>,
+): Promise<DroppedEntries | undefined> {
+  let dropped: DroppedEntries | undefined;
+  for await (const entry of entries) noteDropped((dropped ??= noneDropped(entry.index)), entry);
+  return dropped;
 }
 
 /** Counts an entry, which may be malformed. */

@@ -11,7 +11,15 @@ import type { Checkpoint } from "../storage/checkpoint/checkpoint.js";
 import { DamageError } from "../storage/damage.js";
 import { readWholeFile } from "../storage/disk/disk.js";
 import type { Disk } from "../storage/disk/disk.js";
+import { findFileId, readHeader } from "../storage/frame.js";
+import {
+  raftFileHeaderBytes,
+  readRaftFileHeader,
+  sequenceOf,
+} from "../storage/raft-log/raft-file.js";
+import { salvageRaftLog } from "../storage/raft-log/raft-log-recovery.js";
 import type { FoundLog } from "../storage/raft-log/raft-log-recovery.js";
+import { raftLogDefaults } from "../storage/raft-log/raft-log.js";
 
 /** The last entry that a node has in its log, or that its checkpoint covers. */
 export interface LogEnd {
@@ -57,5 +65,42 @@ export async function* entriesAfter(
       throw new DamageError(file.path, place.position, `entry ${String(index)} is damaged`);
     }
     yield entry;
+  }
+}
+
+/** Reads a log up to the first damage that matters. A file before the checkpoint's doesn't. */
+export async function salvageAfter(
+  disk: Disk,
+  { raftFile = 0 }: Checkpoint,
+): ReturnType<typeof salvageRaftLog> {
+  return salvageRaftLog(disk, raftLogDefaults.directory, { neededFrom: raftFile });
+}
+
+/** The intact entries beyond the end of a damaged log. They can't be applied after a gap. */
+export async function* entriesBeyond(
+  disk: Disk,
+  end: LogEnd,
+): AsyncGenerator<Entry, void, undefined> {
+  const { directory } = raftLogDefaults;
+  for (const name of await disk.list(directory)) {
+    const sequence = sequenceOf(name);
+    if (sequence === undefined) continue;
+    const bytes = await readWholeFile(disk, `${directory}/${name}`);
+    const salt = saltOf(bytes, sequence);
+    if (salt === undefined) continue;
+    for (let at = findFileId(bytes, 0, salt); at >= 0; at = findFileId(bytes, at + 1, salt)) {
+      const entry = decodeEntry(bytes, at)?.entry;
+      if (entry !== undefined && entry.index > end.index && entry.term >= end.term) yield entry;
+    }
+  }
+}
+
+/** From the file's header, or else from its first frame. */
+function saltOf(bytes: Buffer, sequence: number): number | undefined {
+  try {
+    return readRaftFileHeader("", bytes, sequence).salt;
+  } catch (error) {
+    if (!(error instanceof DamageError)) throw error;
+    return readHeader(bytes, raftFileHeaderBytes)?.fileId;
   }
 }

@@ -43,14 +43,13 @@ import {
   checkReaches,
   findRaftLog,
   reachesFile,
-  salvageRaftLog,
   syncFound,
 } from "../storage/raft-log/raft-log-recovery.js";
 import type { FoundLog } from "../storage/raft-log/raft-log-recovery.js";
 import { raftLogDefaults } from "../storage/raft-log/raft-log.js";
 import { UsageError } from "../common/usage-error.js";
 import { keepRaftFiles, keptDirectoryOf, whyNotBefore } from "./dropped-entries.js";
-import { entriesAfter, logEnd } from "./held-entries.js";
+import { entriesAfter, entriesBeyond, logEnd, salvageAfter } from "./held-entries.js";
 import { HeldLogs } from "./held-logs.js";
 import { withNewNumbers } from "./new-numbers.js";
 import { createRaftLog, spareBytes } from "./offline-logs.js";
@@ -117,7 +116,9 @@ export async function recover(parts: RecoverParts): Promise<Recovered> {
     const held = { commitIndex: checkpoint.appliedIndex, lastIndex: end.index };
     const refusal = isCut ? whyNotBefore(beforeEntry, held) : undefined;
     if (refusal !== undefined) throw new UsageError(refusal);
-    await checkRoom(parts, found, checkpoint);
+    const keepsFiles =
+      isCut || (isDamaged && (await entriesBeyond(disk, end).next()).done !== true);
+    await checkRoom({ ...parts, keepsFiles }, found, checkpoint);
     await disk.syncDirectory("");
     if (!isDamaged) await syncRaftLog(disk, found);
     if (isDamaged || isCut) await removeTraces(disk, checkpoint);
@@ -136,7 +137,7 @@ export async function recover(parts: RecoverParts): Promise<Recovered> {
     };
     const next = withNewNumbers(applied, random, clock.wallNow());
     const keptDirectory = keptDirectoryOf(state.clusterId);
-    if (isCut) await keepRaftFiles(disk, keptDirectory);
+    if (keepsFiles) await keepRaftFiles(disk, keptDirectory);
     await checkpoints.save(next);
     // Clear `hasLeft`: even if the node left the former cluster, it's a member of the new one.
     const whole = { isFounding: false, hasLog: true, hasCheckpoint: true, hasLeft: false };
@@ -146,7 +147,7 @@ export async function recover(parts: RecoverParts): Promise<Recovered> {
       await disk.syncDirectory("");
       await createRaftLog(parts, term);
     }
-    return { nodeId: identity.nodeId, ...summaryOf(next), ...(isCut && { keptDirectory }) };
+    return { nodeId: identity.nodeId, ...summaryOf(next), ...(keepsFiles && { keptDirectory }) };
   } finally {
     await checkpoints.close();
   }
@@ -174,11 +175,12 @@ async function readRaftLog(
 ): Promise<{ readonly found: FoundLog; readonly isDamaged: boolean }> {
   const { directory } = raftLogDefaults;
   if (acceptsDamage) {
-    const { found, damage } = await salvageRaftLog(disk, directory);
+    const { found, damage } = await salvageAfter(disk, checkpoint);
     const isMissing = found.files.length === 0 && identity.hasLog;
     const isOld = found.hardState.term < checkpoint.appliedTerm;
     const isShort = !reachesFile(found, checkpoint.raftFile ?? 0);
-    return { found, isDamaged: damage !== undefined || isMissing || isOld || isShort };
+    const hasDamage = damage !== undefined || found.needless.length > 0;
+    return { found, isDamaged: hasDamage || isMissing || isOld || isShort };
   }
   const found = await findRaftLog(disk, directory);
   if (found.files.length === 0 && found.unused.length === 0 && identity.hasLog) {
@@ -204,13 +206,13 @@ async function syncRaftLog(disk: Disk, found: FoundLog): Promise<void> {
 
 /** Checks the free space. On a full disk, a log waits for space, so the recovery would hang. */
 async function checkRoom(
-  { disk, beforeEntry }: RecoverParts,
+  { disk, beforeEntry, keepsFiles }: RecoverParts & { readonly keepsFiles: boolean },
   found: FoundLog,
   checkpoint: Checkpoint,
 ): Promise<void> {
   const logs = new HeldLogs(checkpoint);
   for await (const entry of entriesAfter(disk, found, checkpoint, beforeEntry)) logs.note(entry);
-  const copyBytes = beforeEntry === undefined ? 0 : await spaceOf(disk, raftLogDefaults.directory);
+  const copyBytes = keepsFiles ? await spaceOf(disk, raftLogDefaults.directory) : 0;
   const needed = spareBytes + logs.neededBytes + copyBytes;
   const free = await disk.freeBytes();
   if (free >= needed) return;

@@ -17,11 +17,9 @@ import type { Disk } from "../storage/disk/disk.js";
 import { EntryError } from "../storage/entry-error.js";
 import type { BadEntry } from "../storage/entry-error.js";
 import type { Fault, Inspection } from "../storage/inspect/inspect-report.js";
-import { salvageRaftLog } from "../storage/raft-log/raft-log-recovery.js";
-import { raftLogDefaults } from "../storage/raft-log/raft-log.js";
-import { noteDropped } from "./dropped-entries.js";
+import { allDropped, noneDropped, noteDropped } from "./dropped-entries.js";
 import type { DroppedEntries } from "./dropped-entries.js";
-import { entriesAfter, logEnd } from "./held-entries.js";
+import { entriesAfter, entriesBeyond, logEnd, salvageAfter } from "./held-entries.js";
 import { HeldLogs } from "./held-logs.js";
 import type { NamedReach, Reach } from "./held-logs.js";
 import { tryEntries } from "./trial.js";
@@ -57,6 +55,8 @@ export interface Survey extends Reach {
   readonly badEntry?: BadEntry | undefined;
   /** Only with `--before-entry`, if the node has that entry. The offsets are those before it. */
   readonly dropped?: DroppedEntries | undefined;
+  /** Only if there are any: the intact entries after damage in the Raft log. */
+  readonly stranded?: DroppedEntries | undefined;
 }
 
 export interface SurveyParts {
@@ -78,9 +78,9 @@ export async function surveyOf(
 ): Promise<Survey | undefined> {
   const { identity } = held;
   if (identity === undefined) return undefined;
-  // A recovery that accepts damage keeps the entries before it.
-  const raft = held.raft ?? (await salvageRaftLog(disk, raftLogDefaults.directory)).found;
   const checkpoint = held.checkpoint ?? emptyCheckpoint;
+  // A recovery that accepts damage keeps the entries before it.
+  const raft = held.raft ?? (await salvageAfter(disk, checkpoint)).found;
   const { appliedIndex: commitIndex, appliedTerm } = checkpoint;
   let end = { index: commitIndex, term: appliedTerm };
   const logs = new HeldLogs(checkpoint);
@@ -94,15 +94,7 @@ export async function surveyOf(
   try {
     end = logEnd(raft, checkpoint);
     for await (const entry of entriesAfter(disk, raft, checkpoint)) {
-      if (entry.index === beforeEntry) {
-        dropped = {
-          firstIndex: beforeEntry,
-          kinds: {},
-          records: {},
-          erasureCount: 0,
-          unreadableCount: 0,
-        };
-      }
+      if (entry.index === beforeEntry) dropped = noneDropped(beforeEntry);
       if (dropped !== undefined) noteDropped(dropped, entry);
       else if (entry.index < (badEntry?.index ?? beforeEntry)) logs.note(entry);
       configuration = entry.configuration ?? configuration;
@@ -135,6 +127,7 @@ export async function surveyOf(
     backupAddress: bucket?.journal && bucket.address,
     badEntry,
     dropped,
+    stranded: held.raft ? undefined : await allDropped(entriesBeyond(disk, end)),
   };
 }
 

@@ -4,6 +4,7 @@
  */
 import { join } from "node:path";
 
+import type { DroppedEntries } from "../../restore/dropped-entries.js";
 import type { NamedReach, Reach } from "../../restore/held-logs.js";
 import type { Recovered } from "../../restore/recover.js";
 import type { Comparison, Survey } from "../../restore/survivors.js";
@@ -51,16 +52,34 @@ export function badEntryLines(entry: BadEntry): string[] {
   ];
 }
 
-function droppedLines({ dropped, lastIndex, logs = [] }: Survey): string[] {
-  if (dropped === undefined) return [];
-  const { firstIndex, erasureCount, unreadableCount } = dropped;
+/** What a recovery gives up of the things that this directory still has. */
+export function droppedLines(survey: Survey): string[] {
+  const { dropped, stranded, lastIndex } = survey;
+  const readable = "entries after the damage that can still be read";
+  return [
+    ...(dropped
+      ? entryLines(`entries ${dropped.firstIndex} to ${lastIndex}`, dropped, survey)
+      : []),
+    ...(stranded ? entryLines(readable, stranded, survey) : []),
+    ...(hasRaftDamage(survey)
+      ? [`any records after entry ${lastIndex}, even readable ones in segments; keep a copy`]
+      : []),
+  ];
+}
+
+function hasRaftDamage({ damage }: Survey): boolean {
+  return damage.some(({ file }) => /^raft\b/.test(file));
+}
+
+function entryLines(what: string, dropped: DroppedEntries, { logs = [] }: Survey): string[] {
+  const { erasureCount, unreadableCount } = dropped;
   const kinds = Object.entries(dropped.kinds).map(([kind, count]) => `${count} of kind ${kind}`);
   const names = new Map(logs.map(({ id, name }) => [id, name])).set(0, "default");
   const records = Object.entries(dropped.records).map(
     ([id, count]) => `${names.get(Number(id)) ?? `log ${id}`}: up to ${counted(count, "record")}`,
   );
   return [
-    `entries ${firstIndex} to ${lastIndex}: ${kinds.join(", ")}`,
+    `${what}: ${kinds.join(", ")}`,
     ...firstLogs(records),
     ...(erasureCount > 0 ? [`${counted(erasureCount, "erasure")}; erase those keys again`] : []),
     ...(unreadableCount > 0
@@ -117,10 +136,11 @@ export function verdictLines({ best, missing, isComplete }: Comparison): string[
     const who = names === "" ? "damaged files" : names;
     lines.push(`Acknowledged records that only ${who} had are lost.`, ...lossLines(best));
   }
+  const cut = dropped?.firstIndex ?? (hasRaftDamage(best) ? best.lastIndex + 1 : undefined);
   lines.push(
-    dropped === undefined
+    cut === undefined
       ? "It keeps all its records, even those that were never acknowledged."
-      : `It keeps its entries before ${dropped.firstIndex}, and loses the rest, as listed above.`,
+      : `It keeps its entries before ${cut}, and loses the rest, as listed above.`,
   );
   if (best.damage.length > 0) lines.push("Some of its files are damaged. Add --accept-damage.");
   return [...lines, ...backupLines({ best, isComplete })];

@@ -34,6 +34,7 @@ import {
   backupLines,
   badEntryLines,
   doneLines,
+  droppedLines,
   surveyLines,
   verdictLines,
 } from "./recover-lines.js";
@@ -74,7 +75,7 @@ export function addRecoverFlags(command: Argv): Argv {
     })
     .option("accept-damage", {
       boolean: true,
-      describe: "Recover a damaged directory, and give up what can't be read.",
+      describe: "Recover a damaged directory, and give up what --dry-run lists.",
     })
     .option("before-entry", {
       string: true,
@@ -256,7 +257,9 @@ function checkFit(
   const [first] = survey.damage;
   if (first === undefined || acceptsDamage) return;
   const where = `${first.file} at ${String(first.position)}: ${first.what}`;
-  const remedy = "Recover another node, or accept the loss with --accept-damage";
+  const loss = droppedLines(survey).join("; ");
+  const drops = loss === "" ? "" : `, which drops ${loss}`;
+  const remedy = `Recover another node, or accept the loss with --accept-damage${drops}`;
   throw new StartError(`The directory is damaged: ${where}. ${remedy}. Nothing was changed.`);
 }
 
@@ -269,6 +272,10 @@ async function confirm(
 ): Promise<void> {
   const { clusterId } = survey;
   if (clusterId === null) throw new UsageError("The node doesn't belong to a cluster yet.");
+  const drops = droppedLines(survey);
+  if (drops.length > 0 && (confirmed !== undefined || isJsonPrinted)) {
+    complain(["The recovery drops:", ...drops].join("\n  "));
+  }
   if (confirmed !== undefined) {
     const warning = backupLines(compare([survey, ...reported]));
     if (warning.length > 0) complain(warning.join("\n"));

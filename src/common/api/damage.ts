@@ -12,7 +12,7 @@ export interface AcceptDamageRequest {
   readonly log: string;
   /** Only list what would be given up. */
   readonly dryRun?: boolean | undefined;
-  /** Count copies that can't be reached as lost. */
+  /** Count copies that can't be reached as lost, and the readable records of a damaged batch. */
   readonly force?: boolean | undefined;
   /** In a repeat: the `run` of the first answer. */
   readonly run?: string | undefined;
@@ -38,7 +38,7 @@ export interface DamageReport {
   readonly lost: readonly LostRange[];
   /** The number of offsets in all such ranges. */
   readonly lostCount: number;
-  /** The first 10 000 ranges that were kept, because a copy that wasn't read may have them. */
+  /** The first 10 000 ranges that were kept, for a reason that `notes` gives. */
   readonly kept: readonly LostRange[];
   /** The number of damaged segments that other copies make whole again. */
   readonly repairedCount: number;

@@ -35,6 +35,7 @@ import { restoreLogs } from "./restore-logs.js";
 import { copySegments, ownersOf } from "./segment-objects.js";
 
 const damageRemedy = "to restore all other records, add --accept-damage";
+const wholeSegments = "which leaves out each whole segment, even its records that are readable";
 const evictedRemedy = `first try restore --local, which may get them back; ${damageRemedy}`;
 
 export interface BucketRestoreParts extends FoundingParts, BucketCallsParts, RestoreGoal {
@@ -97,7 +98,8 @@ export async function restoreFromBucket(parts: BucketRestoreParts): Promise<Rest
     if (bad[0] !== undefined) {
       const { file, what } = bad[0].damage;
       const fault = `${what}, and ${bad.length} of ${allSegments(state).length} segments are lost`;
-      if (parts.acceptsDamage !== true) throw new DamageError(file, 0, `${fault}; ${damageRemedy}`);
+      if (parts.acceptsDamage !== true)
+        throw new DamageError(file, 0, `${fault}; ${damageRemedy}, ${wholeSegments}`);
       state = await givenUp(source, state, bad);
     }
     const refs = allSegments(state).filter(isEvicted);

@@ -5,6 +5,7 @@
  */
 import { crc32 } from "node:zlib";
 
+import type { LostRange } from "../../common/api/damage.js";
 import type { Steps } from "../../common/work-budget.js";
 import { checksumBytes, withChecksumInSteps } from "../../storage/bucket/objects.js";
 import { objectBytesOf } from "../../storage/bucket/segment-object.js";
@@ -15,6 +16,7 @@ import type { SegmentRef } from "../../storage/commit-log/segment.js";
 import { mayBeInBackup } from "../bucket/last-copies.js";
 import { Copies } from "./copies.js";
 import type { CopiesParts } from "./copies.js";
+import { ReadableRecords } from "./readable.js";
 
 export interface Remains {
   readonly ref: SegmentRef;
@@ -22,6 +24,10 @@ export interface Remains {
   readonly plain: Buffer;
   /** What no copy has, as far as it could be read. */
   readonly gaps: readonly Stretch[];
+  /** The offsets in the gaps that some member still serves. */
+  readonly readable: readonly LostRange[];
+  /** True if other members may serve more of them. */
+  readonly mayHaveReadable: boolean;
   /** True if other copies had frames that this node's file lacks. */
   readonly isBetter: boolean;
   /** One sentence for each copy that wasn't read, and may make a change needless. */
@@ -49,10 +55,14 @@ export async function remainsOf(parts: CopiesParts, ref: SegmentRef): Promise<Re
   }
   const own = await lane.run(gapsIn(ref, plain, [wholeOf(ref, plain.length)]));
   let gaps = own;
+  const served = new ReadableRecords(ref);
+  await served.load(replica.logs, own);
+  await lane.run(served.merge(plain));
   const fill = async (read: ReadCopy): Promise<void> => {
     for (const gap of gaps) {
       await readInto(plain, read, { ...gap, endPosition: Math.min(gap.endPosition, ref.bytes) });
     }
+    await lane.run(served.merge(plain));
     gaps = await lane.run(gapsIn(ref, plain, gaps));
   };
   for (const member of members()) await fill(copies.file(member));
@@ -83,7 +93,9 @@ export async function remainsOf(parts: CopiesParts, ref: SegmentRef): Promise<Re
     doubts.push("The backup in the bucket may have these records. Try proglog restore --local.");
   }
   const isBetter = countIn(gaps) < countIn(own);
-  return { ref, plain, gaps, isBetter, doubts: isInDoubt ? doubts : [] };
+  const readable = gaps.flatMap((gap) => served.within(gap));
+  const mayHaveReadable = members().length > 0 && gaps.some((gap) => served.isUnknown(gap));
+  return { ref, plain, gaps, readable, mayHaveReadable, isBetter, doubts: isInDoubt ? doubts : [] };
 }
 
 /** The number of offsets. */

@@ -5,6 +5,7 @@
  * 2. Otherwise fill its gaps from the other members and from its objects (remains.ts).
  * 3. If gaps are left and a copy couldn't be read, leave the segment alone, unless forced. The same
  *    holds for an evicted segment without gaps, if the leader may have the wrong store.
+ *    It also holds if members still serve records in the gaps (readable.ts).
  * 4. Otherwise propose a rewrite that makes holes of the gaps (replacing.ts).
  */
 import type { DamageReport, LostRange } from "../../common/api/damage.js";
@@ -32,6 +33,8 @@ export interface SearchOrder {
 
 const rangesMax = 10_000;
 const notesMax = 1000;
+/** A note names this many ranges. */
+const shownMax = 20;
 /** A seal, a compaction or an eviction may each change a segment while it's read. */
 const triesMax = 8;
 
@@ -112,7 +115,8 @@ export class DamageSearch {
     // A new object would be a further copy.
     const now = segmentWith(replica.logs.stateOf(log).segments, ref.baseOffset);
     if (now?.stored?.name !== ref.stored?.name || now?.isEvicted !== ref.isEvicted) return false;
-    const { gaps, doubts } = remains;
+    const { gaps } = remains;
+    const doubts = [...remains.doubts, ...this.#readableNotes(remains)];
     if (doubts.length > 0 && !force) {
       extend(this.#kept, gaps.length > 0 ? gaps : [{ from: ref.baseOffset, to: ref.endOffset }]);
       this.#note(doubts);
@@ -133,9 +137,24 @@ export class DamageSearch {
     return true;
   }
 
-  #warningsFor({ ref: { log }, gaps }: Remains): string[] {
+  #readableNotes({ ref, readable }: Remains): string[] {
+    if (readable.length === 0) return [];
+    const ranges: LostRange[] = [];
+    extend(ranges, readable);
+    const shown = ranges.slice(0, shownMax).map(({ from, to }) => `${from} to ${to - 1}`);
+    const offsets = `offsets ${shown.join(", ")}${ranges.length > shownMax ? ", and more" : ""}`;
+    const which = `${countIn(ranges)} of these records`;
+    if (this.order.force && !this.order.dryRun) return [`${which} were readable: ${offsets}.`];
+    const name = this.#parts.replica.state.logTable.nameOf(ref.log) ?? "";
+    return [
+      `${which} can still be read one by one: ${offsets}. --force gives them up with their ` +
+        `batch, so first save them with GET /logs/${name}/data?offset=N. Try each member.`,
+    ];
+  }
+
+  #warningsFor({ ref: { log }, gaps, mayHaveReadable }: Remains): string[] {
     const { cleaning } = this.#parts.replica.state;
-    return cleaning
+    const warnings = cleaning
       .unfinishedOf(log)
       .filter(
         ({ offset, removed }) =>
@@ -144,6 +163,11 @@ export class DamageSearch {
       .map(
         ({ offset }) => `The erasure at offset ${offset} has lost its key. Erase that key again.`,
       );
+    if (!mayHaveReadable || !this.order.dryRun) return warnings;
+    return [
+      ...warnings,
+      "On other members, some of these records may still be readable by offset.",
+    ];
   }
 
   #note(notes: readonly string[]): void {

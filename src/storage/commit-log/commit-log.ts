@@ -40,6 +40,7 @@ import type { RemoteSegments } from "./eviction/remote-segments.js";
 import { isRewrittenIn, segmentWith } from "./obsolete-files.js";
 import type { StoredSegment } from "./segment-ref.js";
 import { restoreSegments } from "./restore-segments.js";
+import type { Piece } from "./pieces/piece-table.js";
 import { readableOf } from "./salvage.js";
 import { batchesOfSegment, SegmentReader, trimStart } from "./segment-reader.js";
 import { SegmentReplacer } from "./segment-replacement.js";
@@ -832,6 +833,16 @@ export class CommitLog {
   async readExcess(id: SegmentId): Promise<Buffer> {
     const segment = this.holds(id) ? this.#segmentAt(id.baseOffset) : undefined;
     return segment === undefined ? Buffer.alloc(0) : readableOf(segment, segment.bytes);
+  }
+
+  /** The piece with an offset, if this node has a table of that segment. */
+  async findPiece(id: SegmentId, offset: number): Promise<Piece | undefined> {
+    return this.holds(id) ? this.#segmentAt(id.baseOffset)?.findPiece(offset) : undefined;
+  }
+
+  /** From this offset on, reads come from memory, except those of rewritten segments. */
+  get cachedOffset(): number {
+    return this.#tail.startOffset ?? this.#endOffset;
   }
 
   #segmentAt(baseOffset: number): Segment | undefined {

@@ -688,13 +688,18 @@ export class Segment {
     return (this.#pieceFile = new PieceFile(this.#disk, path, this.ref, this.#place.pages));
   }
 
+  /** The piece with an offset, if a table has it. This doesn't need the segment's file. */
+  async findPiece(offset: number): Promise<Piece | undefined> {
+    if (this.isRemote) return undefined;
+    const relative = offset - this.baseOffset;
+    const piece = this.#index && pieceIn(this.#index.pieces.rows(), relative);
+    return piece ?? (this.isSettled ? this.#savedPieces.find(relative) : undefined);
+  }
+
   /** The piece with an offset, and its unchecked bytes; undefined if no table has it. */
   async pieceAt(offset: number): Promise<[Piece, Buffer] | undefined> {
     return this.#reading(async (file) => {
-      if (this.isRemote) return undefined;
-      const relative = offset - this.baseOffset;
-      let piece = this.#index && pieceIn(this.#index.pieces.rows(), relative);
-      if (this.isSettled) piece ??= await this.#savedPieces.find(relative);
+      const piece = await this.findPiece(offset);
       if (piece === undefined) return undefined;
       const { start, end } = piece;
       const bytes = Math.max(0, Math.min(end.position, this.#writtenBytes) - start.position);

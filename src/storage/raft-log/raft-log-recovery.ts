@@ -96,10 +96,11 @@ export async function findRaftLog(
 export async function salvageRaftLog(
   disk: Disk,
   directory: string,
+  needs: FileNeeds = {},
 ): Promise<{ readonly found: FoundLog; readonly damage: DamageError | undefined }> {
   const found = nothingFound();
   try {
-    await readKnownFiles(found, disk, { directory });
+    await readKnownFiles(found, disk, { directory, ...needs });
     return { found, damage: undefined };
   } catch (error) {
     if (!isDamage(error)) throw error;

@@ -12,7 +12,7 @@ import { Replay } from "../../../src/restore/replay.js";
 import { compare, isFurther, parseSurveys, surveyOf } from "../../../src/restore/survivors.js";
 import type { Survey } from "../../../src/restore/survivors.js";
 import { nodeOptions } from "../../../src/agent/options/options.js";
-import { verdictLines } from "../../../src/cli/proglog-node/recover-lines.js";
+import { droppedLines, verdictLines } from "../../../src/cli/proglog-node/recover-lines.js";
 import { present } from "../../../src/common/assert.js";
 import { decodeBatch, encodeRecords } from "../../../src/common/record.js";
 import { systemClock } from "../../../src/common/system.js";
@@ -306,6 +306,40 @@ describe("recovery", () => {
     await simulation.run(() => nodes[0]?.life?.core.replica.isLeader === true);
     expect(nodes[0]?.life?.core.clusterId).toBe(clusterId);
     expect(nodes[0]?.life?.core.log.bounds().endOffset).toBe(endOffset);
+  });
+
+  test("names the readable entries after the damage, and keeps their files", async () => {
+    const disk = await damaged();
+    const held = { identity: await readIdentity(disk) };
+    const inspection = { held, faults: [{ file: "raft/1.raft" }] } as never;
+    const found = await surveyOf("d", { disk, clock: manualClock() }, inspection);
+    const survey = present(found, "it has an identity");
+    const { endOffset, keptDirectory } = await recovered(disk, { acceptsDamage: true });
+    expect([1, 2]).toContain(values.length - endOffset - (survey.stranded?.records[0] ?? 0));
+    expect(droppedLines(survey).join()).toMatch(/can still be read.*default: up to \d+ records/);
+    expect(verdictLines(compare([survey])).join()).not.toContain("keeps all its records");
+    expect(await disk.list(`${keptDirectory}/raft`)).not.toEqual([]);
+  });
+
+  test("loses nothing to damage in a file that the checkpoint covers", async () => {
+    const { simulation, nodes } = worldOf([quickDisk()]);
+    const node = present(nodes[0], "there is one");
+    node.start();
+    await simulation.run(() => node.life?.core.replica.isLeader === true);
+    const { log, replica } = present(node.life, "it runs").core;
+    let isDone = false;
+    const write = async (): Promise<void> => {
+      for (let at = 0; at < 12; at += 1) {
+        await log.produce({ records: encodeRecords([{ value: Buffer.alloc(10_000) }]) });
+        if (at === 9) await replica.checkpoint(true);
+      }
+      isDone = true;
+    };
+    void write();
+    await simulation.run(() => isDone);
+    node.crash("kill");
+    node.disk.corrupt(`raft/${"1".padStart(20, "0")}.raft`, 9000, 1);
+    expect(await recovered(node.disk, { acceptsDamage: true })).toMatchObject({ endOffset: 12 });
   });
 
   test("refuses a missing checkpoint even if damage is accepted", async () => {

@@ -73,6 +73,43 @@ async function start(options: BucketClusterOptions, settings: LogSettings = { ke
 
 type World = Awaited<ReturnType<typeof start>>;
 
+describe("a damaged batch", () => {
+  /** Offsets 11 to 50 share a frame. Each node gets a flipped bit in one of its records. */
+  async function damaged(offsets: number[], tailCacheBytes = 0): Promise<World> {
+    const world = await start({
+      nodes: offsets.length,
+      options: { ...alone.options, tailCacheBytes },
+    });
+    const values = Array.from({ length: 40 }, (_, at) => `order-${11 + at}-`.padEnd(1000));
+    await Promise.all(values.map(async (value) => world.log.produce(value)));
+    await world.fill(1);
+    await world.cluster.advance(3000);
+    for (const node of world.cluster.nodes) await world.run(coreOf(node).replica.checkpoint(true));
+    for (const [at, offset] of offsets.entries()) {
+      const ref = world.segments().find(({ endOffset }) => endOffset > offset);
+      const [disk, path] = [world.disk(`n${at + 1}`), segmentPath(present(ref, "it's there"))];
+      disk.corrupt(path, disk.snapshotBytes(path)?.indexOf(`order-${offset}-`) ?? 0, 1);
+    }
+    return world;
+  }
+
+  test.each([
+    ["in its pieces", 0, /^3\d of .* still be read one by one: offsets 11 to \d+, \d+ to 50\./],
+    ["in the cache", 1e6, /^40 of .* still be read one by one: offsets 11 to 50\./],
+  ])("needs --force while records are readable %s", async (_, cacheBytes, note) => {
+    const world = await damaged([30], cacheBytes);
+    expect((await world.accept("--dry-run", "--force")).notes).toMatch(note);
+    expect(await world.accept()).toMatchObject({ code: 1, notes: expect.stringMatching(note) });
+    expect((await world.log.read(50)).text()).toContain("order-50-");
+    expect((await world.accept("--force")).printed).toBe("users: gave up offsets 11 to 50");
+  });
+
+  test("is repaired from the pieces of several members", async () => {
+    const world = await damaged([12, 30, 49]);
+    expect((await world.accept()).printed).toMatch(/repaired 1 .*no record is lost/s);
+  });
+});
+
 describe("a single node", () => {
   test.each<[string, number[], (world: World) => unknown]>([
     ["a damaged record", [4], (one) => one.flip("n1", 4)],

@@ -21,7 +21,7 @@ export async function acceptDamage(
   }
   if (!hasKept) return exitCodes.done;
   session.surroundings.complain(
-    "Some records were kept, because a copy may still have them. To give them up, add --force.",
+    "Some records were kept, because they may not be lost. To give them up, add --force.",
   );
   return exitCodes.couldNot;
 }
