@@ -52,6 +52,7 @@ import { httpOptions } from "./options/gateway-options.js";
 import { memoryFor, rpcMemoryOf } from "./options/memory.js";
 import type { NodeOptions } from "./options/options.js";
 import { replaceDamaged } from "./replacement.js";
+import { denialIn } from "./owners.js";
 import type { RunningNode } from "./running-node.js";
 import { openSecurity, watchCertificate } from "./security.js";
 import type { Security } from "./security.js";
@@ -98,7 +99,7 @@ export async function startNode(
     return node;
   } catch (error) {
     await node.close();
-    throw startError(error);
+    throw startError(error, node.dataDirectory);
   } finally {
     signal?.removeEventListener("abort", stop);
   }
@@ -107,7 +108,9 @@ export async function startNode(
 const givingUp =
   "If no copy is left, start with --repair tolerate, and run proglog logs accept-damage.";
 
-function startError(error: unknown): StartError {
+function startError(error: unknown, directory: string): StartError {
+  const denial = denialIn(directory, error);
+  if (denial !== undefined) return new StartError(denial, { cause: error });
   if (isOutOfFiles(error)) return new StartError(outOfFilesText, { cause: error });
   if (error instanceof StartError) return error;
   if (isDamage(error)) {
@@ -260,7 +263,7 @@ class Node implements RunningNode {
       await this.#openWhole();
     };
     this.#reopened = reopened().catch((error: unknown) => {
-      if (this.#closed === undefined) this.#reportFailure(startError(error));
+      if (this.#closed === undefined) this.#reportFailure(startError(error, this.dataDirectory));
     });
   }
 

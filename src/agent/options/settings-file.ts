@@ -3,8 +3,11 @@
  *
  * Errors never quote the file, because it can contain secrets.
  */
+import { statSync } from "node:fs";
+
 import { parse as parseYaml, YAMLParseError } from "yaml";
 
+import { ownerAdvice } from "../../common/denied-file.js";
 import { UsageError } from "../../common/usage-error.js";
 
 const bytesMax = 1024 * 1024;
@@ -27,7 +30,8 @@ export function readSettings(
   } catch (error) {
     const { code = "unknown error" } = error as NodeJS.ErrnoException;
     const why = code === "ENOENT" ? "doesn't exist" : `can't be read: ${code}`;
-    throw new UsageError(`The ${what} ${path} ${why}.`, { cause: error });
+    const advice = code === "EACCES" ? ownerAdvice(path, statSync) : "";
+    throw new UsageError(`The ${what} ${path} ${why}.${advice}`, { cause: error });
   }
   if (content.includes("\0") || content.startsWith("\ufffd")) {
     throw new UsageError(`The ${what} ${path} isn't UTF-8. Save it again as UTF-8, not as UTF-16.`);

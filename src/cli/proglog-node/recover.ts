@@ -18,6 +18,7 @@ import type { Recovered } from "../../restore/recover.js";
 import { compare, isFurther, parseSurveys, surveyOf } from "../../restore/survivors.js";
 import type { Survey } from "../../restore/survivors.js";
 import { nodeOptions } from "../../agent/options/options.js";
+import { keepingOwner } from "../../agent/owners.js";
 import { UsageError } from "../../common/usage-error.js";
 import { StartError } from "../../agent/start-error.js";
 import { systemRandom } from "../../common/system.js";
@@ -115,6 +116,15 @@ export async function runRecover(
   const reported = options.peerReports.flatMap((path) => readReport(path, surroundings));
   if (options.isDryRun) return dryRun(options, reported, surroundings);
   const [dataDir = ""] = options.dataDirs;
+  return keepingOwner(dataDir, async () => realRun(dataDir, options, reported, surroundings));
+}
+
+async function realRun(
+  dataDir: string,
+  options: RecoverOptions,
+  reported: readonly Survey[],
+  surroundings: Surroundings,
+): Promise<number> {
   const disk = await diskOf(dataDir);
   const lock = await disk.lock().catch(cannotLock);
   try {

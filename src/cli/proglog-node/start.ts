@@ -3,7 +3,11 @@
  *
  * Only log events may go to standard output.
  */
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+
 import type { ResolvedOptions } from "../../agent/options/option-sources.js";
+import { keepingOwner } from "../../agent/owners.js";
 import type { Surroundings } from "../surroundings.js";
 import { runService } from "./service-life.js";
 
@@ -12,6 +16,13 @@ export async function start(
   resolved: ResolvedOptions,
   surroundings: Surroundings,
 ): Promise<number> {
+  const { dataDir } = resolved.values;
+  const work = async (): Promise<number> => run(resolved, surroundings);
+  // A new node belongs to the user that starts it.
+  return existsSync(join(dataDir, "identity.json")) ? keepingOwner(dataDir, work) : work();
+}
+
+async function run(resolved: ResolvedOptions, surroundings: Surroundings): Promise<number> {
   const { values, warnings } = resolved;
   const { nodeName, logLevel, memoryBytes, shutdownTimeoutMs } = values;
   return runService(

@@ -14,6 +14,7 @@ import type { SecureContextOptions } from "node:tls";
 
 import { isNodeCertificate, nodeDnsName } from "../../common/caller.js";
 import type { Clock } from "../../common/clock.js";
+import { ownerAdvice } from "../../common/denied-file.js";
 import { ProglogError } from "../../common/errors.js";
 import { isPemBody, isPemText, isPlainPath } from "../../common/text/secret-text.js";
 import { endMsOf, pathOf } from "./certificate-path.js";
@@ -249,8 +250,9 @@ function readFile(what: string, source: string): string {
     const { code = "unknown error" } = error as NodeJS.ErrnoException;
     const fault = code === "ENOENT" ? "doesn't exist" : `can't be read: ${code}`;
     const why = isPlainPath(source) ? fault : `isn't PEM text, and a file with that path ${fault}`;
+    const advice = code === "EACCES" && isPlainPath(source) ? ownerAdvice(source, statSync) : "";
     // The error isn't kept as the cause, because it quotes the source.
-    throw invalid(`${nameOf(what, source)} ${why}.`);
+    throw invalid(`${nameOf(what, source)} ${why}.${advice}`);
   }
   return new TextDecoder(encodingOf(bytes)).decode(bytes);
 }

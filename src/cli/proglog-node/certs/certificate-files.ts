@@ -8,9 +8,20 @@
  */
 import { createPrivateKey, createPublicKey, X509Certificate } from "node:crypto";
 import type { KeyObject } from "node:crypto";
-import { existsSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import {
+  chmodSync,
+  existsSync,
+  mkdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
+import type { MakeDirectoryOptions } from "node:fs";
+import { join, resolve } from "node:path";
 
+import { handOver, heirOf, missingPaths } from "../../../agent/owners.js";
 import type { Random } from "../../../common/random.js";
 import type { TlsSources } from "../../../wire/tls/tls-files.js";
 import { shortHost } from "./certificate-names.js";
@@ -69,6 +80,17 @@ export function pathsIn(directory: string, file: string): CertificatePaths {
   };
 }
 
+/** Makes the directory, unless it exists. @throws Error that names it and the remedy. */
+export function makeDirectory(directory: string, options?: MakeDirectoryOptions): void {
+  const [heir, created] = [heirOf(directory), missingPaths(resolve(directory))];
+  try {
+    mkdirSync(directory, options);
+  } catch (error) {
+    if (!isFault(error, "EEXIST")) throw unusable("make", directory, error);
+  }
+  for (const path of created) handOver(path, heir);
+}
+
 /**
  * Makes or renews a certificate. If the directory doesn't have an authority yet, makes the
  * authority first. A renewed certificate keeps its key and its names, and gets the new names too.
@@ -84,7 +106,7 @@ export async function issue(place: CertificatePlace, request: CertificateRequest
     throw new Error(`${paths.cert} is a certificate for something else. ${remedy}.`);
   }
   const found = readKey(paths.key);
-  const publicKey = createPublicKey(found ?? writeKey(paths.key));
+  const publicKey = createPublicKey(found ?? writeKey(paths));
   const names = [...new Set([...namesIn(former), ...request.names])];
   const pem = await makeSigned({ ...request, names, authorityKey, publicKey, nowMs: place.nowMs });
   const certificate = replaceCertificate(paths.cert, pem, place);
@@ -135,7 +157,7 @@ async function openAuthority(
     const remedy = "Run the command where the authority was made, or choose another directory";
     throw new Error(`There is no ${paths.key}, which signs new certificates. ${remedy}.`);
   }
-  const authorityKey = found ?? writeKey(paths.key);
+  const authorityKey = found ?? writeKey(paths);
   const isOwn = former === undefined || former.subject === `CN=${authorityName(authorityKey)}`;
   if (!isOwn || !isAuthorityKey(authorityKey)) {
     const what = `${paths.key} doesn't belong to ${paths.cert}, or another program made them`;
@@ -185,11 +207,13 @@ function readKey(path: string): KeyObject | undefined {
   }
 }
 
-function writeKey(path: string): KeyObject {
+function writeKey({ key: path, cert }: CertificatePaths): KeyObject {
+  const heir = heirOf(cert);
   const key = makeKey();
   const pem = key.export({ type: "pkcs8", format: "pem" });
   try {
     writeFileSync(path, pem, { mode: keyMode, flag: "wx", flush: true });
+    handOver(path, heir);
   } catch (error) {
     // Another run of the command may have written the file in the meantime. That file must stay.
     if (!isFault(error, "EEXIST")) rmSync(path, { force: true });
@@ -206,6 +230,9 @@ function replaceCertificate(
   const draft = `${path}.${random.uuid().slice(0, 8)}`;
   try {
     writeFileSync(draft, pem, { mode: certificateMode, flag: "wx", flush: true });
+    // A stricter umask must not hide the renewed certificate from those who read the old one.
+    if (existsSync(path)) chmodSync(draft, statSync(path).mode & 0o777);
+    handOver(draft, heirOf(path));
     renameSync(draft, path);
     return new X509Certificate(pem);
   } catch (error) {
@@ -219,7 +246,7 @@ function isFault(error: unknown, code: string): boolean {
 }
 
 /** Says why a file can't be used. */
-export function unusable(verb: "read" | "write" | "make", path: string, error: unknown): Error {
+function unusable(verb: "read" | "write" | "make", path: string, error: unknown): Error {
   const message = error instanceof Error ? error.message : String(error);
   // Node.js writes "EACCES: permission denied, open '…'".
   const [, reason = message] = /^[A-Z]+: ([^,]+)/.exec(message) ?? [];

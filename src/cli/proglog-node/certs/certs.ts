@@ -3,7 +3,6 @@
  * that signs them.
  */
 import type { X509Certificate } from "node:crypto";
-import { mkdirSync } from "node:fs";
 import { isIPv6 } from "node:net";
 
 import { withDefaults } from "../../../agent/options/option-kinds.js";
@@ -57,15 +56,10 @@ export async function runCerts(
   { directory, request }: CertsOptions,
   { clock, print }: Surroundings,
 ): Promise<number> {
-  const { issue, unusable } = await import("./certificate-files.js");
-  try {
-    // Missing parent directories aren't created. Otherwise, a typo in the path would lead to a
-    // second authority.
-    mkdirSync(directory);
-  } catch (error) {
-    const { code } = error as NodeJS.ErrnoException;
-    if (code !== "EEXIST") throw unusable("make", directory, error);
-  }
+  const { issue, makeDirectory } = await import("./certificate-files.js");
+  // Missing parent directories aren't created. Otherwise, a typo in the path would lead to a
+  // second authority.
+  makeDirectory(directory);
   const place = { directory, nowMs: clock.wallNow(), random: systemRandom };
   const issued = await issue(place, request);
   const next = request.isServer ? nodeLines : clientLines;

@@ -2,7 +2,6 @@
  * The TLS certificates of a local cluster: one that all nodes share, and one for the user. They are
  * in a directory beside the data of the nodes.
  */
-import { mkdirSync } from "node:fs";
 import { join, resolve } from "node:path";
 
 import { sleep } from "../../../common/clock.js";
@@ -35,13 +34,9 @@ export async function ensureCertificates(
   dataDir: string,
   clock: Pick<Clock, "wallNow">,
 ): Promise<ClusterCertificates> {
-  const { issueIfDue, pathsIn, unusable } = await import("./certificate-files.js");
+  const { issueIfDue, makeDirectory, pathsIn } = await import("./certificate-files.js");
   const directory = resolve(join(dataDir, "certs"));
-  try {
-    mkdirSync(directory, { recursive: true, mode: 0o700 });
-  } catch (error) {
-    throw unusable("make", directory, error);
-  }
+  makeDirectory(directory, { recursive: true, mode: 0o700 });
   const place = { directory, nowMs: clock.wallNow(), random: systemRandom };
   const [node, client] = [nodeRequest(["localhost", "127.0.0.1", "::1"]), clientRequest(["local"])];
   const sources = async (request: typeof node): Promise<CertificatePaths> => {

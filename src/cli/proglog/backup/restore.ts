@@ -5,14 +5,14 @@
  * can add named logs, as long as no node has run with the directory. A restore that fails leaves
  * nothing. `proglog-node start --data-dir DIR` then starts the new cluster.
  */
-import { existsSync } from "node:fs";
 import { rmdir } from "node:fs/promises";
-import { dirname, join, resolve } from "node:path";
+import { join, resolve } from "node:path";
 
 import { restore as restoreInto } from "../../../restore/restore.js";
 import type { Restored, RestoreParts } from "../../../restore/restore.js";
 import { flagOf, nodeOptions, parseOption } from "../../../agent/options/options.js";
 import type { NodeOptions } from "../../../agent/options/options.js";
+import { keepingOwner, missingPaths } from "../../../agent/owners.js";
 import { UsageError } from "../../../common/usage-error.js";
 import { checkpointIn, countsOf } from "../../../service/logs/cluster-backups.js";
 import { BackupReader, chunksOf } from "../../../storage/backup-file.js";
@@ -101,12 +101,6 @@ export async function restore(
   }
 }
 
-/** The directory and those of its parents that don't exist, innermost first. */
-function missingDirectories(directory: string): string[] {
-  const isThere = existsSync(directory) || dirname(directory) === directory;
-  return isThere ? [] : [directory, ...missingDirectories(dirname(directory))];
-}
-
 /** Runs a restore of any kind. If it fails, the directories that it has created go. */
 export async function intoDirectory<Result>(
   options: RestoreOptions,
@@ -118,7 +112,7 @@ export async function intoDirectory<Result>(
     given,
     hostname,
   );
-  const missing = missingDirectories(resolve(dataDir));
+  const missing = missingPaths(resolve(dataDir));
   const disk = new NodeDisk(dataDir);
   const progress = new BackupProgress(clock, showProgress);
   const parts = {
@@ -128,7 +122,9 @@ export async function intoDirectory<Result>(
     openCheckpoints: async () => LevelCheckpointStore.open(join(disk.rootDirectory, "checkpoint")),
   };
   try {
-    return await telling(options.dataDir, async () => write(parts, progress));
+    return await telling(options.dataDir, async () =>
+      keepingOwner(dataDir, async () => write(parts, progress)),
+    );
   } catch (error) {
     // This fails for a directory that wasn't created, or that somebody else has filled.
     for (const directory of missing) await rmdir(directory).catch(() => undefined);
