@@ -33,6 +33,8 @@ export interface MemberStatus {
   readonly roleSince: string | null;
   /** When `alive` last changed (RFC 3339); null if unknown. */
   readonly aliveSince: string | null;
+  /** When it joined (RFC 3339). Missing if that was before the reporting node started. */
+  readonly joinedAt?: string | undefined;
   /**
    * Its `--tag` options, such as `{ zone: "eu-1" }`; undefined if the node that answered runs
    * release 0.1.0.

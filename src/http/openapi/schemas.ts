@@ -279,6 +279,7 @@ export const schemas = {
       lastContactMs: { type: ["number", "null"] },
       roleSince: { ...since, description: "When the member got its role" },
       aliveSince: { ...since, description: "When `alive` last changed" },
+      joinedAt: { ...text, description: "When it joined, if the reporting node saw that" },
       tags,
     },
   },

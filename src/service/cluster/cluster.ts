@@ -182,6 +182,7 @@ export class Cluster implements ClusterService, ClusterChanges {
       lastContactMs: lastContactMs === null ? null : Math.round(lastContactMs),
       roleSince: since === undefined ? null : timeOf(since.roleMs),
       aliveSince: since?.aliveMs === undefined ? null : timeOf(since.aliveMs),
+      ...(since?.joinedMs !== undefined && { joinedAt: timeOf(since.joinedMs) }),
       tags: this.tagsOf(id),
     };
   }

@@ -39,6 +39,8 @@ export interface MembershipView {
 
 /** Since when a member has had its role, and since when it has been alive or dead. */
 export interface Since {
+  /** undefined if it was a member at the first check. */
+  readonly joinedMs?: number | undefined;
   readonly roleMs: number;
   /** undefined until a check finds out whether the member is alive. */
   readonly aliveMs: number | undefined;
@@ -47,6 +49,7 @@ export interface Since {
 }
 
 interface Known {
+  joinedMs?: number;
   name: string;
   tags: Tags | undefined;
   voter: boolean;
@@ -118,6 +121,8 @@ export class MembershipHistory {
   observe(view: MembershipView, nowMs: number): void {
     const { term, members } = view;
     const emit = (type: MembershipEventType, id: string | null): void => {
+      const joined = type === "member-joined" ? this.#known.get(id ?? "") : undefined;
+      if (joined !== undefined) joined.joinedMs = nowMs;
       this.#emit({ type, term, member: this.#named(id), at: timeOf(nowMs) });
     };
     if (members !== undefined) {

@@ -340,7 +340,8 @@ describe("the cluster", () => {
     expect(again).toMatchObject({ name: node.name });
     expect((await run(1, ["members", "promote", node.name])).err).toContain("already votes");
     await node.kill9();
-    const { out } = await run(0, ["members", "remove", node.name]);
+    const { out, err } = await run(0, ["members", "remove", node.name]);
+    expect(err).toMatch(new RegExp(`${again.id}\\) at \\S+ It joined at \\d{4}-`));
     expect(out).toBe(`removed ${node.name} (${again.id})\n`);
     expect((await run(1, ["members", "remove", node.name])).err).toContain("(unknown-member)");
     await cluster.untilVoters(3);

@@ -26,6 +26,15 @@ export function memberLines(members: readonly MemberStatus[]): string[] {
   return tableLines([hasTags ? [...head, "TAGS"] : head, ...rows]);
 }
 
+/** Says exactly who is removed, because a replacement may have taken the name. */
+export function removalNote(member: MemberStatus): string {
+  const { name, id, rpcAddr, alive, joinedAt, roleSince, aliveSince } = member;
+  const [seen] = [roleSince, aliveSince].flatMap((time) => time ?? []).sort();
+  const unseen = seen === undefined ? "at an unknown time" : `before ${seen}`;
+  const joined = `It joined ${joinedAt === undefined ? unseen : `at ${joinedAt}`}`;
+  return `Removing ${name} (${id}) at ${rpcAddr}. ${joined}, and is ${alive ? "running" : "down"}.`;
+}
+
 /**
  * Finds the member to remove. If several members have the name and exactly one of them is dead,
  * returns the dead one, because another node has taken its place.

@@ -11,7 +11,7 @@ import type { SplitArguments } from "../../proglog-node/node-flags.js";
 import type { Session, RunCommand, ProglogCommand } from "../command.js";
 import { exitCodes } from "../exit-codes.js";
 import { isOn } from "../flags.js";
-import { leavingNamed, memberLines, memberNamed } from "./member-lines.js";
+import { leavingNamed, memberLines, memberNamed, removalNote } from "./member-lines.js";
 
 type Action =
   | { readonly type: "list" }
@@ -109,7 +109,9 @@ async function change(
   const options = { timeoutMs, signal: stopping };
   const { members } = await client.cluster.status(options);
   const find = type === "remove" ? leavingNamed : memberNamed;
-  const { id, name, rpcAddr, httpAddr } = find(members, called);
+  const found = find(members, called);
+  const { id, name, rpcAddr, httpAddr } = found;
+  if (type === "remove") session.surroundings.complain(removalNote(found));
   const { cluster } = client;
   if (type === "remove") await cluster.removeMember(id, options);
   else if (type === "promote") await cluster.promoteMember(id, options);

@@ -11,10 +11,16 @@ const logs = ["orders", "orders-old"].map((name, at) => ({ name, id: at + 1, key
 
 const members = [
   { id: "a1", name: "n1", alive: true },
-  { id: "b2", name: "n2", alive: true },
-  { id: "c3", name: "n2", alive: false },
-  { id: "n1", name: "n4", alive: true },
+  { id: "b2", name: "n2", alive: true, rpcAddr: "b:1", joinedAt: "T3" },
+  { id: "c3", name: "n2", alive: false, rpcAddr: "c:1", roleSince: "T2", aliveSince: "T1" },
+  { id: "n1", name: "n4", alive: true, rpcAddr: "d:1" },
 ];
+
+const notes: Record<string, string[]> = {
+  "members remove b2": ["Removing n2 (b2) at b:1. It joined at T3, and is running."],
+  "members remove n2": ["Removing n2 (c3) at c:1. It joined before T1, and is down."],
+  "members remove n4": ["Removing n4 (n1) at d:1. It joined at an unknown time, and is running."],
+};
 
 /** A client that notes the changes that it's asked for. */
 function clientNoting(calls: Call[]): object {
@@ -103,7 +109,11 @@ test.each<[string, Call, string]>([
   const calls: Call[] = [];
   const ended = await runWith(clientNoting(calls), line.split(" "));
   expect(calls).toEqual([call]);
-  expect(ended).toEqual({ code: exitCodes.done, complaints: [], printed: `${printed}\n` });
+  expect(ended).toEqual({
+    code: exitCodes.done,
+    complaints: notes[line] ?? [],
+    printed: `${printed}\n`,
+  });
 });
 
 test.each([
