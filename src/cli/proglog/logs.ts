@@ -31,6 +31,7 @@ import {
 import { Progress } from "./progress.js";
 import { acceptDamage } from "./records/accept-damage.js";
 import { partitionCounts } from "./topics/partition-notes.js";
+import { waitingFor } from "./waiting.js";
 
 const actions = ["list", "show", "create", "set", "compact", "accept-damage", "delete"] as const;
 const actionWords = "list, show, create, set, compact, accept-damage or delete";
@@ -94,7 +95,7 @@ export const logsCommand: ProglogCommand = {
       .option("dry-run", { boolean: true, describe: "accept-damage: only list the lost records" })
       .option("force", {
         boolean: true,
-        describe: "accept-damage: unreachable copies count as lost",
+        describe: "accept-damage: even records that may not be lost",
       })
       .option("json", { boolean: true, describe: "Print JSON" }),
   plan: (split) => {
@@ -216,13 +217,17 @@ async function compact(name: string, isJsonPrinted: boolean, session: Session): 
     () => `${Math.floor((share ?? 0) * 100)} % compacted`,
   );
   progress.start();
-  const pass = await client
-    .log(name)
-    .compact({ signal, onProgress: (told) => (share = told.progress) })
-    .finally(() => {
-      progress.stop();
-      if (signal.aborted && share !== undefined) surroundings.complain("The compaction goes on.");
-    });
+  const wait = {
+    what: `the leader to compact ${name}`,
+    causes: /^(?:compaction-behind|data-damaged|disk-)/,
+    reached: () => share ?? 0,
+    progress,
+  };
+  const work = client.log(name).compact({ signal, onProgress: (told) => (share = told.progress) });
+  const pass = await waitingFor(session, wait, work).finally(() => {
+    progress.stop();
+    if (signal.aborted && share !== undefined) surroundings.complain("The compaction goes on.");
+  });
   const before = covered.reduce((sum, { bytes }) => sum + bytes, 0);
   const line = `compacted ${name} (${log.id}) from ${before} to ${pass.bytes} bytes`;
   await output.line(isJsonPrinted ? JSON.stringify(pass) : line);

@@ -34,6 +34,7 @@ const unreadable = { countMin: 6, msMin: 5000 };
 const withheld = { countMin: 4, pauseMs: 1000, pieceBytes: 64 * 1024 };
 /** Garage keeps objects up to this size with their names, and delivers them without its disks. */
 const inlineBytesMax = 3072;
+const telling = { afterMs: 5000, everyMs: 60_000 };
 const listedMax = 3;
 /** A refusal makes the adapter load its credentials again, so it's repeated for this long. */
 const refusedMs = 3000;
@@ -51,6 +52,8 @@ export interface BucketCallsParts {
   readonly patienceMs?: number | undefined;
   /** The same until the bucket has answered once. A wrong endpoint never answers. */
   readonly firstPatienceMs?: number | undefined;
+  /** Gets a sentence when calls have failed for a while, at most once a minute. */
+  readonly onWait?: ((line: string) => void) | undefined;
   /** If given, a withheld object isn't damage, but a BucketError that ends with this advice. */
   readonly withheldAdvice?: string | undefined;
 }
@@ -80,6 +83,7 @@ export function asDamage(error: unknown): DamageError {
 /** The methods throw a BucketError or the signal's reason, and reads also throw a DamageError. */
 export class BucketCalls {
   readonly #parts: BucketCallsParts;
+  #toldMs = -Infinity;
   /** The objects that the store doesn't deliver, by key. */
   readonly #unreadable = new Map<string, DamageError>();
   /** The largest objects that listings have shown. */
@@ -257,6 +261,7 @@ export class BucketCalls {
 
   async #call<T>(bytes: number, run: Try<T>, isStoppable = true): Promise<T> {
     const { clock, random, signal } = this.#parts;
+    const startMs = clock.now();
     let failedMs: number | undefined;
     for (let attempt = 0; ; attempt += 1) {
       signal?.throwIfAborted();
@@ -268,9 +273,17 @@ export class BucketCalls {
         if (!(error instanceof BucketError)) throw error;
         failedMs ??= clock.now();
         if (clock.now() - failedMs >= this.#patienceFor(error)) throw error;
+        if (clock.now() - startMs >= telling.afterMs) this.#tell(error);
       }
       await this.#pause(backoffMs(random, attempt, retry));
     }
+  }
+
+  #tell({ message }: BucketError): void {
+    const { clock, onWait } = this.#parts;
+    if (clock.now() - this.#toldMs < telling.everyMs) return;
+    this.#toldMs = clock.now();
+    onWait?.(`Waiting for the bucket. ${message}`);
   }
 
   async #pause(ms: number): Promise<void> {

@@ -3,10 +3,11 @@
  * It never writes to standard output, which is for the result.
  */
 import { formatBytes } from "../../../agent/options/option-kinds.js";
-import type { Clock } from "../../../common/clock.js";
+import type { Clock, Timer } from "../../../common/clock.js";
 import type { ProglogSurroundings } from "../surroundings.js";
 
 const everyMs = 200;
+const stallMs = 10_000;
 const mebibyte = 1024 * 1024;
 /** Moves to the start of the line and clears it. */
 const clearLine = "\r\u001b[K";
@@ -23,6 +24,8 @@ export class BackupProgress {
   readonly #clock: Clock;
   readonly #show: ((line: string) => void) | undefined;
   #shownMs = -Infinity;
+  #hasMoved = false;
+  #timer: Timer | undefined;
 
   /** @param show Replaces the line that was shown before; undefined if there is no terminal. */
   constructor(clock: Clock, show: ((line: string) => void) | undefined) {
@@ -30,8 +33,21 @@ export class BackupProgress {
     this.#show = show;
   }
 
+  /** Calls back once, if there is no progress for a while before the end. */
+  onStall(tell: () => void): void {
+    this.#hasMoved = false;
+    this.#timer = this.#clock.setTimer(stallMs, () => {
+      if (this.#hasMoved) this.onStall(tell);
+      else {
+        this.end();
+        tell();
+      }
+    });
+  }
+
   /** Shows how much is done, at most every 200 ms. Without `all`, `done` counts bytes. */
   at(what: string, done: number, all: number | undefined): void {
+    this.#hasMoved = true;
     if (this.#show === undefined || this.#clock.now() - this.#shownMs < everyMs) return;
     this.#shownMs = this.#clock.now();
     if (all === undefined) {
@@ -44,6 +60,7 @@ export class BackupProgress {
 
   /** Clears the line. */
   end(): void {
+    this.#timer?.cancel();
     if (this.#shownMs !== -Infinity) this.#show?.("");
   }
 }

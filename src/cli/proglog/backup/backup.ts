@@ -156,6 +156,10 @@ export async function backup(
   const progress = new BackupProgress(clock, showProgress);
   try {
     const clusterId = await clusterIdOf(source, options, clock);
+    const taker = file === pipeName ? "the pipe's reader" : "the disk";
+    progress.onStall(() =>
+      note(`Waiting for a node to send records, or for ${taker} to take them.`),
+    );
     const copying = { ...surroundings, options, source, target, progress, clusterId };
     const saved = await (all === true ? saveCluster(copying) : saveLog(copying));
     progress.end();

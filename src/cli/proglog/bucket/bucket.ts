@@ -58,6 +58,7 @@ export async function runBucket(
     random,
     signal,
     firstPatienceMs: session.timeoutMs,
+    onWait: surroundings.complain,
   });
   const progress = new BackupProgress(clock, progressLine(surroundings));
   const running = { list, check, forget }[options.action]({ ...options, session, calls, progress });

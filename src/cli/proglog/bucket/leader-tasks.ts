@@ -15,6 +15,7 @@ import type { SplitArguments } from "../../proglog-node/node-flags.js";
 import type { Session } from "../command.js";
 import { exitCodes } from "../exit-codes.js";
 import { isOn, textsOf } from "../flags.js";
+import { waitingFor } from "../waiting.js";
 
 const pollMs = 250;
 
@@ -39,7 +40,10 @@ export async function runLeaderTask(
   };
   const nodes = session.servers.map((address) => new NodeConnection(address, parts));
   try {
-    const { index, keepMs } = await untilDone({ action, index: 0 }, nodes, session);
+    const task = action === "base" ? "upload a base" : "delete what has expired";
+    const wait = { what: `the leader to ${task}`, causes: /^(?:bucket-|backup-behind|disk-)/ };
+    const work = untilDone({ action, index: 0 }, nodes, session);
+    const { index, keepMs } = await waitingFor(session, wait, work);
     const kept = keepMs === 0 ? "no backup" : `a backup of ${formatDuration(keepMs)}`;
     const line =
       action === "base" ? `took a base with entry ${index}` : `the cluster keeps ${kept}`;

@@ -110,6 +110,7 @@ export async function restoreBucket(
       acceptsDamage,
       skipsCheck,
       firstPatienceMs: timeoutMs,
+      onWait: note,
       segmentBytes: options.segmentBytes,
       onProgress: (step, done, all) => progress.at(stepNames[step], done, all),
     }),

@@ -6,6 +6,7 @@ import type { DamageReport } from "../../../common/api/damage.js";
 import type { Session } from "../command.js";
 import { exitCodes } from "../exit-codes.js";
 import { Progress } from "../progress.js";
+import { waitingFor } from "../waiting.js";
 
 type Flags = Readonly<Record<"dryRun" | "force" | "isJsonPrinted", boolean>>;
 
@@ -38,7 +39,14 @@ async function search(
   progress.start();
   try {
     const onProgress = (report: DamageReport): DamageReport => (told.last = report);
-    return await client.cluster.acceptDamage(log, { ...asked, timeoutMs, signal, onProgress });
+    const wait = {
+      what: `the leader to read the copies of ${log}, at --repair-bytes-per-second`,
+      causes: /^(?:member-silent|bucket-failing|disk-)/,
+      reached: () => told.last?.progress ?? 0,
+      progress,
+    };
+    const work = client.cluster.acceptDamage(log, { ...asked, timeoutMs, signal, onProgress });
+    return await waitingFor(session, wait, work);
   } finally {
     progress.stop();
     const { last } = told;
