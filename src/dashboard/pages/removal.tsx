@@ -22,7 +22,14 @@ export function Removal({ name }: { readonly name: string }): VNode {
   return (
     <>
       {isAtWork && (
-        <Findings codes={["compaction-behind", "compaction-with-retention", "erasure-stuck"]} />
+        <Findings
+          codes={[
+            "compaction-behind",
+            "compaction-with-retention",
+            "erasure-stuck",
+            "erasures-refused",
+          ]}
+        />
       )}
       <CompactionCard log={log} partitions={partitions} refusal={refusal} />
       <Erasures log={log} partitions={partitions} refusal={refusal} />

@@ -69,6 +69,16 @@ export function oldestNeeded(
   return bases[0];
 }
 
+/** The oldest needed base, if it would have expired by the clock alone. */
+export function heldByLeap(
+  keep: Keep,
+  bases: readonly BaseRow[],
+  nowMs: number,
+): BaseRow | undefined {
+  const oldest = oldestNeeded(keep, bases, nowMs);
+  return oldest === oldestNeeded({ ...keep, trustsClock: true }, bases, nowMs) ? undefined : oldest;
+}
+
 /** Seals the large newest segments, so that they get objects, and the next bases stay small. */
 export async function sealLarge({ replica, limits, signal }: TermParts): Promise<void> {
   const { logs } = replica;

@@ -32,6 +32,8 @@ export interface CheckFacts {
   /** When the last one began after which the newest state could be restored. */
   readonly wholeMs: number | undefined;
   readonly keep: KeepFacts | undefined;
+  /** The time of the oldest base, if only a possible leap of the clock keeps it. */
+  readonly heldFromMs?: number | undefined;
 }
 
 export interface BucketFacts {

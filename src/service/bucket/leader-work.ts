@@ -37,7 +37,7 @@ import { isForked } from "../../storage/bucket/bucket-state.js";
 import { BucketError } from "../../storage/bucket/bucket.js";
 import type { CompressBlock } from "../../storage/commit-log/compressed-file.js";
 import type { PeerCalls } from "../peer-calls.js";
-import { basePeriodMs, lacksBase, sealLarge, takeBase } from "./bases.js";
+import { basePeriodMs, heldByLeap, lacksBase, sealLarge, takeBase } from "./bases.js";
 import type { BasesParts } from "./bases.js";
 import { bucketTask } from "./bucket-task.js";
 import { Deletion } from "./deletion.js";
@@ -149,6 +149,7 @@ export class BucketLeaderWork {
     const { replica, notes } = this.#parts;
     const { gapIndex = 0, replacedIndex = 0, strangers, neighbors = [], read, wholeMs } = notes.now;
     const { bases = [] } = replica.state.bucket.state ?? {};
+    const keep = { limits: this.#parts.limits, keepMs: keepMsOf(this.#parts) };
     const sound = bases.find(({ index }) => index >= gapIndex);
     return {
       lost: this.#healing.lost,
@@ -160,6 +161,7 @@ export class BucketLeaderWork {
       readBack: read,
       wholeMs,
       keep: this.#keeping.facts,
+      heldFromMs: heldByLeap(keep, bases, replica.nowMs())?.atMs,
     };
   }
 

@@ -172,7 +172,8 @@ export class Cleaning {
     await replica.formats.ensure(formatFor.holes);
     // Nobody knows in which partition producers have put the key.
     const others = logTable.partitionsOf(log).slice(1);
-    checkRoom(replica, log, others.length + 1);
+    const refusal = lackOfRoom(replica, log, others.length + 1);
+    if (refusal !== undefined) throw refusal;
     if (work.signal.aborted) throw noLeaderError(replica);
     const append = {
       records: erasureTombstone(key),
@@ -238,9 +239,16 @@ export class Cleaning {
         ...(this.#work?.compactor.troubleOf(log) ?? { dueMs: 0, error: undefined }),
         ...(this.#hasNodeRetention(log) && { hasNodeRetention: true }),
       }));
-    const erasing = cleaning
-      .erasedLogs()
-      .flatMap((log) => erasingFacts(replica, this.#work, log) ?? []);
+    const topics = new Set<number>();
+    const erasing = cleaning.erasedLogs().flatMap((log): ErasingFacts[] => {
+      const facts = erasingFacts(replica, this.#work, log);
+      if (facts === undefined) return [];
+      const first = logTable.firstPartitionOf(log);
+      if (topics.has(first)) return [facts];
+      topics.add(first);
+      const addedCount = Math.max(1, logTable.partitionsOf(first).length);
+      return [lackOfRoom(replica, log, addedCount) ? { ...facts, isFull: true } : facts];
+    });
     return { compacted, erasing };
   }
 
@@ -262,20 +270,20 @@ export class Cleaning {
 /**
  * A topic may have only as many erasures as it leaves room for, so it never shuts out the others.
  *
- * @throws ProglogError `overloaded`
+ * @returns The error for erasures that don't fit.
  */
-function checkRoom(
+function lackOfRoom(
   { state: { cleaning, logTable } }: Replica,
   log: number,
   addedCount: number,
-): void {
+): ProglogError | undefined {
   const allCount = cleaning.unfinishedCount + addedCount;
-  if (allCount <= unfinishedMax) return;
+  if (allCount <= unfinishedMax) return undefined;
   const partitions = new Set([log, ...logTable.partitionsOf(logTable.firstPartitionOf(log))]);
   const count = [...partitions].reduce((sum, one) => sum + cleaning.unfinishedOf(one).length, 0);
-  if (count + addedCount <= 2 * unfinishedMax - allCount) return;
+  if (count + addedCount <= 2 * unfinishedMax - allCount) return undefined;
   const detail = `The log has ${count} erasures that aren't done, and no room for more.`;
-  throw new ProglogError("overloaded", `${detail} Retry later.`);
+  return new ProglogError("overloaded", `${detail} Retry later.`);
 }
 
 /** @throws ProglogError `invalid-request` */

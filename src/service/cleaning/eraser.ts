@@ -95,6 +95,18 @@ export class Eraser {
     return this.#chores.errorOf(log);
   }
 
+  /** True while a log's next pass waits for more erasures. */
+  isGathering(log: number): boolean {
+    const startMs = this.#startOf(this.#freshIn(log));
+    return startMs < Infinity && startMs > this.#parts.dates.nowMs();
+  }
+
+  /** The erasures that the next pass serves. */
+  #freshIn(log: number): ErasureRow[] {
+    const rows = [...this.#parts.replica.state.cleaning.erasuresOf(log).values()];
+    return rows.filter(({ removed, purged }) => !removed && !purged).slice(0, erasuresMax);
+  }
+
   /** When the tombstone of an erasure may go; Infinity while its records are still there. */
   expiryOf({ log, removed }: ErasureRow): number {
     const { replica, dates } = this.#parts;
@@ -109,10 +121,7 @@ export class Eraser {
       [...replica.state.cleaning.erasuresOf(log).values()].filter(
         ({ purged }) => purged === undefined,
       );
-    const fresh = (): ErasureRow[] =>
-      open()
-        .filter(({ removed }) => removed === undefined)
-        .slice(0, erasuresMax);
+    const fresh = (): ErasureRow[] => this.#freshIn(log);
     const pass: Pass = { log, faults: [] };
     try {
       if (this.#startOf(fresh()) <= dates.nowMs()) await this.#removeRecords(pass, fresh());

@@ -31,6 +31,9 @@ export interface ErasingFacts {
   /** How long the oldest step is overdue, and what it waits for. Only the leader knows. */
   readonly stuckMs: number;
   readonly waitsFor: readonly string[];
+  readonly isGathering?: true;
+  /** Set once for each topic that refuses further erasures. */
+  readonly isFull?: true;
 }
 
 /** What keeps older objects in the bucket until an operator acts. */
@@ -181,6 +184,7 @@ export function erasingFacts(
     valuesRemoved: rows.length - pending.length,
     stuckMs: Math.max(0, replica.nowMs() - (worst?.sinceMs ?? Infinity)),
     waitsFor: worst?.waitsFor ?? [],
+    ...(view?.eraser.isGathering(log) === true && { isGathering: true }),
   };
 }
 

@@ -20,6 +20,7 @@ export function explainChecks(checks: CheckFacts): Finding[] {
   return [
     ...explainDamage(checks),
     ...explainStrangers(checks),
+    ...explainLeap(checks),
     ...(checks.keep === undefined ? [] : explainKeep(checks.keep)),
     ...warning("bucket-other-clusters", checks.neighbors, (id) => [
       `The bucket also has ${listed(checks.neighbors, "cluster")}. No erasure reaches those ` +
@@ -62,6 +63,16 @@ function explainStrangers({ strangers }: CheckFacts): Finding[] {
       action: copyAdvice,
     },
   ];
+}
+
+function explainLeap({ heldFromMs }: CheckFacts): Finding[] {
+  if (heldFromMs === undefined) return [];
+  const detail =
+    `The backup still goes back to ${new Date(heldFromMs).toISOString()}, beyond ` +
+    "--backup-keep-ms. A long time without a base may be a leap of the clock, so it doesn't " +
+    "count in full. Erasures wait for that backup.";
+  const action = "It expires later by itself. If the clocks are right, run proglog bucket expire.";
+  return [{ code: "backup-expiry-held", severity: "info", member: null, detail, action }];
 }
 
 function explainKeep({ keepMs, voters, lowering }: KeepFacts): Finding[] {

@@ -47,6 +47,23 @@ export function explainCleaning({ compacted, erasing }: CleaningFacts): Finding[
       "Start or remove a member that is down, delete a damaged/ directory, or let a backup end. " +
         `To see each erasure, run proglog erasures --log ${log}`,
     ]),
+    ...explainLimits(erasing),
+  ];
+}
+
+function explainLimits(erasing: CleaningFacts["erasing"]): Finding[] {
+  const full = erasing.filter(({ isFull }) => isFull === true);
+  const gathering = erasing.filter(({ isGathering }) => isGathering === true);
+  return [
+    ...warning("erasures-refused", full, ({ log }) => [
+      `New erasures are refused in ${namesOf(full)}, because too many aren't done.`,
+      `Retry when some are done. To see what they wait for, run proglog erasures --log ${log}`,
+    ]),
+    ...warning("erasures-gathered", gathering, () => [
+      `Erasures are gathered in ${namesOf(gathering)}, because recent ones have rewritten half ` +
+        "of the log. One rewrite then serves them all.",
+      "Nothing. They start within a minute.",
+    ]).map((finding): Finding => ({ ...finding, severity: "info" })),
   ];
 }
 

@@ -174,3 +174,14 @@ test("a node whose last upload fails says which entries are missing", async () =
   await world.cluster.node("n1").stop();
   expect(JSON.stringify(world.logged("backup-incomplete"))).toContain(`${last - 1} to ${last}.`);
 });
+
+test("a finding says that a leap of the clock holds the backup, until `bucket expire`", async () => {
+  const source = await startSource();
+  await runTask(source, "base");
+  await source.cluster.node("n1").stop();
+  source.cluster.node("n1").skewClock({ stepMs: 365 * 86_400_000 });
+  await restart(source);
+  expect(await codesOf(source)).toEqual(["backup-expiry-held"]);
+  await runTask(source, "expire");
+  expect(await codesOf(source)).toEqual([]);
+});

@@ -3,6 +3,7 @@ import { expect, test, vi } from "vitest";
 
 import { encodeRecords } from "../../../../src/common/record.js";
 import type { CleaningTable } from "../../../../src/machine/cleaning-table.js";
+import { explainCleaning } from "../../../../src/service/explain/cleaning-findings.js";
 import { hourMs, recordOf, start } from "./world.js";
 
 type World = Awaited<ReturnType<typeof start>>;
@@ -16,6 +17,10 @@ function watchRewrites(world: World): () => number {
   return () => mock.calls.reduce((sum, [, { result }]) => sum + result.bytes, 0) / bytes;
 }
 
+function codesOf(world: World): string[] {
+  return explainCleaning(world.core().cleaning.facts()).map(({ code }) => code);
+}
+
 test.each([1, 10])("60 erasures in a minute, %i at a time, share their rewrites", async (burst) => {
   const world = await start({ keys: true }, small);
   const records = Array.from({ length: 300 }, (_, at) => `k${at}=${"x".repeat(700)}`);
@@ -24,11 +29,13 @@ test.each([1, 10])("60 erasures in a minute, %i at a time, share their rewrites"
   for (let nth = 1; nth <= 60; nth += 1) {
     await world.erase(`k${nth}`);
     await world.erasures();
+    if (nth === 30) expect(codesOf(world)).toEqual(["erasures-gathered"]);
     if (nth % burst === 0) await world.cluster.advance(burst * 950);
   }
   await world.untilErased("values-removed");
   expect(await world.read()).toHaveLength(8 * 240 + 60);
   expect(written()).toBeLessThan(3);
+  expect(codesOf(world)).toEqual([]);
 });
 
 test("a topic with many partitions doesn't hold up another log's erasure", async () => {
@@ -55,8 +62,10 @@ test("a log at its limit of erasures leaves room for the others", async () => {
   // These erasures have no tombstones, so the leader must not start on them.
   cleaning.onChange = undefined;
   for (let nth = 1; nth < 100_000; nth += 1) cleaning.begin(world.id, nth, 0);
+  expect(codesOf(world)).not.toContain("erasures-refused");
   await world.erase("ann");
   await expect(world.erase("bob")).rejects.toHaveProperty("code", "overloaded");
+  expect(codesOf(world)).toContain("erasures-refused");
   expect(await world.call("erase", { log: "staff", key: "bob" })).toMatchObject({ offset: 0 });
 });
 
