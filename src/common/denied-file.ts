@@ -7,8 +7,8 @@ import { dirname } from "node:path";
 type Stat = (path: string) => Readonly<Record<"uid" | "mode", number>>;
 
 /**
- * Returns two sentences to append, or none if the system has no owners. If a directory hides the file, they
- * are about that directory.
+ * Returns two sentences to append, or none if the system has no owners. If a directory hides the
+ * file, they are about that directory.
  *
  * @param tree A directory that the process should own with all that is in it.
  */

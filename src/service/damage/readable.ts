@@ -43,7 +43,7 @@ export class ReadableRecords {
     }
   }
 
-  /** Notes the intact pieces of a copy, and puts in those of earlier ones. That may heal a frame. */
+  /** Notes the intact pieces of a copy, and adds those of earlier ones. That may heal a frame. */
   *merge(plain: Buffer): Steps<void> {
     for (const [piece, known] of this.#pieces) {
       const { start, end } = piece;
