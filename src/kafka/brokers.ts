@@ -94,6 +94,11 @@ export class Brokers implements Leadership {
     return this.#sources.format() >= formatFor.groups;
   }
 
+  /** True once the disk format shows that every member answers ConsumerGroupHeartbeat. */
+  get refusesNewerGroups(): boolean {
+    return this.#sources.format() >= formatFor.newerGroupsRefused;
+  }
+
   /** True if this node knows a leader, even one without a Kafka address. */
   get hasLeader(): boolean {
     return this.#sources.cluster.localStatus().leader !== null;

@@ -1,12 +1,13 @@
 /**
  * All APIs that a listener offers. ApiVersions is made from this list, so it can't promise an API
- * that has no handler. ConsumerGroupHeartbeat is left out on purpose (ADR-0079).
+ * that has no handler.
  */
 import { adminApis } from "./admin/apis.js";
 import type { AdminParts, AdminServices } from "./admin/parts.js";
 import type { Api } from "./api.js";
 import { groupApis } from "./groups/apis.js";
 import type { GroupServices } from "./groups/apis.js";
+import { consumerGroupHeartbeat } from "./groups/newer-groups.js";
 import { recordApis } from "./records/apis.js";
 import type { RecordServices } from "./records/apis.js";
 import { sessionApis } from "./session.js";
@@ -48,11 +49,12 @@ const lastInRelease3: Readonly<Partial<Record<string, number>>> = {
 
 /**
  * What ApiVersions promises. Some clients ask one broker for its versions and use them with all. So
- * while a member may run release 0.3.0, a node promises no more than that release, though it still
- * answers more.
+ * while a member may run an older release, a node promises no more than that release, though it
+ * still answers more.
  */
-function promised(offer: Offer, { isUpgraded }: AdminParts["brokers"]): Offer {
-  if (isUpgraded) return offer;
+function promised(offer: Offer, brokers: AdminParts["brokers"]): Offer {
+  if (brokers.refusesNewerGroups) return offer;
+  if (brokers.isUpgraded) return offer.filter(({ name }) => name !== consumerGroupHeartbeat.name);
   return offer.flatMap((row) => {
     const last = lastInRelease3[row.name];
     return last === undefined ? [] : [{ ...row, last }];
@@ -63,7 +65,12 @@ function promised(offer: Offer, { isUpgraded }: AdminParts["brokers"]): Offer {
 export function offeredApis(
   parts: AdminParts & { readonly services: KafkaServices },
 ): ReadonlyMap<number, Api | SessionApi> {
-  const apis = [...adminApis(parts), ...recordApis(parts), ...groupApis(parts)];
+  const apis = [
+    ...adminApis(parts),
+    ...recordApis(parts),
+    ...groupApis(parts),
+    consumerGroupHeartbeat,
+  ];
   const own = sessionApis(apis, (offer) => promised(offer, parts.brokers));
   return new Map([...apis, ...own].map((api) => [api.key, api]));
 }

@@ -50,7 +50,7 @@ export const kafkaRights: Decisions = {
     DescribeCluster DescribeLogDirs DescribeAcls CreateAcls DeleteAcls ElectLeaders
     AlterPartitionReassignments ListPartitionReassignments DescribeClientQuotas
     AlterClientQuotas DescribeUserScramCredentials AlterUserScramCredentials
-    SyncGroup Heartbeat LeaveGroup`,
+    SyncGroup Heartbeat LeaveGroup ConsumerGroupHeartbeat`,
   nobody: `
     Produce Fetch ListOffsets OffsetForLeaderEpoch Metadata CreateTopics CreatePartitions
     DeleteTopics DeleteRecords DescribeConfigs AlterConfigs IncrementalAlterConfigs OffsetCommit

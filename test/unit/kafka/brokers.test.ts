@@ -75,7 +75,7 @@ test("a node without a leader lists all members, and is the controller itself", 
   expect(brokersOf(["a", "b", "c"], { ...cutOff, format: 3 }).view().controllerId).toBe(-1);
 });
 
-test("a node promises only the versions of release 0.3.0 until format 4", () => {
+test("a node promises only what all members know by the disk format", () => {
   const offerAt = (format: number): Record<string, number> => {
     const apiVersions = tablesWith(brokersOf(["a"], { format })).get(18) as SessionApi;
     const answer = apiVersions.greet({}, new Session({}, plainCaller), 3, 0);
@@ -85,4 +85,5 @@ test("a node promises only the versions of release 0.3.0 until format 4", () => 
   expect(offerAt(3)).toMatchObject({ Metadata: 9, Fetch: 12 });
   // @platformatic/kafka names a topic by its id in every Fetch, once Metadata has told it the id.
   expect(offerAt(4)).toMatchObject({ Metadata: 12, Fetch: 13, DescribeCluster: 1 });
+  expect([6, 7].map((format) => offerAt(format)["ConsumerGroupHeartbeat"])).toEqual([undefined, 1]);
 });

@@ -1,0 +1,54 @@
+/**
+ * Refuses Kafka's newer protocol for groups, as a broker does that has it turned off. Without the
+ * offer, a consumer with `group.protocol=consumer` would wait without an error (ADR-0087).
+ *
+ * Version 1 adds a subscription by a regular expression.
+ */
+import { api } from "../api.js";
+import { codes } from "../wire/codes.js";
+import {
+  fixed,
+  int16,
+  int32,
+  int8,
+  list,
+  nullableList,
+  nullableString,
+  since,
+  string,
+  struct,
+  uuid,
+} from "../wire/types.js";
+
+export const consumerGroupHeartbeat = api({
+  key: 68,
+  name: "ConsumerGroupHeartbeat",
+  versions: [0, 1],
+  flexibleFrom: 0,
+  request: struct({
+    groupId: string,
+    memberId: string,
+    memberEpoch: int32,
+    instanceId: nullableString,
+    rackId: nullableString,
+    rebalanceTimeoutMs: int32,
+    topicNames: nullableList(string),
+    topicRegex: since(1, nullableString),
+    assignor: nullableString,
+    owned: nullableList(struct({ topicId: uuid, partitions: list(int32) })),
+  }),
+  response: struct({
+    throttleTimeMs: fixed(int32),
+    errorCode: int16,
+    errorMessage: nullableString,
+    memberId: fixed(nullableString),
+    memberEpoch: fixed(int32),
+    heartbeatIntervalMs: fixed(int32),
+    /** -1 stands for null. */
+    assignment: fixed(int8, -1),
+  }),
+  handle: () => ({
+    errorCode: codes.unsupportedVersion,
+    errorMessage: "proglog has only the classic protocol for groups. Set group.protocol=classic.",
+  }),
+});
