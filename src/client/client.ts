@@ -111,8 +111,9 @@ export class Client extends ClientLog implements AsyncDisposable {
     const producers = new Set<Producer>();
     const { servers } = reads.parts;
     const watch = new LeaderWatch(servers, channels, resolved.clock);
-    // A stream names its cluster only when it is opened.
-    const kind = (): string => [servers.choice.id, watch.streamEpoch].join();
+    // A stream names its cluster and shows its token only when it is opened.
+    const kind = (): string =>
+      [servers.choice.id, watch.streamEpoch, channels.tokens?.epoch].join();
     const streams = sharedStreams(channels, resolved.clock, kind);
     const routes = { servers, watch, nodes: channels, channels: streams };
     const shared = { ...rest, reader, options: resolved, reads, routes, buffer, producers };

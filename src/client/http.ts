@@ -14,6 +14,7 @@ import type { AtomicReceipt } from "../common/api/atomic.js";
 import type { ClusterStatus } from "../common/api/cluster-status.js";
 import type { CursorDescription, LogDescription } from "../common/api/log-description.js";
 import type { QueueStatus } from "../common/api/queues.js";
+import { warnerOf } from "../common/callbacks.js";
 import type { Clock } from "../common/clock.js";
 import type { Random } from "../common/random.js";
 import { shownValue } from "../common/shown-value.js";
@@ -204,6 +205,7 @@ export class HttpClient extends HttpLog {
     const servers = new HttpServers({
       urls,
       clock,
+      warn: warnerOf(options.onWarning),
       traceparent: traceSourceOf(options.traceparent),
       // Browsers don't allow `fetch` to be called as a method of another object.
       fetch: fetchWith(async (input, init) => (options.fetch ?? fetch)(input, init), token),

@@ -107,6 +107,17 @@ export class Breaks {
   }
 }
 
+/** Returns a function that gives a warning to the program, and never throws. */
+export function warnerOf(
+  onWarning: (message: string) => unknown = printWarning,
+): (message: string) => void {
+  return (message) =>
+    callSafely(
+      () => onWarning(message),
+      (error) => printError("onWarning", error),
+    );
+}
+
 /** Shows a warning of a client whose program has no `onWarning`. */
 export function printWarning(message: string): void {
   // eslint-disable-next-line no-console -- nothing else would show the warning

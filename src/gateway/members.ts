@@ -115,6 +115,7 @@ export class GatewayMembers {
       standing: parts.standing,
       onReplaced: (formerId) => {
         this.#replacedId ??= formerId;
+        parts.logger.warn({ formerId, clusterId: this.servers.choice.id }, "cluster-changed");
         if (!this.#isClosed) parts.onReplaced?.(this.servers.choice.standing);
       },
       onMembers: (addresses) => {

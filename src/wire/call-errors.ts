@@ -23,13 +23,53 @@ const finalStatuses: Readonly<Partial<Record<number, ErrorCode>>> = {
   [status.UNIMPLEMENTED]: "not-found",
 };
 
+/** The HTTP statuses with which a proxy refuses a request, without passing it on. */
+const pageStatuses: Readonly<Partial<Record<number, status>>> = {
+  401: status.UNAUTHENTICATED,
+  403: status.PERMISSION_DENIED,
+  404: status.UNIMPLEMENTED,
+  405: status.UNIMPLEMENTED,
+  501: status.UNIMPLEMENTED,
+};
+const pageText = "A proxy has answered with the HTTP status";
+/** The details of a call that HTTP/2 says wasn't processed. */
+export const unprocessedText = "The connection has refused the request without processing it";
+
+/** How a call ends whose answer isn't gRPC. */
+export function statusOfPage(httpStatus: number): Pick<ServiceError, "code" | "details"> {
+  const details = `${pageText} ${httpStatus}`;
+  if (httpStatus !== 413) return { code: pageStatuses[httpStatus] ?? status.UNAVAILABLE, details };
+  return { code: status.RESOURCE_EXHAUSTED, details: `${details}: larger than it allows` };
+}
+
+/** The failure of gRPC behind an error, unless a node has described it. */
+function undescribedIn(error: unknown): ServiceError | undefined {
+  if (error instanceof ProglogError) return undescribedIn(error.cause);
+  return isServiceError(error) && describedError(error) === undefined ? error : undefined;
+}
+
+/** True if a proxy has refused the method, or an older server lacks it. Nothing was applied. */
+export function isKeptOut(error: unknown): boolean {
+  if (error instanceof ProglogError && error.outcome === "unknown") return false;
+  return finalStatuses[undescribedIn(error)?.code ?? status.OK] !== undefined;
+}
+
+/** Like `isKeptOut`, but also true for other pages and resets, whose outcome is unknown. */
+export function mayBeKeptOut(error: unknown): boolean {
+  const { details = "" } = undescribedIn(error) ?? {};
+  // These statuses are about a node behind the proxy, not about the method.
+  const isOwnPage = details.startsWith(pageText) && !/50[234]$/.test(details);
+  return isKeptOut(error) || isOwnPage || details.startsWith("Received RST");
+}
+
 /** True if there was no answer in time. Either side may be the first to notice the timeout. */
 export function isTimeout(thrown: ServiceError): boolean {
   return thrown.code === status.DEADLINE_EXCEEDED && describedError(thrown) === undefined;
 }
 
-/** True if the request certainly never left this process. */
+/** True if the request certainly never left this process, or was refused unprocessed. */
 function wasNeverSent({ code, details }: ServiceError): boolean {
+  if (details === unprocessedText || details.startsWith("Failed to start HTTP/2")) return true;
   // The text matched below comes only from grpc-js in this process. A server that runs out of time
   // sends a different text.
   const isOwnDeadline = /^Deadline exceeded after /.test(details);

@@ -13,7 +13,13 @@ import { onAbort } from "../common/abort.js";
 import type { Clock, Timer } from "../common/clock.js";
 import { ProglogError } from "../common/errors.js";
 import { AnswerKind, ProduceError } from "../gen/log/v1/log.js";
-import { fromServiceError, isRefusal, withoutStranger } from "./call-errors.js";
+import {
+  fromServiceError,
+  isKeptOut,
+  isRefusal,
+  mayBeKeptOut,
+  withoutStranger,
+} from "./call-errors.js";
 import { cancellationOf, decodeAnswers, encodeCall, joined, sharedMax } from "./calls-codec.js";
 import type { AnswerItem } from "./calls-codec.js";
 import { describedError, fromProduceError } from "./described-error.js";
@@ -34,14 +40,15 @@ export interface CallStreamParts {
   readonly address: string;
   readonly clock: Clock;
   readonly call: Duplex;
-  /** True if the node has shown life within the last second. */
-  readonly isMoving: () => boolean;
+  /** For a late call: returns a function that is true while its answer may be on the way. */
+  readonly watchLate: () => () => boolean;
 }
 
 /** An open stream keeps a process alive, so it ends after one or two such times without calls. */
 export const streamIdleMs = 1000;
 /** A starved process needs this long. Calls wait for it only `streamIdleMs`. */
 const acceptMs = 5000;
+const overtakenMs = 400;
 const lifeMs = 60_000;
 const timeoutMsMax = 2 ** 31 - 1;
 
@@ -66,6 +73,8 @@ export class CallStream {
   readonly #unsent = new Map<number, Buffer>();
   #state: "open" | "retired" | "ended" = "open";
   #wasAccepted = false;
+  #wasRefused = false;
+  #heardMs = -Infinity;
   #lastId = 0;
   #idle: Timer | undefined;
 
@@ -82,6 +91,9 @@ export class CallStream {
     call.on("error", (error) => (failure = error));
     // When the status arrives, answers may still be buffered.
     call.on("status", () => {
+      const isUnserved = this.#state !== "ended" && this.#heardMs === -Infinity;
+      this.#wasRefused =
+        isUnserved && (this.#wasAccepted ? isKeptOut(failure) : !isPassing(failure));
       this.retire();
       if (call.readableEnded) this.#fail(failure);
       else call.on("end", () => this.#fail(failure));
@@ -94,6 +106,18 @@ export class CallStream {
     return this.#state !== "open";
   }
 
+  /** True if the other side has ended it in a way that it would end the next one too. */
+  get wasRefused(): boolean {
+    return this.#wasRefused;
+  }
+
+  /** Gives up a stream that isn't accepted, although a call from much later has its answer. */
+  noteOvertaken(calledMs: number): void {
+    if (this.#wasAccepted || calledMs - this.#openedMs < overtakenMs) return;
+    this.#handBack();
+    this.retire();
+  }
+
   get wasAccepted(): boolean {
     return this.#wasAccepted;
   }
@@ -103,14 +127,17 @@ export class CallStream {
    * @throws ProglogError; the signal's reason.
    */
   ask(method: string, request: Buffer, terms: CallTerms): Promise<Buffer | undefined> {
-    const { clock, isMoving, address } = this.#parts;
+    const { clock, watchLate, address } = this.#parts;
     const { signal, traceparent = "", isForwarded = false } = terms;
     const timeoutMs = Math.max(1, Math.min(Math.ceil(terms.timeoutMs), timeoutMsMax));
     const id = (this.#lastId += 1);
     return new Promise((resolve, reject) => {
       const timer = clock.setTimer(timeoutMs, () => {
         const expire = (): void => this.#giveUp(id, lateError(address, terms));
-        pending.timer = withOvertime({ clock, isMoving }, terms, expire);
+        const isQueued = watchLate();
+        // All answers on the stream are from the same node.
+        const isOnItsWay = (): boolean => isQueued() || clock.now() - this.#heardMs < streamIdleMs;
+        pending.timer = withOvertime({ clock, isOnItsWay }, terms, expire);
       });
       const forget = signal && onAbort(signal, () => this.#giveUp(id, signal.reason));
       const pending: Pending = { terms, parts: [], resolve, reject, forget, timer };
@@ -183,6 +210,7 @@ export class CallStream {
   }
 
   #receive(wire: Buffer): void {
+    this.#heardMs = this.#parts.clock.now();
     try {
       for (const answer of decodeAnswers(wire)) this.#hear(answer);
     } catch (error) {
@@ -223,6 +251,11 @@ export class CallStream {
       else reject(new ProglogError("unavailable", detail, { outcome: null, cause }));
     }
   }
+}
+
+/** True if only the connection has failed, or a proxy has renewed it. */
+function isPassing(failure: unknown): boolean {
+  return failure !== undefined && describedError(failure) === undefined && !mayBeKeptOut(failure);
 }
 
 /** True if another node or a new token may do better. Unary calls would only add to an overload. */

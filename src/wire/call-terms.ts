@@ -6,7 +6,7 @@ import type { Limits } from "../common/api/operations.js";
 import type { Clock, Timer } from "../common/clock.js";
 import { ProglogError } from "../common/errors.js";
 
-/** How often a call that is past its `timeoutMs` checks that its connection still moves. */
+/** How often a call that is past its `timeoutMs` checks that waiting may still help. */
 const overtimeCheckMs = 100;
 
 /** What a call tells the node in addition to its request. */
@@ -25,23 +25,25 @@ export interface CallMarks {
 export interface CallTerms extends CallMarks, Limits {
   /** A write may have been applied even if there is no answer. */
   readonly kind: "read" | "write";
+  /** True for a copy that should reach another node, so it must not share a stream. */
+  readonly isCopy?: boolean | undefined;
   /**
-   * Until this time of the monotonic clock, the call outlasts `timeoutMs` while its connection
-   * moves. The node keeps to `timeoutMs` itself, so its answer is then on the way.
+   * Until this time of the monotonic clock, the call outlasts `timeoutMs` while its answer may be
+   * on the way. The node keeps to `timeoutMs` itself.
    */
   readonly deadlineMs?: number | undefined;
 }
 
 /** Ends a call that has reached `timeoutMs`: now, or when its answer is no longer on the way. */
 export function withOvertime(
-  { clock, isMoving }: { readonly clock: Clock; readonly isMoving: () => boolean },
+  { clock, isOnItsWay }: { readonly clock: Clock; readonly isOnItsWay: () => boolean },
   { deadlineMs = -Infinity }: CallTerms,
   expire: () => void,
 ): Timer {
   let timer: Timer | undefined;
   const decide = (): void => {
     const waitMs = Math.min(overtimeCheckMs, deadlineMs - clock.now());
-    if (waitMs > 0 && isMoving()) timer = clock.setTimer(waitMs, decide);
+    if (waitMs > 0 && isOnItsWay()) timer = clock.setTimer(waitMs, decide);
     else expire();
   };
   decide();

@@ -1,6 +1,6 @@
 /**
  * Spreads gRPC calls over connections, so that cancelled calls never break a connection that other
- * calls use.
+ * calls use, and no call waits for a connection that is at its peer's limit of streams.
  *
  * When a call is cancelled or reaches its deadline, its HTTP/2 stream is reset. A server ends the
  * whole connection after too many resets. Servers that use nghttp2, such as Node.js, allow a burst

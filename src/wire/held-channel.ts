@@ -19,9 +19,12 @@ import type { Clock } from "../common/clock.js";
 import { dialTarget } from "./addresses.js";
 import type { Address } from "./addresses.js";
 import { authorityOf, HeldCredentials } from "./credentials.js";
-import { onTransport } from "./link/client-internals.js";
+import { carrierOf, missingBytesOf, onTransport } from "./link/client-internals.js";
 import type { Transport } from "./link/client-internals.js";
 import type { LinkWatch } from "./link/link-watch.js";
+import { watchLateCall } from "./link/overtime.js";
+import { screenOf } from "./link/screen.js";
+import type { Peer } from "./link/screen.js";
 import { watchSession } from "./link/session-link.js";
 
 /** The first flow-control window of a session and of each stream in it, in both directions. */
@@ -59,8 +62,6 @@ export interface HeldChannel {
   readonly client: Client;
   /** How many calls the connection should have at most. */
   readonly capacity: () => number;
-  /** True if the node has shown life within the last second. */
-  readonly isMoving: () => boolean;
   /** True if answers wait behind data that is still arriving. */
   readonly isBacklogged?: () => boolean;
   /** Counts the bytes that the current connection has received. */
@@ -104,6 +105,18 @@ export function channelOptions(limits: ChannelLimits = {}): ChannelOptions {
   };
 }
 
+/** After a GOAWAY, a channel has calls on several connections. */
+const watches = new WeakMap<Transport, LinkWatch>();
+
+/** For a call that is late: returns a function that is true while its answer may be on the way. */
+export function watchLate(call: object, clock: Clock): () => boolean {
+  const { transport, http2Stream } = carrierOf(call);
+  const link = transport && watches.get(transport);
+  if (link === undefined || http2Stream === undefined) return () => false;
+  const isSending = (): boolean => http2Stream.bufferSize > 0;
+  return watchLateCall(clock, { link, isSending, missingBytes: () => missingBytesOf(call) });
+}
+
 /** Creates a new channel to an address. It connects on the first call. */
 export function holdChannel(
   address: Address,
@@ -115,9 +128,11 @@ export function holdChannel(
      * at once.
      */
     readonly dialClock?: Clock | undefined;
+    /** Shared by the channels to one address, so that a new one knows its limit at once. */
+    readonly peer?: Peer;
   },
 ): HeldChannel {
-  const { clock, dialClock } = limits;
+  const { clock, dialClock, peer = { streamsMax: Infinity } } = limits;
   const held = new HeldCredentials(
     credentials,
     dialClock === undefined ? undefined : async (opening) => tryDial(address, dialClock, opening),
@@ -127,9 +142,11 @@ export function holdChannel(
     ...authorityOf(credentials),
   });
   let watch: LinkWatch | undefined;
-  const findTransport = onTransport(
-    (transport) => (watch = watchTransport(transport, clock, limits)),
-  );
+  const findTransport = onTransport((transport) => {
+    watch = watchTransport(transport, clock, limits);
+    watches.set(transport, watch);
+    return screenOf(transport, peer);
+  });
   let silentCount = 0;
   held.onConnect = (socket, hasSpoken) => {
     findTransport(client);
@@ -142,8 +159,8 @@ export function holdChannel(
   };
   return {
     client,
-    capacity: () => (watch?.hasGrown === true ? wideCallsMax : Infinity),
-    isMoving: () => watch?.isMoving ?? false,
+    capacity: () =>
+      Math.min(Math.max(1, peer.streamsMax), watch?.hasGrown === true ? wideCallsMax : Infinity),
     isBacklogged: () => watch?.isBacklogged ?? false,
     receivedBytes: () => watch?.receivedBytes ?? 0,
     drop: async () => {

@@ -23,9 +23,10 @@ import type { CallMarks, CallTerms } from "./call-terms.js";
 import { callsPath } from "./calls-codec.js";
 import { ConnectionPool } from "./connection-pool.js";
 import type { PooledCall } from "./connection-pool.js";
-import { holdChannel } from "./held-channel.js";
+import { holdChannel, watchLate } from "./held-channel.js";
 import type { ChannelLimits, HeldChannel } from "./held-channel.js";
 import { onDeadline } from "./link/client-internals.js";
+import type { Peer } from "./link/screen.js";
 import { SharedCalls } from "./shared-calls.js";
 
 /** Metadata that names the caller's cluster. A node of another cluster refuses the call. */
@@ -48,6 +49,8 @@ export interface ConnectionParts {
   readonly credentials: () => ChannelCredentials;
   /** The cluster that the nodes must belong to. If it's null or undefined, any node may answer. */
   readonly clusterId?: (() => string | null) | undefined;
+  /** Changes when the credentials have a new token, although nodes still accept the old one. */
+  readonly tokenEpoch?: () => number;
   readonly limits?: ChannelLimits & { readonly dialClock?: Clock };
   /**
    * Returns the `traceparent` of the calling code. Only `ask` sends it. For a stream, the caller of
@@ -71,23 +74,29 @@ export class NodeConnection {
   readonly #shared: SharedCalls;
 
   /** @throws ProglogError `invalid-request` if the text isn't an address. */
-  constructor(address: string, parts: ConnectionParts) {
+  constructor(address: string, parts: ConnectionParts, peer: Peer = { streamsMax: Infinity }) {
     this.address = address;
     this.#parts = parts;
     const target = requireAddress(address, "rpcAddr");
-    const limits = { ...parts.limits, clock: parts.clock };
+    const limits = { ...parts.limits, clock: parts.clock, peer };
     const connect = (): HeldChannel => holdChannel(target, parts.credentials(), limits);
     this.#calls = new ConnectionPool(connect, parts.clock);
     const clusterId = (): string | null => parts.clusterId?.() ?? null;
-    this.#shared = new SharedCalls({ clock: parts.clock, clusterId, open: () => this.#open() });
+    const { clock, tokenEpoch } = parts;
+    this.#shared = new SharedCalls({ clock, clusterId, tokenEpoch, open: () => this.#open() });
   }
 
   #open(): CallStream {
-    const call = this.start((client, metadata, { isMoving }) =>
-      Object.assign(client.makeBidiStreamRequest(callsPath, same, same, metadata), { isMoving }),
+    const call = this.start((client, metadata) =>
+      client.makeBidiStreamRequest(callsPath, same, same, metadata),
     );
     const { clock } = this.#parts;
-    return new CallStream({ address: this.address, clock, call, isMoving: call.isMoving });
+    return new CallStream({
+      address: this.address,
+      clock,
+      call,
+      watchLate: () => watchLate(call, clock),
+    });
   }
 
   #metadata(marks: CallMarks = {}): Metadata {
@@ -119,10 +128,12 @@ export class NodeConnection {
     const traceparent = given.traceparent ?? this.#parts.traceparent?.();
     const terms = { kind, timeoutMs, deadlineMs, signal, traceparent, isForwarded, isForAnybody };
     const message = encodeRequest(request);
-    return this.#shared.call({ name, request, message }, terms, async (one) => {
+    const unary = async (one: CallTerms): Promise<Out<N>> => {
       const method = { path, requestSerialize: same, responseDeserialize: decodeAnswer };
       return (await this.ask(method, message, { isLocal: isLocal(request), ...one }))();
-    });
+    };
+    if (given.isCopy === true) return unary(terms);
+    return this.#shared.call({ name, request, message }, terms, unary);
   }
 
   /** Makes a unary call. @throws ProglogError; the signal's reason. */
@@ -140,7 +151,7 @@ export class NodeConnection {
     let overtime: Timer | undefined;
     const answer = new Promise<Response>((resolve, reject) => {
       const deadline = clock.wallNow() + timeoutMs;
-      const call = this.#calls.start(({ client, isMoving }) => {
+      const call = this.#calls.start(({ client }) => {
         const started = client.makeUnaryRequest(
           ...([path, requestSerialize, responseDeserialize, request] as const),
           ...([metadata, { deadline }] as const),
@@ -149,10 +160,9 @@ export class NodeConnection {
             else reject(this.#failure(error, terms));
           },
         );
-        onDeadline(
-          started,
-          (expire) => (overtime = withOvertime({ clock, isMoving }, terms, expire)),
-        );
+        onDeadline(started, (expire) => {
+          overtime = withOvertime({ clock, isOnItsWay: watchLate(started, clock) }, terms, expire);
+        });
         return started;
       });
       abort = () => {

@@ -26,18 +26,27 @@ export interface SharedCallsParts {
   readonly open: () => CallStream;
   /** The cluster that a new stream names. */
   readonly clusterId: () => string | null;
+  /** Changes when a new stream would show another token. */
+  readonly tokenEpoch?: (() => number) | undefined;
 }
 
 /** How many calls must follow each other closely. */
 const closeCountMin = 3;
+/**
+ * This many streams in a row without an answer count as a refusal. Behind a load balancer, a single
+ * one may only have reached a node that hangs.
+ */
+const unansweredMax = 4;
 
 export class SharedCalls {
   readonly #parts: SharedCallsParts;
   readonly #features: Features;
   #stream: CallStream | undefined;
   #clusterId: string | null = null;
+  #tokenEpoch: number | undefined;
   #answeredMs = -Infinity;
   #closeCount = 0;
+  #unansweredCount = 0;
 
   constructor(parts: SharedCallsParts) {
     this.#parts = parts;
@@ -69,6 +78,7 @@ export class SharedCalls {
             )
           : decodeAnswer(wire)();
       this.#answeredMs = clock.now();
+      this.#stream?.noteOvertaken(untilMs - terms.timeoutMs);
       return answer;
     } catch (error) {
       throw terms.isForwarded === true && error instanceof ProglogError
@@ -84,17 +94,24 @@ export class SharedCalls {
    *   keeps it open. So an idle worker has a stream when it gets a job.
    */
   #find(isPatient: boolean): CallStream | undefined {
-    const { clock, open, clusterId } = this.#parts;
+    const { clock, open, clusterId, tokenEpoch } = this.#parts;
     const nowMs = clock.now();
     this.#closeCount = nowMs - this.#answeredMs < streamIdleMs ? this.#closeCount + 1 : 1;
-    if (this.#clusterId !== clusterId()) this.#stream?.retire();
+    if (this.#clusterId !== clusterId() || this.#tokenEpoch !== tokenEpoch?.())
+      this.#stream?.retire();
     if (this.#stream?.isSpent !== false) {
-      if (this.#stream?.wasAccepted === false) this.#features.refused("sharedCalls");
-      this.#stream = undefined;
+      if (this.#stream !== undefined) this.#forget(this.#stream);
       if (this.#closeCount < closeCountMin || !this.#features.has("sharedCalls")) return undefined;
       this.#stream = open();
       this.#clusterId = clusterId();
+      this.#tokenEpoch = tokenEpoch?.();
     }
     return this.#stream.wasAccepted || isPatient ? this.#stream : undefined;
+  }
+
+  #forget({ wasAccepted, wasRefused }: CallStream): void {
+    this.#stream = undefined;
+    this.#unansweredCount = wasAccepted ? 0 : this.#unansweredCount + 1;
+    if (wasRefused || this.#unansweredCount >= unansweredMax) this.#features.refused("sharedCalls");
   }
 }

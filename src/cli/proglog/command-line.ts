@@ -10,7 +10,7 @@ import type { Argv } from "yargs";
 
 import { UsageError } from "../../common/usage-error.js";
 import type { Client } from "../../client/client.js";
-import { strangerWarning } from "../../client/core/cluster-rules.js";
+import { movedWarning, strangerWarning } from "../../client/core/cluster-rules.js";
 import { withState } from "../../common/traceparent.js";
 import type { SplitArguments } from "../proglog-node/node-flags.js";
 import {
@@ -239,7 +239,8 @@ async function runChosen(
       deliveryTimeoutMs: timeoutMs,
       // For all other warnings, the commands have notes of their own, which name their flags.
       onWarning: (message) => {
-        if (message.startsWith(strangerWarning)) complain(message);
+        if (message.startsWith(strangerWarning) || message.startsWith(movedWarning))
+          complain(message);
       },
       // A script's tracing tool sets these variables for the commands that it runs.
       traceparent: traceparent && withState(traceparent, tracestate),

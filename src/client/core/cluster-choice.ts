@@ -12,7 +12,7 @@
 import { linkedAbort, unlessAborted } from "../../common/abort.js";
 import type { Clock, Timer } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
-import { verdictOf } from "./cluster-rules.js";
+import { movedWarning, verdictOf } from "./cluster-rules.js";
 import type { Ballot, CastBallot, Standing, Verdict } from "./cluster-rules.js";
 import type { Deadline } from "./retries.js";
 
@@ -28,6 +28,8 @@ export interface ChoiceParts<Answer extends Ballot> {
   readonly onStranger?: (ballot: CastBallot) => void;
   /** Asks a server until the signal aborts. Undefined or an error means that it abstains. */
   readonly ask: (server: string, signal: AbortSignal) => Promise<Answer | undefined>;
+  /** Hears of every move from one cluster to another. */
+  readonly warn?: ((message: string) => void) | undefined;
   /** Called with the winner's answers when a vote has changed the id. */
   readonly onChange?: (answers: readonly Answer[], formerId: string | null) => void;
 }
@@ -329,6 +331,11 @@ export class ClusterChoice<Answer extends Ballot = Ballot> {
     if (this.#id === formerId) return;
     const winners = vote.answers.filter(({ clusterId }) => clusterId === this.#id);
     this.#parts.onChange?.(winners, formerId);
+    if (formerId === null) return;
+    const advice = this.#formerIds.includes(formerId)
+      ? "It was recovered from the former one, and may lack the newest records."
+      : "Unless you have restored or replaced the cluster, check the nodes at these addresses.";
+    this.#parts.warn?.(`${movedWarning}: from ${formerId} to ${this.#id ?? ""}. ${advice}`);
   }
 
   /** Stays with a replaced cluster while it may only be electing a leader. */

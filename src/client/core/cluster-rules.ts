@@ -10,6 +10,9 @@ import { withoutUrlSecrets } from "../../common/text/secret-text.js";
 /** The start of the warning about an address that a client was told. */
 export const strangerWarning = "Another cluster answers at a member's address";
 
+/** The start of the warning about a change of cluster. */
+export const movedWarning = "The client has moved to another cluster";
+
 /** A server's answer. */
 export interface Ballot {
   readonly clusterId: string;

@@ -8,7 +8,9 @@
  * time.
  *
  * A load balancer hides which node has a request. If one of its nodes answers the questions, the
- * request is given up after a time that doubles whenever this happens (ADR-0074).
+ * request is given up after a time that doubles whenever this happens (ADR-0074). While one of
+ * them hangs, each try may reach it again. The time then grows slowly, and reads are hedged: they
+ * get copies, and the first answer counts (ADR-0086).
  *
  * Invariants: requests to the same server share the questions, so a busy server gets few more. The
  * questions end with the last request that waits for them.
@@ -75,6 +77,10 @@ const othersMax = 3;
 const pauses = { share: 1 / 2, mostMs: 4000 };
 /** For a load balancer: the questions in a round, and how long a request may be overdue. */
 const balanced = { questionCount: 3, leastMs: 500, mostMs: 30_000, kindsMax: 256 };
+/** The copies of one read, and how long a round's result justifies more of them. */
+const hedges = { countMax: 8, trustMs: 1000 };
+/** How long a node behind a load balancer counts as hanging, and how limits grow meanwhile. */
+const hanging = { forMs: 10_000, growth: 1.25 };
 
 export class Lookout {
   readonly #parts: LookoutParts;
@@ -84,6 +90,8 @@ export class Lookout {
   readonly #nodes = new Map<string, string | null>();
   /** For the kinds of requests that have been slow behind a load balancer: their time limit. */
   readonly #limitsMs = new Map<string, number>();
+  /** By load balancer: when a node was last quick, and when another one was silent meanwhile. */
+  readonly #seen = new Map<string, { readonly spareMs: number; readonly hangingMs: number }>();
   #roundMs = roundMs.leastMs;
   /** The term in the last answer. Terms fall after a restore, so it isn't the highest one. */
   #term: number | undefined;
@@ -103,6 +111,47 @@ export class Lookout {
   /** True if several nodes have answered at this address. */
   isBalanced(server: string): boolean {
     return this.#nodes.get(server) === null || this.#parts.isShared(server);
+  }
+
+  /** True if a node behind this load balancer has recently been silent while another answered. */
+  hasHangingNode(server: string): boolean {
+    const { hangingMs = -Infinity } = this.#seen.get(server) ?? {};
+    return this.#parts.clock.now() - hangingMs < hanging.forMs;
+  }
+
+  /**
+   * Calls `copy` whenever an overdue read at a load balancer should get another copy. It gets none
+   * if all nodes are slow or the link is full, and only one unless a node hangs.
+   *
+   * @returns A function that stops this.
+   */
+  hedge(server: string, copy: () => void): () => void {
+    const { clock } = this.#parts;
+    let count = 0;
+    let isOver = false;
+    let round: Round | undefined;
+    const hasSpare = (): boolean =>
+      clock.now() - (this.#seen.get(server)?.spareMs ?? -Infinity) < hedges.trustMs;
+    const isDue = (): boolean => hasSpare() && (count === 0 || this.hasHangingNode(server));
+    const check = async (pauseMs: number): Promise<void> => {
+      if (!isDue()) await (round = this.#join(server)).sight;
+      round = undefined;
+      if (isOver) return;
+      // After the first copy, they go in pairs. One of hundreds of reads is unlucky many times.
+      const dueCount = isDue() ? Math.min(count + 1, 2, hedges.countMax - count) : 0;
+      count += dueCount;
+      const nextMs =
+        dueCount > 0 ? overdueMs : Math.min(pauseMs * (1 + pauses.share), pauses.mostMs);
+      if (count < hedges.countMax)
+        timer = clock.setTimer(Math.ceil(nextMs), () => void check(nextMs));
+      for (let nth = 0; nth < dueCount; nth += 1) copy();
+    };
+    let timer = clock.setTimer(overdueMs, () => void check(overdueMs));
+    return () => {
+      if (!isOver) leave(round);
+      isOver = true;
+      timer.cancel();
+    };
   }
 
   /** A load balancer's address, repeated, because one question may reach a node that hangs. */
@@ -131,7 +180,8 @@ export class Lookout {
       round = undefined;
       sentIn ??= term;
       const isLost = hasSpare === true && clock.now() >= dueMs + limitMs;
-      if (isLost) this.#setLimit(kind, 2 * limitMs);
+      if (isLost)
+        this.#setLimit(kind, (this.hasHangingNode(server) ? hanging.growth : 2) * limitMs);
       isOver = isSilent || isLost || (term ?? 0) > (sentIn ?? 0);
       const pauseMs = Math.min((clock.now() - firstMs + overdueMs) * pauses.share, pauses.mostMs);
       if (isOver) giveUp();
@@ -142,7 +192,7 @@ export class Lookout {
       if (isOver) return;
       isOver = true;
       timer.cancel();
-      if (round !== undefined && (round.waitingCount -= 1) === 0) round.unwanted.abort();
+      leave(round);
       if (limitMs > balanced.leastMs)
         this.#setLimit(kind, Math.max(limitMs / 2, 2 * (clock.now() - dueMs)));
     };
@@ -203,6 +253,20 @@ export class Lookout {
     if (isSilent) onSilent?.(server);
     const term = terms.length === 0 ? undefined : Math.max(...terms);
     this.#term = term ?? this.#term;
-    return { isSilent, hasSpare: quick.has(server) && this.isBalanced(server), term };
+    const hasSpare = quick.has(server) && this.isBalanced(server);
+    if (hasSpare) {
+      const spareMs = clock.now();
+      const { hangingMs = -Infinity } = this.#seen.get(server) ?? {};
+      this.#seen.set(server, {
+        spareMs,
+        hangingMs: pending.includes(server) ? spareMs : hangingMs,
+      });
+    }
+    return { isSilent, hasSpare, term };
   }
+}
+
+/** Stops waiting for a round. */
+function leave(round: Round | undefined): void {
+  if (round !== undefined && (round.waitingCount -= 1) === 0) round.unwanted.abort();
 }

@@ -1,5 +1,6 @@
 /**
  * A client's token: a fixed text, or a function that is asked again after a server has refused it.
+ * It's also asked after a denial, because the program may have another user or new rights by now.
  *
  * A token travels in a header, so it has only printable ASCII characters. No error contains one.
  *
@@ -8,6 +9,7 @@
 import { unlessAborted } from "../../common/abort.js";
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
+import { hasCode } from "./errors.js";
 
 const form = "1 to 8192 ASCII characters without spaces";
 /** How long the function may take. Then the next try asks it again. */
@@ -16,6 +18,11 @@ const askMsMax = 10_000;
 const failedMs = 250;
 /** A refusal after this time may mean that the token was good, and has expired since. */
 const acceptedMs = 1000;
+/** A stream that starts this soon after a denial has brought a new token is the second try. */
+const secondTryMs = 2000;
+
+/** How a server refuses a token: as a whole, or for one call. */
+export type RefusalCode = "unauthenticated" | "permission-denied";
 
 /** True if the text can be sent as a token. Only the nodes know whether the token is valid. */
 export function isToken(token: unknown): boolean {
@@ -33,6 +40,7 @@ interface Grant {
   readonly token: Promise<string>;
   /** True if it is a stream's second chance. */
   readonly isRetry: boolean;
+  readonly isAfterDenial: boolean;
   answeredMs?: number;
   hasFailed?: true;
 }
@@ -43,6 +51,7 @@ export class TokenSource {
   readonly #closed = new AbortController();
   #grant: Grant | undefined;
   #isRetry = false;
+  #epoch = 0;
 
   constructor(ask: () => string | Promise<string>, clock: Clock) {
     this.#ask = ask;
@@ -59,6 +68,24 @@ export class TokenSource {
     return this.#current().token;
   }
 
+  /** Rises when a denial has brought a new token. Streams from before then have an older one. */
+  get epoch(): number {
+    return this.#epoch;
+  }
+
+  /** Notes a denial of a request from this epoch. Later requests get a new token. */
+  denied(epoch: number): void {
+    if (epoch !== this.#epoch) return;
+    this.#epoch += 1;
+    const former = this.#grant?.token;
+    // The former token is still good for other calls, so it stays if the function fails.
+    const token = this.#fetch().catch(async (error: unknown) => {
+      if (former === undefined || hasCode(error, "unauthenticated")) throw error;
+      return former;
+    });
+    this.#use({ token, isRetry: false, isAfterDenial: true });
+  }
+
   /**
    * Makes a call, and after a refusal once more with a new token. A call that waits on purpose may
    * outlive that token too, and then gets another one.
@@ -67,18 +94,21 @@ export class TokenSource {
    */
   async call<T>(
     send: (token: string) => Promise<T>,
-    isRefusal: (answer: T) => boolean,
+    refusalIn: (answer: T) => RefusalCode | undefined,
     signal: AbortSignal,
   ): Promise<T> {
     let refused: { readonly token: string; readonly answer: T } | undefined;
     for (;;) {
-      const grant = this.#current();
+      const [grant, epoch] = [this.#current(), this.#epoch];
       const token = await unlessAborted(grant.token, signal);
       if (token === refused?.token) return refused.answer;
       const answer = await send(token);
-      if (!isRefusal(answer)) return answer;
-      this.#drop(grant, true);
-      if (refused !== undefined && this.#isFresh(grant)) return answer;
+      const code = refusalIn(answer);
+      if (code === "unauthenticated") {
+        this.#drop(grant, true);
+        if (refused !== undefined && this.#isFresh(grant)) return answer;
+      } else if (code === undefined || refused !== undefined) return answer;
+      else this.denied(epoch);
       refused = { token, answer };
     }
   }
@@ -88,9 +118,15 @@ export class TokenSource {
    *
    * @returns A function that hears of its refusal, and says whether a new stream should be tried.
    */
-  watchStream(): (wasAccepted: boolean) => boolean {
-    const grant = this.#current();
-    return (wasAccepted) => {
+  watchStream(): (wasAccepted: boolean, code?: RefusalCode) => boolean {
+    const [grant, epoch] = [this.#current(), this.#epoch];
+    const isSecondTry = grant.isAfterDenial && this.#isFresh(grant, secondTryMs);
+    return (wasAccepted, code) => {
+      if (code === "permission-denied") {
+        if (isSecondTry && this.#isFresh(grant, askMsMax)) return false;
+        this.denied(epoch);
+        return true;
+      }
       const mayRetry = wasAccepted || !grant.isRetry || !this.#isFresh(grant);
       this.#drop(grant, mayRetry);
       return mayRetry;
@@ -103,8 +139,8 @@ export class TokenSource {
   }
 
   /** True if a refusal can't be blamed on the token's age. */
-  #isFresh({ answeredMs = Infinity }: Grant): boolean {
-    return this.#clock.now() - answeredMs < acceptedMs;
+  #isFresh({ answeredMs = Infinity }: Grant, withinMs = acceptedMs): boolean {
+    return this.#clock.now() - answeredMs < withinMs;
   }
 
   #drop(grant: Grant, isRetry: boolean): void {
@@ -118,10 +154,13 @@ export class TokenSource {
     const clock = this.#clock;
     const isSpent = known?.hasFailed === true && clock.now() >= (known.answeredMs ?? 0) + failedMs;
     if (known !== undefined && !isSpent) return known;
-    const grant: Grant = { token: this.#fetch(), isRetry: this.#isRetry };
+    return this.#use({ token: this.#fetch(), isRetry: this.#isRetry, isAfterDenial: false });
+  }
+
+  #use(grant: Grant): Grant {
     void grant.token
       .catch(() => (grant.hasFailed = true))
-      .then(() => (grant.answeredMs = clock.now()));
+      .then(() => (grant.answeredMs = this.#clock.now()));
     this.#grant = grant;
     return grant;
   }

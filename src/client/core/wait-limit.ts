@@ -7,6 +7,12 @@ import { ProglogError } from "../../common/errors.js";
 
 /** After fewer refusals, another server may still have room. */
 const refusalsMax = 5;
+/** A loop outlives the last two only if they come from a proxy. */
+const refusals: ReadonlySet<string> = new Set([
+  "overloaded",
+  "unauthenticated",
+  "permission-denied",
+]);
 
 export class WaitLimit {
   readonly #clock: Clock;
@@ -16,12 +22,12 @@ export class WaitLimit {
   /** Why the log couldn't be read since the last record. */
   #reason: ProglogError | undefined;
   readonly #onFull: ((error: ProglogError) => void) | undefined;
-  /** How often servers have had no room for the loop since the last record. */
+  /** How often servers have refused the loop since the last record. */
   #refusals = 0;
 
   /**
    * @param timeoutMs Undefined: no limit.
-   * @param onFull Hears that a loop without a limit keeps waiting for room at a server.
+   * @param onFull Hears that a loop without a limit keeps being refused.
    */
   constructor(clock: Clock, timeoutMs: number | undefined, onFull?: (error: ProglogError) => void) {
     this.#onFull = timeoutMs === undefined ? onFull : undefined;
@@ -53,7 +59,7 @@ export class WaitLimit {
    */
   failed(error: unknown): void {
     if (!(error instanceof ProglogError)) return;
-    if (error.code === "overloaded" && (this.#refusals += 1) === refusalsMax) this.#onFull?.(error);
+    if (refusals.has(error.code) && (this.#refusals += 1) === refusalsMax) this.#onFull?.(error);
     if (this.#reason?.code !== "cannot-confirm") this.#reason = error;
   }
 

@@ -1,17 +1,16 @@
 /**
  * Turns failed HTTP requests into `ProglogError`s. An error that a node described keeps its code,
- * outcome and fields. For any other failure, the outcome of a write is unknown.
+ * outcome and fields. Otherwise, the outcome of a write is unknown, unless a proxy has refused it.
  */
 import { isErrorCode, ProglogError } from "../../common/errors.js";
 import type { ErrorFields, Outcome } from "../../common/errors.js";
 import { parseJson } from "../../common/text/parse-json.js";
 import { withoutUrlSecrets } from "../../common/text/secret-text.js";
-import { hasCode } from "../core/errors.js";
 
 /** The statuses with which a proxy refuses a request for its size, without passing it on. */
 const tooLarge = [413, 414, 431];
 /** The statuses with which a proxy refuses a path that it doesn't pass on. */
-const notPassedOn = [400, 401, 403, 404, 405];
+const notPassedOn = [400, 401, 403, 404, 405, 501];
 
 /** Reads the error from a response that isn't a success. Never rejects. */
 export async function problemFrom(response: Response): Promise<ProglogError> {
@@ -29,10 +28,16 @@ export async function problemFrom(response: Response): Promise<ProglogError> {
       const sentence = `The request is too large for a proxy (status ${String(response.status)}).`;
       return new ProglogError("record-too-large", sentence);
     }
+    const fields = { status: response.status };
+    if (response.status === 401 || response.status === 403) {
+      // Unlike a node's refusal, this one may be gone at another server, or a moment later.
+      const refusal = response.status === 401 ? "unauthenticated" : "permission-denied";
+      const sentence = `A proxy has refused the request (status ${response.status}).`;
+      return new ProglogError(refusal, sentence, { retryable: true, fields });
+    }
     // The answer isn't from a node, but perhaps from a proxy. So it isn't known whether the request
     // was applied.
     const sentence = `The server answered ${String(response.status)}.`;
-    const fields = { status: response.status };
     return new ProglogError("unavailable", sentence, { outcome: "unknown", fields });
   }
   return new ProglogError(code, String(detail), {
@@ -77,6 +82,7 @@ export function notOfNode(): ProglogError {
 
 /** True if a proxy has refused the path, or has answered it with a page of its own. */
 export function isKeptOut(thrown: unknown): boolean {
-  if (!hasCode(thrown, "unavailable")) return thrown instanceof SyntaxError;
-  return notPassedOn.includes(Number(thrown.fields["status"]));
+  if (!(thrown instanceof ProglogError)) return thrown instanceof SyntaxError;
+  // A node's own errors with these statuses aren't retryable.
+  return thrown.retryable && notPassedOn.includes(Number(thrown.fields["status"]));
 }

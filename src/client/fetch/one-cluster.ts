@@ -4,12 +4,12 @@
  * A write names the cluster in a header, so that another cluster refuses it. A read doesn't,
  * because a browser would send a preflight for each URL. Its answer is checked instead.
  */
-import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import type { Outcome } from "../../common/errors.js";
 import { parseJson } from "../../common/text/parse-json.js";
 import { withoutUrlSecrets } from "../../common/text/secret-text.js";
 import { ClusterChoice } from "../core/cluster-choice.js";
+import type { ChoiceParts } from "../core/cluster-choice.js";
 import type { Ballot } from "../core/cluster-rules.js";
 import { problemFrom } from "./errors.js";
 
@@ -29,10 +29,14 @@ export class OneCluster {
    */
   readonly #hiding = new Set<string>();
 
-  constructor(urls: readonly string[], send: typeof fetch, clock: Clock) {
+  constructor(
+    urls: readonly string[],
+    send: typeof fetch,
+    { clock, warn }: Pick<ChoiceParts<Ballot>, "clock" | "warn">,
+  ) {
     this.#fetch = send;
     const ask = async (server: string, signal: AbortSignal) => this.#ballotOf(server, signal);
-    this.choice = new ClusterChoice({ clock, servers: () => urls, ask });
+    this.choice = new ClusterChoice({ clock, servers: () => urls, ask, warn });
   }
 
   /** True if a request to this server needn't wait for `choice.confirm`. */

@@ -29,6 +29,7 @@ export interface HttpServersParts {
   readonly clock: Clock;
   /** Finds the trace of a call. */
   readonly traceparent: TraceSource;
+  readonly warn: (message: string) => void;
 }
 
 /** One try of a request. */
@@ -66,7 +67,7 @@ export class HttpServers {
   readonly lookout: Lookout;
   #at = 0;
 
-  constructor({ urls, fetch: send, clock, traceparent }: HttpServersParts) {
+  constructor({ urls, fetch: send, clock, traceparent, warn }: HttpServersParts) {
     const fetch: typeof send = async (input, init) => {
       const response = await send(input, init);
       const position = Number(response.headers.get("x-proglog-position") ?? NaN);
@@ -83,7 +84,7 @@ export class HttpServers {
         ),
     });
     this.#urls = [...new Set(urls)];
-    this.cluster = new OneCluster(this.#urls, fetch, clock);
+    this.cluster = new OneCluster(this.#urls, fetch, { clock, warn });
     this.traceparent = traceparent;
     this.#clock = clock;
     this.#features = new Features(clock);

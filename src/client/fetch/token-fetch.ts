@@ -2,7 +2,12 @@
  * Adds a client's token to its requests. A server refuses a token before it does anything, so a
  * refused request can be sent again with a new one.
  */
-import type { TokenSource } from "../core/token.js";
+import type { RefusalCode, TokenSource } from "../core/token.js";
+
+const refusals: Readonly<Partial<Record<number, RefusalCode>>> = {
+  401: "unauthenticated",
+  403: "permission-denied",
+};
 
 export function fetchWith(
   send: typeof fetch,
@@ -21,6 +26,6 @@ export function fetchWith(
     };
     if (typeof token === "string") return sendWith(token);
     const signal = init?.signal ?? new AbortController().signal;
-    return token.call(sendWith, ({ status }) => status === 401, signal);
+    return token.call(sendWith, ({ status }) => refusals[status], signal);
   };
 }

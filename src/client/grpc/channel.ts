@@ -61,13 +61,14 @@ class NodeChannel implements NodeCalls {
 
   constructor(address: string, parts: ConnectionParts) {
     this.address = address;
-    this.#connection = new NodeConnection(address, parts);
+    const peer = { streamsMax: Infinity };
+    this.#connection = new NodeConnection(address, parts, peer);
     // A window that the caller has chosen doesn't grow.
     const limits = {
       ...parts.limits,
       windowBytesMax: parts.limits?.windowBytes ?? wideWindowBytes,
     };
-    this.#readers = new NodeConnection(address, { ...parts, limits });
+    this.#readers = new NodeConnection(address, { ...parts, limits }, peer);
     this.#traceparent = parts.traceparent;
   }
 

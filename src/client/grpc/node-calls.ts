@@ -10,12 +10,15 @@ import type { Call } from "../../common/api/operations.js";
 import type { LogRecord, RecordBatch } from "../../common/record.js";
 import type { BatchRequest, BatchResponse, Together } from "../../wire/log-codec.js";
 import type { Consistency } from "../core/options/read-options.js";
+import type { TokenSource } from "../core/token.js";
 
 /** How long a call may take, and a signal that ends it earlier. */
 export interface CallLimits {
   readonly timeoutMs: number;
   /** Until this time, the call outlasts `timeoutMs` if its answer is on the way. */
   readonly deadlineMs?: number | undefined;
+  /** True for a copy of an overdue read, which should reach another node. */
+  readonly isCopy?: boolean | undefined;
   readonly signal?: AbortSignal | undefined;
   /** The trace that the call belongs to, if it isn't that of the calling code. */
   readonly traceparent?: string | undefined;
@@ -109,6 +112,8 @@ export interface NodeCalls extends RecordCalls {
 
 /** The connections to all nodes. */
 export interface ClientChannels {
+  /** Only if the token is a function. */
+  readonly tokens?: Pick<TokenSource, "epoch" | "denied">;
   /** @throws ProglogError `unavailable` once closed. */
   to(address: string): NodeCalls;
   /** Makes all calls name this cluster, so that the nodes of other clusters refuse them. */

@@ -2,28 +2,27 @@
  * The channels of a client whose token is a function.
  *
  * A refused call is made again with a new token. A stream whose token has expired ends like one of
- * a node that stops. So producers and readers go on by their usual rules, and know nothing of
- * tokens. The credentials put the token into each call (wire/credentials.ts).
+ * a node that stops. So producers and readers go on by their usual rules, except after the denial
+ * of a single batch. The credentials put the token into each call (wire/credentials.ts).
  */
 import { linkedAbort } from "../../common/abort.js";
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
-import { fromServiceError } from "../../wire/call-errors.js";
+import { fromServiceError, isRefusal } from "../../wire/call-errors.js";
 import { describedError } from "../../wire/described-error.js";
 import type { ConnectionParts } from "../../wire/node-connection.js";
-import { hasCode } from "../core/errors.js";
 import { lateToken } from "../core/token.js";
 import type { TokenSource } from "../core/token.js";
 import { Channels } from "./channel.js";
 import type { CallLimits, NodeCalls, StreamCall } from "./node-calls.js";
 
 export class RenewingChannels extends Channels {
-  readonly #tokens: TokenSource;
+  readonly tokens: TokenSource;
   readonly #clock: Clock;
 
   constructor(parts: ConnectionParts, tokens: TokenSource) {
-    super(parts);
-    this.#tokens = tokens;
+    super({ ...parts, tokenEpoch: () => tokens.epoch });
+    this.tokens = tokens;
     this.#clock = parts.clock;
   }
 
@@ -40,7 +39,7 @@ export class RenewingChannels extends Channels {
   }
 
   override async close(): Promise<void> {
-    this.#tokens.close();
+    this.tokens.close();
     await super.close();
   }
 
@@ -52,11 +51,15 @@ export class RenewingChannels extends Channels {
     const waiting = linkedAbort(limits.signal, late.signal);
     const send = async (): Promise<T | ProglogError> =>
       ask({ ...limits, timeoutMs: Math.max(1, untilMs - clock.now()) }).catch((error: unknown) => {
-        if (hasCode(error, "unauthenticated") && error.outcome !== "unknown") return error;
+        if (isRefusal(error) && error.outcome !== "unknown") return error;
         throw error;
       });
     try {
-      const answer = await this.#tokens.call(send, (one) => one instanceof Error, waiting.signal);
+      const answer = await this.tokens.call(
+        send,
+        (one) => (isRefusal(one) ? one.code : undefined),
+        waiting.signal,
+      );
       if (answer instanceof ProglogError) throw answer;
       return answer;
     } finally {
@@ -67,12 +70,12 @@ export class RenewingChannels extends Channels {
 
   /** Replaces the stream's error, if a new token may help. */
   #watch<Call extends StreamCall<unknown>>(call: Call): Call {
-    const mayRetry = this.#tokens.watchStream();
+    const mayRetry = this.tokens.watchStream();
     let wasAccepted = false;
     call.on("metadata", () => (wasAccepted = true));
     const replace = (thrown: unknown): unknown => {
       const cause = fromServiceError(thrown);
-      if (cause.code !== "unauthenticated" || !mayRetry(wasAccepted)) return thrown;
+      if (!isRefusal(cause) || !mayRetry(wasAccepted, cause.code)) return thrown;
       const outcome = describedError(thrown)?.outcome ?? "unknown";
       return new ProglogError("unavailable", cause.message, { outcome, cause });
     };

@@ -56,7 +56,7 @@ export interface ServersParts {
   readonly channels?: Pick<ClientChannels, "to" | "resolve">;
   /** For a gateway that starts over: the result of its last vote. */
   readonly standing?: Standing | undefined;
-  /** Hears once that another cluster answers at a member's address. */
+  /** Hears of each change of cluster, and once that another one answers at a member's address. */
   readonly warn?: (message: string) => void;
   /** Called when another cluster has replaced the chosen one, before its members are known. */
   readonly onReplaced?: (formerId: string) => void;
@@ -75,6 +75,7 @@ const askTimeouts = { leastMs: 600, mostMs: 5000 };
  * election gets a quick answer.
  */
 const suspectAskMs = 300;
+const lookBehindMs = 2500;
 const coolDown = { baseMs: 200, maxMs: 5000 };
 
 /** A vote ends its questions itself, long before this time. */
@@ -146,6 +147,7 @@ export class Servers {
       servers: async () => this.#named(),
       told: () => this.#told(),
       standing: parts.standing,
+      warn: parts.warn,
       onStranger: (ballot) => this.#warnOf(ballot),
       ask: async (address, signal) => this.#ballotOf(address, signal),
       onChange: (answers, formerId) => {
@@ -358,6 +360,13 @@ export class Servers {
   refreshAt(address: string): void {
     this.#refreshedMs = this.#parts.clock.now();
     void this.#ask(undefined, [address]);
+  }
+
+  /** Asks a silent address again, in case it's a load balancer that has shown only one node. */
+  lookBehind(address: string): void {
+    const isMember = this.#members.some(({ rpcAddr }) => rpcAddr === address);
+    if (this.#members.length > 1 && !isMember && this.isOlderThan(lookBehindMs))
+      this.refreshAt(address);
   }
 
   /**

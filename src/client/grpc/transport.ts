@@ -10,6 +10,7 @@ import type { In, Limits, Out } from "../../common/api/operations.js";
 import { operations, waitMsOf } from "../../common/api/operations.js";
 import { ProglogError } from "../../common/errors.js";
 import { backoffMs } from "../../common/random.js";
+import { isKeptOut } from "../../wire/call-errors.js";
 import type { ClientName, Hear, Transport } from "../core/calls.js";
 import { hasCode } from "../core/errors.js";
 import { overdueMs } from "../core/lookout.js";
@@ -17,11 +18,14 @@ import type { Consistency } from "../core/options/read-options.js";
 import type { Deadline, Route, Try } from "../core/retries.js";
 import { endOf } from "./consume/log-reads.js";
 import type { LogReads } from "./consume/log-reads.js";
-import type { ClientChannels } from "./node-calls.js";
+import { hedged } from "./hedged-reads.js";
+import type { ClientChannels, NodeCalls } from "./node-calls.js";
 
 const backoff = { baseMs: 25, maxMs: 1000 };
 /** Behind a load balancer, only a missing answer shows that a node has frozen. */
 const balancedIdleMs = 3000;
+/** While a node there hangs, each call that reaches it loses this wait. */
+const hangingIdleMs = 500;
 /** A server that has answered a call this recently gets the next one without a question first. */
 const recentMs = 1000;
 
@@ -38,7 +42,10 @@ export class GrpcTransport implements Transport {
   }
 
   get idleMs(): number | undefined {
-    return this.#reads.parts.servers.isBalanced ? balancedIdleMs : undefined;
+    const { servers } = this.#reads.parts;
+    if (!servers.isBalanced) return undefined;
+    const isHanging = servers.addresses().some((one) => servers.lookout.hasHangingNode(one));
+    return isHanging ? hangingIdleMs : balancedIdleMs;
   }
 
   route(): Route {
@@ -48,7 +55,10 @@ export class GrpcTransport implements Transport {
     return {
       next: async (limits) => {
         const recent = isInDoubt ? undefined : this.#recent();
-        const isKnown = !isInDoubt && servers.leader !== undefined && !servers.isStale;
+        // If a load balancer is the only way, it doesn't matter who leads.
+        const hasOneWay = servers.isBalanced && servers.addresses().length === 1;
+        const isKnown =
+          (hasOneWay || (!isInDoubt && servers.leader !== undefined)) && !servers.isStale;
         isInDoubt = true;
         if (recent !== undefined) return recent;
         const hasAnswer = isKnown || (await servers.learn(limits).catch(() => false));
@@ -96,13 +106,18 @@ export class GrpcTransport implements Transport {
     });
   }
 
+  #nodeAt(address: string): NodeCalls {
+    return hedged(this.#channels.to(address), this.#reads.parts.servers.lookout);
+  }
+
   async #send<N extends ClientName>(
     to: string,
     name: N,
     request: In<N>,
     one: Limits,
   ): Promise<Out<N>> {
-    const node = this.#channels.to(to);
+    const node = this.#nodeAt(to);
+    if (name === "takeTicket") return node.call(name, request, one).catch(missingIfKeptOut);
     if (!isNewer(name, request)) return node.call(name, request, one);
     const { clock } = this.#reads.parts;
     const untilMs = clock.now() + one.timeoutMs;
@@ -118,7 +133,7 @@ export class GrpcTransport implements Transport {
     hear?: Hear,
   ): Promise<number> {
     return this.#reads.ask(limits, async ({ address }, one) => {
-      const node = this.#channels.to(address);
+      const node = this.#nodeAt(address);
       const { id, partitions = 1 } = await node.call("findLog", { log }, one);
       hear?.(partitions);
       if (consistency === "local") return id;
@@ -133,4 +148,10 @@ export class GrpcTransport implements Transport {
       }
     });
   }
+}
+
+/** A proxy that lists the methods of an earlier release counts as a server of that release. */
+function missingIfKeptOut(cause: unknown): never {
+  if (!isKeptOut(cause)) throw cause;
+  throw new ProglogError("not-found", "The server or a proxy lacks this method.", { cause });
 }

@@ -12,6 +12,8 @@ const pausesMs = {
   newerFields: 10_000,
   /** Appends that share a commit (series.ts). */
   series: 10_000,
+  /** Atomic appends that share a request. */
+  sharedAtomics: 10_000,
   /** The records of a key in one call. */
   readKey: 10_000,
   /** The stream that frequent calls share. */

@@ -2,10 +2,10 @@
  * Every use of a private field of grpc-js's client. Check this file when you upgrade grpc-js. The
  * tests of slow and dead links fail if a field is gone.
  */
-import type { Http2Session } from "node:http2";
+import type { Http2Session, Http2Stream } from "node:http2";
 
 import { status } from "@grpc/grpc-js";
-import type { Client } from "@grpc/grpc-js";
+import type { Client, Metadata, StatusObject } from "@grpc/grpc-js";
 
 /** One connection of a channel. */
 export interface Transport {
@@ -15,7 +15,28 @@ export interface Transport {
   handleDisconnect(): void;
 }
 
+/** The lowest layer of a call: one stream of HTTP/2. */
+export interface Exchange {
+  readonly http2Stream: Http2Stream;
+  /** Undefined until the headers of the answer have arrived. */
+  readonly httpStatusCode?: number;
+  cancelWithStatus(code: status, details: string): void;
+}
+
+export interface ExchangeListener {
+  readonly onReceiveMetadata: (metadata: Metadata) => void;
+  readonly onReceiveMessage: (message: Buffer) => void;
+  readonly onReceiveStatus: (end: StatusObject & { readonly rstCode?: number }) => void;
+}
+
+/** Stands between grpc-js and each stream of a connection. If it throws, the call fails unsent. */
+export type Screen = (
+  listener: ExchangeListener,
+  start: (listener: ExchangeListener) => Exchange,
+) => Exchange;
+
 interface Subchannel {
+  createCall: (...call: [Metadata, string, string, ExchangeListener, number]) => Exchange;
   readonly transport: Transport | null;
   addConnectivityStateListener(listener: (subchannel: Subchannel) => void): void;
 }
@@ -33,19 +54,24 @@ interface Channel {
  *
  * @returns A function to call whenever the client has opened a socket.
  */
-export function onTransport(report: (transport: Transport) => void): (client: Client) => void {
-  const reported = new WeakSet<Transport>();
-  const check = ({ transport }: Subchannel): void => {
-    if (transport === null || reported.has(transport)) return;
-    reported.add(transport);
-    report(transport);
+export function onTransport(report: (transport: Transport) => Screen): (client: Client) => void {
+  const screens = new WeakMap<Transport, Screen>();
+  const screenOf = ({ transport }: Subchannel): Screen | undefined => {
+    if (transport === null) return undefined;
+    if (!screens.has(transport)) screens.set(transport, report(transport));
+    return screens.get(transport);
   };
-  // A subchannel gets its transport only after it has told its listeners that it is ready.
-  const listener = (subchannel: Subchannel): void => queueMicrotask(() => check(subchannel));
   return (client) => {
     const { pool } = (client.getChannel() as unknown as Channel).internalChannel.subchannelPool;
     for (const { subchannel } of Object.values(pool).flat()) {
-      subchannel.addConnectivityStateListener(listener);
+      if (Object.hasOwn(subchannel, "createCall")) continue;
+      // A subchannel gets its transport only after it has told its listeners that it is ready.
+      subchannel.addConnectivityStateListener(() => queueMicrotask(() => screenOf(subchannel)));
+      const create = subchannel.createCall.bind(subchannel);
+      subchannel.createCall = (metadata, host, method, listener, id) => {
+        const start = (own: ExchangeListener): Exchange => create(metadata, host, method, own, id);
+        return screenOf(subchannel)?.(listener, start) ?? start(listener);
+      };
     }
   };
 }
@@ -56,6 +82,8 @@ interface Layer {
   readonly nextCall?: Layer;
   readonly child?: Layer | null;
   readonly underlyingCalls?: readonly Layer[];
+  readonly transport?: Transport;
+  readonly http2Stream?: Http2Stream;
   readonly deadlineTimer?: unknown;
   readonly decoder?: { readonly readMessageRemaining: number };
   cancelWithStatus?: (code: status, details: string) => void;
@@ -70,6 +98,11 @@ function layerWith(field: keyof Layer, layer: Layer | undefined): Layer | undefi
 /** How many bytes are missing of the message that is arriving; 0 between two messages. */
 export function missingBytesOf(call: object): number {
   return layerWith("decoder", call)?.decoder?.readMessageRemaining ?? 0;
+}
+
+/** The connection and the stream of a call. Both are undefined until the call is sent. */
+export function carrierOf(call: object): Pick<Layer, "transport" | "http2Stream"> {
+  return layerWith("decoder", call) ?? {};
 }
 
 /** Lets `decide` choose when a call that has reached its deadline ends on this side. */

@@ -39,7 +39,7 @@ export interface LinkRules {
   readonly timeoutMs: number;
   /** The window that the connection starts with. */
   readonly windowBytes: number;
-  /** 0 for a connection that isn't meant for much data. Its round trips aren't measured. */
+  /** 0 for a connection that isn't meant for much data. It's measured only on demand. */
   readonly windowBytesMax: () => number;
   /** A connection that isn't in use gets no pings. */
   readonly isInUse: () => boolean;
@@ -48,6 +48,8 @@ export interface LinkRules {
 
 const backlogMsMax = 2000;
 const backloggedMs = 400;
+/** A ping that is answered within this time hasn't waited behind much data. */
+const clearMs = 250;
 /** A window carries half its size in a round trip. So a full one grows fourfold. */
 const windowRoundTrips = 8;
 /** Longer than the time between two receipts of a node. */
@@ -70,6 +72,8 @@ export class LinkWatch {
   /** When the ping that measures the round trip was sent, while it has no answer. */
   #measuredMs: number | undefined;
   #hasData = false;
+  /** When the last ping was sent that had a quick answer. */
+  #clearMs = -Infinity;
 
   constructor(link: Link, clock: Clock, rules: LinkRules) {
     this.#link = link;
@@ -79,7 +83,7 @@ export class LinkWatch {
     this.#traffic = link.traffic();
     this.#checkedMs = clock.now();
     this.#timer = clock.setTimer(rules.checkMs, () => this.#check());
-    this.#measure();
+    if (rules.windowBytesMax() > 0) this.#measure();
   }
 
   /** True if the other side has shown life within the last second. */
@@ -91,6 +95,16 @@ export class LinkWatch {
   get isBacklogged(): boolean {
     const waitedMs = this.#checkedMs - (this.#measuredMs ?? Infinity);
     return this.#hasData && Math.max(this.#roundTripMs, waitedMs) >= backloggedMs;
+  }
+
+  /**
+   * True if a ping from this time or later has shown that no data is queued, in either direction.
+   * Otherwise, it sends a ping, so ask again.
+   */
+  isClearSince(sinceMs: number): boolean {
+    if (this.#clearMs >= sinceMs) return true;
+    this.#measure();
+    return false;
   }
 
   get hasGrown(): boolean {
@@ -122,7 +136,7 @@ export class LinkWatch {
     this.#timer = this.#clock.setTimer(checkMs, () => this.#check());
     this.#hasData = traffic.receivedBytes - this.#receipts.bytes >= dataBytesMin;
     if (this.#hasData) {
-      this.#measure();
+      if (this.#rules.windowBytesMax() > 0) this.#measure();
       this.#grow(arrivedBytes / Math.max(checkMs, nowMs - this.#checkedMs));
       this.#receipts = { count: this.#receipts.count + 1, bytes: traffic.receivedBytes };
       this.#link.setConnectionWindow(this.#windowBytes + this.#receipts.count);
@@ -152,12 +166,13 @@ export class LinkWatch {
   }
 
   #measure(): void {
-    if (this.#measuredMs !== undefined || this.#rules.windowBytesMax() === 0) return;
+    if (this.#measuredMs !== undefined) return;
     const startMs = this.#clock.now();
     this.#measuredMs = startMs;
     this.#link.ping(() => {
       this.#measuredMs = undefined;
       this.#roundTripMs = this.#clock.now() - startMs;
+      if (this.#roundTripMs < clearMs) this.#clearMs = startMs;
     });
   }
 }

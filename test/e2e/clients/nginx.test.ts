@@ -1,4 +1,4 @@
-/** Runs the configuration of docs/operate/proxies.md in nginx, while the leader fails. */
+/** Runs the configurations of docs/operate/proxies.md in nginx, while the leader fails. */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
@@ -20,14 +20,14 @@ const host = "log.example.com";
 const nginx = "/usr/sbin/nginx";
 const page = readFileSync(new URL("../../../docs/operate/proxies.md", import.meta.url), "utf8");
 
-/** Starts nginx with the page's text. Only addresses and paths differ. */
-async function startNginx({ directory, nodes }: TestCluster) {
+/** Starts nginx with one of the page's texts. Only addresses and paths differ. */
+async function startNginx({ directory, nodes }: TestCluster, block = 0) {
   const { ca, cert, key } = await (await TestAuthority.make()).node({ names: [host] });
   const [http, rpc] = [`127.0.0.1:${await freePort()}`, `127.0.0.1:${await freePort()}`];
   const temporary = ["client_body", "proxy", "fastcgi", "uwsgi", "scgi"]
     .map((kind) => `${kind}_temp_path ${kind};`)
     .join("");
-  const text = (/```nginx\n([^`]+)```/.exec(page)?.[1] ?? "")
+  const text = ([...page.matchAll(/```nginx\n([^`]+)```/g)][block]?.[1] ?? "")
     .replace(/10\.0\.0\.(\d):(\d+)/g, (_, nth, port) =>
       String(nodes[Number(nth) - 1]?.[port === "5000" ? "httpAddr" : "rpcAddr"]),
     )
@@ -145,4 +145,67 @@ test("both clients go on through nginx while the leader is killed and frozen", a
     });
   }
   for (const work of works) await work.check();
+}, 240_000);
+
+/** Starts 500 loops: some with a cursor, some for all records, and most for one key. */
+async function startLoops(client: Client) {
+  const chats = client.log("chats", { create: { keys: true } });
+  const keys = Array.from({ length: 10 }, (_, nth) => `chat-${nth}`);
+  const sent: { key: string; value: string }[] = [];
+  const loops = Array.from({ length: 500 }, (_, nth) => ({
+    key: nth < 50 ? undefined : keys[nth % keys.length],
+    seen: [] as string[],
+  }));
+  await chats.endOffset();
+  const ended = Promise.race(
+    loops.map(async ({ key, seen }, nth) => {
+      if (nth < 3) {
+        for await (const record of chats.consume({ cursor: `c${nth}`, follow: true })) {
+          if (record.key === keys.at(-1)) await record.commit();
+          seen.push(record.text());
+        }
+      } else {
+        for await (const record of chats.consume({ ...(key && { key }), follow: true }))
+          seen.push(record.text());
+      }
+      throw new Error("A loop has ended.");
+    }),
+  );
+  // The loops end with their client.
+  ended.catch(() => undefined);
+  return {
+    async goesOn() {
+      const records = keys.map((key, nth) => ({ key, value: String(sent.length + nth) }));
+      sent.push(...records);
+      await chats.produceBatch(records);
+      const due = loops.map(({ key }) =>
+        sent.filter((one) => (key ?? one.key) === one.key).map(({ value }) => value),
+      );
+      const isThere = () => loops.every(({ seen }, nth) => seen.at(-1) === due[nth]?.at(-1));
+      await Promise.race([ended, until("all loops", async () => isThere() || undefined)]);
+      expect(loops.map(({ seen }) => seen)).toEqual(due);
+    },
+  };
+}
+
+test("500 loops and a worker go on through grpc_pass while two of five nodes fail", async (context) => {
+  skipWithout(context, "nginx", existsSync(nginx) ? undefined : "install nginx");
+  const cluster = await TestCluster.start({ nodeCount: 5 });
+  onTestFinished(async () => cluster.close());
+  const { ca, rpc } = await startNginx(cluster, 1);
+  const client = new Client({ servers: [rpc], discovery: false, tlsCa: ca, tlsServerName: host });
+  onTestFinished(async () => client.close());
+  const [work, loops] = [await startWork(client, "jobs"), await startLoops(client)];
+  await Promise.all([work.goesOn(), loops.goesOn()]);
+  const leader = await cluster.leader();
+  const follower = cluster.nodes.find((node) => node !== leader);
+  const startMs = performance.now();
+  follower?.stop();
+  await leader.kill9();
+  const sinceMs = (): number => Math.round(performance.now() - startMs);
+  const tookMs = await Promise.all([work, loops].map(async (one) => one.goesOn().then(sinceMs)));
+  report(`the worker and all loops go on after ${tookMs.join(" and ")} ms`);
+  await loops.goesOn();
+  await work.check();
+  follower?.cont();
 }, 240_000);

@@ -97,6 +97,35 @@ describe.each(["Client", "HttpClient"])("%s", (kind) => {
     await worker.close();
   });
 
+  test.each(["append", "read", "loop"])(
+    "asks for a token once if its %s is denied",
+    async (what) => {
+      const names = ["ann", "bob"].map((user) => `${user}-${what}-${kind.toLowerCase()}`);
+      for (const name of names) await admin.log(name, { create: true }).produce("first");
+      let logs = names;
+      let askedCount = 0;
+      const client = open(kind, () =>
+        shopToken({ jti: String((askedCount += 1)), proglog: { right: "write", logs } }),
+      );
+      const use = async (nth: number): Promise<unknown> => {
+        const log = client.log(names[nth] ?? "");
+        if (what === "append") return log.produce("more");
+        return what === "read" ? log.read(0) : log.consume({ from: 1 }).next();
+      };
+      const denial = { code: "permission-denied" };
+      await Promise.all([use(0), use(1)]);
+      logs = names.slice(0, 1);
+      await expect(client.read(0)).rejects.toMatchObject(denial);
+      await use(0);
+      // A loop that starts right after a denial takes its token for the new one.
+      if (what === "loop" && kind === "Client") await briefly(2100);
+      logs = names.slice(1);
+      await use(1);
+      expect(askedCount).toBe(3);
+      await expect(use(0)).rejects.toMatchObject(denial);
+    },
+  );
+
   test.each(["a wrong token", "no token"])("ends its calls if it gets %s", async (what) => {
     let isSignedIn = true;
     let count = 0;

@@ -141,7 +141,7 @@ export class SharingChannels extends SimulatedChannels {
     const open = (): CallStream => {
       const stream = new SimulatedStream(this.#parts, hostOf(address));
       const call = new ClientEnd(stream, this.#clusterId());
-      return new CallStream({ address, clock, call, isMoving: () => false });
+      return new CallStream({ address, clock, call, watchLate: () => () => false });
     };
     const shared = new SharedCalls({ clock, open, clusterId: () => this.#clusterId() });
     this.#shared.set(address, shared);

@@ -19,7 +19,9 @@ async function start() {
     write: vi.fn<(wire: Buffer) => void>(),
     cancel: vi.fn(),
   });
-  const open = vi.fn(() => new CallStream({ address: "a:1", clock, call, isMoving: () => false }));
+  const open = vi.fn(
+    () => new CallStream({ address: "a:1", clock, call, watchLate: () => () => false }),
+  );
   const shared = new SharedCalls({ clock, open, clusterId: () => null });
   const read = async (message = noBytes) =>
     shared.call(
@@ -84,3 +86,9 @@ test.each([
     expect(await reading).toMatchObject(end);
   },
 );
+
+test("a stream that later calls overtake is replaced, but only a few times", async () => {
+  const { clock, open, read } = await start();
+  for (let nth = 0; nth < 40; nth += 1) await clock.advance(200).then(async () => read());
+  expect(open).toHaveBeenCalledTimes(4);
+});

@@ -3,6 +3,8 @@
  *
  * The stream flows only while the caller is waiting for the next batch. While the stream is paused,
  * the connection's window fills up and the node stops reading the log.
+ *
+ * A stream that is still silent may get copies. Only the first of them that answers is read.
  */
 import { hasSoundDeltas } from "../../../common/api/gapped-batch.js";
 import type { RecordMatch } from "../../../common/api/keys.js";
@@ -21,16 +23,37 @@ import type { BatchesRequest, ConsumeBatchesCall, RecordCalls } from "../node-ca
 type Event = RecordBatch | undefined | ProglogError;
 
 export class BatchReader {
-  readonly #call: ConsumeBatchesCall;
+  #call: ConsumeBatchesCall;
+  /** The stream and its copies, until one of them answers. */
+  readonly #silent = new Set<ConsumeBatchesCall>();
+  readonly #copy: () => void;
+  #stopCopies: (() => void) | undefined;
   readonly #events: Event[] = [];
   #wake: (() => void) | undefined;
   #missingBytes = 0;
 
   constructor(channel: RecordCalls, request: BatchesRequest) {
+    this.#call = this.#open(channel, request);
+    this.#copy = () => void this.#open(channel, request).resume();
+  }
+
+  /** True if the stream has never answered, and isn't hedged yet. */
+  get canHedge(): boolean {
+    return this.#silent.size > 0 && this.#stopCopies === undefined;
+  }
+
+  /** @param start Decides when the stream gets a copy, until the returned function is called. */
+  hedge(start: (copy: () => void) => () => void): void {
+    this.#stopCopies = start(this.#copy);
+  }
+
+  #open(channel: RecordCalls, request: BatchesRequest): ConsumeBatchesCall {
     const call = channel.consumeBatches(request);
-    this.#call = call;
+    this.#silent.add(call);
+    call.on("metadata", () => this.#choose(call));
     let failure: unknown;
     call.on("data", (batch) => {
+      this.#choose(call);
       // This wakes the caller. The caller then stops waiting, and that pauses the stream.
       this.#add(faultOf(batch, request.match) ?? batch);
     });
@@ -42,10 +65,24 @@ export class BatchReader {
       this.#add(failure === undefined ? undefined : fromServiceError(failure, "read"));
     };
     call.on("status", () => {
+      this.#choose(call);
+      if (call !== this.#call) return;
       if (call.readableEnded) settle();
       else call.once("end", settle);
     });
     call.pause();
+    return call;
+  }
+
+  /** Keeps only this stream, unless one is already chosen. */
+  #choose(call: ConsumeBatchesCall): void {
+    if (!this.#silent.delete(call)) return;
+    this.#call = call;
+    this.#stopCopies?.();
+    const others = [...this.#silent];
+    this.#silent.clear();
+    for (const other of others) discard(other);
+    if (this.#wake === undefined) call.pause();
   }
 
   #add(event: Event): void {
@@ -88,11 +125,16 @@ export class BatchReader {
 
   cancel(): void {
     this.#wake = undefined;
-    this.#call.cancel();
-    // Discard buffered data. If it stayed unread, the stream would never end.
-    this.#call.removeAllListeners("data");
-    this.#call.resume();
+    this.#choose(this.#call);
+    discard(this.#call);
   }
+}
+
+function discard(call: ConsumeBatchesCall): void {
+  call.cancel();
+  // If buffered data stayed unread, the stream would never end.
+  call.removeAllListeners("data");
+  call.resume();
 }
 
 function faultOf(batch: RecordBatch, match: RecordMatch | undefined): ProglogError | undefined {

@@ -2,16 +2,17 @@
  * Reads the records of a key in one call, which costs a fraction of a loop.
  *
  * The call is tried once. If it fails, a loop takes over, which has the rules for slow nodes,
- * trims, damage and older releases.
+ * trims, damage, proxies and older releases.
  */
 import type { Features } from "../../../common/api/features.js";
 import type { KeyRead, KeyReadRequest } from "../../../common/api/keys.js";
 import { ProglogError } from "../../../common/errors.js";
 import type { RecordBatch } from "../../../common/record.js";
-import { isRefusal } from "../../../wire/call-errors.js";
+import { isRefusal, mayBeKeptOut } from "../../../wire/call-errors.js";
 import { hasCode } from "../../core/errors.js";
 import type { FirstRecords } from "../../core/keys/key-stream.js";
 import type { Deadline } from "../../core/retries.js";
+import { hedged } from "../hedged-reads.js";
 import type { CallLimits, ClientChannels } from "../node-calls.js";
 import { ConsumedRecord } from "../record.js";
 import { ownRecords } from "./consumed-batch.js";
@@ -61,9 +62,10 @@ export class KeyReads {
 
   async #ask(address: string, request: KeyReadRequest, limits: CallLimits): Promise<KeyRead> {
     try {
-      return await this.#nodes.to(address).call("readKey", request, limits);
+      const node = hedged(this.#nodes.to(address), this.#reads.parts.servers.lookout);
+      return await node.call("readKey", request, limits);
     } catch (error) {
-      if (!hasCode(error, "not-found")) throw error;
+      if (!hasCode(error, "not-found") && !mayBeKeptOut(error)) throw error;
       this.#features.refused("readKey");
       return { batches: [], isWhole: false };
     }

@@ -5,7 +5,8 @@
  * pause only after all nodes have failed. So the read soon reaches a working node, even if others
  * hang.
  */
-import { callSafely, printError, printWarning } from "../../../common/callbacks.js";
+import { unlessAborted } from "../../../common/abort.js";
+import { warnerOf } from "../../../common/callbacks.js";
 import type { Clock } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
 import { backoffMs } from "../../../common/random.js";
@@ -18,9 +19,16 @@ import type { LogLookup } from "../../core/log-lookup.js";
 import type { Consistency, From } from "../../core/options/read-options.js";
 import { readRules, withRetries } from "../../core/retries.js";
 import type { Deadline, Route } from "../../core/retries.js";
+import { hedged } from "../hedged-reads.js";
 import { channelsOfLog, whichLog } from "../log-channels.js";
 import type { RecordChannels } from "../log-channels.js";
-import type { CallLimits, ClientChannels, ReadRequest, RecordCalls } from "../node-calls.js";
+import type {
+  CallLimits,
+  ClientChannels,
+  NodeCalls,
+  ReadRequest,
+  RecordCalls,
+} from "../node-calls.js";
 import type { ResolvedOptions } from "../options.js";
 import { Servers } from "../servers.js";
 import { LagCheck } from "./lag-check.js";
@@ -60,7 +68,7 @@ const backoff = { baseMs: 25, maxMs: 1000 };
 /** How long a node may take to say whether it has a record. */
 const askMs = 1000;
 /** How long loops share the answer that a node lacks a record. One loop asks less often. */
-const lackingMs = 2500;
+const lackingMs = { direct: 2500, balanced: 500 };
 /** Errors that a retry can't fix, whether at another node or later. */
 const finalCodes: ReadonlySet<string> = new Set([
   ...["invalid-request", "offset-trimmed", "offset-out-of-range", "unknown-log", "keys-not-kept"],
@@ -91,6 +99,8 @@ export class LogReads {
   readonly parts: ReadParts;
   /** The offset that each node has recently lacked. */
   readonly #lacking = new Map<string, { readonly offset: number; readonly untilMs: number }>();
+  /** The open questions of `holds` to load balancers, by address and offset. */
+  readonly #asking = new Map<string, Promise<boolean | undefined>>();
 
   constructor(parts: ReadParts) {
     this.parts = parts;
@@ -98,18 +108,15 @@ export class LogReads {
 
   /** Makes the reads of a client from its options. Its producers use the same `parts`. */
   static of(options: ResolvedOptions, channels: ClientChannels): LogReads {
-    const { clock, random, onWarning = printWarning } = options;
-    const servers = new Servers({
+    const { clock, random, onWarning } = options;
+    const to = (address: string): NodeCalls => hedged(channels.to(address), servers.lookout);
+    const servers: Servers = new Servers({
       ...options,
       seeds: options.servers,
-      ask: async (address, timeoutMs) => channels.to(address).call("status", {}, { timeoutMs }),
+      ask: async (address, timeoutMs) => to(address).call("status", {}, { timeoutMs }),
       onMembers: (addresses) => channels.keepOnly(addresses),
       channels,
-      warn: (message) =>
-        callSafely(
-          () => onWarning(message),
-          (error) => printError("onWarning", error),
-        ),
+      warn: warnerOf(onWarning),
       // Ends the streams of the former cluster.
       onReplaced: () => channels.keepOnly(new Set()),
     });
@@ -117,7 +124,7 @@ export class LogReads {
     channels.nameCluster?.(clusterId);
     return new LogReads({
       servers,
-      channels,
+      channels: { to },
       clock,
       random,
     });
@@ -211,14 +218,32 @@ export class LogReads {
     for (const [node, { untilMs }] of this.#lacking)
       if (untilMs <= nowMs) this.#lacking.delete(node);
     if (this.#lacking.get(address)?.offset === offset) return false;
+    if (!this.parts.servers.lookout.isBalanced(address))
+      return this.#holds(address, offset, signal);
+    // Hundreds of loops fall silent together, and each question would take a stream of the proxy.
+    const key = `${address} ${offset}`;
+    const asking =
+      this.#asking.get(key) ?? this.#holds(address, offset).finally(() => this.#asking.delete(key));
+    this.#asking.set(key, asking);
+    return unlessAborted(asking, signal);
+  }
+
+  async #holds(
+    address: string,
+    offset: number,
+    signal?: AbortSignal,
+  ): Promise<boolean | undefined> {
+    const nowMs = this.parts.clock.now();
     const limits = { timeoutMs: askMs, signal };
     try {
       await this.parts.channels.to(address).read({ offset, consistency: "local" }, limits);
       return true;
     } catch (error) {
-      signal.throwIfAborted();
+      signal?.throwIfAborted();
       const isThere = isThereAfter(error);
-      if (isThere === false) this.#lacking.set(address, { offset, untilMs: nowMs + lackingMs });
+      const forMs =
+        lackingMs[this.parts.servers.lookout.isBalanced(address) ? "balanced" : "direct"];
+      if (isThere === false) this.#lacking.set(address, { offset, untilMs: nowMs + forMs });
       return isThere;
     }
   }

@@ -44,6 +44,8 @@ export interface RangeRequest extends Range {
 const backoff = { baseMs: 25, maxMs: 1000 };
 /** After this time without data, other nodes are asked whether they have more. */
 const quietMsDefault = 3000;
+/** A load balancer may give a new stream to a node that hangs, so its first checks come sooner. */
+const earlyChecks = { count: 3, afterMs: 1000 };
 /**
  * The first checks of a silent stream ask all nodes in turn. After that, the leader gets only one
  * in this many, unless no follower answers. Thousands of idle loops would otherwise keep it busy.
@@ -162,7 +164,21 @@ export class RangeReader {
     const readMark = gateway === undefined ? this.#markReader(address, signal) : undefined;
     const offset = this.#resumption.open(this.#next, readMark);
     const request = { offset, follow, match, consistency, purgeCount, traceparent };
-    return new BatchReader(channels.to(address), request);
+    const reader = new BatchReader(channels.to(address), request);
+    // A stream that follows the log may be silent for a good reason, unless a record is known.
+    if (!follow || this.#left > 0) this.#hedge(reader, address);
+    return reader;
+  }
+
+  #canHedge(reader: BatchReader, address: string): boolean {
+    return reader.canHedge && this.#reads.parts.servers.lookout.isBalanced(address);
+  }
+
+  /** Lets a new stream at a load balancer get copies. @returns False if it isn't one. */
+  #hedge(reader: BatchReader, address: string): boolean {
+    if (!this.#canHedge(reader, address)) return false;
+    reader.hedge((copy) => this.#reads.parts.servers.lookout.hedge(address, copy));
+    return true;
   }
 
   /** Call this before the program gets the batch, because it may change the bytes. */
@@ -228,9 +244,10 @@ export class RangeReader {
   /** Returns the next batch of a stream, or undefined at its end. */
   async #take(reader: BatchReader, address: string): Promise<RecordBatch | undefined> {
     const { signal } = this.#request;
-    while (!reader.hasNext) {
+    for (let nth = 0; !reader.hasNext; nth += 1) {
       this.#request.limit.start(this.#next);
-      const isQuiet = await this.#wait(reader);
+      const isEarly = nth < earlyChecks.count && this.#canHedge(reader, address);
+      const isQuiet = await this.#wait(reader, isEarly);
       if (!isQuiet || reader.hasNext) continue;
       if (reader.hasAdvanced()) {
         this.#request.limit.stop();
@@ -238,6 +255,10 @@ export class RangeReader {
       }
       await this.#ask(reader, address);
       if (this.#better === undefined || reader.hasNext) continue;
+      if (this.#better === address && (this.#hedge(reader, address) || isEarly)) {
+        this.#better = undefined;
+        continue;
+      }
       this.#left += 1;
       const detail = `The node at ${address} doesn't have records that ${this.#better} has.`;
       throw new ProglogError("unavailable", detail, { outcome: null });
@@ -259,6 +280,7 @@ export class RangeReader {
     const others =
       only ?? servers.addresses().filter((other) => other !== address && other !== spared);
     others.push(...servers.lookout.turnsAt(address));
+    if (others.length === 0) servers.lookBehind(address);
     const search = linkedAbort(signal);
     const stop = reader.onNext(() => search.end());
     try {
@@ -312,13 +334,13 @@ export class RangeReader {
   }
 
   /** Waits for data. @returns True if nothing arrived for some time. */
-  async #wait(reader: BatchReader): Promise<boolean> {
+  async #wait(reader: BatchReader, isEarly: boolean): Promise<boolean> {
     const { signal } = this.#request;
     signal.throwIfAborted();
     // On a slow connection, a large batch takes a long time from any node. So each node gets more
     // time than the one before.
     const { quietMs = quietMsDefault } = this.#reads.parts.gateway ?? {};
-    const patienceMs = quietMs * 2 ** Math.min(this.#left, 5);
+    const patienceMs = isEarly ? earlyChecks.afterMs : quietMs * 2 ** Math.min(this.#left, 5);
     return new Promise((resolve, reject) => {
       const end = (finish: () => void): void => {
         timer.cancel();

@@ -8,10 +8,12 @@
 import { forwardAbort, unlessAborted } from "../../../common/abort.js";
 import { atomicCallsMax, bytesOfAtomic, logsOfAtomic } from "../../../common/api/atomic.js";
 import type { AtomicAnswer, AtomicReceipt, AtomicRequest } from "../../../common/api/atomic.js";
+import { Features } from "../../../common/api/features.js";
 import { sendUnlessOlder } from "../../../common/api/older-servers.js";
 import type { In, Name, Out } from "../../../common/api/operations.js";
 import type { Clock } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
+import { isKeptOut, mayBeKeptOut } from "../../../wire/call-errors.js";
 import type { Try } from "../../core/retries.js";
 import type { CallLimits, ClientChannels } from "../node-calls.js";
 import type { LeaderWatch } from "./leader-watch.js";
@@ -29,6 +31,7 @@ export class AtomicRequests {
   readonly #channels: Pick<ClientChannels, "to">;
   readonly #watch: LeaderWatch;
   readonly #clock: Clock;
+  readonly #features: Features;
   /** The groups that aren't sent yet, by what their calls have in common. */
   readonly #open = new Map<string, Group>();
 
@@ -36,13 +39,23 @@ export class AtomicRequests {
     this.#watch = watch;
     this.#channels = channels;
     this.#clock = clock;
+    this.#features = new Features(clock);
   }
 
   /** Makes one try. @throws ProglogError; the signal's reason. */
   async send(server: string, request: AtomicRequest, one: Try): Promise<AtomicReceipt> {
-    if (one.traceparent !== undefined || bytesOfAtomic(request) > sharedBytesMax) {
-      return this.#call(server, "produceAtomic", request, one, [request]);
+    const fits = one.traceparent === undefined && bytesOfAtomic(request) <= sharedBytesMax;
+    try {
+      if (fits && this.#features.has("sharedAtomics"))
+        return await this.#share(server, request, one);
+    } catch (error) {
+      if (mayBeKeptOut(error)) this.#features.refused("sharedAtomics");
+      if (!isKeptOut(error)) throw error;
     }
+    return this.#call(server, "produceAtomic", request, one, [request]);
+  }
+
+  async #share(server: string, request: AtomicRequest, one: Try): Promise<AtomicReceipt> {
     const name = [server, Math.round(Math.log2(one.timeoutMs)), ...logsOfAtomic(request)].join();
     const open = this.#open.get(name);
     const group = open && open.calls.length < atomicCallsMax ? open : this.#start({ server, name });

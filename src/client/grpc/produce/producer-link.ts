@@ -47,8 +47,8 @@ export interface LinkParts {
   readonly limits: ResolvedOptions;
   readonly servers: Servers;
   readonly channels: RecordChannels;
-  /** For series. */
-  readonly nodes: Pick<ClientChannels, "to">;
+  /** For series, and for a new token. */
+  readonly nodes: Pick<ClientChannels, "to" | "tokens">;
   readonly watch: LeaderWatch;
   readonly lane: Lane;
   readonly log: LogLookup;
@@ -84,6 +84,11 @@ export class ProducerLink {
   readonly #series: SeriesLine<ProduceBatch>;
   /** Ends the wait for the answer to a series. Undefined unless one is under way. */
   #seriesWait: AbortController | undefined;
+  /** Frames that were denied once. They get another try, on a stream with a new token. */
+  readonly #denied = new WeakSet<ProduceBatch>();
+  /** Streams in a row that no node has accepted. */
+  #unacceptedCount = 0;
+  #tokenEpoch: number | undefined;
   /** Refused frames whose earlier tries are being ruled out. */
   readonly #ruling = new Set<ProduceBatch>();
   /** Frames that wait for an answer on the stream, by the id of their message. */
@@ -186,6 +191,11 @@ export class ProducerLink {
       const hasMoved = isElsewhere && servers.writeTarget() === servers.leader;
       if (hasMoved || this.#streamEpoch !== watch.streamEpoch) this.#drop();
     }
+    if (this.#stream !== undefined && this.#tokenEpoch !== this.#parts.nodes.tokens?.epoch) {
+      // Leaving earlier would make the outcome of the other frames unknown.
+      if (this.#sent.size === 0) this.#drop();
+      else if (this.#frames.some((frame) => this.#denied.has(frame))) return;
+    }
     if (this.#stream !== undefined && this.#clusterId !== servers.choice.id) this.#drop();
     if (this.#stream === undefined || !servers.choice.mayCall()) {
       void this.#connect();
@@ -227,12 +237,19 @@ export class ProducerLink {
     }
     this.#clusterId = servers.choice.id;
     this.#streamEpoch = this.#parts.watch.streamEpoch;
+    this.#tokenEpoch = this.#parts.nodes.tokens?.epoch;
     const channel = channels.to(servers.writeTarget());
     const isCurrent = (): boolean => this.#stream === stream;
-    const waitMs = Math.min(acceptMs.maxMs, acceptMs.baseMs * 2 ** Math.min(this.#failures, 10));
+    // A load balancer may choose a node that hangs several times, so the time grows slowly there.
+    const doublings = servers.lookout.isBalanced(channel.address)
+      ? this.#unacceptedCount / 4
+      : this.#failures;
+    const waitMs = Math.min(acceptMs.maxMs, Math.ceil(acceptMs.baseMs * 2 ** doublings));
+    this.#unacceptedCount += 1;
     const stream: BatchStream = new BatchStream(channel, clock, waitMs, {
       accepted: () => {
         if (!isCurrent()) return;
+        this.#unacceptedCount = 0;
         this.#endWait();
         this.#pump();
       },
@@ -483,7 +500,15 @@ export class ProducerLink {
   }
 
   #failed(frame: ProduceBatch, error: ProglogError): void {
-    const { log } = this.#parts;
+    const { log, nodes } = this.#parts;
+    const epoch = this.#tokenEpoch;
+    if (error.code === "permission-denied" && epoch !== undefined && !this.#denied.has(frame)) {
+      this.#denied.add(frame);
+      frame.delivery.ended(error.outcome);
+      nodes.tokens?.denied(epoch);
+      this.wake();
+      return;
+    }
     if (error.code !== "unknown-log" || log.id === 0) {
       this.#refused(frame, error);
       return;

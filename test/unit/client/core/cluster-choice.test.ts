@@ -10,7 +10,9 @@ import { HandClock } from "../hand-clock.js";
 function begin(answers: string[], servers = answers.map((_, nth) => `s${nth}`)) {
   const clock = new HandClock();
   const asked: string[] = [];
+  const warnings: string[] = [];
   const choice = new ClusterChoice({
+    warn: (message) => warnings.push(message),
     clock,
     servers: () => servers,
     ask: async (server) => {
@@ -26,7 +28,7 @@ function begin(answers: string[], servers = answers.map((_, nth) => `s${nth}`)) 
     await clock.advance(ms);
     return choice.mayCall() ? choice.id : (choice.refusal?.message ?? "waits");
   };
-  return { choice, asked, call };
+  return { choice, asked, call, warnings };
 }
 
 test.each([
@@ -36,6 +38,20 @@ test.each([
   ["a server that can't change the result isn't awaited", ["hung", "A1", "A2"]],
 ])("%s", async (_, answers) => {
   expect(await begin(answers).call()).toBe("A");
+});
+
+test("every change of cluster warns with both ids, and the first choice doesn't", async () => {
+  const answers = ["A1"];
+  const { call, choice, warnings } = begin(answers);
+  for (const id of ["A", "B", "A"]) {
+    answers[0] = `${id}1`;
+    choice.hear("s0", id);
+    await call();
+  }
+  expect(warnings).toEqual([
+    expect.stringContaining("from A to B"),
+    expect.stringContaining("from B to A"),
+  ]);
 });
 
 test("a single address is asked several times, because it may be a load balancer", async () => {

@@ -12,7 +12,8 @@ function world() {
   const ask = vi.fn<() => string | Promise<string>>(() => `t${(count += 1)}`);
   const source = new TokenSource(ask, clock);
   const send = vi.fn(async (token: string) => Promise.resolve(token));
-  const call = async (good: string) => source.call(send, (token) => token !== good, signal);
+  const call = async (good: string) =>
+    source.call(send, (token) => (token === good ? undefined : "unauthenticated"), signal);
   return { clock, ask, source, send, call };
 }
 
@@ -77,4 +78,13 @@ test("a stream that starts while the function fails survives its later token", a
   await turns();
   await clock.advance(5000);
   expect(mayRetry(false)).toBe(true);
+});
+
+test("a denial asks the function once, and keeps the token if the function fails", async () => {
+  const { ask, source, send } = world();
+  const deny = async () => source.call(send, () => "permission-denied", signal);
+  expect(await Promise.all([deny(), deny()])).toEqual(["t2", "t2"]);
+  ask.mockRejectedValue(new Error("down"));
+  expect([await deny(), await source.token()]).toEqual(["t2", "t2"]);
+  expect([ask.mock.calls.length, send.mock.calls.length]).toEqual([3, 5]);
 });

@@ -500,6 +500,14 @@ test.each([
   expect(bad.error).toMatchObject({ code, outcome: "not_applied" });
 });
 
+test("an append that only a proxy has denied is known not to be applied", async () => {
+  const { client, next, clock } = openDesk();
+  const call = watch(client.produce("denied", { timeoutMs: 10 }));
+  await (await next()).respond(new Response("<html>No</html>", { status: 403 }));
+  await clock.advance(10);
+  expect(call.error).toMatchObject({ code: "permission-denied", outcome: "not_applied" });
+});
+
 test("if a proxy refuses a request for its size, only the large append fails", async () => {
   const { client, next } = openDesk();
   const calls = [watch(client.produce("large")), watch(client.produce("small"))];

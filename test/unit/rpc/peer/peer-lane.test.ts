@@ -70,7 +70,7 @@ class Dialled {
       link.isDropped = true;
       return Promise.resolve();
     };
-    return { client, drop, capacity: () => 1, isMoving: () => false, receivedBytes: () => 0 };
+    return { client, drop, capacity: () => 1, receivedBytes: () => 0 };
   }
 
   /** The newest stream. */

@@ -144,7 +144,6 @@ describe("fetching a snapshot", () => {
       openChannel: () => ({
         client: client as never,
         capacity: () => 1,
-        isMoving: () => false,
         receivedBytes: () => 0,
         drop: async () => Promise.resolve(),
       }),

@@ -1,0 +1,60 @@
+/**
+ * Applies three rules of HTTP/2 that grpc-js leaves out, to every call of a connection. They matter
+ * behind a proxy (ADR-0086).
+ *
+ * - A call beyond the peer's limit of streams fails unsent. Node.js would queue it without a limit.
+ * - An answer that isn't gRPC ends the call. Its headers would look like a node's acceptance.
+ * - A request that the peer hasn't processed is reported as unsent (RFC 9113 §8.7).
+ *
+ * Invariant: a call that has any answer never counts as unprocessed.
+ */
+import { constants } from "node:http2";
+
+import { status } from "@grpc/grpc-js";
+
+import { statusOfPage, unprocessedText } from "../call-errors.js";
+import type { Screen, Transport } from "./client-internals.js";
+
+const refusedCode = constants.NGHTTP2_REFUSED_STREAM;
+
+/** What is known of the other side of the connections to one address. */
+export interface Peer {
+  /** The limit of streams that it has announced last. */
+  streamsMax: number;
+}
+
+export function screenOf({ session, activeCalls }: Transport, peer: Peer): Screen {
+  let streamsMax = Infinity;
+  const noteLimit = (): void => {
+    streamsMax = peer.streamsMax = session.remoteSettings.maxConcurrentStreams ?? Infinity;
+  };
+  noteLimit();
+  session.on("remoteSettings", noteLimit);
+  let goaway = { code: 0, lastId: Infinity };
+  session.on("goaway", (code: number, lastId: number) => (goaway = { code, lastId }));
+  return (listener, start) => {
+    if (activeCalls.size >= streamsMax) throw new Error("the connection has no free stream");
+    const exchange = start({
+      onReceiveMetadata: (metadata) => {
+        const { httpStatusCode = 0 } = exchange;
+        const isGrpc = String(metadata.get("content-type")[0]).startsWith("application/grpc");
+        if (httpStatusCode === 200 && isGrpc) return listener.onReceiveMetadata(metadata);
+        const { code, details } = statusOfPage(httpStatusCode);
+        exchange.cancelWithStatus(code, details);
+      },
+      onReceiveMessage: listener.onReceiveMessage,
+      onReceiveStatus: (end) => {
+        const { httpStatusCode } = exchange;
+        // Node.js gives the code of a GOAWAY to all streams, even to those that were processed.
+        const isRefused = end.rstCode === refusedCode && goaway.code !== refusedCode;
+        if (httpStatusCode === undefined && (isRefused || id > goaway.lastId)) {
+          listener.onReceiveStatus({ ...end, code: status.UNAVAILABLE, details: unprocessedText });
+        } else if (end.details.startsWith("Received HTTP status code")) {
+          listener.onReceiveStatus({ ...end, ...statusOfPage(httpStatusCode ?? 0) });
+        } else listener.onReceiveStatus(end);
+      },
+    });
+    const { id = 0 } = exchange.http2Stream;
+    return exchange;
+  };
+}
