@@ -11,8 +11,9 @@ import type { RecordableHistogram } from "node:perf_hooks";
 import { setTimeout as setRealTimer } from "node:timers";
 /* eslint-enable no-restricted-imports */
 
-import { collectDefaultMetrics, Gauge } from "prom-client";
-import type { Registry } from "prom-client";
+import { collectDefaultMetrics, Gauge, Registry } from "prom-client";
+
+import { present } from "../common/assert.js";
 
 const sampleMs = 10;
 const idleMs = 100;
@@ -79,10 +80,22 @@ const delayFigures: Readonly<Record<string, (samples: RecordableHistogram) => nu
   p99: (samples) => samples.percentile(99),
 };
 
-/** Registers the metrics. @returns A function to call before each scrape. */
-export function processMetrics(registry: Registry): () => void {
+/** All nodes and gateways of a process share these, because prom-client's observers never stop. */
+let defaults: Registry | undefined;
+
+function defaultMetrics(): Registry {
+  const registry = new Registry();
   // prom-client's timer can't be turned off, but it can be set to 24 days.
   collectDefaultMetrics({ register: registry, eventLoopMonitoringPrecision: 2 ** 31 - 1 });
+  return registry;
+}
+
+/** Registers the metrics. @returns A function to call before each scrape. */
+export function processMetrics(registry: Registry): () => void {
+  defaults ??= defaultMetrics();
+  for (const { name } of defaults.getMetricsAsArray()) {
+    registry.registerMetric(present(defaults.getSingleMetric(name), "a listed metric exists"));
+  }
   const gauges = Object.entries(delayFigures).map(([figure, read]) => {
     const name = `nodejs_eventloop_lag_${figure}_seconds`;
     const { help } = registry.getSingleMetric(name) as unknown as { readonly help: string };

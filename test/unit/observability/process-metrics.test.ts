@@ -54,3 +54,12 @@ test("the metrics are those of prom-client, and show a real stall", async () => 
     return Number(/^nodejs_eventloop_lag_max_seconds (.*)/m.exec(text)?.[1]) >= 0.29 || undefined;
   });
 });
+
+test("further nodes of a process add no observer of garbage collections", () => {
+  const [first, second] = [new Registry(), new Registry()].map((registry) => {
+    processMetrics(registry);
+    return registry.getSingleMetric("nodejs_gc_duration_seconds");
+  });
+  expect(first).toBeDefined();
+  expect(second).toBe(first);
+});
