@@ -39,7 +39,7 @@ import { linesOf } from "./lines.js";
 import { tellOfPartitions } from "./partitions.js";
 import { contentOfLine } from "./record-line.js";
 import { Tally } from "./tally.js";
-import { asUtf8 } from "./utf16.js";
+import { asUtf8, unlessUtf16 } from "./utf16.js";
 
 /** Maximum number of records that wait for an answer. */
 const inFlightMax = 16_384;
@@ -268,7 +268,7 @@ class Production {
     if (stopping.aborted) stop();
     yield* this.#plan.areRecords
       ? linesOf(asUtf8(stdin), recordLineBytesMax)
-      : linesOf(stdin, lineBytesMax);
+      : linesOf(unlessUtf16(stdin), lineBytesMax);
   }
 
   async #send(value: RecordValue | WholeRecord): Promise<void> {

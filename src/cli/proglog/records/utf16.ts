@@ -1,9 +1,10 @@
 /**
  * Converts JSON Lines from UTF-16, which is what `>` writes in Windows PowerShell. Any other input
- * passes unchanged.
+ * passes unchanged. Plain lines are stored as bytes, so they are refused instead.
  *
  * What isn't text becomes a zero byte. No JSON has one, so the error names the right line.
  */
+import { ProglogError } from "../../../common/errors.js";
 
 type Encoding = "utf8" | "utf16le" | "utf16be";
 
@@ -20,6 +21,26 @@ export async function* asUtf8(source: AsyncIterable<Buffer>): AsyncGenerator<Buf
     held = held.subarray(length);
   }
   if (held.length > 0) yield encoding === undefined ? held : Buffer.alloc(1);
+}
+
+/** A mark and a line, or several Latin characters. Binary values may start with the mark's bytes. */
+const textStart = /^\ufeff(?:[ -~]|[^\0]*\n)|^[\t\n\r -~\xc0-\xff]{4}/;
+const startBytes = 4096;
+
+/** Yields the bytes of the source. @throws ProglogError `invalid-request` if they are UTF-16. */
+export async function* unlessUtf16(source: AsyncIterable<Buffer>): AsyncGenerator<Buffer, void> {
+  let start = Buffer.alloc(0);
+  for await (const chunk of source) {
+    if (start.length < startBytes && !start.includes("\n")) {
+      start = Buffer.concat([start, chunk.subarray(0, startBytes)]);
+      const encoding = encodingOf(start);
+      const whole = start.subarray(0, wholeLength(start, encoding));
+      if (encoding !== "utf8" && textStart.test(converted(whole, encoding).toString())) {
+        throw new ProglogError("invalid-request", "The input is UTF-16. Save the file as UTF-8.");
+      }
+    }
+    yield chunk;
+  }
 }
 
 /** Without a byte-order mark, the first character tells, because in JSON it's ASCII. */

@@ -47,6 +47,21 @@ test.each([
   expect(ended).toMatchObject({ code: exitCodes.done, stored: "[1]\n[2]\n" });
 });
 
+test.each(["\ufeffa\r\nb\r\n", "\ufeff日本\n", "first\n"])(
+  "%j in UTF-16 is refused",
+  async (text) => {
+    for (const input of [Buffer.from(text, "utf16le"), Buffer.from(text, "utf16le").swap16()]) {
+      const { code, stored, complaints } = await produce("--key k", input);
+      expect(code).not.toBe(exitCodes.done);
+      expect([stored, complaints]).toEqual(["", [expect.stringContaining("UTF-16")]]);
+    }
+  },
+);
+
+test.each(["fffe00010a", "6100620a"])("the bytes %s aren't taken for UTF-16", async (hex) => {
+  expect(await produce("--key k", Buffer.from(hex, "hex"))).toHaveProperty("code", exitCodes.done);
+});
+
 test("a blank line of text is a record", async () => {
   expect(await produce("--key k", "a\n\nb\n")).toHaveProperty("stored", "a\n\nb\n");
 });
