@@ -240,11 +240,9 @@ async function run(plan: Plan, session: Session, print: Print): Promise<void> {
   const { action, name, settings, from } = plan;
   const limits = { timeoutMs, signal };
   const log = client.log(logName);
-  if (action === "list") {
-    const queues = await log.queues(limits);
-    return print(JSON.stringify(queues), queueLines(queues));
-  }
-  const before = (await log.queues(limits)).find((known) => known.name === name);
+  const queues = await log.queues(limits);
+  if (action === "list") return print(JSON.stringify(queues), queueLines(queues));
+  const before = queues.find((known) => known.name === name);
   if (before === undefined && action !== "set") {
     const detail = `The log ${logName} has no queue ${JSON.stringify(name)}.`;
     throw new ProglogError("unknown-queue", detail);
@@ -263,6 +261,11 @@ async function run(plan: Plan, session: Session, print: Print): Promise<void> {
   const wanted = action === "set" ? settings : { paused: action === "pause" };
   const after = await queue.set(wanted, limits);
   if (before === undefined || (before.provisional === true && from !== undefined)) {
+    const other = queues.find(({ done, dead }) => done + dead > 0);
+    if (other !== undefined && from === undefined && after.waiting > 0) {
+      const remedy = "To leave them out, delete it, and set it with --from latest.";
+      surroundings.complain(`${name} repeats the jobs that ${other.name} has run. ${remedy}`);
+    }
     const json = JSON.stringify({ ...after, created: true });
     return print(json, [`created ${name}`, ...statusLines(after)]);
   }

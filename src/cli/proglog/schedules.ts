@@ -1,5 +1,5 @@
 /**
- * `proglog schedules`: lists, sets and deletes the schedules of a log.
+ * `proglog schedules`: lists, sets and deletes schedules.
  *
  * `set` replaces the whole schedule. So it needs the rule and the value each time.
  */
@@ -7,6 +7,7 @@ import type { Argv } from "yargs";
 
 import { formatDuration } from "../../agent/options/duration.js";
 import { UsageError } from "../../common/usage-error.js";
+import { hasCode } from "../../client/core/errors.js";
 import { JsonValue } from "../../client/grpc/record.js";
 import type { Schedule, ScheduleRule } from "../../common/api/schedules.js";
 import { everyMsRange } from "../../common/api/schedules.js";
@@ -20,6 +21,7 @@ import { durationOf, isOn, logFlag, pairsOf, textFlag, textOf } from "./flags.js
 import { isJson } from "./json-lines.js";
 import { notePartition } from "./topics/partition-notes.js";
 import { harmless } from "./queue-lines.js";
+import { fewAtOnce } from "./records/partitions.js";
 import { tableLines } from "./table.js";
 
 const setFlags = {
@@ -38,6 +40,7 @@ export const schedulesCommand: ProglogCommand = {
   usage: "schedules [action] [name] [value]",
   summary: "List, set or delete schedules of a log",
   examples: [
+    ["proglog schedules", "those of all logs"],
     ["proglog schedules --log reports", "their next and last runs"],
     ['proglog schedules set daily go --cron "0 6 * * *"', "append go at 06:00 UTC"],
     ["proglog schedules set poll tick --every 5s", "append tick every 5 s"],
@@ -50,6 +53,7 @@ export const schedulesCommand: ProglogCommand = {
       .positional("name", { type: "string", describe: "Name of the schedule" })
       .positional("value", { type: "string", describe: "set: the value of its records" })
       .options({ log: logFlag, ...setFlags })
+      .option("all", { boolean: true, describe: "list: all logs, despite $PROGLOG_LOG" })
       .option("json", { boolean: true, describe: "Print JSON" }),
   plan: (split) => {
     const step = stepOf(split);
@@ -58,7 +62,7 @@ export const schedulesCommand: ProglogCommand = {
       for (const line of isOn(split, "json") ? [JSON.stringify(result)] : lines) {
         await session.output.line(harmless(line));
       }
-      await notePartition(session);
+      if (!isOn(split, "all")) await notePartition(session);
       return exitCodes.done;
     };
   },
@@ -73,8 +77,11 @@ function stepOf(split: SplitArguments): Step {
   }
   const stray = Object.keys(setFlags).find((flag) => flag in split && action !== "set");
   if (stray !== undefined) throw new UsageError(`schedules ${action} doesn't take --${stray}.`);
+  if (isOn(split, "all") && (action !== "list" || "log" in split)) {
+    throw new UsageError("--all only lists schedules, and takes no --log.");
+  }
   if (action === "list") {
-    if (name === undefined) return list;
+    if (name === undefined) return async (session) => list(split, session);
     throw new UsageError("schedules list shows all schedules of the log; it takes no name.");
   }
   if (typeof name !== "string") {
@@ -91,10 +98,31 @@ function stepOf(split: SplitArguments): Step {
   };
 }
 
-async function list({ client, logName, timeoutMs, stopping: signal }: Session): ReturnType<Step> {
-  const schedules = await client.log(logName).schedules({ timeoutMs, signal });
-  const titles = ["NAME", "RULE", "KEY", "NEXT", "LAST", "OFFSET"];
-  return [schedules, tableLines([titles, ...schedules.map(rowOf)])];
+async function list(split: SplitArguments, session: Session): ReturnType<Step> {
+  const { client, logName, timeoutMs, stopping: signal, surroundings } = session;
+  const hasLog = "log" in split || (surroundings.env["PROGLOG_LOG"] ?? "") !== "";
+  const schedules =
+    hasLog && !isOn(split, "all")
+      ? await client.log(logName).schedules({ timeoutMs, signal })
+      : await allSchedules(session);
+  const titles = ["LOG", "NAME", "RULE", "KEY", "NEXT", "LAST", "OFFSET"];
+  const rows = [titles, ...schedules.map((schedule) => [schedule.log, ...rowOf(schedule)])];
+  const hasOthers = schedules.some(({ log }) => log !== logName);
+  return [schedules, tableLines(hasOthers ? rows : rows.map((row) => row.slice(1)))];
+}
+
+/** Leaves out the logs that the token may not read, and those that are deleted meanwhile. */
+async function allSchedules({ client, timeoutMs, stopping: signal }: Session): Promise<Schedule[]> {
+  const limits = { timeoutMs, signal };
+  const lists = await fewAtOnce(await client.logs(limits), async ({ name }) => {
+    try {
+      return await client.log(name).schedules(limits);
+    } catch (error) {
+      if (hasCode(error, "unknown-log") || hasCode(error, "permission-denied")) return [];
+      throw error;
+    }
+  });
+  return lists.flat();
 }
 
 function rowOf(schedule: Schedule): string[] {

@@ -129,6 +129,22 @@ test("waiting and active jobs are listed, looked up and cancelled", async () => 
   await worker.close();
 });
 
+test("a new queue says that it repeats the jobs of another one", async () => {
+  const queue = cluster.client().queue("q");
+  queue.work(() => undefined);
+  await queue.job((await queue.add("a")).offset, { waitMs: 1000 });
+  expect((await run("queues set renamed")).complaints.join()).toContain("--from latest");
+  expect((await run("queues set meant --from earliest")).complaints).toEqual([]);
+});
+
+test("the schedules of all logs are listed, unless a log is named", async () => {
+  await run("logs create reports");
+  await run("schedules set nightly x --every 1h --log reports");
+  expect((await run("schedules")).printed).toMatch(/^reports +nightly /m);
+  expect(await json("schedules --all")).toMatchObject([{ log: "reports" }]);
+  expect(await json("schedules --log default")).toEqual([]);
+});
+
 test("schedules are set, listed and deleted", async () => {
   const cron = "--cron @daily --time-zone Europe/Berlin";
   const created = await run(`schedules set daily x ${cron}`);
@@ -157,6 +173,7 @@ test.each([
   ["schedules set s --every 1s", "value"],
   ["schedules set s x --every 1s --value-json", "--value-json"],
   ["schedules delete", "name"],
+  ["schedules delete s --all", "--all"],
   ["schedules delete s --key k", "--key"],
   ["queues drop q --all --state ", "--state"],
   ["queues drop q --state any", "--all"],
