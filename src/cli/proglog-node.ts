@@ -19,6 +19,7 @@ import { closeLostTerminals } from "./lost-terminal.js";
 import { standardOutput, stopBlocking } from "./proglog-node/log-output.js";
 import { hasTerminal, listenForStop } from "./proglog-node/stop-request.js";
 import type { Surroundings } from "./surroundings.js";
+import { writeText } from "./terminal-text.js";
 
 const root = new URL("../../", import.meta.url);
 const lastOutputMs = 1000;
@@ -78,10 +79,10 @@ const surroundings: Surroundings = {
   isTerminal: isatty(1),
   readFile: (path) => readFileSync(path, "utf8"),
   print: (line) => {
-    process.stdout.write(`${line}\n`);
+    writeText(process.stdout, `${line}\n`);
   },
   complain: (line) => {
-    process.stderr.write(`proglog-node: ${line}\n`);
+    writeText(process.stderr, `proglog-node: ${line}\n`);
   },
   ...(isatty(0) && isatty(1) ? { ask } : {}),
   listenForStop: () => listenForStop(process, hasTerminal()),

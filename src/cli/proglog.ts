@@ -18,6 +18,7 @@ import { errorLineOf } from "./proglog/error-line.js";
 import { exitCodes } from "./proglog/exit-codes.js";
 import type { ProglogSurroundings } from "./proglog/surroundings.js";
 import { standardOutput } from "./standard-output.js";
+import { clearLine, writeText } from "./terminal-text.js";
 
 const root = new URL("../../", import.meta.url);
 
@@ -27,7 +28,7 @@ function version(): string {
 }
 
 function complain(line: string): void {
-  process.stderr.write(`proglog: ${line}\n`);
+  writeText(process.stderr, `proglog: ${line}\n`);
 }
 
 /**
@@ -50,7 +51,9 @@ const surroundings: ProglogSurroundings = {
   terminals: { stdin: isatty(0), stderr: isatty(2) },
   complain,
   writeError: (text) => {
-    process.stderr.write(text);
+    const own = text.startsWith(clearLine) ? clearLine : "";
+    process.stderr.write(own);
+    writeText(process.stderr, text.slice(own.length));
   },
   listenForStop: () => {
     isCommand = true;

@@ -1,11 +1,14 @@
 /**
- * Standard output that never loses bytes silently.
+ * Standard output that never loses bytes silently, and never lets a record control a terminal.
  *
  * If standard output is a file, Node.js ignores a write that stores only some of its bytes, as on a
  * disk that becomes full. A command would then end with 0 and leave a file that is cut short.
  */
 import { fstatSync, fsyncSync, writeFileSync } from "node:fs";
 import { Writable } from "node:stream";
+import { StringDecoder } from "node:string_decoder";
+
+import { harmlessLines } from "./terminal-text.js";
 
 export interface StandardOutput {
   readonly stdout: Writable;
@@ -22,8 +25,20 @@ function isFile(descriptor: number): boolean {
   }
 }
 
+/** Escapes control characters, and replaces bytes that aren't UTF-8. */
+export function guardedTerminal(terminal: Writable): Writable {
+  const decoder = new StringDecoder();
+  const guarded = new Writable({
+    write(chunk: Buffer, _encoding, done) {
+      terminal.write(harmlessLines(decoder.write(chunk)), done);
+    },
+  });
+  return Object.assign(guarded, { isTTY: true });
+}
+
 /** The standard output of this process. */
 export function standardOutput(): StandardOutput {
+  if (process.stdout.isTTY) return { stdout: guardedTerminal(process.stdout) };
   if (!isFile(1)) return { stdout: process.stdout };
   const stdout = new Writable({
     write(chunk: Buffer, _encoding, done) {

@@ -12,6 +12,7 @@ import { exitCodes } from "../surroundings.js";
 import type { Surroundings } from "../surroundings.js";
 import { messageOf } from "../usage.js";
 import { collectBuffers, fitCollector, settleCollector } from "./gc-tuning.js";
+import { harmlessInColor } from "../terminal-text.js";
 import { LogOutput } from "./log-output.js";
 import type { StopRequest } from "./stop-request.js";
 
@@ -51,7 +52,7 @@ export async function runService(service: Service, surroundings: Surroundings): 
   const logger = createLogger({
     level: service.logLevel,
     clock: surroundings.clock,
-    format,
+    format: format && ((line) => harmlessInColor(format(line))),
     fields: { [what]: name },
     destination: output,
   });

@@ -3,14 +3,12 @@
  * Nothing is written if standard error isn't a terminal.
  */
 import type { Timer } from "../../common/clock.js";
+import { clearLine } from "../terminal-text.js";
 import type { ProglogSurroundings } from "./surroundings.js";
 
 /** Commands that take less than this show no progress. */
 const patienceMs = 1000;
 const intervalMs = 250;
-
-/** Moves to the start of the line and clears it. */
-const clearLine = "\r\u001b[K";
 
 export class Progress {
   readonly #surroundings: ProglogSurroundings;

@@ -12,16 +12,7 @@ import { counted } from "../../service/explain/types.js";
 import { logRecordOf } from "./records/consume.js";
 import { tableLines } from "./table.js";
 
-/**
- * Escapes the characters that would control a terminal or break a line, because keys and errors
- * come from other people. JSON keeps its meaning.
- */
-export function harmless(line: string): string {
-  return line.replace(
-    /[\p{Cc}\p{Zl}\p{Zp}\p{Bidi_Control}]/gu,
-    (found) => `\\u${found.charCodeAt(0).toString(16).padStart(4, "0")}`,
-  );
-}
+export { harmless } from "../terminal-text.js";
 
 function ageOf({ waiting, oldestMs }: QueueStatus): string {
   const unitMs = [3_600_000, 60_000].find((ms) => oldestMs >= 2 * ms) ?? 1000;

@@ -22,7 +22,7 @@ export interface ProglogSurroundings extends StandardOutput {
   readonly terminals: { readonly stdin: boolean; readonly stderr: boolean };
   /** Prints a line on standard error, with the prefix `proglog: `. */
   readonly complain: (line: string) => void;
-  /** Writes text to standard error as it is, to show progress on a terminal. */
+  /** Writes text to standard error without a prefix. Progress starts with `clearLine`. */
   readonly writeError: (text: string) => void;
   /** Makes signals ask the command to stop, instead of ending the process. */
   readonly listenForStop: () => StopRequest;
