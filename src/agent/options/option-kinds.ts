@@ -14,6 +14,7 @@ import { shownValue } from "../../common/shown-value.js";
 import { parseTags, tagCountMax, tagsText } from "../../common/tags.js";
 import type { Tags } from "../../common/tags.js";
 import { parseAddress } from "../../wire/addresses.js";
+import { refuseShellPath } from "./shell-paths.js";
 import { bucketAddressRule, parseBucketAddress } from "./bucket-address.js";
 import { formatDuration, parseDuration } from "./duration.js";
 import { UsageError } from "../../common/usage-error.js";
@@ -133,6 +134,7 @@ export function readValue<Option extends OptionRow>(
   name: string,
 ): NonNullable<ValueOf<Option>> {
   const value = parse(row, given);
+  if (row.kind === "path" && typeof value === "string") refuseShellPath(name, value);
   if (value !== undefined) return value as NonNullable<ValueOf<Option>>;
   throw new UsageError(`${name} can't be ${refusedText(row, given)}. Use ${allowedText(row)}.`);
 }
