@@ -1,4 +1,4 @@
-/** What reaches a terminal can't control it. */
+/** The commands' output can't control a terminal. */
 import { PassThrough } from "node:stream";
 import { finished } from "node:stream/promises";
 
