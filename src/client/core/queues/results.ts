@@ -61,7 +61,7 @@ export class Results {
       // Unlike the log's description, a read is confirmed by the leader.
       for await (const _ of this.#log.consume(probe)) break;
     } catch (cause) {
-      const detail = `Option results needs a log with the setting keys, which ${lookup.name} lacks.`;
+      const detail = `Option results needs the setting keys in the log ${lookup.name}.`;
       if (hasCode(cause, "keys-not-kept"))
         throw new ProglogError("keys-not-kept", detail, { cause });
       // A worker needn't have the right to read its results.
