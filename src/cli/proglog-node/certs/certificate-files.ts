@@ -86,7 +86,9 @@ export function makeDirectory(directory: string, options?: MakeDirectoryOptions)
   try {
     mkdirSync(directory, options);
   } catch (error) {
-    if (!isFault(error, "EEXIST")) throw unusable("make", directory, error);
+    // A recursive call gets that error only for a file.
+    const isThere = options?.recursive !== true && isFault(error, "EEXIST");
+    if (!isThere) throw unusable("make", directory, error);
   }
   for (const path of created) handOver(path, heir);
 }
