@@ -45,7 +45,7 @@ import { RangeEnd } from "./loops/range-end.js";
 import type { Deadline } from "./retries.js";
 import { deleteSchedule, listSchedules, putSchedule, untypedValueOf } from "./schedules.js";
 import type { ScheduleOptions, ScheduleValue } from "./schedules.js";
-import { siftingOf } from "./typed/invalid-values.js";
+import { fitsOf, siftingOf } from "./typed/invalid-values.js";
 import type { InvalidOptions } from "./typed/invalid-values.js";
 import { WaitLimit } from "./wait-limit.js";
 import { warnOfUndefined } from "./options/undefined-options.js";
@@ -347,7 +347,7 @@ export class LogBase<
    *
    * @throws the errors of `consume`.
    */
-  async table(options: TableOptions = {}): Promise<Table<Item>> {
+  async table(options: TableOptions & InvalidOptions<Item> = {}): Promise<Table<Item>> {
     warnOfUndefined(this.#calls, "table", options);
     const transport = this.#transport;
     const untyped = this.#untyped();
@@ -364,6 +364,7 @@ export class LogBase<
         clock: this.#calls.parts.clock,
         random: this.#calls.parts.random,
         rowOf: (record) => transport.rowOf(record),
+        fits: fitsOf(transport, options),
       },
       options,
     );

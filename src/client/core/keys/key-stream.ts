@@ -3,7 +3,8 @@
  * them, decides, and appends only if nobody else has appended in the meantime.
  *
  * Invariant: when `update` appends something, `decide` has seen exactly the earlier records of the
- * key. An erasure's tombstone, and the records before it, count as never written.
+ * key, except those that `onInvalid` has got. An erasure's tombstone, and the records before it,
+ * count as never written.
  */
 import { linkedAbort, unlessAborted } from "../../../common/abort.js";
 import { erasesKey } from "../../../common/api/removal.js";
@@ -24,6 +25,8 @@ import { refuseUnknownOptions } from "../options/known-options.js";
 import { checkTimeout } from "../options/read-options.js";
 import type { RecordInput } from "../options/record-input.js";
 import type { JobRecords } from "../queues/worker.js";
+import { fitsOf } from "../typed/invalid-values.js";
+import type { InvalidOptions } from "../typed/invalid-values.js";
 import type { KeyLock } from "./key-lock.js";
 import { tellsOfErasure } from "./markers.js";
 import type { Markable } from "./markers.js";
@@ -31,7 +34,7 @@ import { warnOfUndefined } from "../options/undefined-options.js";
 
 /** The records of a key, and the offset of the newest one. */
 export interface KeyState<Item> {
-  /** All records with the key, oldest first. */
+  /** All records with the key, oldest first, except those that `onInvalid` has got. */
   readonly records: readonly Item[];
   /** The offset of the newest record; null if the key has no records. */
   readonly lastOffset: number | null;
@@ -172,40 +175,65 @@ export class KeyStream<Item extends Placed, Value, Terms extends KeyTerms> {
    *
    * @throws ProglogError `keys-not-kept` and those of `consume`; the signal's reason.
    */
-  async read(options: KeyReadOptions = {}): Promise<KeyState<Item>> {
-    const records = await this.#read(options);
-    return { records: this.#shown(records), lastOffset: records.at(-1)?.offset ?? null };
+  async read(options: KeyReadOptions & InvalidOptions<Item> = {}): Promise<KeyState<Item>> {
+    const stateOf = this.#stateMaker(options);
+    return stateOf(await this.#read(options));
   }
 
   /**
    * Returns the newest record of the key, or undefined if it has none. The nodes don't send the
-   * earlier records.
+   * earlier records. With `onInvalid`, it returns the newest record that fits.
    *
    * @throws the errors of `read`.
    */
-  async last(options: KeyReadOptions = {}): Promise<Item | undefined> {
+  async last(options: KeyReadOptions & InvalidOptions<Item> = {}): Promise<Item | undefined> {
+    const stateOf = this.#stateMaker(options);
+    const newest = await this.#newest(options);
+    if (newest === undefined) return undefined;
+    const [shown] = (await stateOf([newest])).records;
+    return shown ?? (await stateOf(await this.#read(options))).records.at(-1);
+  }
+
+  async #newest(options: KeyReadOptions): Promise<Item | undefined> {
     const records = await this.#read(options, 1).catch(async (error: unknown) => {
       // Release 0.2.0 refuses this parameter over HTTP.
       if (!hasCode(error, "invalid-request") || error.fields["field"] !== "last") throw error;
       return this.#read(options);
     });
-    if (records.length === 0) return undefined;
-    return this.#shown(records).at(-1) ?? (await this.read(options)).records.at(-1);
+    return records.at(-1);
   }
 
-  /** A typed stream passes over the copies of erasures' tombstones, as a typed loop does. */
-  #shown(records: readonly Item[]): readonly Item[] {
-    const isTyped = this.#parts.transport.addData !== undefined;
-    return isTyped ? records.filter((record) => !tellsOfErasure(record)) : records;
+  /**
+   * Returns the function that gives the records of one call their `data`. `onInvalid` gets a record
+   * once, however often the call reads it.
+   */
+  #stateMaker(options: unknown): (all: readonly Item[]) => Promise<KeyState<Item>> {
+    const { addData } = this.#parts.transport;
+    const fits = fitsOf({ addData }, options);
+    const reported = new Map<number, Item>();
+    return async (all) => {
+      const lastOffset = all.at(-1)?.offset ?? null;
+      if (addData === undefined) return { records: all, lastOffset };
+      const records: Item[] = [];
+      for (const record of all) {
+        const known = reported.get(record.offset);
+        // After a restore, another record may have the offset.
+        if (known !== undefined && known.timestampMs === record.timestampMs) continue;
+        // A typed stream passes over the copies of erasures' tombstones, as a typed loop does.
+        if (tellsOfErasure(record)) continue;
+        if (fits === undefined) addData(record as never);
+        if (fits === undefined || (await fits(record, addData))) records.push(record);
+        else reported.set(record.offset, record);
+      }
+      return { records, lastOffset };
+    };
   }
 
+  /** Returns the untyped records since the last erasure. */
   async #read(options: KeyReadOptions, last?: number): Promise<readonly Item[]> {
-    refuseUnknownOptions(options, ["signal", "timeoutMs"]);
-    const all = await this.#readAll(options, last);
-    const records = all.slice(all.findLastIndex(erasesKey) + 1);
-    // An invalid value doesn't matter if it is erased.
-    for (const record of records) this.#parts.transport.addData?.(record as never);
-    return records;
+    refuseUnknownOptions(options, ["signal", "timeoutMs", "onInvalid"]);
+    const all = await this.#readAll({ signal: options.signal, timeoutMs: options.timeoutMs }, last);
+    return all.slice(all.findLastIndex(erasesKey) + 1);
   }
 
   /** Returns the untyped records, with the tombstones of erasures. */
@@ -307,7 +335,7 @@ export class KeyStream<Item extends Placed, Value, Terms extends KeyTerms> {
    */
   async update(
     decide: (state: KeyState<Item>) => Decision<Value> | Promise<Decision<Value>>,
-    options?: KeyUpdateOptions & Terms,
+    options?: KeyUpdateOptions & InvalidOptions<Item> & Terms,
   ): Promise<KeyReceipt | undefined> {
     const after = options?.after;
     const { transport, calls, log, keyLock } = this.#parts;
@@ -334,6 +362,8 @@ export class KeyStream<Item extends Placed, Value, Terms extends KeyTerms> {
     move: Promise<AfterStep> | undefined,
   ): Promise<KeyReceipt | undefined> {
     checkTimeout({ ...options });
+    const stateOf = this.#stateMaker(options);
+    const { onInvalid: _, ...given } = { ...options } as InvalidOptions<Item>;
     const expected = this.#ownCondition(options);
     const { keyLock, calls } = this.#parts;
     const { attend } = calls;
@@ -351,19 +381,20 @@ export class KeyStream<Item extends Placed, Value, Terms extends KeyTerms> {
       const waitMs = Math.max(1, deadlineMs - clock.now());
       leave = await attend(keyLock.take(this.key, { signal, waitMs }));
       for (let tries = 0; ; tries += 1) {
-        const state = await this.read({ signal, timeoutMs: leftMs() });
+        const all = await this.#read({ signal, timeoutMs: leftMs() });
+        const newest = all.at(-1);
         const readMs = clock.now();
-        const deciding = Promise.resolve(decide(state));
+        const deciding = stateOf(all).then(decide);
         // Later moves of the cursor wait for this call, so it must end even if `decide` hangs.
         const decided = move === undefined ? deciding : this.#within(deciding, signal, leftMs());
         const values = listOf(await decided);
         signal.throwIfAborted();
         if (values.length === 0) return undefined;
-        const lastOffset = this.#conditionFor(state, options, expected);
+        const lastOffset = this.#conditionFor(newest?.offset ?? null, options, expected);
         try {
           const isOld = clock.now() - readMs >= restoreMsMin;
-          if (isOld) await this.#checkNewest(state, { signal, timeoutMs: leftMs() });
-          const terms = Object.assign({}, options as Terms, { lastOffset, timeoutMs: leftMs() });
+          if (isOld) await this.#checkNewest(newest, { signal, timeoutMs: leftMs() });
+          const terms = Object.assign({}, given as Terms, { lastOffset, timeoutMs: leftMs() });
           return await this.#append(values, terms, move);
         } catch (error) {
           if (expected !== undefined || !this.#isConflict(error)) throw error;
@@ -379,7 +410,7 @@ export class KeyStream<Item extends Placed, Value, Terms extends KeyTerms> {
 
   /** @throws ProglogError `key-changed` if the program expects other records than were read. */
   #conditionFor(
-    { lastOffset }: KeyState<Item>,
+    lastOffset: number | null,
     options: object | undefined,
     expected = lastOffset,
   ): number | null {
@@ -397,10 +428,9 @@ export class KeyStream<Item extends Placed, Value, Terms extends KeyTerms> {
    *
    * @throws ProglogError `key-changed`; the errors of `read`.
    */
-  async #checkNewest({ records }: KeyState<Item>, options: KeyReadOptions): Promise<void> {
-    const known = records.at(-1);
+  async #checkNewest(known: Item | undefined, options: KeyReadOptions): Promise<void> {
     if (known === undefined) return;
-    const newest = await beforeChange(this.last(options));
+    const newest = await beforeChange(this.#newest(options));
     if (newest?.offset !== known.offset || newest.timestampMs === known.timestampMs) return;
     const detail = `The log has a different record at offset ${known.offset} now.`;
     const fields = { key: this.key, lastOffset: known.offset };

@@ -23,6 +23,7 @@ import { refuseUnknownOptions } from "../options/known-options.js";
 import { checkOffset } from "../options/read-options.js";
 import type { ConsumeOptions } from "../options/read-options.js";
 import type { Deadline } from "../retries.js";
+import type { Fits } from "../typed/invalid-values.js";
 
 /** Options of `table`. `signal` and `timeoutMs` limit only the first read of the log. */
 export interface TableOptions extends CallOptions {
@@ -30,7 +31,7 @@ export interface TableOptions extends CallOptions {
   readonly keyPrefix?: string | undefined;
   /**
    * Gets the error that has stopped the table, that of each new value that is invalid, and those of
-   * listeners. Without this option, the errors of listeners are printed.
+   * listeners. Without this option, those of values and listeners are printed.
    */
   readonly onError?: ((error: unknown) => unknown) | undefined;
 }
@@ -58,6 +59,8 @@ export interface TableParts<Row> {
    * key. The function throws if the value is invalid.
    */
   readonly rowOf: (record: never) => (() => Row) | undefined;
+  /** Only with the option `onInvalid`. A record that doesn't fit then removes its key. */
+  readonly fits?: Fits | undefined;
   readonly clock: Clock;
   readonly random: Random;
 }
@@ -114,11 +117,11 @@ export class Table<Row> {
 
   /** Resolves when the table has every record that was acknowledged before the call. */
   static async open<Row>(parts: TableParts<Row>, options: TableOptions): Promise<Table<Row>> {
-    refuseUnknownOptions(options, ["keyPrefix", "onError", "signal", "timeoutMs"]);
-    const { keyPrefix, onError, ...limits } = options;
+    refuseUnknownOptions(options, ["keyPrefix", "onError", "onInvalid", "signal", "timeoutMs"]);
+    const { keyPrefix, onError, signal, timeoutMs } = options;
     if (onError !== undefined) checkFunction(onError, "Option onError");
     const table = new Table(parts, keyPrefix);
-    const { rows, next, purgeCount } = await table.#load(limits, Infinity);
+    const { rows, next, purgeCount } = await table.#load({ signal, timeoutMs }, Infinity);
     table.#rows = rows;
     table.#next = next;
     table.#onError = onError;
@@ -159,7 +162,9 @@ export class Table<Row> {
           const { key, offset } = record;
           next = offset + 1;
           if (key === undefined) continue;
-          this.#put(rows, key, record);
+          const row = parts.rowOf(record as never);
+          const isUnfit = row && parts.fits && !(await parts.fits(record, row));
+          put(rows, key, isUnfit ? undefined : row);
           if (offset >= newsFrom) changed.add(key);
         }
         return { rows, changed, next: Math.max(next, end), purgeCount };
@@ -299,7 +304,7 @@ export class Table<Row> {
   /** @returns True if the table may have missed a tombstone. */
   async #followUntilPurged(purgeCount: number): Promise<boolean> {
     const { signal } = this.#closing;
-    const { clock, consume } = this.#parts;
+    const { clock, consume, rowOf, fits } = this.#parts;
     const range = { keyPrefix: this.#keyPrefix, from: this.#next, follow: true, signal };
     const onProgress = (next: number): void => this.#skipTo(next);
     let busyMs = 0;
@@ -307,7 +312,10 @@ export class Table<Row> {
       for await (const record of consume(range, { purgeCount, onProgress })) {
         const startMs = clock.now();
         const { key } = record;
-        if (key !== undefined && this.#put(this.#rows, key, record)) this.#tell(key);
+        // The records and `rowOf` come from one transport, and only it knows their type.
+        const row = key === undefined ? undefined : rowOf(record as never);
+        const isUnfit = row && fits && !(await fits(record, row));
+        if (key !== undefined && put(this.#rows, key, isUnfit ? undefined : row)) this.#tell(key);
         this.#reach(record.offset + 1);
         busyMs += clock.now() - startMs;
         if (busyMs < busyMsMax) continue;
@@ -351,20 +359,12 @@ export class Table<Row> {
     this.#reach(next);
   }
 
-  /** Applies a record. @returns False if it removes a key that isn't there. */
-  #put(rows: Map<string, () => Row>, key: string, record: Keyed): boolean {
-    // The records and `rowOf` come from one transport, and only it knows their type.
-    const row = this.#parts.rowOf(record as never);
-    if (row === undefined) return rows.delete(key);
-    rows.set(key, row);
-    return true;
-  }
-
   #tell(key: string): void {
     try {
       this.#listeners.tell(key, this.#rows.get(key)?.());
     } catch (error) {
-      this.#report(error);
+      if (this.#onError === undefined) printError("a table", error);
+      else this.#report(error);
     }
   }
 
@@ -374,6 +374,13 @@ export class Table<Row> {
       (thrown) => printError("a table's onError", thrown),
     );
   }
+}
+
+/** Sets or removes a key. @returns False if it removes a key that isn't there. */
+function put<Row>(rows: Map<string, Row>, key: string, row: Row | undefined): boolean {
+  if (row === undefined) return rows.delete(key);
+  rows.set(key, row);
+  return true;
 }
 
 /** Measures with both clocks, because the monotonic one may stand still while a laptop sleeps. */

@@ -1,5 +1,5 @@
 /**
- * Lets a typed loop go on after a value that doesn't fit.
+ * Lets the loops, streams and tables of a typed log go on after a value that doesn't fit.
  *
  * Invariant: the loop, and so its cursor, passes such a record only after `onInvalid` has ended
  * without an error.
@@ -23,13 +23,37 @@ type Untyped<Item> = Item extends { readonly data: infer Data }
     : never
   : Item;
 
-/** The option that only the loops of a typed log have. */
+/** The option that only the loops, streams and tables of a typed log have. */
 export interface InvalidOptions<Item> {
   /**
-   * Only in a typed log: gets each record whose value doesn't fit. The loop awaits the function,
-   * and goes on unless it throws. Default: the loop ends with the error.
+   * Only in a typed log: gets each record whose value doesn't fit. The call awaits the function,
+   * and goes on unless it throws. Default: the error is thrown.
    */
   readonly onInvalid?: ((error: ProglogError, record: Untyped<Item>) => unknown) | undefined;
+}
+
+/** Runs the check of a record's value. Resolves with false if `onInvalid` has got the record. */
+export type Fits = (record: object, check: (record: never) => unknown) => Promise<boolean>;
+
+/** @returns Undefined without the option `onInvalid`. @throws ProglogError `invalid-request` */
+export function fitsOf(
+  { addData }: Pick<JobRecords, "addData">,
+  options: unknown,
+): Fits | undefined {
+  const { onInvalid } = Object(options) as InvalidOptions<object>;
+  if (onInvalid === undefined) return undefined;
+  if (typeof onInvalid !== "function") throw invalid("Option onInvalid must be a function.");
+  if (addData === undefined) throw invalid("Option onInvalid needs a log with schema or json.");
+  return async (record, check) => {
+    try {
+      check(record as never);
+      return true;
+    } catch (error) {
+      if (!hasCode(error, "invalid-value")) throw error;
+      await onInvalid(error, record);
+      return false;
+    }
+  };
 }
 
 /** Yields those of a group's records that fit, with their `data`. */
@@ -48,23 +72,12 @@ export function siftingOf<Source extends JobRecords & { readonly untyped?: objec
   options: object,
   pass: (offset: number) => void,
 ): { readonly source: Source; readonly sift?: Sift } {
-  const { onInvalid } = options as InvalidOptions<object>;
   const { addData, untyped } = transport;
-  if (onInvalid === undefined) return { source: transport };
-  if (addData === undefined) throw invalid("Option onInvalid needs a log with schema or json.");
-  const fits = async (item: object): Promise<boolean> => {
-    try {
-      addData(item as never);
-      return true;
-    } catch (error) {
-      if (!hasCode(error, "invalid-value")) throw error;
-      await onInvalid(error, item);
-      return false;
-    }
-  };
+  const fits = fitsOf(transport, options);
+  if (fits === undefined || addData === undefined) return { source: transport };
   const sift: Sift = async function* (items) {
     for (const item of items) {
-      if (!tellsOfErasure(item) && (await fits(item))) yield item;
+      if (!tellsOfErasure(item) && (await fits(item, addData))) yield item;
       else pass(item.offset + 1);
     }
   };
