@@ -23,7 +23,7 @@ export async function* asUtf8(source: AsyncIterable<Buffer>): AsyncGenerator<Buf
   if (held.length > 0) yield encoding === undefined ? held : Buffer.alloc(1);
 }
 
-/** A mark and a line, or several Latin characters. Binary values may start with the mark's bytes. */
+/** A mark and a line, or several Latin characters. Binary values may start like a mark. */
 const textStart = /^\ufeff(?:[ -~]|[^\0]*\n)|^[\t\n\r -~\xc0-\xff]{4}/;
 const startBytes = 4096;
 
