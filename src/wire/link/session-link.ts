@@ -26,19 +26,6 @@ function trafficOf(session: Http2Session): Traffic {
   return { receivedBytes: bytesRead, sentBytes, isBlocked: writeQueueSize > 0 };
 }
 
-/**
- * After a GOAWAY, long calls go on, but Node.js sends no more pings. The peer must acknowledge
- * settings too.
- */
-function ping(session: Http2Session, onAnswer: () => void): void {
-  if (session.destroyed) return;
-  const hear = (error: Error | null): void => {
-    if (error === null) onAnswer();
-  };
-  if (session.closed) session.settings({}, hear);
-  else session.ping(hear);
-}
-
 /** Watches a session until it closes. */
 export function watchSession(session: Http2Session, clock: Clock, rules: LinkRules): LinkWatch {
   let streamWindowBytes = rules.windowBytes;
@@ -50,7 +37,12 @@ export function watchSession(session: Http2Session, clock: Clock, rules: LinkRul
   };
   const link: Link = {
     traffic: () => trafficOf(session),
-    ping: (onAnswer) => ping(session, onAnswer),
+    ping: (onAnswer) => {
+      if (session.destroyed) return;
+      session.ping((error) => {
+        if (error === null) onAnswer();
+      });
+    },
     setConnectionWindow: (bytes) => {
       if (!session.destroyed) session.setLocalWindowSize(bytes);
     },

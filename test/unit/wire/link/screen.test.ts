@@ -10,7 +10,7 @@ import { openProduceBatch } from "../../../../src/client/grpc/channel.js";
 import { systemClock } from "../../../../src/common/system.js";
 import { credentialsWith } from "../../../../src/wire/credentials.js";
 import { NodeConnection } from "../../../../src/wire/node-connection.js";
-import { briefly, until } from "../../../support/cluster/poll.js";
+import { until } from "../../../support/cluster/poll.js";
 
 type Serve = (stream: ServerHttp2Stream) => void;
 
@@ -41,7 +41,6 @@ async function start(serve: Serve) {
   const parts = {
     clock: systemClock,
     credentials: () => credentialsWith({}),
-    limits: { keepAliveMs: 100 },
   };
   const node = new NodeConnection(`127.0.0.1:${(server.address() as AddressInfo).port}`, parts);
   onTestFinished(async () => {
@@ -116,15 +115,4 @@ test("answers to other calls give a late call no overtime", async () => {
   void write("/other", 300).then((error) => (end = error));
   await until("the call's end", async () => write("/ok").then(() => end));
   expect(String(end)).toContain("didn't answer within 300 ms");
-});
-
-test("a quiet call outlives the renewal of its connection", async () => {
-  const { write } = await start((stream) => {
-    stream.session?.goaway();
-    // A connection whose pings have no answer ends after two seconds.
-    void briefly(2600).then(() => {
-      if (!stream.destroyed) answer(stream);
-    });
-  });
-  expect(await write()).toBe("ok");
 });
