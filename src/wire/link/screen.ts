@@ -38,7 +38,10 @@ export function screenOf({ session, activeCalls }: Transport, peer: Peer): Scree
       onReceiveMetadata: (metadata) => {
         const { httpStatusCode = 0 } = exchange;
         const isGrpc = String(metadata.get("content-type")[0]).startsWith("application/grpc");
-        if (httpStatusCode === 200 && isGrpc) return listener.onReceiveMetadata(metadata);
+        if (httpStatusCode === 200 && isGrpc) {
+          listener.onReceiveMetadata(metadata);
+          return;
+        }
         const { code, details } = statusOfPage(httpStatusCode);
         exchange.cancelWithStatus(code, details);
       },
