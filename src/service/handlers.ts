@@ -184,6 +184,7 @@ const handlers: Handlers<NodeServices> = {
   findJob: async ({ queues }, request, { signal }) => queues.findJob(request, signal),
   findKeyedJob: async ({ queues }, request, { signal }) => queues.findKeyedJob(request, signal),
   listFinished: async ({ queues }, request) => queues.listFinished(request),
+  findResult: async ({ queues }, request, context) => queues.findResult(request, context),
   checkJobOptions: async ({ queues }) => queues.checkJobOptions(),
   putSchedule: async ({ schedules }, request) => schedules.put(request),
   listSchedules: async ({ schedules }, request) => schedules.list(request),

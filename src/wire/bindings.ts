@@ -370,6 +370,30 @@ export const bindings: { readonly [N in Name]: Binding<In<N>, Out<N>> } = {
       }),
     ],
   ),
+  findResult: bind(
+    log.findJobResult,
+    [
+      (asked) => ({
+        ...asked,
+        job: BigInt(asked.job),
+        fromMs: queues.longToWire(asked.fromMs),
+        from: queues.longToWire(asked.from),
+      }),
+      (wire) => ({
+        ...wire,
+        job: offsetFrom(wire.job, "job"),
+        fromMs: queues.longFromWire(wire.fromMs, "from_ms"),
+        from: queues.longFromWire(wire.from, "from"),
+      }),
+    ],
+    [
+      ({ offset, next }) => ({ offset: queues.longToWire(offset), next: queues.longToWire(next) }),
+      ({ offset, next }) => ({
+        offset: queues.longFromWire(offset, "offset") ?? null,
+        next: queues.longFromWire(next, "next") ?? null,
+      }),
+    ],
+  ),
   checkJobOptions: bind(log.checkJobOptions, [same, same], nothing),
   putSchedule: bind(
     log.putSchedule,

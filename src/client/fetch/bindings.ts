@@ -188,6 +188,13 @@ export const bindings: { readonly [N in ClientName]: Binding<N> } = {
     send: (request) => toQueue("GET", "/finished", request),
     take: (json) => ({ ...(json as Out<"listFinished">), jobs: jobsIn(json) }),
   },
+  findResult: {
+    send: ({ log, ...search }) => ["GET", `${logPath(log)}/job-result`, search],
+    take: (json) => {
+      if (!("offset" in json && "next" in json)) throw notOfNode();
+      return json as Out<"findResult">;
+    },
+  },
   checkJobOptions: { send: ({ log }) => ["GET", `${logPath(log)}/job-options`], take: nothing },
   putSchedule: {
     send: ({ log, name, value, json, ...fields }) => {

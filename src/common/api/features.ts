@@ -20,6 +20,8 @@ const pausesMs = {
   sharedCalls: 10_000,
   /** A worker finishes a job with its call for the next one. */
   doneWithTake: 60_000,
+  /** The leader searches for a job's result. */
+  findResult: 10_000,
 } as const;
 
 type Feature = keyof typeof pausesMs;

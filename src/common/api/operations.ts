@@ -23,6 +23,7 @@ import type {
   OutcomeRequest,
   PutLog,
 } from "./log-description.js";
+import type { FoundResult, ResultRequest } from "./job-results.js";
 import type * as queue from "./queues.js";
 import { newerSettings } from "./log-settings.js";
 import { newerQueueDefaults } from "./queues.js";
@@ -131,6 +132,7 @@ interface Shapes {
   findJob: [queue.FindJobRequest, queue.JobStatus];
   findKeyedJob: [queue.KeyedJobRequest, { readonly jobs: readonly queue.JobStatus[] }];
   listFinished: [queue.FinishedRequest, queue.FinishedPage];
+  findResult: [ResultRequest, FoundResult];
   checkJobOptions: [{ readonly log: string }, undefined];
   putSchedule: [schedule.PutScheduleRequest & Ticketed, schedule.PutSchedule];
   listSchedules: [schedule.SchedulesRequest, schedule.SchedulesPage];
@@ -261,6 +263,7 @@ export const operations: { readonly [N in Name]: Operation<N> } = {
   findJob: { ...leaderRead, isFrequent: true, isNewer: true, waitMs: askedWaitMs },
   findKeyedJob: { ...leaderRead, isFrequent: true, isNewer: true },
   listFinished: { ...leaderRead, isNewer: true },
+  findResult: { ...leaderRead, isNewer: true },
   checkJobOptions: { ...leaderRead, right: "write", isNewer: true },
   putSchedule: { ...write, repeat: "safe", isSlow: true, subject: theSchedule, isNewer: true },
   listSchedules: { ...read, isNewer: true },

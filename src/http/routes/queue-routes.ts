@@ -338,6 +338,34 @@ const listFinished = jsonRoute({
   },
 });
 
+const offsetOrNull = { type: ["integer", "null"] } as const;
+
+const findResult = jsonRoute({
+  method: "GET",
+  path: "/logs/{name}/job-result",
+  operation: "findResult",
+  operationId: "findJobResult",
+  summary: "Search a log of results for that of one job",
+  parameters: [
+    logIdParameter,
+    { ...query("queueId", "The id of the job's queue", cursorId), required: true },
+    { ...query("job", "The job's offset", integer), required: true },
+    query("key", "The result's key; without it, all records are searched", text),
+    query("fromMs", "The job's timestamp, in milliseconds since 1970", integer),
+    query("from", "The `next` of the answer before", integer),
+  ],
+  responses: {
+    200: answerOf(
+      "The result's offset, or where to go on; both are null without a result",
+      objectOf({ offset: offsetOrNull, next: offsetOrNull }),
+    ),
+  },
+  problems: [...problems, "keys-not-kept", "data-damaged", "unsafe-change"],
+  async answer(exchange, given, log = "") {
+    return [200, await exchange.call("findResult", { ...given, log })];
+  },
+});
+
 const checkJobOptions = jsonRoute({
   method: "GET",
   path: "/logs/{name}/job-options",
@@ -359,6 +387,7 @@ export const queueRoutes: readonly Route[] = [
   ...[listRoute("waiting"), changeRoute("waiting", "drop")],
   ...[listRoute("active"), changeRoute("active", "drop")],
   ...[showJob, showKeyedJob, changeRoute("any", "drop"), listFinished, checkJobOptions],
+  findResult,
 ];
 
 type Jobs = readonly { readonly record: JobRecord }[];

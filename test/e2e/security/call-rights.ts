@@ -25,7 +25,7 @@ export const restRights: Decisions = {
     listWaitingJobs putCursor putLog putQueue putSchedule releaseCursor removeMember resetGroup
     retryDeadJobs runDelayedJobs settleJobs showCursor showJob showQueue showRights showTopic
     takeJobs takeTicket transferLeader appendAtomic appendSeries showKeyedJob listFinishedJobs
-    checkJobOptions`,
+    checkJobOptions findJobResult`,
 };
 
 export const grpcRights: Decisions = {
@@ -40,7 +40,7 @@ export const grpcRights: Decisions = {
     ListGroups ListJobs ListQueues ListSchedules Produce ProduceBatch ProduceStream
     PromoteMember PutLog PutQueue PutSchedule ReadSegment RemoveMember ResetGroup RunBucketTask
     SettleJobs TakeJobs TakeTicket TransferLeader TrimPartition ProduceAtomic ProduceSeries
-    ProduceAtomics GetKeyedJob ListFinishedJobs CheckJobOptions ReadKey Calls`,
+    ProduceAtomics GetKeyedJob ListFinishedJobs CheckJobOptions FindJobResult ReadKey Calls`,
 };
 
 /** SyncGroup, Heartbeat and LeaveGroup need a member's random id, which such a caller can't see. */

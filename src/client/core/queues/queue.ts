@@ -331,7 +331,8 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
    * Like `job()`. If the job has stored a result, `record` has it.
    *
    * @throws ProglogError `invalid-request` without the option `results`; `keys-not-kept`;
-   *   `offset-out-of-range` if a restore loses the job during the wait.
+   *   `offset-out-of-range` if a restore loses the job during the wait; `offset-trimmed` if the
+   *   job is deleted, and has no result.
    */
   async result(
     offset: number,
@@ -345,11 +346,20 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
     await results.prepareCaller(limits);
     const { clock } = this.#log.calls.parts;
     const startMs = clock.now();
-    // Retention may delete the record as soon as the job is finished.
-    const job = await this.#jobs.read(offset, limits);
-    const status = await this.job(offset, options);
+    let job, status;
+    try {
+      // Retention may delete the record as soon as the job is finished.
+      job = await this.#jobs.read(offset, limits);
+      status = await this.job(offset, options);
+    } catch (error) {
+      if (!hasCode(error, "offset-trimmed")) throw error;
+      await this.#log.calls.run(limits, [], async (one) => this.#place(one));
+      const record = (await results.find(offset, job, limits)) as Stored | undefined;
+      if (record === undefined) throw error;
+      return { offset, state: "finished", outcome: "done", attempt: 0, error: null, record };
+    }
     const mayBeDone = status.outcome === "done" || status.outcome === "unknown";
-    const record = mayBeDone ? await results.find(job, limits) : undefined;
+    const record = mayBeDone ? await results.find(offset, job, limits) : undefined;
     if (clock.now() - startMs >= restoreMsMin) await checkSameJob(this.#jobs, job, limits);
     return record === undefined ? status : { ...status, record: record as Stored };
   }

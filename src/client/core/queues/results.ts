@@ -1,8 +1,10 @@
 /**
- * Stores what handlers return in another log, and finds it there. Nodes know nothing of results.
+ * Stores what handlers return in another log, and finds it there.
  *
  * Invariant: a result is appended in the commit that finishes its job, so a job has at most one.
  */
+import { resultHeader } from "../../../common/api/job-results.js";
+import { present } from "../../../common/assert.js";
 import { sleep } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
 import type { CallOptions } from "../calls.js";
@@ -26,7 +28,6 @@ export interface ResultLog<Result = unknown, Stored = unknown> {
   read(offset: number): Promise<Stored>;
 }
 
-const jobHeader = "proglog-job";
 /** The pause before a result is sent again, after the client has given up on it. */
 const againMs = 1000;
 /** These refusals are about one job. If they ended its worker, that job would end every worker. */
@@ -56,7 +57,7 @@ export class Results {
     const { lookup } = this.#log;
     await lookup.find(limits, "linearizable", "append");
     const timeoutMs = Math.max(1, limits.deadlineMs - lookup.calls.parts.clock.now());
-    const probe = { key: jobHeader, from: "latest", signal: limits.signal, timeoutMs } as const;
+    const probe = { key: resultHeader, from: "latest", signal: limits.signal, timeoutMs } as const;
     try {
       // Unlike the log's description, a read is confirmed by the leader.
       for await (const _ of this.#log.consume(probe)) break;
@@ -104,7 +105,7 @@ export class Results {
       return;
     }
     const { name, key } = this.#namesOf(job);
-    const record = { value: this.#encode(data), key, headers: { [jobHeader]: name } };
+    const record = { value: this.#encode(data), key, headers: { [resultHeader]: name } };
     held.isStoring = true;
     for (let isFirst = true; ; isFirst = false) {
       try {
@@ -142,17 +143,76 @@ export class Results {
     }
   }
 
+  /** @param job Its record, unless retention has deleted that. */
+  async find(
+    offset: number,
+    job: (PlainRecord & Markable) | undefined,
+    options: CallOptions,
+  ): Promise<unknown> {
+    const record = await (job === undefined || standsForRemoved(job)
+      ? this.#findByOffset(offset, options)
+      : this.#findByKey(job, options));
+    // The log's transport has made this record, and only it knows the type.
+    if (record !== undefined) this.#log.records.addData?.(record as never);
+    return record;
+  }
+
+  async #findByKey(job: PlainRecord, options: CallOptions): Promise<PlainRecord | undefined> {
+    // The result of a job without a key has a key to itself.
+    const found = job.key === undefined ? "refused" : await this.#search(job, options);
+    return found === "refused" ? this.#readKey(job, options) : found;
+  }
+
+  async #findByOffset(offset: number, options: CallOptions): Promise<PlainRecord | undefined> {
+    const found =
+      (await this.#readKey({ offset }, options)) ?? (await this.#search({ offset }, options));
+    return found === "refused" ? undefined : found;
+  }
+
   /** Keys are used again, so only the header tells which record belongs to the job. */
-  async find(job: PlainRecord, options: CallOptions): Promise<unknown> {
+  async #readKey(job: PlainRecord, options: CallOptions): Promise<PlainRecord | undefined> {
     const { name, key } = this.#namesOf(job);
     const from = new Date(job.timestampMs ?? 0);
-    for await (const record of this.#log.consume({ ...options, key, from })) {
-      if (record.headers?.[jobHeader] !== name) continue;
-      // The log's transport has made this record, and only it knows the type.
-      this.#log.records.addData?.(record as never);
-      return record;
-    }
+    for await (const record of this.#log.consume({ ...options, key, from }))
+      if (record.headers?.[resultHeader] === name) return record;
     return undefined;
+  }
+
+  /** Lets the leader search. An older server or a proxy may refuse that, and so may a token. */
+  async #search(
+    job: PlainRecord,
+    options: CallOptions,
+  ): Promise<PlainRecord | "refused" | undefined> {
+    const { calls, name } = this.#log.lookup;
+    if (!calls.features.has("findResult", name)) return "refused";
+    try {
+      const offset = await calls.run(options, [], async (limits) => this.#offsetOf(job, limits));
+      const record = offset === null ? undefined : await this.#log.read(offset, options);
+      // The result may have been erased or deleted since.
+      return record?.headers?.[resultHeader] === this.#namesOf(job).name ? record : undefined;
+    } catch (error) {
+      if (hasCode(error, "offset-trimmed")) return undefined;
+      if (isPassing(error) || !(error instanceof ProglogError)) throw error;
+      calls.features.refused("findResult", name);
+      return "refused";
+    }
+  }
+
+  async #offsetOf(
+    { offset: job, key, timestampMs: fromMs }: PlainRecord,
+    limits: Deadline,
+  ): Promise<number | null> {
+    const { lookup } = this.#log;
+    const queueId = present(this.#queueId(), "a queue is found before its results");
+    const search = { ...(await lookup.place(limits)), queueId, job, key, fromMs };
+    let from: number | undefined;
+    do {
+      const { offset, next } = await lookup.calls.ask("findResult", { ...search, from }, limits);
+      if (next === null) return offset;
+      from = next;
+    } while (lookup.calls.parts.clock.now() < limits.deadlineMs);
+    const detail = `The search for the result in the log ${lookup.name} needs a longer timeoutMs.`;
+    throw new ProglogError("unavailable", detail, { outcome: null });
   }
 }
 

@@ -1379,6 +1379,34 @@ export interface FinishedJob {
   outcome: string;
 }
 
+export interface FindJobResultRequest {
+  /** The log of the results. */
+  log: string;
+  logId?: number | undefined;
+  queueId: number;
+  /** The job's offset. */
+  job: bigint;
+  /** The result's key. Without it, all records are searched. */
+  key?:
+    | string
+    | undefined;
+  /** The job's timestamp. */
+  fromMs?:
+    | bigint
+    | undefined;
+  /** Instead of `from_ms`: the `next` of the answer before. */
+  from?: bigint | undefined;
+}
+
+/** If both are missing, the log has no such result. */
+export interface FindJobResultResponse {
+  offset?:
+    | bigint
+    | undefined;
+  /** Where the search must go on. */
+  next?: bigint | undefined;
+}
+
 export interface CheckJobOptionsRequest {
   /** A log to which the caller may append. */
   log: string;
@@ -10243,6 +10271,190 @@ export const FinishedJob: MessageFns<FinishedJob> = {
   },
 };
 
+function createBaseFindJobResultRequest(): FindJobResultRequest {
+  return { log: "", logId: undefined, queueId: 0, job: 0n, key: undefined, fromMs: undefined, from: undefined };
+}
+
+export const FindJobResultRequest: MessageFns<FindJobResultRequest> = {
+  encode(message: FindJobResultRequest, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.log !== "") {
+      writer.uint32(10).string(message.log);
+    }
+    if (message.logId !== undefined) {
+      writer.uint32(16).uint32(message.logId);
+    }
+    if (message.queueId !== 0) {
+      writer.uint32(24).uint32(message.queueId);
+    }
+    if (message.job !== 0n) {
+      if (BigInt.asUintN(64, message.job) !== message.job) {
+        throw new globalThis.Error("value provided for field message.job of type uint64 too large");
+      }
+      writer.uint32(32).uint64(message.job);
+    }
+    if (message.key !== undefined) {
+      writer.uint32(42).string(message.key);
+    }
+    if (message.fromMs !== undefined) {
+      if (BigInt.asUintN(64, message.fromMs) !== message.fromMs) {
+        throw new globalThis.Error("value provided for field message.fromMs of type uint64 too large");
+      }
+      writer.uint32(48).uint64(message.fromMs);
+    }
+    if (message.from !== undefined) {
+      if (BigInt.asUintN(64, message.from) !== message.from) {
+        throw new globalThis.Error("value provided for field message.from of type uint64 too large");
+      }
+      writer.uint32(56).uint64(message.from);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): FindJobResultRequest {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseFindJobResultRequest();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.log = reader.string();
+            continue;
+          }
+          case 2: {
+            if (tag !== 16) {
+              break;
+            }
+
+            message.logId = reader.uint32();
+            continue;
+          }
+          case 3: {
+            if (tag !== 24) {
+              break;
+            }
+
+            message.queueId = reader.uint32();
+            continue;
+          }
+          case 4: {
+            if (tag !== 32) {
+              break;
+            }
+
+            message.job = reader.uint64() as bigint;
+            continue;
+          }
+          case 5: {
+            if (tag !== 42) {
+              break;
+            }
+
+            message.key = reader.string();
+            continue;
+          }
+          case 6: {
+            if (tag !== 48) {
+              break;
+            }
+
+            message.fromMs = reader.uint64() as bigint;
+            continue;
+          }
+          case 7: {
+            if (tag !== 56) {
+              break;
+            }
+
+            message.from = reader.uint64() as bigint;
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseFindJobResultResponse(): FindJobResultResponse {
+  return { offset: undefined, next: undefined };
+}
+
+export const FindJobResultResponse: MessageFns<FindJobResultResponse> = {
+  encode(message: FindJobResultResponse, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.offset !== undefined) {
+      if (BigInt.asUintN(64, message.offset) !== message.offset) {
+        throw new globalThis.Error("value provided for field message.offset of type uint64 too large");
+      }
+      writer.uint32(8).uint64(message.offset);
+    }
+    if (message.next !== undefined) {
+      if (BigInt.asUintN(64, message.next) !== message.next) {
+        throw new globalThis.Error("value provided for field message.next of type uint64 too large");
+      }
+      writer.uint32(16).uint64(message.next);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): FindJobResultResponse {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseFindJobResultResponse();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 8) {
+              break;
+            }
+
+            message.offset = reader.uint64() as bigint;
+            continue;
+          }
+          case 2: {
+            if (tag !== 16) {
+              break;
+            }
+
+            message.next = reader.uint64() as bigint;
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
 function createBaseCheckJobOptionsRequest(): CheckJobOptionsRequest {
   return { log: "" };
 }
@@ -14028,6 +14240,17 @@ export const LogService = {
       Buffer.from(ListFinishedJobsResponse.encode(value).finish()),
     responseDeserialize: (value: Buffer): ListFinishedJobsResponse => ListFinishedJobsResponse.decode(value),
   },
+  /** Searches a log of results for that of one job. New in release 0.7.0. */
+  findJobResult: {
+    path: "/log.v1.Log/FindJobResult" as const,
+    requestStream: false as const,
+    responseStream: false as const,
+    requestSerialize: (value: FindJobResultRequest): Buffer => Buffer.from(FindJobResultRequest.encode(value).finish()),
+    requestDeserialize: (value: Buffer): FindJobResultRequest => FindJobResultRequest.decode(value),
+    responseSerialize: (value: FindJobResultResponse): Buffer =>
+      Buffer.from(FindJobResultResponse.encode(value).finish()),
+    responseDeserialize: (value: Buffer): FindJobResultResponse => FindJobResultResponse.decode(value),
+  },
   /**
    * Fails if a server would ignore priorities, ids or the options of single jobs. Call it once
    * before you use them.
@@ -14273,6 +14496,8 @@ export interface LogServer extends UntypedServiceImplementation {
   getKeyedJob: handleUnaryCall<GetKeyedJobRequest, GetKeyedJobResponse>;
   /** Lists finished jobs, by falling offset. */
   listFinishedJobs: handleUnaryCall<ListFinishedJobsRequest, ListFinishedJobsResponse>;
+  /** Searches a log of results for that of one job. New in release 0.7.0. */
+  findJobResult: handleUnaryCall<FindJobResultRequest, FindJobResultResponse>;
   /**
    * Fails if a server would ignore priorities, ids or the options of single jobs. Call it once
    * before you use them.
@@ -14801,6 +15026,22 @@ export interface LogClient extends Client {
     metadata: Metadata,
     options: Partial<CallOptions>,
     callback: (error: ServiceError | null, response: ListFinishedJobsResponse) => void,
+  ): ClientUnaryCall;
+  /** Searches a log of results for that of one job. New in release 0.7.0. */
+  findJobResult(
+    request: FindJobResultRequest,
+    callback: (error: ServiceError | null, response: FindJobResultResponse) => void,
+  ): ClientUnaryCall;
+  findJobResult(
+    request: FindJobResultRequest,
+    metadata: Metadata,
+    callback: (error: ServiceError | null, response: FindJobResultResponse) => void,
+  ): ClientUnaryCall;
+  findJobResult(
+    request: FindJobResultRequest,
+    metadata: Metadata,
+    options: Partial<CallOptions>,
+    callback: (error: ServiceError | null, response: FindJobResultResponse) => void,
   ): ClientUnaryCall;
   /**
    * Fails if a server would ignore priorities, ids or the options of single jobs. Call it once

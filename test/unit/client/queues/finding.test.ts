@@ -1,0 +1,55 @@
+/** How `result()` finds a result, with and without the job's record and the leader's search. */
+import { expect, test, vi } from "vitest";
+
+import { present } from "../../../../src/common/assert.js";
+import { ProglogError } from "../../../../src/common/errors.js";
+import { start } from "./cluster.js";
+
+async function withResults() {
+  const { cluster, client } = await start();
+  const log = client.log("reports", { create: { keys: true } });
+  const results = client.log("results", { create: { keys: true } });
+  const queue = log.queue("q", { results });
+  await queue.addBatch([
+    { data: "a", key: "ada" },
+    { data: "b", key: "ada" },
+    { data: "c" },
+    { data: "none", key: "ada" },
+  ]);
+  queue.work((job) => (job.text() === "none" ? undefined : job.text()));
+  await cluster.advance(1000);
+  const search = vi.spyOn(present(cluster.leader()?.life, "it runs").core.queues, "findResult");
+  const textOf = async (offset: number, timeoutMs?: number) =>
+    (await log.queue("q", { results }).result(offset, { timeoutMs })).record?.text();
+  return { cluster, client, log, search, textOf };
+}
+
+test("a result outlasts the record of its job", async () => {
+  const { cluster, client, log, textOf } = await withResults();
+  await log.erase("ada");
+  await cluster.until(async () => (await log.read(1)).key === undefined);
+  expect(await textOf(1)).toBe("b");
+  await client.createLog("reports", { retentionMs: 1000 });
+  await cluster.advance(120_000);
+  await expect(textOf(3)).rejects.toMatchObject({ code: "offset-trimmed" });
+  expect([await textOf(1), await textOf(2)]).toEqual(["b", "c"]);
+});
+
+test("a search goes on where the leader says, until its time is over", async () => {
+  const { search, textOf } = await withResults();
+  search.mockResolvedValueOnce({ offset: null, next: 1 });
+  expect(await textOf(1)).toBe("b");
+  expect(search.mock.lastCall?.[0]).toMatchObject({ key: "ada", from: 1 });
+  search.mockResolvedValue({ offset: null, next: 1 });
+  await expect(textOf(1, 50)).rejects.toMatchObject({ code: "unavailable" });
+});
+
+test.each(["not-found", "permission-denied"] as const)(
+  "after %s, the client searches",
+  async (code) => {
+    const { search, textOf } = await withResults();
+    search.mockRejectedValue(new ProglogError(code, "No."));
+    expect([await textOf(1), await textOf(3)]).toEqual(["b", undefined]);
+    expect(search).toHaveBeenCalledOnce();
+  },
+);
