@@ -335,10 +335,14 @@ export class HttpClient extends HttpLog {
     return { ...status, leader, servers };
   }
 
-  /** Ends all calls and loops, in all logs. Appends without an answer are rejected. */
-  close(): void {
-    this.#tokens?.close();
+  /**
+   * Ends all calls and loops at once, in all logs. Appends without an answer are rejected. Resolves
+   * within half a second, when the workers have given their jobs back, and never rejects.
+   */
+  async close(): Promise<void> {
     this.#calls.close();
+    if (this.#calls.leaving.length > 0) await Promise.all(this.#calls.leaving);
+    this.#tokens?.close();
     this.#servers.cluster.choice.close();
   }
 }

@@ -78,7 +78,7 @@ async function writeResult(): Promise<void> {
   const worker = queue.work(() => 3);
   await queue.result(offset, { waitMs: 30_000 });
   await worker.close();
-  client.close();
+  void client.close();
 }
 
 try {

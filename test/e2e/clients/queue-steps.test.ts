@@ -9,7 +9,7 @@ test("a step over HTTP misses no first job, hands on no delay, and keeps its err
   const cluster = await TestCluster.start({ nodeCount: 1 });
   const client = new HttpClient({ servers: [cluster.node(0).httpUrl] });
   onTestFinished(async () => {
-    client.close();
+    void client.close();
     await cluster.close();
   });
   const log = client.log("jobs", { create: true });

@@ -156,7 +156,7 @@ describe("what each call does without a quorum", () => {
 
   afterAll(async () => {
     await client.close();
-    http.close();
+    void http.close();
     await few.close();
   });
 

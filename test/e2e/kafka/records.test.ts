@@ -157,7 +157,7 @@ test("every reader and a backup keep what only Kafka's records have", async () =
   const { httpUrl, rpcAddr } = await cluster.leader();
   const http = new HttpClient({ servers: [httpUrl] });
   expect(await http.log(topic).read(0)).toMatchObject(detailsWith((some) => new Uint8Array(some)));
-  http.close();
+  void http.close();
   const job = await new Promise((resolve) => {
     const worker = log.queue("q").work((first) => void worker.close().then(() => resolve(first)));
   });

@@ -100,7 +100,7 @@ describe.concurrent("over a thin link, a megabyte travels once", () => {
     const { client, link } = await clientOver(thin);
     const httpLink = await linkTo(cluster.node(0).httpAddr, thin);
     const http = new HttpClient({ servers: [`http://${httpLink.address}`], readTimeoutMs: 30_000 });
-    ends.push(() => http.close());
+    ends.push(() => void http.close());
     await http.produce("connects");
     const [record] = await Promise.all([client.read(0), http.read(0)]);
     expect(value.equals(record.value)).toBe(true);

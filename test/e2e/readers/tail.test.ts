@@ -117,7 +117,7 @@ test("a loop of the HTTP client gets each record once while each node hangs in t
     await untilSeen();
     expect(seen).toEqual(sent);
   } finally {
-    reader.close();
+    void reader.close();
     await writer.close();
     await following;
   }

@@ -104,11 +104,11 @@ test("every node forwards appends over HTTP, because a redirect would lose the t
     const client = new HttpClient({ servers: [`http://${httpAddr}`], token: tokenOf("write") });
     const { offset } = await client.produce(`over ${httpAddr}`);
     expect(await client.read(offset)).toMatchObject({ message: `over ${httpAddr}` });
-    client.close();
+    void client.close();
     const stranger = new HttpClient({ servers: [`http://${httpAddr}`] });
     await expect(stranger.read(offset)).rejects.toMatchObject({ code: "unauthenticated" });
     await expect(stranger.produce("x")).rejects.toMatchObject({ code: "unauthenticated" });
-    stranger.close();
+    void stranger.close();
   }
 });
 

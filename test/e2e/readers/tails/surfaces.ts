@@ -82,7 +82,7 @@ export const clients: Readonly<Record<string, (nodes: readonly NodeProcess[]) =>
         }
       },
       async end() {
-        client.close();
+        void client.close();
         return Promise.resolve();
       },
     };

@@ -232,6 +232,6 @@ test("the client for browsers searches too", async () => {
   for await (const { message } of client.consume({ contains: "t" })) found.push(message);
   const byKey = client.log("orders").consume({ key: "k0", scan: true });
   for await (const { message } of byKey) found.push(message);
-  client.close();
+  void client.close();
   expect(found).toEqual(["two", "three", "v1", "v5"]);
 });

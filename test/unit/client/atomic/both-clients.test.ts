@@ -26,7 +26,7 @@ beforeAll(async () => {
 });
 
 afterAll(async () => {
-  http.close();
+  void http.close();
   await node.close();
   await rm(directory, { recursive: true, force: true });
 });

@@ -104,7 +104,7 @@ test.each([
     },
   });
   await client.produce("x");
-  client.close();
+  void client.close();
   expect(writes).toEqual([["b.test", named]]);
 });
 

@@ -143,5 +143,5 @@ test.each([
   expect(await client.produce("x", { timeoutMs }).then(() => writes.join(), String)).toContain(
     result,
   );
-  client.close();
+  void client.close();
 });

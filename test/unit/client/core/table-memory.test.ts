@@ -36,7 +36,7 @@ beforeAll(async () => {
 }, 60_000);
 
 afterAll(async () => {
-  http.close();
+  void http.close();
   await grpc.close();
   await node.close();
   await rm(directory, { recursive: true, force: true });

@@ -279,7 +279,7 @@ test("the pauses between the tries of an append grow to a second, and end at a c
     expect(requests).toHaveLength(nth + 1);
     await (await next(1)).refuse("no-leader");
   }
-  client.close();
+  void client.close();
   await turns();
   expect([call.error, clock.timerCount]).toMatchObject([{ outcome: "not_applied" }, 0]);
 });
@@ -465,7 +465,7 @@ test("a change that is under way when the client closes has an unknown outcome",
   await (await next()).breakOff();
   const sent = watch(client.createLog("b"));
   await next();
-  client.close();
+  void client.close();
   const never = watch(client.createLog("c"));
   await turns();
   expect([paused.error, sent.error, never.error]).toMatchObject([
@@ -616,7 +616,7 @@ test("every kind of value reaches the leader through a redirect", async () => {
   expect(await client.produce(Buffer.from("bytes"))).toMatchObject({ offset: 7 });
   expect(await client.produce("text")).toMatchObject({ offset: 7 });
   expect(received).toEqual(["bytes", expect.stringContaining('"message":"text"')]);
-  client.close();
+  void client.close();
   server.closeAllConnections();
   server.close();
 });
@@ -752,7 +752,7 @@ describe("an append", () => {
     const sent = new Writing(client, "sent");
     await turns();
     const waiting = new Writing(client, "waiting");
-    client.close();
+    void client.close();
     await turns();
     expect([sent.error?.outcome, waiting.error?.outcome]).toEqual(["unknown", "not_applied"]);
   });
@@ -843,7 +843,7 @@ describe("an append that its caller gives up", () => {
     await turns();
     expect(waiting.error).toMatchObject({ code: "unavailable", outcome: "not_applied" });
     expect(first.error).toBeUndefined();
-    client.close();
+    void client.close();
     await turns();
     expect(next.error).toMatchObject({ outcome: "not_applied" });
     expect(web.log).toEqual([]);

@@ -81,7 +81,7 @@ test.each<readonly [string, Call]>([
   );
   const closed = watch(call(client, {}));
   await turns();
-  client.close();
+  void client.close();
   await turns();
   expect(closed.error).toMatchObject({ message: "The client is closed.", retryable: false });
   expect(clock.timerCount).toBe(0);
@@ -165,7 +165,7 @@ test("an append with `after` waits for a commit, but delays no other once it is 
   const { body } = await next();
   expect([body["message"], body["cursor"]]).toEqual(["next", undefined]);
   expect(given.error).toMatchObject({ outcome: "not_applied" });
-  client.close();
+  void client.close();
   await turns();
   expect(commit.error).toMatchObject({ message: "The client is closed." });
 });

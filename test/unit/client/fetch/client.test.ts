@@ -37,7 +37,7 @@ afterAll(async () => {
 function clientOf(options: Partial<HttpClientOptions> = {}): HttpClient {
   const client = new HttpClient({ servers: [`http://${node.httpAddr}`], ...options });
   onTestFinished(() => {
-    client.close();
+    void client.close();
   });
   return client;
 }
@@ -235,7 +235,7 @@ describe("a loop", () => {
     setTimeout(() => controller.abort(new Error("enough")), 100);
     await expect(following).rejects.toThrow("enough");
     const closing = collect(client, { from: "latest", follow: true });
-    setTimeout(() => client.close(), 100);
+    setTimeout(() => void client.close(), 100);
     await expect(closing).rejects.toThrow(ProglogError);
     await expect(client.produce("x")).rejects.toThrow("closed");
   });

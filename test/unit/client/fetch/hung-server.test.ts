@@ -96,7 +96,7 @@ test("many overdue requests share their questions, which end with the client", a
   for (let offset = 0; offset < 50; offset += 1) watch(client.read(offset));
   await clock.advance(450);
   expect(probes.map(({ line }) => line)).toEqual(["a", "b", "c"].map((at) => `${at} GET /livez`));
-  client.close();
+  void client.close();
   await clock.advance(0);
   expect(probes.map(({ init }) => init.signal?.aborted)).toEqual([true, true, true]);
   expect(clock.timerCount).toBe(0);
@@ -130,6 +130,6 @@ test("a stream that a load balancer gives to a hung node is soon opened again", 
   });
   watch(client.consume({ from: 0, follow: true })[Symbol.asyncIterator]().next());
   await clock.advance(2500);
-  client.close();
+  void client.close();
   expect(streamCount).toBe(2);
 });

@@ -51,7 +51,7 @@ async function heldUp(call: (client: HttpClient) => Promise<unknown>) {
   const client = clientOf(async (input, init) => {
     if ((init?.method ?? "GET") === "GET") return fetch(input, init);
     held.push([input, { ...init, signal: null }]);
-    client.close();
+    void client.close();
     throw new TypeError("fetch failed");
   });
   await expect(call(client)).rejects.toThrow();

@@ -26,3 +26,20 @@ test("an idle worker leaves a silent server before a new leader gives up on it",
   await (await next(1)).answer({ lost: [], leaseMs: 10_000 });
   await closed;
 });
+
+test("a client has closed only when its workers have left", async () => {
+  const { client, next } = openDesk();
+  client
+    .log("mails")
+    .queue("senders")
+    .work(() => undefined);
+  await (await next()).findLog(1);
+  await (await next()).answer({ id: 1 });
+  await next();
+  let isClosed = false;
+  const closed = client.close().then(() => (isClosed = true));
+  const leaving = await next(1);
+  expect([leaving.body, isClosed]).toMatchObject([{ leave: true }, false]);
+  await leaving.answer({ lost: [], leaseMs: 10_000 });
+  await closed;
+});

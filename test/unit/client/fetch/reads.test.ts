@@ -589,7 +589,7 @@ describe("a loop that does not follow", () => {
       }),
     });
     onTestFinished(() => silent.close());
-    client.close();
+    void client.close();
     const reading = new Reading(silent, {});
     await clock.advance(1200);
     expect(reading.values).toEqual(["0 one"]);
@@ -639,7 +639,7 @@ test.each([false, true])(
     web.append("two", "three");
     await clock.advance(0);
     expect(reading.values).toEqual(follow ? ["2 three"] : []);
-    client.close();
+    void client.close();
     expect(await reading.ended).toEqual(follow ? expect.any(Error) : undefined);
   },
 );

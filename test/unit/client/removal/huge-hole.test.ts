@@ -62,7 +62,7 @@ beforeAll(async () => {
 });
 
 afterAll(async () => {
-  http.close();
+  void http.close();
   await node.close();
   await rm(directory, { recursive: true, force: true });
 });
