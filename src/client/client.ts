@@ -69,6 +69,7 @@ export interface ClientStatus {
 /** What a client uses to reach nodes. The simulator replaces these parts. */
 export interface ClientParts extends Pick<ClientLogParts, "hold" | "attendLoop"> {
   readonly attend: Attend;
+  readonly attendHandler?: Calls["parts"]["attendHandler"];
   /** The first part of the name in a claim. A simulation leaves it out, so that its runs repeat. */
   readonly reader?: string;
   readonly channels: ClientChannels;
@@ -106,7 +107,8 @@ export class Client extends ClientLog implements AsyncDisposable {
     const { channels, attend, reader = "reader", ...rest } = parts ?? realParts(resolved);
     const reads = LogReads.of(resolved, channels);
     const transport = new GrpcTransport(reads, channels);
-    const calls = new Calls({ ...resolved, transport, hold: rest.hold, attend });
+    const { hold, attendHandler } = rest;
+    const calls = new Calls({ ...resolved, transport, hold, attend, attendHandler });
     const buffer = new SharedBuffer(resolved.bufferedBytesMax);
     const producers = new Set<Producer>();
     const { servers } = reads.parts;

@@ -9,6 +9,7 @@
  */
 import { forwardAbort, signalOf } from "../../common/abort.js";
 import { Features } from "../../common/api/features.js";
+import type { LogSettings } from "../../common/api/log-description.js";
 import { operations, subjectOf, waitMsOf } from "../../common/api/operations.js";
 import type { In, Name, Out } from "../../common/api/operations.js";
 import type { Clock } from "../../common/clock.js";
@@ -61,8 +62,8 @@ export interface Transport {
   idOf(log: string, consistency: Consistency, limits: Deadline, hear?: Hear): Promise<number>;
 }
 
-/** Hears how many partitions the topic of a log has. */
-export type Hear = (partitions: number) => void;
+/** Hears how many partitions the topic of a log has, and its settings if the answer has them. */
+export type Hear = (partitions: number, settings?: LogSettings) => void;
 
 /**
  * Wraps the promise of each call. A simulation uses it to advance time while a caller waits. With
@@ -78,6 +79,8 @@ export interface CallsParts {
   readonly deliveryTimeoutMs: number;
   readonly hold?: Hold | undefined;
   readonly attend?: Attend | undefined;
+  /** Calls the handler of each job. A simulation uses it to wait for the handler's real I/O. */
+  readonly attendHandler?: ((handle: () => unknown) => unknown) | undefined;
   readonly onWarning?: ((message: string) => void) | undefined;
 }
 

@@ -134,8 +134,8 @@ export class GrpcTransport implements Transport {
   ): Promise<number> {
     return this.#reads.ask(limits, async ({ address }, one) => {
       const node = this.#nodeAt(address);
-      const { id, partitions = 1 } = await node.call("findLog", { log }, one);
-      hear?.(partitions);
+      const { id, partitions = 1, ...settings } = await node.call("findLog", { log }, one);
+      hear?.(partitions, settings);
       if (consistency === "local") return id;
       try {
         // The node may not know yet that the log was deleted. The node is up to date once the

@@ -112,6 +112,7 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
   /** True once the queue exists, and has had its chance to take the options. */
   #isPlaced = false;
   #hasSeenPriority = false;
+  #hasWorker = false;
   /** The last answer about the queue. */
   #stored: QueueStatus | undefined;
 
@@ -162,7 +163,10 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
   }
 
   async #prepare(jobs: readonly CheckedJob[], limits: Deadline): Promise<void> {
+    const isFirst = !this.#isPlaced;
     await this.#place(limits);
+    const unused = isFirst && !this.#hasWorker ? this.#unusedOptions() : undefined;
+    if (unused !== undefined) this.#log.warn(unused);
     if (jobs.some(({ needs }) => needs !== "queue"))
       await this.#log.calls.requireJobOptions(this.#log.name, limits);
     // Somebody may have changed the setting.
@@ -185,6 +189,7 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
     options: WorkOptions<Job<Item>> = {},
   ): RunningWorker {
     if (typeof handler !== "function") throw invalid("The handler must be a function.");
+    this.#hasWorker = true;
     const place = async (limits: Deadline): Promise<InQueue> => {
       const found = await this.#place(limits);
       if (options.backoff !== undefined) await this.#log.calls.requireJobOptions(found.log, limits);
@@ -201,9 +206,10 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
     };
     const mayFreeUrgent = ({ key }: PlainRecord): boolean =>
       key !== undefined && this.#stored?.priorities === true && this.#stored.order === "key";
+    const { attendHandler } = this.#log.calls.parts;
     const run = (job: RunningJob<Item>): unknown => {
       this.#tellUnusedPriority(job);
-      return handler(job);
+      return attendHandler === undefined ? handler(job) : attendHandler(() => handler(job));
     };
     // A queue that starts at the end would miss what this client appends until the queue exists.
     const mayMiss = this.#options.from === "latest" && this.#id === undefined;
@@ -234,20 +240,45 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
     this.#log.calls.within({}, tell).catch(() => undefined);
   }
 
-  /** A program that changes its options would otherwise run with the old ones and never know. */
   #tellUnusedOptions(onError: WorkOptions<never>["onError"] = printWorkerError): void {
+    const detail = this.#unusedOptions();
+    if (detail === undefined) return;
+    const error = new ProglogError("invalid-request", detail, { outcome: null });
+    callSafely(() => onError(error), printWorkerError);
+  }
+
+  /** A program that changes its options would otherwise run with the old ones and never know. */
+  #unusedOptions(): string | undefined {
     // A queue is meant to be paused and resumed while its programs stay the same.
     const differences = settingNames.flatMap((name) => {
       const [given, stored] = [this.#options[name], this.#stored?.[name]];
       const isUsed = name === "paused" || given === undefined || given === stored;
       return isUsed ? [] : `${name} is ${stored}, not ${given}`;
     });
-    if (differences.length === 0) return;
-    const what = `The settings of the queue ${JSON.stringify(this.name)} differ from its options`;
-    const remedy = "The worker goes on with the stored ones. To change them, call set().";
-    const detail = `${what}: ${differences.join("; ")}. ${remedy}`;
-    const error = new ProglogError("invalid-request", detail, { outcome: null });
-    callSafely(() => onError(error), printWorkerError);
+    if (differences.length === 0) return undefined;
+    const what = `The settings of the queue ${this.#title} differ from its options`;
+    const remedy = "The queue keeps the stored ones. To change them, call set().";
+    return `${what}: ${differences.join("; ")}. ${remedy}`;
+  }
+
+  get #title(): string {
+    return `${JSON.stringify(this.name)} of the log ${this.#log.name}`;
+  }
+
+  /** A renamed queue is a new one, and starts at the log's first record. */
+  #tellRepeatedJobs(): void {
+    const tell = async (limits: Deadline): Promise<void> => {
+      const queues = await queuesOf(this.#log.calls, limits, this.#log);
+      const other = queues.find(({ name, done, dead }) => name !== this.name && done + dead > 0);
+      if (other === undefined) return;
+      this.#log.warn(
+        `The new queue ${this.#title} starts at the first record, so it repeats the jobs that ` +
+          `the queue ${JSON.stringify(other.name)} has run. To leave them out, delete it, and ` +
+          `call queue() with from: "latest". If you mean it, pass from: "earliest".`,
+      );
+    };
+    // No call fails or waits because of a warning.
+    this.#log.calls.within({}, tell).catch(() => undefined);
   }
 
   /** Returns the settings, the number of jobs in each state, and the workers. */
@@ -514,7 +545,8 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
     const { from, create = true, ...settings } = this.#options;
     const put = async (id?: number): Promise<void> => {
       const request = { ...named, id, settings, from, ifNew: true };
-      const { queue } = await this.#log.calls.ask("putQueue", request, limits);
+      const { queue, isNew } = await this.#log.calls.ask("putQueue", request, limits);
+      if (isNew && from === undefined && queue.waiting > 0) this.#tellRepeatedJobs();
       this.#noted(queue);
       this.#id ??= queue.id;
     };
