@@ -82,8 +82,9 @@ test("a worker without the option warns only if its client expects results", asy
   const { log, queue, warnings } = await withResults();
   await queue.add("x");
   for (const name of ["q", "other"]) {
-    log.queue(name).work(() => "sent");
-    await log.queue(name).job(0, wait);
+    const each = log.queue(name, { from: "earliest" });
+    each.work(() => "sent");
+    await each.job(0, wait);
   }
   expect(warnings).toEqual([expect.stringContaining('"q" drops')]);
 });
