@@ -16,6 +16,7 @@ import { Readiness } from "./appends/workload.js";
 import type { Calls } from "./calls.js";
 import { hasCode } from "./errors.js";
 import type { Consistency } from "./options/read-options.js";
+import { UnusedSettings } from "./options/unused-settings.js";
 import type { Deadline } from "./retries.js";
 
 /** The name of the log that every cluster has. */
@@ -43,7 +44,8 @@ export class LogLookup {
   /** What the log's `ready()` waits for. */
   readonly readiness = new Readiness();
   /** If defined, the first call creates a missing log with these settings. */
-  newSettings: LogSettings | undefined;
+  #newSettings: LogSettings | undefined;
+  readonly #unused = new UnusedSettings(this);
   /** True if the program shouldn't be told that the log is only the first partition of a topic. */
   knowsOfPartitions = false;
   #partitions = 1;
@@ -63,6 +65,13 @@ export class LogLookup {
     this.name = name;
     this.calls = calls;
     if (name === defaultLogName) this.#id = 0;
+  }
+
+  /** Lets the first call create the log. If it exists with other settings, the program is told. */
+  allowCreation(settings: LogSettings): void {
+    this.#newSettings = { ...this.#newSettings, ...settings };
+    this.#unused.add(settings);
+    if (this.#id !== undefined) this.#unused.compare();
   }
 
   /** Read the id only after it was found. */
@@ -143,16 +152,21 @@ export class LogLookup {
     const wasFound = this.#id !== undefined;
     try {
       const found = await calls.parts.transport
-        .idOf(name, consistency, limits, (count) => (this.#partitions = count))
+        .idOf(name, consistency, limits, (count, settings) => {
+          this.#partitions = count;
+          this.#unused.seen = settings;
+        })
         .catch(async (error: unknown) => {
           if (wasFound || !hasCode(error, "unknown-log")) throw error;
           // Another call may have created the log since this one asked.
           if (this.#id !== undefined) return this.#id;
-          const { newSettings: settings } = this;
+          const settings = this.#newSettings;
           if (settings === undefined) throw error;
           // Somebody else may create the log meanwhile, with other settings.
           const ifNew = Object.keys(settings).length > 0 ? { ifNew: true } : {};
-          return (await calls.ask("putLog", { log: name, settings, ...ifNew }, limits)).log.id;
+          const { log } = await calls.ask("putLog", { log: name, settings, ...ifNew }, limits);
+          this.#unused.seen = log;
+          return log.id;
         });
       // Another call may have found the log first.
       this.#id ??= found;
@@ -160,6 +174,7 @@ export class LogLookup {
       if (!wasFound && found < this.#id) return this.#id;
       if (found !== this.#id) throw this.#replaced();
       if (!isLocal) this.#isConfirmed = true;
+      this.#unused.compare();
       return this.#idFor(use);
     } catch (error) {
       this.note(error);

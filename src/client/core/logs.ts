@@ -26,7 +26,8 @@ import { warnOfUndefined } from "./options/undefined-options.js";
 export interface LogOptions {
   /**
    * True, or the settings of a new log: the first call creates the log if it doesn't
-   * exist. The caller then needs the right `admin`. A log that exists keeps its settings.
+   * exist. The caller then needs the right `admin`. A log that exists keeps its settings, and
+   * `onWarning` hears if they differ.
    */
   readonly create?: boolean | LogSettings | undefined;
 }
@@ -90,8 +91,7 @@ export class Logs<K extends Kinds, Log extends PlainLog<K>> {
         if (this.#open.get(name)?.lookup === lookup) this.#open.delete(name);
       });
     }
-    if (settings !== undefined)
-      known.lookup.newSettings = { ...known.lookup.newSettings, ...settings };
+    if (settings !== undefined) known.lookup.allowCreation(settings);
     return values === undefined ? known.log : new TypedView(known.log, values);
   }
 

@@ -10,7 +10,7 @@ test.each(["append", undefined] as const)("a late answer for %s finds the new lo
   const idOf = async (): Promise<number> => new Promise((_, reject) => refusals.push(reject));
   const calls = { parts: { transport: { idOf } }, ask: async () => ({ log: { id: 7 } }) };
   const log = new LogLookup("mails", calls as unknown as Calls);
-  log.newSettings = {};
+  log.allowCreation({});
   log.onMissing(() => expect.unreachable("the log counts as deleted"));
   const limits = { signal: new AbortController().signal, deadlineMs: Infinity };
   const [first, late] = [log.find(limits, undefined, "loop"), log.find(limits, undefined, use)];

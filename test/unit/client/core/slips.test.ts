@@ -9,9 +9,10 @@ import { z } from "zod";
 import { HttpClient } from "../../../../src/client/http.js";
 import { Client, json, startNode } from "../../../../src/index.js";
 import type { EmbeddedNode } from "../../../../src/index.js";
-import { all, fail } from "../queues/cluster.js";
+import { all, fail, printed } from "../queues/cluster.js";
 import { clientKinds } from "./cursor-world.js";
 
+const patiently = { timeout: 20_000 };
 let dataDir: string;
 let node: EmbeddedNode;
 
@@ -29,7 +30,11 @@ describe.each(clientKinds)("a client (%s)", (kind) => {
   function open(topic: string) {
     /** The options that warnings have named. */
     const warned: unknown[] = [];
-    const onWarning = (message: string): void => void warned.push(message.split(" ")[1]);
+    const heard: string[] = [];
+    const onWarning = (message: string): void => {
+      heard.push(message);
+      warned.push(message.split(" ")[1]);
+    };
     const client =
       kind === "gRPC"
         ? new Client({ servers: [node.rpcAddr], onWarning })
@@ -37,7 +42,7 @@ describe.each(clientKinds)("a client (%s)", (kind) => {
     onTestFinished(async () => client.close());
     const name = `${topic}-${kind}`;
     const log = client.log(name, { create: { keys: true } });
-    return { client, name, log, warned, numbers: client.log(name, { schema: z.number() }) };
+    return { client, name, log, warned, heard, numbers: client.log(name, { schema: z.number() }) };
   }
 
   test("stores the value of json() in a typed log, and inside other JSON", async () => {
@@ -110,6 +115,68 @@ describe.each(clientKinds)("a client (%s)", (kind) => {
     const texts = (await all(out.consume())).map((one) => one.text());
     expect(texts).toEqual(["invalid-value", "fits", "invalid-value"]);
     expect(await log.cursor("c")).toMatchObject({ offset: 4 });
+  });
+
+  test("gets past an invalid value in a key's stream, and hears of it once a call", async () => {
+    const { log, numbers } = open("stream");
+    await log.stream("k").append(["1", "x"]);
+    const stream = numbers.stream("k");
+    const texts: string[] = [];
+    const onInvalid = (_: Error, record: { text(): string }) => texts.push(record.text());
+    await expect(stream.read()).rejects.toMatchObject({ code: "invalid-value" });
+    await expect(stream.update(() => 9, { onInvalid: () => fail("no") })).rejects.toThrow("no");
+    expect(await stream.read({ onInvalid })).toMatchObject({
+      records: [{ data: 1 }],
+      lastOffset: 1,
+    });
+    expect(await stream.last({ onInvalid })).toMatchObject({ data: 1 });
+    const receipt = await stream.update(
+      async ({ lastOffset }) => {
+        if (lastOffset === 1) await log.stream("k").append("y");
+        return 2;
+      },
+      { onInvalid },
+    );
+    expect([receipt?.offset, texts]).toEqual([3, ["x", "x", "x", "y"]]);
+    await expect(log.stream("k").read({ onInvalid })).rejects.toThrow("needs a log with schema");
+  });
+
+  test("leaves invalid values out of a table with onInvalid, and otherwise prints them", async () => {
+    const { log, numbers } = open("table");
+    await log.produceBatch(["x", "1", "2"].map((value) => ({ key: value, value })));
+    const [lines, texts] = [printed(), [] as string[]];
+    const table = await numbers.table({ onInvalid: (_, record) => texts.push(record.text()) });
+    const plain = await numbers.table();
+    const { offset } = await log.produce("y", { key: "1" });
+    await Promise.all([table.waitFor(offset), plain.waitFor(offset)]);
+    expect([[...table.entries()], texts]).toMatchObject([[["2", { data: 2 }]], ["x", "y"]]);
+    expect(lines).toMatchObject([[expect.any(String), { code: "invalid-value" }]]);
+  });
+
+  test("warns once of settings in create that the log lacks", async () => {
+    const first = open("settings");
+    await first.log.produce("a");
+    const { client, name, heard } = open("settings");
+    const create = { retentionMs: 9e6, compact: false, localMs: 0 };
+    for (const value of "ab") await client.log(name, { create }).produce(value);
+    await expect.poll(() => heard.join(), patiently).toContain(": retentionMs is 0, not 9000000.");
+    client.log(name, { create: { ...create, keys: false } });
+    await expect.poll(() => heard[1], patiently).toContain(": keys is true, not false.");
+    expect(heard[0]).toContain(`createLog("${name}"`);
+    expect([first.heard.length, heard.length]).toEqual([0, 2]);
+  });
+
+  test("warns of a queue that repeats another one's jobs, or ignores its options", async () => {
+    const { log, name, heard } = open("renamed");
+    await log.produce("a");
+    const old = log.queue("old");
+    old.work(() => undefined);
+    await old.job(0, { waitMs: 20_000 });
+    await log.queue("meant", { from: "earliest" }).status();
+    await log.queue("new").status();
+    await expect.poll(() => heard[0], patiently).toMatch(/"new".*"old".*from: "latest"/);
+    for (const data of "bc") await log.queue("old", { attempts: 77 }).add(data);
+    expect(heard.slice(1)).toEqual([expect.stringMatching(`${name}.*not 77.*set`)]);
   });
 
   test("creates a log with any first call", async () => {
