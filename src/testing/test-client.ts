@@ -54,8 +54,8 @@ export class TestClient extends PartedClient {
         channels: new SimulatedChannels({ network, host, process, onCall }),
         hold,
         attend: async (work, kind) => time.wait(work, kind),
-        attendLoop: (records, { follow = false }) =>
-          attended(records, async (next) => time.wait(next, follow ? "follow" : "operation")),
+        attendHandler: (handle) => time.handlers.run(handle),
+        attendLoop: (records, { follow = false }) => attended(records, time, follow),
       },
     );
     this.host = host;
@@ -70,20 +70,29 @@ export class TestClient extends PartedClient {
   }
 }
 
-/** @param attend Waits for the next record while virtual time moves. */
-function attended(
-  records: RecordLoop,
-  attend: (next: ReturnType<RecordLoop["next"]>) => ReturnType<RecordLoop["next"]>,
-): RecordLoop {
-  const next = records.next.bind(records);
+/** Makes virtual time move while the program waits for the next record. */
+function attended(records: RecordLoop, time: VirtualTime, follows: boolean): RecordLoop {
+  const [next, leave] = [records.next.bind(records), records.return.bind(records)];
+  const attend = async (): ReturnType<typeof next> =>
+    time.wait(next(), follows ? "follow" : "operation");
+  let leaveBody: (() => void) | undefined;
   return Object.assign(records, {
     next: async () => {
+      leaveBody?.();
       try {
-        return await attend(next());
+        const result = await attend();
+        // The program may have called `next` several times at once.
+        leaveBody?.();
+        if (follows && result.done !== true) leaveBody = time.handlers.enterBody();
+        return result;
       } catch (error) {
         void records.return();
         throw error;
       }
+    },
+    return: (...given: Parameters<typeof leave>) => {
+      leaveBody?.();
+      return leave(...given);
     },
   });
 }

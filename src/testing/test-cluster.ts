@@ -61,8 +61,8 @@ export interface TestClusterOptions {
    */
   readonly diskLatencyMs?: number;
   /**
-   * How long the program may wait for real timers or real I/O while a loop follows the log, in real
-   * ms. After that, virtual time moves on for the loop. Default 1000.
+   * How long the program may wait for real timers or real I/O in a handler, or while a loop follows
+   * the log, in real ms. After that, virtual time moves on. Default 1000.
    */
   readonly realWaitMs?: number;
   /** Options of the nodes (see docs/reference/options.md). */

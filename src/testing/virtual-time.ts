@@ -10,12 +10,16 @@
  * stands still. If the program does nothing for `realWaitMs`, it must be awaiting a loop, and time
  * moves on. Standing still leaves no trace in the run.
  *
+ * Whatever the program awaits, time also stands still while one of its handlers waits for real I/O
+ * (handlers.ts), for at most `realWaitMs`.
+ *
  * Invariant: every wait ends. A wait fails if the simulation runs out of events, or if
  * `followMsMax` passes while the program awaits only loops that follow the log. So an abandoned
  * simulation doesn't keep a program alive for long.
  */
 import { sleep } from "../common/clock.js";
 import type { EventLoop, Timer } from "../common/clock.js";
+import { Handlers } from "./handlers.js";
 import { SimulatedProcess } from "./simulated/process.js";
 import { Simulation } from "./simulation.js";
 
@@ -27,6 +31,8 @@ const fetchMs = 200;
 const recoverMs = 5000;
 /** Real timers get a turn at least this often, so that a runner can end an endless test. */
 const turnMsMax = 60_000;
+/** After `count` waits in a row for handlers have run out, further waits are shorter. */
+const vainHolds = { count: 3, share: 0.02 };
 /** A condition is checked this often. After a long wait, it's checked less often. */
 const pollMs = { least: 5, most: 1000, share: 0.001 };
 
@@ -43,7 +49,7 @@ interface Wait {
 
 export interface VirtualTimeParts {
   readonly eventLoop: EventLoop;
-  /** How long time stands still, in real milliseconds, if only loops wait. */
+  /** How long time stands still, in real milliseconds, for a handler or if only loops wait. */
   readonly realWaitMs: number;
   /** Wall-clock time at the start, if it isn't the simulation's default. */
   readonly epochMs?: number | undefined;
@@ -55,6 +61,10 @@ export class VirtualTime {
   readonly simulation: Simulation;
   /** The clock of the program under test. It doesn't belong to any node. */
   readonly clock: SimulatedProcess;
+  readonly handlers = new Handlers(() => this.#release());
+  /** While time stands still for handlers: the limit of that, and what makes time move on. */
+  #hold: { readonly timer: Timer; readonly run: () => void } | undefined;
+  #vainCount = 0;
   readonly #parts: VirtualTimeParts;
   readonly #waits = new Set<Wait>();
   readonly #counts: Record<WaitKind, number> = { operation: 0, time: 0, follow: 0 };
@@ -88,11 +98,14 @@ export class VirtualTime {
       fail = reject;
     });
     const wait: Wait = { kind, fail };
+    const leaveCall = this.handlers.enterCall();
     this.#add(wait);
+    this.#release();
     try {
       return await Promise.race([work, failed]);
     } finally {
       this.#remove(wait);
+      leaveCall?.();
       // If the wait has failed, nothing else would handle a later rejection of `work`.
       work.catch(() => undefined);
     }
@@ -131,6 +144,8 @@ export class VirtualTime {
    */
   async end(error: Error): Promise<void> {
     this.#ended ??= error;
+    this.handlers.clear();
+    this.#release();
     this.#standstill?.cancel();
     // The waits don't fail at once. If the awaited work has just failed too, the program should get
     // the work's more specific error.
@@ -167,17 +182,46 @@ export class VirtualTime {
   }
 
   #afterEvent(run: () => void): void {
-    const { eventLoop } = this.#parts;
     // What the program awaits is known only after it has reacted to the event.
-    eventLoop.thisTurn(() => {
-      // While time passes, the program may be waiting for the result of its own real I/O.
-      const isPassing = this.#counts.time > 0 || this.#isLoopAwaited;
-      const isDue = this.#counts.operation > 0 && this.nowMs - this.#turnMs > turnMsMax;
-      if (isPassing || isDue) {
-        this.#turnMs = this.nowMs;
-        eventLoop.nextTurn(run);
-      } else run();
+    this.handlers.apart(() => this.#parts.eventLoop.thisTurn(() => this.#beforeEvent(run)));
+  }
+
+  #beforeEvent(run: () => void): void {
+    const { handlers } = this;
+    if (!this.#isStill) {
+      if (handlers.isHolding()) return handlers.apart(() => this.#holdBack(run));
+      handlers.beforeEvent();
+    }
+    // While time passes, the program may be waiting for the result of its own real I/O.
+    const isPassing = this.#counts.time > 0 || this.#isLoopAwaited;
+    const isDue = handlers.isAnyAway || this.nowMs - this.#turnMs > turnMsMax;
+    if (isPassing || (isDue && this.#counts.operation > 0)) {
+      this.#turnMs = this.nowMs;
+      this.#parts.eventLoop.nextTurn(run);
+    } else run();
+  }
+
+  /** Lets time stand still for the real I/O of handlers. */
+  #holdBack(run: () => void): void {
+    const { eventLoop, realWaitMs } = this.#parts;
+    const share = this.#vainCount < vainHolds.count ? 1 : vainHolds.share;
+    const timer = eventLoop.setTimer(realWaitMs * share, () => {
+      this.#hold = undefined;
+      this.#vainCount += 1;
+      this.handlers.giveUp();
+      this.#afterEvent(run);
     });
+    this.#hold = { timer, run };
+  }
+
+  /** Lets time move on once no handler waits for real I/O. */
+  #release(): void {
+    const hold = this.#hold;
+    if (hold === undefined || this.handlers.isHolding()) return;
+    this.#hold = undefined;
+    this.#vainCount = 0;
+    hold.timer.cancel();
+    this.#afterEvent(hold.run);
   }
 
   get #areLoopsOverdue(): boolean {
@@ -198,7 +242,7 @@ export class VirtualTime {
         // The program may have started a new wait in the meantime.
       } while (isStill && !this.#isStill);
       this.#running = undefined;
-      this.#stopped(isStill);
+      this.handlers.apart(() => this.#stopped(isStill));
     } catch (error) {
       this.#running = undefined;
       const what = "The simulation failed because of a bug in proglog";

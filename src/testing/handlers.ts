@@ -1,0 +1,157 @@
+/**
+ * Tells whether one of the program's handlers is waiting for real I/O (ADR-0091). A handler is the
+ * function that runs a job, or the body of a loop that follows the log.
+ *
+ * Nothing shows what a promise waits for. So a handler counts as waiting for real I/O if it has no
+ * call to the cluster under way, and has started something real, such as a read or a timer. A query
+ * on an open connection starts nothing, so any open connection of the process counts too.
+ *
+ * Invariant: this file only watches. It never changes the order of promise callbacks.
+ */
+import { AsyncLocalStorage, createHook } from "node:async_hooks";
+import { getActiveResourcesInfo } from "node:process";
+import { isPromise } from "node:util/types";
+
+interface Handler {
+  /** Its calls to the cluster that are under way. */
+  callCount: number;
+  hasRealWork: boolean;
+  /** How many more times it may hold up virtual time. */
+  holdsLeft: number;
+}
+
+/** These run before the simulation's next event anyway. */
+const instantTypes = new Set(["PROMISE", "TickObject", "Microtask"]);
+/** A handler that polls the cluster with a real timer would otherwise make time crawl. */
+const holdsMax = 200;
+
+export class Handlers {
+  readonly #onEnd: () => void;
+  readonly #running = new Set<Handler>();
+  /** The running handlers without a call to the cluster. */
+  readonly #away = new Set<Handler>();
+  /** Those of them for which nobody has looked for open connections. */
+  readonly #unchecked = new Set<Handler>();
+  /** Null for the simulation's own work. */
+  readonly #context = new AsyncLocalStorage<Handler | null>();
+  /** The handler that the last event has woken. The body of a loop can't be given a context. */
+  #woken: Handler | undefined;
+  #isWatching = false;
+  readonly #hook = createHook({
+    init: (_id, type) => {
+      const handler = instantTypes.has(type) ? undefined : this.#current;
+      if (handler) handler.hasRealWork = true;
+    },
+  });
+  #isOwnWork = false;
+
+  /** @param onEnd Called when a handler has ended. */
+  constructor(onEnd: () => void) {
+    this.#onEnd = onEnd;
+  }
+
+  get #current(): Handler | undefined {
+    return this.#isOwnWork ? undefined : (this.#context.getStore() ?? this.#woken);
+  }
+
+  /** True if a handler waits for anything but the cluster. */
+  get isAnyAway(): boolean {
+    return this.#away.size > 0;
+  }
+
+  /** True if virtual time should stand still for a handler. */
+  isHolding(): boolean {
+    if (!this.isAnyAway) return false;
+    for (const handler of this.#unchecked) {
+      // A pool may hide its idle connections, so look only now that the handler waits.
+      handler.hasRealWork ||= getActiveResourcesInfo().includes("TCPSocketWrap");
+    }
+    this.#unchecked.clear();
+    for (const handler of this.#away) if (handler.hasRealWork && handler.holdsLeft > 0) return true;
+    return false;
+  }
+
+  /** Calls the handler of a job. */
+  run(handle: () => unknown): unknown {
+    const handler = this.#start();
+    const end = (): void => this.#end(handler);
+    let result: unknown;
+    try {
+      return (result = this.#context.run(handler, handle));
+    } finally {
+      if (isPromise(result)) result.then(end, end);
+      else end();
+    }
+  }
+
+  /** A loop is about to yield a record. @returns A function to call when its body has ended. */
+  enterBody(): (() => void) | undefined {
+    const outer = this.#context.getStore();
+    if (outer && this.#running.has(outer)) return undefined;
+    const handler = (this.#woken = this.#start());
+    return () => this.#end(handler);
+  }
+
+  /** The running code starts a call to the cluster. @returns A function to call at its end. */
+  enterCall(): (() => void) | undefined {
+    const handler = this.#current;
+    if (handler === undefined) return undefined;
+    const isBody = handler === this.#woken;
+    handler.callCount += 1;
+    this.#away.delete(handler);
+    this.#unchecked.delete(handler);
+    return () => {
+      handler.callCount -= 1;
+      if (!this.#running.has(handler)) return;
+      if (isBody) this.#woken = handler;
+      if (handler.callCount > 0) return;
+      if (handler.hasRealWork) handler.holdsLeft -= 1;
+      this.#away.add(handler);
+      this.#unchecked.add(handler);
+    };
+  }
+
+  /** Schedules work of the simulation, which must not count as a handler's. */
+  apart(schedule: () => void): void {
+    if (!this.#isWatching) return schedule();
+    this.#isOwnWork = true;
+    this.#context.run(null, schedule);
+    this.#isOwnWork = false;
+  }
+
+  /** Stops holding up time for the handlers that do so now. */
+  giveUp(): void {
+    for (const handler of this.#away) if (handler.hasRealWork) handler.holdsLeft = 0;
+  }
+
+  /** The simulation is about to run an event. */
+  beforeEvent(): void {
+    this.#woken = undefined;
+    if (this.#isWatching && this.#running.size === 0) this.clear();
+  }
+
+  /** Forgets all handlers and stops watching, which slows down every promise of the process. */
+  clear(): void {
+    this.#running.clear();
+    this.#away.clear();
+    this.#isWatching = false;
+    this.#hook.disable();
+    this.#context.disable();
+  }
+
+  #start(): Handler {
+    if (!this.#isWatching) this.#hook.enable();
+    this.#isWatching = true;
+    const handler = { callCount: 0, hasRealWork: false, holdsLeft: holdsMax };
+    this.#running.add(handler);
+    this.#away.add(handler);
+    this.#unchecked.add(handler);
+    return handler;
+  }
+
+  #end(handler: Handler): void {
+    this.#away.delete(handler);
+    this.#unchecked.delete(handler);
+    if (this.#running.delete(handler)) this.#onEnd();
+  }
+}
