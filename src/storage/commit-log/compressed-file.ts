@@ -14,7 +14,7 @@
  *
  * Every byte of the file is under a checksum, so damage is found before anything is decompressed.
  */
-import { promisify } from "node:util";
+import { isDeepStrictEqual, promisify } from "node:util";
 import {
   brotliCompress,
   brotliCompressSync,
@@ -237,8 +237,10 @@ export class CompressedFile implements SegmentBytes {
     const tableBytes = Math.ceil(sizes.plainBytes / sizes.blockBytes) * rowBytes + 4;
     const table = await this.#file.read(headerBytes, tableBytes);
     if (table.length < tableBytes || !endsWithItsChecksum(table)) throw damaged(headerBytes);
-    this.#head = { ...sizes, table };
-    return this.#head;
+    this.#head ??= { ...sizes, table };
+    // The cached blocks, and the reads under way, rely on the first head.
+    if (isDeepStrictEqual(this.#head, { ...sizes, table })) return this.#head;
+    throw new DamageError(path, 0, "the compressed file was overwritten while it was open");
   }
 }
 
