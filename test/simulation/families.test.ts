@@ -3,7 +3,8 @@ import { expect, test } from "vitest";
 
 import { familyNames, planOf, runOf } from "./families.js";
 import { runMany } from "./processes/many.js";
-import { firstSeedOf, searchMs, searchRuns } from "./processes/search.js";
+import { firstSeedOf, searchLength, searchRuns } from "./processes/search.js";
+import { Summary, unfinished } from "./processes/summary.js";
 import { runSeed } from "./run.js";
 
 test("a seed of each family passes", async () => {
@@ -16,14 +17,31 @@ test("a seed of each family passes", async () => {
   expect(summary.text()).toContain("members-compared");
   expect(summary.text()).toContain("HTTP requests");
   expect(summary.text()).toContain("clusters from a");
+  expect(summary.costText(1)).not.toContain(", 0 %");
+});
+
+test("a summary has the processor time of each family, and the five slowest seeds", () => {
+  const summary = new Summary();
+  for (let seed = 1; seed <= 6; seed += 1) {
+    const run = runOf(seed < 5 ? "core" : "room", seed);
+    summary.add({ ...unfinished(run, ""), processorMs: seed * 1000 });
+  }
+  expect(summary.costText(42_000).split("\n")).toEqual([
+    "6 seeds, 3.5 s of processor time each, 50 % of the processors",
+    "By family: room 11.0 s, core 10.0 s",
+    "Slowest: room 6 (6.0 s), room 5 (5.0 s), core 4 (4.0 s), core 3 (3.0 s), core 2 (2.0 s)",
+  ]);
 });
 
 test("a search takes the families in turn, until its time is up", () => {
   let left = 3;
   const runs = [...searchRuns(["core", "bucket"], 7, () => (left -= 1) < 0)];
   expect(runs).toEqual([runOf("core", 7), runOf("bucket", 7), runOf("core", 8)]);
-  expect(["30s", "10m", "2h"].map(searchMs)).toEqual([30_000, 600_000, 7_200_000]);
-  for (const text of ["10", "0s", "1d", ""]) expect(() => searchMs(text)).toThrow("--search");
+  expect(["30s", "10m", "2h"].map((text) => searchLength(text))).toEqual(
+    [30_000, 600_000, 7_200_000].map((ms) => ({ ms, seeds: Infinity })),
+  );
+  expect(searchLength("3000")).toEqual({ ms: Infinity, seeds: 3000 });
+  for (const text of ["0", "0s", "1d", ""]) expect(() => searchLength(text)).toThrow("--search");
 });
 
 test("the seeds of a search depend only on the commit and the salt", () => {

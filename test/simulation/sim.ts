@@ -15,13 +15,14 @@ import { runSeed } from "./run.js";
 import { htmlOf } from "../../scripts/viewer/html.js";
 import { failureText, replayCommand } from "./processes/failure.js";
 import { runMany } from "./processes/many.js";
-import { commitHash, firstSeedOf, searchMs, searchRuns } from "./processes/search.js";
+import { commitHash, firstSeedOf, searchLength, searchRuns } from "./processes/search.js";
 import { Summary, resultOf } from "./processes/summary.js";
 
 const help = `npm run sim -- [options]
   --seed N         run one seed
   --seeds A..B     run all seeds from A to B
-  --search TIME    run seeds from the commit's hash for a time, such as 30s, 10m or 2h
+  --search LENGTH  run new seeds: a number of them, or for a time such as 30s, 10m or 2h
+  --families A,B   search only these families
   --salt TEXT      search other seeds at the same commit
   --family NAME    the kind of run (default: core; a search takes all in turn)
   --steps K        number of steps with faults (default: the family decides)
@@ -41,6 +42,7 @@ const { values: options } = parseArgs({
     search: { type: "string" },
     salt: { type: "string", default: "" },
     family: { type: "string" },
+    families: { type: "string" },
     steps: { type: "string" },
     nodes: { type: "string" },
     until: { type: "string" },
@@ -59,7 +61,8 @@ function wholeNumber(name: string, text: string, min = 0): number {
 
 function familyOf(text = "core"): FamilyName {
   const family = familyNames.find((name) => name === text);
-  if (family === undefined) throw new Error(`--family must be one of ${familyNames.join(", ")}`);
+  if (family === undefined)
+    throw new Error(`"${text}" isn't a family. Use ${familyNames.join(", ")}`);
   return family;
 }
 
@@ -99,20 +102,24 @@ async function runAll(runs: Iterable<SeedRun>): Promise<boolean> {
   const summary = await runMany(runs, { jobs }, ({ failure }) => {
     if (failure !== undefined) process.stdout.write(`\n${failure}\n`);
   });
-  const seconds = (performance.now() - startMs) / 1000;
-  process.stdout.write(`${summary.text()}\n`);
-  const rate = Math.round(summary.steps / seconds);
-  process.stdout.write(`${seconds.toFixed(0)} s, ${rate} steps/s with ${jobs} processes\n`);
+  const tookMs = performance.now() - startMs;
+  const cost = summary.costText(tookMs * availableParallelism());
+  const took = `${(tookMs / 1000).toFixed(0)} s with ${jobs} processes`;
+  process.stdout.write(`${summary.text()}\n${took}: ${cost}\n`);
   return summary.failureCount === 0;
 }
 
-function* search(forMs: number): Generator<SeedRun, void, undefined> {
-  const families = options.family === undefined ? familyNames : [familyOf(options.family)];
+function* search(length: string): Generator<SeedRun, void, undefined> {
+  const { ms, seeds } = searchLength(length);
+  const named = options.families ?? options.family;
+  const families = named?.split(",").map((name) => familyOf(name.trim())) ?? familyNames;
   const commit = commitHash();
   const firstSeed = firstSeedOf({ commit, salt: options.salt });
-  const endMs = performance.now() + forMs;
+  const endMs = performance.now() + ms;
+  let count = 0;
+  const isOver = (): boolean => (count += 1) > seeds || performance.now() >= endMs;
   process.stdout.write(`Searching commit ${commit.slice(0, 8)} from seed ${firstSeed}.\n`);
-  for (const run of searchRuns(families, firstSeed, () => performance.now() >= endMs)) {
+  for (const run of searchRuns([...new Set(families)], firstSeed, isOver)) {
     yield withOptions(run);
   }
 }
@@ -124,7 +131,8 @@ async function main(): Promise<boolean> {
     return true;
   }
   if (modes.length > 1) throw new Error("Give only one of --seed, --seeds and --search");
-  if (options.search !== undefined) return runAll(search(searchMs(options.search)));
+  if (options.search !== undefined) return runAll(search(options.search));
+  if (options.families !== undefined) throw new Error("--families needs --search");
   const chosen = (seed: number): SeedRun => withOptions(runOf(familyOf(options.family), seed));
   if (options.seed !== undefined) return runOne(chosen(wholeNumber("seed", options.seed)));
   const [from = "", to = from] = (options.seeds ?? "").split("..");

@@ -10,15 +10,30 @@ import { homedir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
 
+const quickVersion = "24.21.0";
+
 /**
  * The later lines with long-term support, and the oldest version that the package supports. They
  * are exact, so that a new release of Node.js never changes what a test run does.
  */
-export const nodeVersions = ["22.23.3", "24.21.0", "26.10.0", "20.19.0"];
+export const nodeVersions = ["22.23.3", quickVersion, "26.10.0", "20.19.0"];
 
 const userCache = process.env["XDG_CACHE_HOME"] ?? join(homedir(), ".cache");
 const cache = join(userCache, "proglog", "node-releases");
 const noRegistry = /\b(ENOTFOUND|EAI_AGAIN|ECONNREFUSED|ETIMEDOUT)\b/;
+
+const name = `node-linux-${process.arch}`;
+
+function programOf(version: string): string {
+  return join(cache, version, "node_modules", name, "bin", "node");
+}
+
+/** Node.js 24 if it's cached and this one is older. It runs the simulator a fifth quicker than 20. */
+export function quickNode(): string {
+  const program = programOf(quickVersion);
+  const isOlder = Number.parseInt(process.versions.node) < Number.parseInt(quickVersion);
+  return isOlder && existsSync(program) ? program : process.execPath;
+}
 
 /**
  * Returns the path of the `node` program of a version, and installs it first if necessary.
@@ -28,8 +43,7 @@ const noRegistry = /\b(ENOTFOUND|EAI_AGAIN|ECONNREFUSED|ETIMEDOUT)\b/;
  */
 export async function nodeRelease(version: string): Promise<string | undefined> {
   const place = join(cache, version);
-  const name = `node-linux-${process.arch}`;
-  const program = join(place, "node_modules", name, "bin", "node");
+  const program = programOf(version);
   if (existsSync(program)) return program;
   mkdirSync(cache, { recursive: true });
   // Another test may install the same version at the same time. So install it in a draft directory,

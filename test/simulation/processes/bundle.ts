@@ -11,6 +11,8 @@ import { join, relative } from "node:path";
 import { build } from "esbuild";
 import type { Plugin } from "esbuild";
 
+import { quickNode } from "../../support/node-releases.js";
+
 const root = join(import.meta.dirname, "../../..");
 
 export class Bundle {
@@ -48,7 +50,12 @@ export class Bundle {
   start(options: { readonly silent?: boolean; readonly env?: NodeJS.ProcessEnv }): ChildProcess {
     const execArgv = ["--max-semi-space-size=64", "--single-threaded-gc"];
     const output = options.silent === true ? "ignore" : "inherit";
-    return fork(this.#file, { execArgv, env: options.env, stdio: [output, output, output, "ipc"] });
+    return fork(this.#file, {
+      execPath: quickNode(),
+      execArgv,
+      env: options.env,
+      stdio: [output, output, output, "ipc"],
+    });
   }
 
   remove(): void {

@@ -22,8 +22,12 @@ async function attempt(run: SeedRun): Promise<SeedResult> {
 }
 
 process.on("message", (run: SeedRun) => {
+  const start = process.cpuUsage();
   attempt(run).then(
-    (result) => process.send?.(result),
+    (result) => {
+      const { user, system } = process.cpuUsage(start);
+      process.send?.({ ...result, processorMs: (user + system) / 1000 });
+    },
     (error: unknown) => {
       process.stderr.write(`seed ${run.seed}: ${String((error as Error).stack)}\n`);
       process.exit(1);

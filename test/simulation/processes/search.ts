@@ -7,12 +7,13 @@ import type { FamilyName, SeedRun } from "../families.js";
 
 const unitsMs: Readonly<Record<string, number>> = { s: 1000, m: 60_000, h: 3_600_000 };
 
-/** Reads a time such as `10m`. */
-export function searchMs(text: string): number {
-  const [, count, unit = ""] = /^([1-9]\d*)([smh])$/.exec(text) ?? [];
-  const unitMs = unitsMs[unit];
-  if (unitMs === undefined) throw new Error("--search needs a time such as 30s, 10m or 2h");
-  return Number(count) * unitMs;
+/** Reads how long a search is: a time such as `10m`, or a number of seeds. */
+export function searchLength(text: string): { readonly ms: number; readonly seeds: number } {
+  const [, count, unit = ""] = /^([1-9]\d*)([smh]?)$/.exec(text) ?? [];
+  if (count === undefined)
+    throw new Error("--search needs a number of seeds, or a time such as 30s, 10m or 2h");
+  const ms = Number(count) * (unitsMs[unit] ?? Infinity);
+  return { ms, seeds: unit === "" ? Number(count) : Infinity };
 }
 
 /** The hash of the commit that is checked out. */

@@ -21,11 +21,14 @@ export interface SeedResult {
   readonly injected: readonly (readonly [string, number])[];
   readonly counts: readonly (readonly [string, number])[];
   readonly hash: string;
+  /** Measured only for a run that has ended in a process of its own. */
+  readonly processorMs?: number;
   /** The report of the failure, or undefined if the run passed. */
   readonly failure?: string | undefined;
 }
 
 const msPerHour = 3_600_000;
+const slowestCount = 5;
 
 export function resultOf(report: RunReport): SeedResult {
   const { plan, steps, virtualMs, injected, violation, hash } = report;
@@ -73,6 +76,29 @@ export class Summary {
 
   #sum(of: (run: SeedResult) => number): number {
     return this.#runs.reduce((sum, run) => sum + of(run), 0);
+  }
+
+  /** Where the processor time went. @param availableMs The time on the clock, times the processors. */
+  costText(availableMs: number): string {
+    const msOf = ({ processorMs = 0 }: SeedResult): number => processorMs;
+    const seconds = (ms: number): string => `${(ms / 1000).toFixed(1)} s`;
+    const families = Array.from(new Set(this.#runs.map(({ run }) => run.family)), (family) => ({
+      family,
+      ms: this.#sum((result) => (result.run.family === family ? msOf(result) : 0)),
+    }))
+      .sort((one, other) => other.ms - one.ms)
+      .map(({ family, ms }) => `${family} ${seconds(ms)}`);
+    const slowest = this.#runs
+      .toSorted((one, other) => msOf(other) - msOf(one))
+      .slice(0, slowestCount)
+      .map((result) => `${result.run.family} ${result.run.seed} (${seconds(msOf(result))})`);
+    const [count, allMs] = [this.#runs.length, this.#sum(msOf)];
+    const share = `${Math.round((100 * allMs) / availableMs)} % of the processors`;
+    return [
+      `${count} seeds, ${seconds(allMs / count)} of processor time each, ${share}`,
+      `By family: ${families.join(", ")}`,
+      `Slowest: ${slowest.join(", ")}`,
+    ].join("\n");
   }
 
   text(): string {
