@@ -44,7 +44,7 @@ export class AccessWatch {
     const issuers = (this.#tokens?.issuers ?? []).flatMap(({ entry, keys: { failure, check } }) =>
       failure === undefined ? [] : { name: entry.name, failure, hasKeys: check !== undefined },
     );
-    return { problem: this.#problem, issuers };
+    return { digest: this.#parts.access.rules.digest, problem: this.#problem, issuers };
   }
 
   /** @returns A function that stops the watch. */

@@ -43,6 +43,7 @@ import { Cluster } from "../service/cluster/cluster.js";
 import { MembershipHistory } from "../service/cluster/membership-history.js";
 import { MembershipWatch, nodeView } from "../service/cluster/membership-watch.js";
 import { RoundTrips } from "../service/cluster/round-trips.js";
+import { SharedOptions } from "../service/cluster/shared-options.js";
 import { VoteNotes } from "../service/cluster/vote-notes.js";
 import { Comparing } from "../service/comparing/comparing.js";
 import type { Difference } from "../service/comparing/difference.js";
@@ -205,6 +206,7 @@ export class NodeCore {
   /** Resolves when the node must be reopened to found a cluster. */
   readonly founding: Promise<void>;
   readonly replica: Replica;
+  readonly sharedOptions: SharedOptions;
   readonly streamRefusals: StreamRefusals;
   /** The default log. */
   readonly log: ReplicatedLog;
@@ -280,9 +282,10 @@ export class NodeCore {
     this.streamRefusals = new StreamRefusals(parts.clock, parts.logger);
     this.roundTrips = roundTrips;
     this.replica = replica;
+    this.sharedOptions = new SharedOptions({ ...parts, replica });
     this.logs = this.#openLogs();
     this.log = this.logs.default;
-    this.topics = new Topics(replica, this.logs, parts.options);
+    this.topics = new Topics(replica, this.logs);
     this.waits = new LogWaits(replica, parts.clock, parts.options);
     this.gapless = new GaplessAppends(replica, this.logs);
     const queueLimits = parts.limits?.queues;
@@ -388,7 +391,7 @@ export class NodeCore {
       peers,
       clock,
       nodeName: self.name,
-      retention: { retentionBytes: options.retentionBytes, retentionMs: options.retentionMs },
+      retention: this.sharedOptions.retention,
       logsMax: options.logsMax,
       jobs: () => this.queues,
       options: {
@@ -496,6 +499,7 @@ export class NodeCore {
             expiredBelow,
           }),
         timeouts: this.#parts.options,
+        options: async () => this.sharedOptions.facts(),
         outsideZone: () => this.#leaderZone.outside,
         cleaning: () => this.cleaning.facts(),
         bucket: () => this.bucket.facts(),
@@ -622,7 +626,7 @@ export class NodeCore {
   }
 
   #startRetention(): void {
-    const { clock, logger, options } = this.#parts;
+    const { clock, logger } = this.#parts;
     const { replica } = this;
     this.#trims = new LogTrims(
       replica.logs,
@@ -635,7 +639,7 @@ export class NodeCore {
       background: replica.background,
       logger,
       signal: this.#stopping.signal,
-      options: { retentionBytes: options.retentionBytes, retentionMs: options.retentionMs },
+      options: this.sharedOptions.agreedRetention,
       intervalMs: this.#parts.limits?.retentionLookMs ?? retentionLookMs,
     });
     retention.start();

@@ -29,6 +29,7 @@ import { RpcServer } from "../rpc/server/server.js";
 import type { ClusterStatus, MembershipEvent } from "../service/api.js";
 import { leaderEpochOf, onLeaderLost } from "../service/leader.js";
 import { ClusterBackups } from "../service/logs/cluster-backups.js";
+import { announcedOptions } from "../service/cluster/shared-options.js";
 import { formatVersionMax } from "../storage/checkpoint/checkpoint.js";
 import { LevelCheckpointStore } from "../storage/checkpoint/level-checkpoint.js";
 import { openLogsMax } from "../storage/commit-log/commit-logs.js";
@@ -376,6 +377,7 @@ class Node implements RunningNode {
       name: nodeName,
       tags: tag,
       leaderZone: this.#options.leaderZone,
+      options: announcedOptions(this.#options),
       rpcAddr: await advertised(rpc, advertiseRpcAddr),
       httpAddr: await advertised(http, advertiseHttpAddr),
       ...(kafka !== undefined && { kafkaAddr: await advertised(kafka, advertiseKafkaAddr) }),

@@ -280,13 +280,13 @@ colSpan"&&t!="role"&&t!="popover"&&t in e)try{return void(e[t]=n??"")}catch{\
 (t):e.setAttribute(t,t=="popover"&&n==1?"":n)}}function Wf(e){return functio\
 n(t){var n=this.__e;if(n){if(n=n[e],t[ts]==null)t[ts]=ki++;else if(t[ts]<thi\
 s.__a[e])return;return n(we.event?we.event(t):t)}}}function Si(e,t,n,o,r,i,l\
-,a,u,d){var m,h,b,y,v,P,R,D,x,A,C,Q,F,ne,G,le,B,O,J=t.type;if(t.constructor!\
+,a,u,d){var m,h,b,y,v,P,R,D,x,A,C,Q,F,ne,B,le,G,O,J=t.type;if(t.constructor!\
 ==br)return null;128&n.__u&&(u=32&n.__u,m=n.__c.__z)&&(t.__u|=u,h=i=[],m.nod\
 eType==8?a=rs(m,i):i.push(m),a=i[0]||a),(m=we.__b)&&m(t);e:if(typeof J=="fun\
 ction"){b=l.length;try{if(D=t.props,x=(m=J.prototype)&&m.render,A=(m=J.conte\
 xtType)&&o[m.__c],C=m?A?A.props.value:m.__:o,(y=n.__c)?(t.__c=y,2&y.__g&&(y.\
 __g|=1)):(x?t.__c=y=new J(D,C):(t.__c=y=new os(D,C),y.constructor=J,y.render\
-=Gf),A&&A.sub(y),y.state||(y.state={}),y.__n=o,y.__g|=8,y.__h=[],y.__k=[]),x\
+=Bf),A&&A.sub(y),y.state||(y.state={}),y.__n=o,y.__g|=8,y.__h=[],y.__k=[]),x\
 &&(y.__s||(y.__s=y.state),J.getDerivedStateFromProps&&(y.__s==y.state&&(y.__\
 s=no({},y.__s)),no(y.__s,J.getDerivedStateFromProps(D,y.__s)))),v=y.props,P=\
 y.state,y.__v=t,n.__c){if(D!==v&&x&&!J.getDerivedStateFromProps&&y.component\
@@ -307,21 +307,21 @@ P&&(m=a,r=(e=D.__P).namespaceURI,u=i=null,n.props&&n.props.__P!=e&&(n.__k.so\
 me(function(V){V&&Pi(V,V)}),n.__k=null),a=n.__k&&oo(n,0)),a=xa(e,ne,t,n,o,r,\
 i,l,a,u,d),D.__P&&(t.__e=null,a=m),t.__u&=-161,h&&h.some(to),y.__h.length&&l\
 .push(y),1&y.__g&&(y.__g&=-4)}catch(V){if(l.length=b,t.__v=null,u||i)if(V&&V\
-.then){if(t.__u|=128|u,i){for(~(B=i.indexOf(a||void 0))||(B=i.length);(O=i[B\
--1])&&O.nodeType==8;)B--;for(;B<i.length;B++)if(O=i[B])if(i[B]=null,G){if(O=\
-=le)break}else{if(O.nodeType!=8)break;O.data.startsWith("$s")&&(le=rs(G=O))}\
-}if(!G){for(;a&&a.nodeType==8&&a.nextSibling;)a=a.nextSibling;G=a}(m=rs(G=t.\
-__c.__z||(t.__c.__z=G)))?(t.__e=G,a=m):t.__e=a,a=a&&a.nextSibling}else i&&i.\
+.then){if(t.__u|=128|u,i){for(~(G=i.indexOf(a||void 0))||(G=i.length);(O=i[G\
+-1])&&O.nodeType==8;)G--;for(;G<i.length;G++)if(O=i[G])if(i[G]=null,B){if(O=\
+=le)break}else{if(O.nodeType!=8)break;O.data.startsWith("$s")&&(le=rs(B=O))}\
+}if(!B){for(;a&&a.nodeType==8&&a.nextSibling;)a=a.nextSibling;B=a}(m=rs(B=t.\
+__c.__z||(t.__c.__z=B)))?(t.__e=B,a=m):t.__e=a,a=a&&a.nextSibling}else i&&i.\
 some(to);else t.__e=n.__e;t.__k||(t.__k=n.__k||[]),t.__k.some(function(Y){Y&\
 &(Y.__=t)}),V&&V.then||Sa(t),(m=n.__c)&&m.__v!=t&&((t.__c=m).__v=t),we.__e(V\
-,t,n)}}else a=t.__e=Bf(n.__e,t,n,o,r,i,l,u,d,e);return(m=we.diffed)&&m(t),a}\
+,t,n)}}else a=t.__e=Gf(n.__e,t,n,o,r,i,l,u,d,e);return(m=we.diffed)&&m(t),a}\
 function rs(e,t){if(e&&e.nodeType==8&&e.data.startsWith("$s"))for(var n=1;e=\
 e.nextSibling;){if(e.nodeType==8){if(e.data.startsWith("$s"))n++;else if(e.d\
 ata.startsWith("/$s")&&!--n)return e}t&&t.push(e)}}function Sa(e){e&&(e.__c&\
 &(e.__c.__g|=4),e.__k&&e.__k.some(Sa))}function Ca(e,t,n){for(var o=0;o<n.le\
 ngth;)Ci(n[o++],n[o++],n[o++]);we.__c&&we.__c(t,e),e.some(function(r){try{e=\
 r.__h,r.__h=[],e.some(function(i){i.call(r)})}catch(i){we.__e(i,r.__v)}})}fu\
-nction Bf(e,t,n,o,r,i,l,a,u,d){var m,h,b,y,v,P,R,D,x=n.props||is,A=t.props,C\
+nction Gf(e,t,n,o,r,i,l,a,u,d){var m,h,b,y,v,P,R,D,x=n.props||is,A=t.props,C\
 =t.type;if(C=="svg"?r="http://www.w3.org/2000/svg":C=="math"?r="http://www.w\
 3.org/1998/Math/MathML":r||(r="http://www.w3.org/1999/xhtml"),i){for(m=0;m<i\
 .length;m++)if((v=i[m])&&(C?v.localName==C:v.nodeType==3)){e=v,i[m]=null;bre\
@@ -348,7 +348,7 @@ e.unmount(e),!(o=e.ref)||o.current&&o.current!=e.__e||Ci(o,null,t,e),o=e.__c\
 )}o.__P=o.__n=null}if(o=e.__k)for(l=0;l<o.length;l++)o[l]&&Pi(o[l],t,typeof \
 e.type!="function"||n&&!e.props.__P);n||((o=e.__c)&&(o=o.__z)&&(r=rs(o,i=[])\
 )&&(o==e.__e&&i.some(to),to(r),to(o)),to(e.__e)),e.__e=e.__c=e.__=null}funct\
-ion Gf(e,t,n){return this.constructor(e,n)}function Pa(e,t){var n,o,r,i;we._\
+ion Bf(e,t,n){return this.constructor(e,n)}function Pa(e,t){var n,o,r,i;we._\
 _&&we.__(e,t),t.nodeType==9&&(t=t.documentElement),o=(n=e&&32&e.__u)?null:t.\
 __k,t.__k=ns(L,{children:[e]}),r=[],i=[],Si(t,t.__k,o||is,is,t.namespaceURI,\
 o?null:t.firstChild?wa.call(t.childNodes):null,r,o?o.__e:t.firstChild,n,i),C\
@@ -420,7 +420,7 @@ All(",","\\u202F")}function he(e,t){return\`\${S(e)} \${t}\${e===1?"":"s"}\`\
 }function ds(e,t){return\`\${t&&e>0?"\\u2264\\xA0":""}\${S(e)}\`}function Io\
 (e){return e?"Records, at most":"Records"}function ln(e){return e>=1e6?\`\${\
 Tn(e/1e6)}M\`:e>=1e4?\`\${Tn(e/1e3)}k\`:Tn(e)}function Tn(e){return e>=100?S\
-(e):String(Number(e.toFixed(1)))}function Ge(e){let t=["B","KiB","MiB","GiB"\
+(e):String(Number(e.toFixed(1)))}function Be(e){let t=["B","KiB","MiB","GiB"\
 ,"TiB"],n=Math.min(4,Math.floor(Math.log2(Math.max(1,e))/10));return\`\${Tn(\
 e/1024**n)} \${t[n]??""}\`}function ft(e){if(e>0&&e<1)return\`\${Tn(e*1e3)} \
 \\xB5s\`;if(e<1e3)return\`\${Tn(e)} ms\`;let t=e/1e3;return t<120?\`\${Tn(t)\
@@ -461,14 +461,14 @@ o),names:t}}function tm(e,t){let n={root:e},o=[n];for(let r=o.pop();r!==void\
 ll)continue;let a=Array.isArray(l)?l:nm(l,t);r[i]=a,o.push(a)}return n.root}\
 function nm(e,t){let n=Object.entries(e);return Object.fromEntries(n.map(([o\
 ,r])=>[t[Number(o)]??"",r]))}var Oi=/"[^"\\\\]*(?:\\\\.[^"\\\\]*)*"|[{}[\\]:\
-,]|[^\\s{}[\\]:,"]+/g;function za(e){return Wa(We(e),Ba(e,1)[0])}function io\
-(e){let{messages:t,jobs:n,...o}=We(e),r=Ba(e,3);return{...o,records:(t??n??[\
+,]|[^\\s{}[\\]:,"]+/g;function za(e){return Wa(We(e),Ga(e,1)[0])}function io\
+(e){let{messages:t,jobs:n,...o}=We(e),r=Ga(e,3);return{...o,records:(t??n??[\
 ]).map((i,l)=>Wa(i,r[l]))}}function Wa(e,t=""){let{message:n,isNull:o,encodi\
 ng:r}=e;return o===!0?{...e,message:"",form:"null"}:typeof n!="string"||e.js\
 on?{...e,message:t,form:"JSON"}:{...e,message:n,form:r==="base64"?"bytes":"t\
-ext"}}function Ba(e,t){let n=[],[o,r,i]=[0,-1,""];for(let{0:l,index:a}of e.m\
+ext"}}function Ga(e,t){let n=[],[o,r,i]=[0,-1,""];for(let{0:l,index:a}of e.m\
 atchAll(Oi))o===t&&l===":"&&i==='"message"'&&(r=a+1),o===t&&r>=0&&(l===","||\
-l==="}")&&(n.push(e.slice(r,a)),r=-1),o+=ms(l),i=l;return n}function Ga(e){l\
+l==="}")&&(n.push(e.slice(r,a)),r=-1),o+=ms(l),i=l;return n}function Ba(e){l\
 et t=[],[n,o]=[0,0];for(let{0:r,index:i}of e.matchAll(Oi))n===2&&r==="{"&&(o\
 =i),n+=ms(r),n===2&&r==="}"&&t.push(e.slice(o,i+1));return t.map(r=>r.replac\
 e(/[\\r\\n]/g," "))}function ms(e){return e==="{"||e==="["?1:e==="}"||e==="]\
@@ -615,7 +615,7 @@ h2",{id:t,children:e.title}),e.tools&&s("div",{class:"row",children:e.tools}\
 d 0,children:n})]}))})}function Te({tone:e="plain",children:t}){return s("sp\
 an",{class:\`chip \${e}\`,children:t})}function Zt({of:e}){let t=e.length>0?\
 e:[{tone:"good",text:"OK"}];return s("span",{class:"chips",children:t.map(({\
-tone:n,text:o})=>s(Te,{tone:n,children:o}))})}function Bo(e){let{lag:t,delet\
+tone:n,text:o})=>s(Te,{tone:n,children:o}))})}function Go(e){let{lag:t,delet\
 ed:n=0}=e;return s(L,{children:[ve(t,S),n>0&&s("small",{children:[s("br",{})\
 ,"+ ",S(n)," deleted"]})]})}function jn(e){let{path:t,query:n}=oe.value;retu\
 rn s("nav",{class:"tabs","aria-label":"Parts of this page",children:e.tabs.m\
@@ -628,7 +628,7 @@ blem:t,value:n}=e.of;return t===void 0||t.code==="no-answer"&&n!==void 0?nul\
 l:s("p",{class:"notice warn",role:"status",children:[s("strong",{children:["\
 Can't ",n===void 0?"show":"update"," ",e.what,"."]})," ",M(t.message,500)]})\
 }function ht({at:e}){return s("time",{dateTime:e,title:e,children:Kt(Date.pa\
-rse(e))})}function Go(e){let[t,n]=te(""),o=Ze(-1/0);return dt(()=>{let r=Mat\
+rse(e))})}function Bo(e){let[t,n]=te(""),o=Ze(-1/0);return dt(()=>{let r=Mat\
 h.max(0,o.current+e.everyMs-Je.now()),i=Je.setTimer(r,()=>{e.text!==""&&(o.c\
 urrent=Je.now()),n(e.text)});return()=>i.cancel()},[e.text]),s("p",{class:"h\
 idden","aria-live":"polite",children:t})}function ye(e,t){let n=new FormData\
@@ -689,12 +689,12 @@ ad":"warn",children:i.code}):e.source==="leader"&&s(Te,{tone:"good",children\
 :"OK"});return s(ce,{id:"bucket",title:"Bucket",tools:u,children:s("div",{cl\
 ass:"card-body",children:s(Me,{as:"list",facts:[["Address",s("code",{childre\
 n:M(t)})],["Backup",n===null?"the leader reports none":a,l&&"warn"],["Segmen\
-ts to upload",ve(o,Ge)],["Last found whole",r?Kt(Date.parse(r)):"not yet"]]}\
+ts to upload",ve(o,Be)],["Last found whole",r?Kt(Date.parse(r)):"not yet"]]}\
 )})})}function Su(e,t){if(t.every(({localOffset:a})=>a===void 0))return[];le\
-t{localMs:n=0,localBytes:o=0,localOffset:r}=e,i=Ge(se(t,a=>a.localBytesUsed?\
+t{localMs:n=0,localBytes:o=0,localOffset:r}=e,i=Be(se(t,a=>a.localBytesUsed?\
 ?a.bytes)),l=t.length===1?\`, from offset \${ve(r,S)}\`:"";return[["Local li\
 mit by age",n===0?"no limit":un(n)],["Local limit by size",o===0?"no limit":\
-Ge(o)],["On the disks",\`\${i} of \${Ge(se(t,({bytes:a})=>a))}\${l}\`]]}var \
+Be(o)],["On the disks",\`\${i} of \${Be(se(t,({bytes:a})=>a))}\${l}\`]]}var \
 gm="uplot",hm="u-hz",ym="u-vt",bm="u-title",_m="u-wrap",wm="u-under",vm="u-o\
 ver",xm="u-axis",fo="u-off",km="u-select",Sm="u-cursor-x",Cm="u-cursor-y",Pm\
 ="u-cursor-pt",Mm="u-legend",Tm="u-live",Lm="u-inline",Rm="u-series",Nm="u-m\
@@ -739,17 +739,17 @@ r.hard,Le),d=be(o.soft,Le),m=be(r.soft,-Le),h=be(o.mode,0),b=be(r.mode,0),y=\
 t-e,v=Rn(y),P=Ct(ot(e),ot(t)),R=Rn(P),D=ot(R-v);(y<1e-24||D>10)&&(y=0,(e==0|\
 |t==0)&&(y=1e-24,h==2&&d!=Le&&(i=0),b==2&&m!=-Le&&(l=0)));let x=y||P||1e3,A=\
 Rn(x),C=Yo(10,It(A)),Q=x*(y==0?e==0?.1:1:i),F=Re(bc(e-Q,C/10),24),ne=e>=d&&(\
-h==1||h==3&&F<=d||h==2&&F>=d)?d:Le,G=Ct(a,F<ne&&e>=ne?ne:fn(ne,F)),le=x*(y==\
-0?t==0?.1:1:l),B=Re(Ts(t+le,C/10),24),O=t<=m&&(b==1||b==3&&B>=m||b==2&&B<=m)\
-?m:-Le,J=fn(u,B>O&&t<=O?O:Ct(O,B));return G==J&&G==0&&(J=100),[G,J]}var qm=n\
+h==1||h==3&&F<=d||h==2&&F>=d)?d:Le,B=Ct(a,F<ne&&e>=ne?ne:fn(ne,F)),le=x*(y==\
+0?t==0?.1:1:l),G=Re(Ts(t+le,C/10),24),O=t<=m&&(b==1||b==3&&G>=m||b==2&&G<=m)\
+?m:-Le,J=fn(u,G>O&&t<=O?O:Ct(O,G));return B==J&&B==0&&(J=100),[B,J]}var qm=n\
 ew Intl.NumberFormat(tr?$m.language:"en-US"),cl=e=>qm.format(e),qt=Math,xs=q\
 t.PI,ot=qt.abs,It=qt.floor,nt=qt.round,en=qt.ceil,fn=qt.min,Ct=qt.max,Yo=qt.\
-pow,Iu=qt.sign,Rn=qt.log10,pc=qt.log2,Hm=(e,t=1)=>qt.sinh(e)*t,Bi=(e,t=1)=>q\
+pow,Iu=qt.sign,Rn=qt.log10,pc=qt.log2,Hm=(e,t=1)=>qt.sinh(e)*t,Gi=(e,t=1)=>q\
 t.asinh(e/t),Le=1/0;function qu(e){return(Rn((e^e>>31)-(e>>31))|0)+1}functio\
 n Xi(e,t,n){return fn(Ct(e,t),n)}function gc(e){return typeof e=="function"}\
 function fe(e){return gc(e)?e:()=>e}var zm=()=>{},hc=e=>e,yc=(e,t)=>t,Wm=e=>\
-null,Hu=e=>!0,zu=(e,t)=>e==t,Bm=/\\.\\d*?(?=9{6,}|0{6,})/gm,po=e=>{if(wc(e)|\
-|Hn.has(e))return e;let t=\`\${e}\`,n=t.match(Bm);if(n==null)return e;let o=\
+null,Hu=e=>!0,zu=(e,t)=>e==t,Gm=/\\.\\d*?(?=9{6,}|0{6,})/gm,po=e=>{if(wc(e)|\
+|Hn.has(e))return e;let t=\`\${e}\`,n=t.match(Gm);if(n==null)return e;let o=\
 n[0].length-1;if(t.indexOf("e-")!=-1){let[r,i]=t.split("e");return+\`\${po(r\
 )}e\${i}\`}return Re(e,o)};function uo(e,t){return po(Re(po(e/t))*t)}functio\
 n Ts(e,t){return po(en(po(e/t))*t)}function bc(e,t){return po(It(po(e/t))*t)\
@@ -759,7 +759,7 @@ eturn nt(o)/n}var Hn=new Map;function _c(e){return((""+e).split(".")[1]||"")\
 =ot(l),u=Re(Yo(e,l),a);for(let d=0;d<o.length;d++){let m=e==10?+\`\${o[d]}e\$\
 {l}\`:o[d]*u,h=(l>=0?0:a)+(l>=i[d]?0:i[d]),b=e==10?m:Re(m,h);r.push(b),Hn.se\
 t(b,h)}}return r}var Er={},dl=[],Zo=[null,null],qn=Array.isArray,wc=Number.i\
-sInteger,Gm=e=>e===void 0;function Wu(e){return typeof e=="string"}function \
+sInteger,Bm=e=>e===void 0;function Wu(e){return typeof e=="string"}function \
 Ls(e){let t=!1;if(e!=null){let n=e.constructor;t=n==null||n==Object}return t\
 }function Jm(e){return e!=null&&typeof e=="object"}var Qm=Object.getPrototyp\
 eOf(Uint8Array),vc="__proto__";function Xo(e,t=Ls){let n;if(qn(e)){let o=e.f\
@@ -808,21 +808,21 @@ length;a++)l+=typeof n[a]=="string"?n[a]:n[a](i,t);return l}}var up=new Intl\
 new Date(e.toLocaleString("en-US",{timeZone:t})),n.setMilliseconds(e.getMill\
 iseconds())),n}var Cc=e=>e%1==0,Cs=[1,2,2.5,5],dp=Fr(10,-32,0,Cs),Pc=Fr(10,0\
 ,32,Cs),fp=Pc.filter(Cc),co=dp.concat(Pc),ml=\`
-\`,Mc="{YYYY}",Bu=ml+Mc,Tc="{M}/{D}",$r=ml+Tc,ws=$r+"/{YY}",Lc="{aa}",mp="{h\
-}:{mm}",Uo=mp+Lc,Gu=ml+Uo,Ju=":{ss}",Se=null;function Rc(e){let t=e*1e3,n=t*\
+\`,Mc="{YYYY}",Gu=ml+Mc,Tc="{M}/{D}",$r=ml+Tc,ws=$r+"/{YY}",Lc="{aa}",mp="{h\
+}:{mm}",Uo=mp+Lc,Bu=ml+Uo,Ju=":{ss}",Se=null;function Rc(e){let t=e*1e3,n=t*\
 60,o=n*60,r=o*24,i=r*30,l=r*365,u=(e==1?Fr(10,0,3,Cs).filter(Cc):Fr(10,-3,0,\
 Cs)).concat([t,t*5,t*10,t*15,t*30,n,n*5,n*10,n*15,n*30,o,o*2,o*3,o*4,o*6,o*8\
 ,o*12,r,r*2,r*3,r*4,r*5,r*6,r*7,r*8,r*9,r*10,r*15,i,i*2,i*3,i*4,i*6,l,l*2,l*\
-5,l*10,l*25,l*50,l*100]),d=[[l,Mc,Se,Se,Se,Se,Se,Se,1],[r*28,"{MMM}",Bu,Se,S\
-e,Se,Se,Se,1],[r,Tc,Bu,Se,Se,Se,Se,Se,1],[o,"{h}"+Lc,ws,Se,$r,Se,Se,Se,1],[n\
-,Uo,ws,Se,$r,Se,Se,Se,1],[t,Ju,ws+" "+Uo,Se,$r+" "+Uo,Se,Gu,Se,1],[e,Ju+".{f\
-ff}",ws+" "+Uo,Se,$r+" "+Uo,Se,Gu,Se,1]];function m(h){return(b,y,v,P,R,D)=>\
-{let x=[],A=R>=l,C=R>=i&&R<l,Q=h(v),F=Re(Q*e,3),ne=Gi(Q.getFullYear(),A?0:Q.\
-getMonth(),C||A?1:Q.getDate()),G=Re(ne*e,3);if(C||A){let le=C?R/i:0,B=A?R/l:\
-0,O=F==G?F:Re(Gi(ne.getFullYear()+B,ne.getMonth()+le,1)*e,3),J=new Date(nt(O\
-/e)),V=J.getFullYear(),Y=J.getMonth();for(let W=0;O<=P;W++){let me=Gi(V+B*W,\
+5,l*10,l*25,l*50,l*100]),d=[[l,Mc,Se,Se,Se,Se,Se,Se,1],[r*28,"{MMM}",Gu,Se,S\
+e,Se,Se,Se,1],[r,Tc,Gu,Se,Se,Se,Se,Se,1],[o,"{h}"+Lc,ws,Se,$r,Se,Se,Se,1],[n\
+,Uo,ws,Se,$r,Se,Se,Se,1],[t,Ju,ws+" "+Uo,Se,$r+" "+Uo,Se,Bu,Se,1],[e,Ju+".{f\
+ff}",ws+" "+Uo,Se,$r+" "+Uo,Se,Bu,Se,1]];function m(h){return(b,y,v,P,R,D)=>\
+{let x=[],A=R>=l,C=R>=i&&R<l,Q=h(v),F=Re(Q*e,3),ne=Bi(Q.getFullYear(),A?0:Q.\
+getMonth(),C||A?1:Q.getDate()),B=Re(ne*e,3);if(C||A){let le=C?R/i:0,G=A?R/l:\
+0,O=F==B?F:Re(Bi(ne.getFullYear()+G,ne.getMonth()+le,1)*e,3),J=new Date(nt(O\
+/e)),V=J.getFullYear(),Y=J.getMonth();for(let W=0;O<=P;W++){let me=Bi(V+G*W,\
 Y+le*W,1),z=me-h(Re(me*e,3));O=Re((+me+z)*e,3),O<=P&&x.push(O)}}else{let le=\
-R>=r?r:R,B=It(v)-It(F),O=G+B+Ts(F-G,le);x.push(O);let J=h(O),V=J.getHours()+\
+R>=r?r:R,G=It(v)-It(F),O=B+G+Ts(F-B,le);x.push(O);let J=h(O),V=J.getHours()+\
 J.getMinutes()/n+J.getSeconds()/o,Y=R/o,W=b.axes[y]._space,me=D/W;for(;O=Re(\
 O+R,e==1?0:3),!(O>P);)if(Y>1){let z=It(Re(V+Y,6))%24,pe=h(O).getHours()-z;pe\
 >1&&(pe=-1),O-=pe*o,V=(V+Y)%24;let Ce=x[x.length-1];Re((O-Ce)/R,3)*me>=.7&&x\
@@ -833,7 +833,7 @@ p]=Rc(.001);Fr(2,-53,53,[1]);function Qu(e,t){return e.map(n=>n.map((o,r)=>r\
 =>{let P=e(v),R=P.getFullYear(),D=P.getMonth(),x=P.getDate(),A=P.getHours(),\
 C=P.getMinutes(),Q=P.getSeconds(),F=R!=u&&a[2]||D!=d&&a[3]||x!=m&&a[4]||A!=h\
 &&a[5]||C!=b&&a[6]||Q!=y&&a[7]||a[1];return u=R,d=D,m=x,h=A,b=C,y=Q,F(P)})}}\
-function wp(e,t){let n=fl(t);return(o,r,i,l,a)=>r.map(u=>n(e(u)))}function G\
+function wp(e,t){let n=fl(t);return(o,r,i,l,a)=>r.map(u=>n(e(u)))}function B\
 i(e,t,n){return new Date(e,t,n)}function Ku(e,t){return t(e)}var vp="{YYYY}-\
 {MM}-{DD} {h}:{mm}{aa}";function Yu(e,t){return(n,o,r,i)=>i==null?il:t(e(o))\
 }function xp(e,t){let n=e.series[t];return n.width?n.stroke(e,t):n.points.wi\
@@ -899,16 +899,16 @@ le],b=a.left,y=a.top,v=a.width,P=a.height,R=e.valToPosH,D=e.valToPosV;return\
  m.ori==0?n(r,u,d,m,h,R,D,b,y,v,P,Ns,nr,Ds,qc,zc):n(r,u,d,m,h,D,R,y,b,P,v,Os\
 ,or,bl,Hc,Wc)}function hl(e,t){let n=0,o=0,r=be(e.bands,dl);for(let i=0;i<r.\
 length;i++){let l=r[i];l.series[0]==t?n=l.dir:l.series[1]==t&&(l.dir==1?o|=1\
-:o|=2)}return[n,o==1?-1:o==2?1:o==3?2:0]}function Bp(e,t,n,o,r){let i=e.mode\
+:o|=2)}return[n,o==1?-1:o==2?1:o==3?2:0]}function Gp(e,t,n,o,r){let i=e.mode\
 ,l=e.series[t],a=i==2?l.facets[1].scale:l.scale,u=e.scales[a];return r==-1?u\
 .min:r==1?u.max:u.distr==3?u.dir==1?u.min:u.max:0}function Nn(e,t,n,o,r,i){r\
 eturn go(e,t,(l,a,u,d,m,h,b,y,v,P,R)=>{let D=l.pxRound,x=d.dir*(d.ori==0?1:-\
 1),A=d.ori==0?nr:or,C,Q;x==1?(C=n,Q=o):(C=o,Q=n);let F=D(h(a[C],d,P,y)),ne=D\
-(b(u[C],m,R,v)),G=D(h(a[Q],d,P,y)),le=D(b(i==1?m.max:m.min,m,R,v)),B=new Pat\
-h2D(r);return A(B,G,le),A(B,F,le),A(B,F,ne),B})}function Rs(e,t,n,o,r,i){let\
+(b(u[C],m,R,v)),B=D(h(a[Q],d,P,y)),le=D(b(i==1?m.max:m.min,m,R,v)),G=new Pat\
+h2D(r);return A(G,B,le),A(G,F,le),A(G,F,ne),G})}function Rs(e,t,n,o,r,i){let\
  l=null;if(e.length>0){l=new Path2D;let a=t==0?Ds:bl,u=n;for(let h=0;h<e.len\
 gth;h++){let b=e[h];if(b[1]>b[0]){let y=b[0]-u;y>0&&a(l,u,o,y,o+i),u=b[1]}}l\
-et d=n+r-u,m=10;d>0&&a(l,u,o-m/2,d,o+i+m)}return l}function Gp(e,t,n){let o=\
+et d=n+r-u,m=10;d>0&&a(l,u,o-m/2,d,o+i+m)}return l}function Bp(e,t,n){let o=\
 e[e.length-1];o&&o[0]==t?o[1]=n:e.push([t,n])}function yl(e,t,n,o,r,i,l){let\
  a=[],u=e.length;for(let d=r==1?n:o;d>=n&&d<=o;d+=r)if(t[d]===null){let h=d,\
 b=d;if(r==1)for(;++d<=o&&t[d]===null;)b=d;else for(;--d>=n&&t[d]===null;)b=d\
@@ -923,72 +923,72 @@ a,u,d)=>{r.arcTo(i,l,a,u,d)}:(r,i,l,a,u,d)=>{r.arcTo(l,i,u,a,d)},o=e==0?(r,i\
 },nr=(e,t,n)=>{e.lineTo(t,n)},or=(e,t,n)=>{e.lineTo(n,t)},Ds=Ic(0),bl=Ic(1),\
 qc=(e,t,n,o,r,i)=>{e.arc(t,n,o,r,i)},Hc=(e,t,n,o,r,i)=>{e.arc(n,t,o,r,i)},zc\
 =(e,t,n,o,r,i,l)=>{e.bezierCurveTo(t,n,o,r,i,l)},Wc=(e,t,n,o,r,i,l)=>{e.bezi\
-erCurveTo(n,t,r,o,l,i)};function Bc(e){return(t,n,o,r,i)=>go(t,n,(l,a,u,d,m,\
+erCurveTo(n,t,r,o,l,i)};function Gc(e){return(t,n,o,r,i)=>go(t,n,(l,a,u,d,m,\
 h,b,y,v,P,R)=>{let{pxRound:D,points:x}=l,A,C;d.ori==0?(A=Ns,C=qc):(A=Os,C=Hc\
-);let Q=Re(x.width*xe,3),F=(x.size-x.width)/2*xe,ne=Re(F*2,3),G=new Path2D,l\
-e=new Path2D,{left:B,top:O,width:J,height:V}=t.bbox;Ds(le,B-ne,O-ne,J+ne*2,V\
+);let Q=Re(x.width*xe,3),F=(x.size-x.width)/2*xe,ne=Re(F*2,3),B=new Path2D,l\
+e=new Path2D,{left:G,top:O,width:J,height:V}=t.bbox;Ds(le,G-ne,O-ne,J+ne*2,V\
 +ne*2);let Y=W=>{if(u[W]!=null){let me=D(h(a[W],d,P,y)),z=D(b(u[W],m,R,v));A\
-(G,me+F,z),C(G,me,z,F,0,xs*2)}};if(i)i.forEach(Y);else for(let W=o;W<=r;W++)\
-Y(W);return{stroke:Q>0?G:null,fill:G,clip:le,flags:er|nl}})}function Gc(e){r\
+(B,me+F,z),C(B,me,z,F,0,xs*2)}};if(i)i.forEach(Y);else for(let W=o;W<=r;W++)\
+Y(W);return{stroke:Q>0?B:null,fill:B,clip:le,flags:er|nl}})}function Bc(e){r\
 eturn(t,n,o,r,i,l)=>{o!=r&&(i!=o&&l!=o&&e(t,n,o),i!=r&&l!=r&&e(t,n,r),e(t,n,\
-l))}}var Jp=Gc(nr),Qp=Gc(or);function Jc(e){let t=be(e?.alignGaps,0);return(\
+l))}}var Jp=Bc(nr),Qp=Bc(or);function Jc(e){let t=be(e?.alignGaps,0);return(\
 n,o,r,i)=>go(n,o,(l,a,u,d,m,h,b,y,v,P,R)=>{[r,i]=Ps(u,r,i);let D=l.pxRound,x\
 =V=>D(h(V,d,P,y)),A=V=>D(b(V,m,R,v)),C,Q;d.ori==0?(C=nr,Q=Jp):(C=or,Q=Qp);le\
 t F=d.dir*(d.ori==0?1:-1),ne={stroke:new Path2D,fill:null,clip:null,band:nul\
-l,gaps:null,flags:er},G=ne.stroke,le=!1;if(i-r>=P*4){let V=q=>n.posToVal(q,d\
+l,gaps:null,flags:er},B=ne.stroke,le=!1;if(i-r>=P*4){let V=q=>n.posToVal(q,d\
 .key,!0),Y=null,W=null,me,z,Mt,Fe=x(a[F==1?r:i]),pe=x(a[r]),Ce=x(a[i]),ue=V(\
 F==1?pe+1:Ce-1);for(let q=F==1?r:i;q>=r&&q<=i;q+=F){let Ke=a[q],je=(F==1?Ke<\
-ue:Ke>ue)?Fe:x(Ke),ke=u[q];je==Fe?ke!=null?(z=ke,Y==null?(C(G,je,A(z)),me=Y=\
-W=z):z<Y?Y=z:z>W&&(W=z)):ke===null&&(le=!0):(Y!=null&&Q(G,Fe,A(Y),A(W),A(me)\
-,A(z)),ke!=null?(z=ke,C(G,je,A(z)),Y=W=me=z):(Y=W=null,ke===null&&(le=!0)),F\
-e=je,ue=V(Fe+F))}Y!=null&&Y!=W&&Mt!=Fe&&Q(G,Fe,A(Y),A(W),A(me),A(z))}else fo\
-r(let V=F==1?r:i;V>=r&&V<=i;V+=F){let Y=u[V];Y===null?le=!0:Y!=null&&C(G,x(a\
+ue:Ke>ue)?Fe:x(Ke),ke=u[q];je==Fe?ke!=null?(z=ke,Y==null?(C(B,je,A(z)),me=Y=\
+W=z):z<Y?Y=z:z>W&&(W=z)):ke===null&&(le=!0):(Y!=null&&Q(B,Fe,A(Y),A(W),A(me)\
+,A(z)),ke!=null?(z=ke,C(B,je,A(z)),Y=W=me=z):(Y=W=null,ke===null&&(le=!0)),F\
+e=je,ue=V(Fe+F))}Y!=null&&Y!=W&&Mt!=Fe&&Q(B,Fe,A(Y),A(W),A(me),A(z))}else fo\
+r(let V=F==1?r:i;V>=r&&V<=i;V+=F){let Y=u[V];Y===null?le=!0:Y!=null&&C(B,x(a\
 [V]),A(Y))}let[O,J]=hl(n,o);if(l.fill!=null||O!=0){let V=ne.fill=new Path2D(\
-G),Y=l.fillTo(n,o,l.min,l.max,O),W=A(Y),me=x(a[r]),z=x(a[i]);F==-1&&([z,me]=\
+B),Y=l.fillTo(n,o,l.min,l.max,O),W=A(Y),me=x(a[r]),z=x(a[i]);F==-1&&([z,me]=\
 [me,z]),C(V,z,W),C(V,me,W)}if(!l.spanGaps){let V=[];le&&V.push(...yl(a,u,r,i\
 ,F,x,t)),ne.gaps=V=l.gaps(n,o,r,i,V),ne.clip=Rs(V,d.ori,y,v,P,R)}return J!=0\
-&&(ne.band=J==2?[Nn(n,o,r,i,G,-1),Nn(n,o,r,i,G,1)]:Nn(n,o,r,i,G,J)),ne})}fun\
+&&(ne.band=J==2?[Nn(n,o,r,i,B,-1),Nn(n,o,r,i,B,1)]:Nn(n,o,r,i,B,J)),ne})}fun\
 ction Up(e){let t=be(e.align,1),n=be(e.ascDesc,!1),o=be(e.alignGaps,0),r=be(\
 e.extend,!1);return(i,l,a,u)=>go(i,l,(d,m,h,b,y,v,P,R,D,x,A)=>{[a,u]=Ps(h,a,\
-u);let C=d.pxRound,{left:Q,width:F}=i.bbox,ne=pe=>C(v(pe,b,x,R)),G=pe=>C(P(p\
-e,y,A,D)),le=b.ori==0?nr:or,B={stroke:new Path2D,fill:null,clip:null,band:nu\
-ll,gaps:null,flags:er},O=B.stroke,J=b.dir*(b.ori==0?1:-1),V=G(h[J==1?a:u]),Y\
+u);let C=d.pxRound,{left:Q,width:F}=i.bbox,ne=pe=>C(v(pe,b,x,R)),B=pe=>C(P(p\
+e,y,A,D)),le=b.ori==0?nr:or,G={stroke:new Path2D,fill:null,clip:null,band:nu\
+ll,gaps:null,flags:er},O=G.stroke,J=b.dir*(b.ori==0?1:-1),V=B(h[J==1?a:u]),Y\
 =ne(m[J==1?a:u]),W=Y,me=Y;r&&t==-1&&(me=Q,le(O,me,V)),le(O,Y,V);for(let pe=J\
 ==1?a:u;pe>=a&&pe<=u;pe+=J){let Ce=h[pe];if(Ce==null)continue;let ue=ne(m[pe\
-]),q=G(Ce);t==1?le(O,ue,V):le(O,W,q),le(O,ue,q),V=q,W=ue}let z=W;r&&t==1&&(z\
-=Q+F,le(O,z,V));let[Mt,Fe]=hl(i,l);if(d.fill!=null||Mt!=0){let pe=B.fill=new\
- Path2D(O),Ce=d.fillTo(i,l,d.min,d.max,Mt),ue=G(Ce);le(pe,z,ue),le(pe,me,ue)\
+]),q=B(Ce);t==1?le(O,ue,V):le(O,W,q),le(O,ue,q),V=q,W=ue}let z=W;r&&t==1&&(z\
+=Q+F,le(O,z,V));let[Mt,Fe]=hl(i,l);if(d.fill!=null||Mt!=0){let pe=G.fill=new\
+ Path2D(O),Ce=d.fillTo(i,l,d.min,d.max,Mt),ue=B(Ce);le(pe,z,ue),le(pe,me,ue)\
 }if(!d.spanGaps){let pe=[];pe.push(...yl(m,h,a,u,J,ne,o));let Ce=d.width*xe/\
-2,ue=n||t==1?Ce:-Ce,q=n||t==-1?-Ce:Ce;pe.forEach(Ke=>{Ke[0]+=ue,Ke[1]+=q}),B\
-.gaps=pe=d.gaps(i,l,a,u,pe),B.clip=Rs(pe,b.ori,R,D,x,A)}return Fe!=0&&(B.ban\
-d=Fe==2?[Nn(i,l,a,u,O,-1),Nn(i,l,a,u,O,1)]:Nn(i,l,a,u,O,Fe)),B})}function lc\
+2,ue=n||t==1?Ce:-Ce,q=n||t==-1?-Ce:Ce;pe.forEach(Ke=>{Ke[0]+=ue,Ke[1]+=q}),G\
+.gaps=pe=d.gaps(i,l,a,u,pe),G.clip=Rs(pe,b.ori,R,D,x,A)}return Fe!=0&&(G.ban\
+d=Fe==2?[Nn(i,l,a,u,O,-1),Nn(i,l,a,u,O,1)]:Nn(i,l,a,u,O,Fe)),G})}function lc\
 (e,t,n,o,r,i,l=Le){if(e.length>1){let a=null;for(let u=0,d=1/0;u<e.length;u+\
 +)if(t[u]!==void 0){if(a!=null){let m=ot(e[u]-e[a]);m<d&&(d=m,l=ot(n(e[u],o,\
 r,i)-n(e[a],o,r,i)))}a=u}}return l}function Kp(e){e=e||Er;let t=be(e.size,[.\
 6,Le,1]),n=e.align||0,o=e.gap||0,r=e.radius;r=r==null?[0,0]:typeof r=="numbe\
 r"?[r,0]:r;let i=fe(r),l=1-t[0],a=be(t[1],Le),u=be(t[2],1),d=be(e.disp,Er),m\
 =be(e.each,y=>{}),{fill:h,stroke:b}=d;return(y,v,P,R)=>go(y,v,(D,x,A,C,Q,F,n\
-e,G,le,B,O)=>{let J=D.pxRound,V=n,Y=o*xe,W=a*xe,me=u*xe,z,Mt;C.ori==0?[z,Mt]\
+e,B,le,G,O)=>{let J=D.pxRound,V=n,Y=o*xe,W=a*xe,me=u*xe,z,Mt;C.ori==0?[z,Mt]\
 =i(y,v):[Mt,z]=i(y,v);let Fe=C.dir*(C.ori==0?1:-1),pe=C.ori==0?Ds:bl,Ce=C.or\
 i==0?m:(j,Ne,Ye,So,Jn,pn,Qn)=>{m(j,Ne,Ye,Jn,So,Qn,pn)},ue=be(y.bands,dl).fin\
 d(j=>j.series[0]==v),q=ue!=null?ue.dir:0,Ke=D.fillTo(y,v,D.min,D.max,q),_t=J\
-(ne(Ke,Q,O,le)),je,ke,tn,Dt=B,qe=J(D.width*xe),mn=!1,Sn=null,zt=null,On=null\
+(ne(Ke,Q,O,le)),je,ke,tn,Dt=G,qe=J(D.width*xe),mn=!1,Sn=null,zt=null,On=null\
 ,vo=null;h!=null&&(qe==0||b!=null)&&(mn=!0,Sn=h.values(y,v,P,R),zt=new Map,n\
 ew Set(Sn).forEach(j=>{j!=null&&zt.set(j,new Path2D)}),qe>0&&(On=b.values(y,\
 v,P,R),vo=new Map,new Set(On).forEach(j=>{j!=null&&vo.set(j,new Path2D)})));\
 let{x0:xo,size:cr}=d;if(xo!=null&&cr!=null){V=1,x=xo.values(y,v,P,R),xo.unit\
-==2&&(x=x.map(Ye=>y.posToVal(G+Ye*B,C.key,!0)));let j=cr.values(y,v,P,R);cr.\
-unit==2?ke=j[0]*B:ke=F(j[0],C,B,G)-F(0,C,B,G),Dt=lc(x,A,F,C,B,G,Dt),tn=Dt-ke\
-+Y}else Dt=lc(x,A,F,C,B,G,Dt),tn=Dt*l+Y,ke=Dt-tn;tn<1&&(tn=0),qe>=ke/2&&(qe=\
-0),tn<5&&(J=hc);let Wr=tn>0,Bn=Dt-tn-(Wr?qe:0);ke=J(Xi(Bn,me,W)),je=(V==0?ke\
+==2&&(x=x.map(Ye=>y.posToVal(B+Ye*G,C.key,!0)));let j=cr.values(y,v,P,R);cr.\
+unit==2?ke=j[0]*G:ke=F(j[0],C,G,B)-F(0,C,G,B),Dt=lc(x,A,F,C,G,B,Dt),tn=Dt-ke\
++Y}else Dt=lc(x,A,F,C,G,B,Dt),tn=Dt*l+Y,ke=Dt-tn;tn<1&&(tn=0),qe>=ke/2&&(qe=\
+0),tn<5&&(J=hc);let Wr=tn>0,Gn=Dt-tn-(Wr?qe:0);ke=J(Xi(Gn,me,W)),je=(V==0?ke\
 /2:V==Fe?0:ke)-V*Fe*((V==0?Y/2:0)+(Wr?qe/2:0));let wt={stroke:null,fill:null\
 ,clip:null,band:null,gaps:null,flags:0},ko=mn?null:new Path2D,Cn=null;if(ue!\
 =null)Cn=y.data[ue.series[1]];else{let{y0:j,y1:Ne}=d;j!=null&&Ne!=null&&(A=N\
-e.values(y,v,P,R),Cn=j.values(y,v,P,R))}let Gn=z*ke,re=Mt*ke;for(let j=Fe==1\
+e.values(y,v,P,R),Cn=j.values(y,v,P,R))}let Bn=z*ke,re=Mt*ke;for(let j=Fe==1\
 ?P:R;j>=P&&j<=R;j+=Fe){let Ne=A[j];if(Ne==null)continue;if(Cn!=null){let Tt=\
 Cn[j]??0;if(Ne-Tt==0)continue;_t=ne(Tt,Q,O,le)}let Ye=C.distr!=2||d!=null?x[\
-j]:j,So=F(Ye,C,B,G),Jn=ne(be(Ne,Ke),Q,O,le),pn=J(So-je),Qn=J(Ct(Jn,_t)),At=J\
-(fn(Jn,_t)),Wt=Qn-At;if(Ne!=null){let Tt=Ne<0?re:Gn,nn=Ne<0?Gn:re;mn?(qe>0&&\
+j]:j,So=F(Ye,C,G,B),Jn=ne(be(Ne,Ke),Q,O,le),pn=J(So-je),Qn=J(Ct(Jn,_t)),At=J\
+(fn(Jn,_t)),Wt=Qn-At;if(Ne!=null){let Tt=Ne<0?re:Bn,nn=Ne<0?Bn:re;mn?(qe>0&&\
 On[j]!=null&&pe(vo.get(On[j]),pn,At+It(qe/2),ke,Ct(0,Wt-qe),Tt,nn),Sn[j]!=nu\
 ll&&pe(zt.get(Sn[j]),pn,At+It(qe/2),ke,Ct(0,Wt-qe),Tt,nn)):pe(ko,pn,At+It(qe\
 /2),ke,Ct(0,Wt-qe),Tt,nn),Ce(y,v,j,pn-qe/2,At,ke+qe,Wt)}}return qe>0?wt.stro\
@@ -996,12 +996,12 @@ ke=mn?vo:ko:mn||(wt._fill=D.width==0?D._fill:D._stroke??D._fill,wt.width=0),\
 wt.fill=mn?zt:ko,wt})}function Yp(e,t){let n=be(t?.alignGaps,0);return(o,r,i\
 ,l)=>go(o,r,(a,u,d,m,h,b,y,v,P,R,D)=>{[i,l]=Ps(d,i,l);let x=a.pxRound,A=z=>x\
 (b(z,m,R,v)),C=z=>x(y(z,h,D,P)),Q,F,ne;m.ori==0?(Q=Ns,ne=nr,F=zc):(Q=Os,ne=o\
-r,F=Wc);let G=m.dir*(m.ori==0?1:-1),le=A(u[G==1?i:l]),B=le,O=[],J=[];for(let\
- z=G==1?i:l;z>=i&&z<=l;z+=G)if(d[z]!=null){let Fe=u[z],pe=A(Fe);O.push(B=pe)\
+r,F=Wc);let B=m.dir*(m.ori==0?1:-1),le=A(u[B==1?i:l]),G=le,O=[],J=[];for(let\
+ z=B==1?i:l;z>=i&&z<=l;z+=B)if(d[z]!=null){let Fe=u[z],pe=A(Fe);O.push(G=pe)\
 ,J.push(C(d[z]))}let V={stroke:e(O,J,Q,ne,F,x),fill:null,clip:null,band:null\
 ,gaps:null,flags:er},Y=V.stroke,[W,me]=hl(o,r);if(a.fill!=null||W!=0){let z=\
-V.fill=new Path2D(Y),Mt=a.fillTo(o,r,a.min,a.max,W),Fe=C(Mt);ne(z,B,Fe),ne(z\
-,le,Fe)}if(!a.spanGaps){let z=[];z.push(...yl(u,d,i,l,G,A,n)),V.gaps=z=a.gap\
+V.fill=new Path2D(Y),Mt=a.fillTo(o,r,a.min,a.max,W),Fe=C(Mt);ne(z,G,Fe),ne(z\
+,le,Fe)}if(!a.spanGaps){let z=[];z.push(...yl(u,d,i,l,B,A,n)),V.gaps=z=a.gap\
 s(o,r,i,l,z),V.clip=Rs(z,m.ori,v,P,R,D)}return me!=0&&(V.band=me==2?[Nn(o,r,\
 i,l,Y,-1),Nn(o,r,i,l,Y,1)]:Nn(o,r,i,l,Y,me)),V})}function Zp(e){return Yp(Xp\
 ,e)}function Xp(e,t,n,o,r,i){let l=e.length;if(l<2)return null;let a=new Pat\
@@ -1013,7 +1013,7 @@ h[b-1])/d[b]),isFinite(u[b])||(u[b]=0));u[l-1]=d[l-2];for(let b=0;b<l-1;b++)\
 r(a,e[b]+h[b]/3,t[b]+u[b]*h[b]/3,e[b+1]-h[b]/3,t[b+1]-u[b+1]*h[b]/3,e[b+1],t\
 [b+1])}return a}var ol=new Set;function ac(){for(let e of ol)e.syncRect(!0)}\
 tr&&(mo(Dm,Ko,ac),mo(Am,Ko,ac,!0),mo(ks,Ko,()=>{yt.pxRatio=xe}));var eg=Jc()\
-,tg=Bc();function uc(e,t,n,o){return(o?[e[0],e[1]].concat(e.slice(2)):[e[0]]\
+,tg=Gc();function uc(e,t,n,o){return(o?[e[0],e[1]].concat(e.slice(2)):[e[0]]\
 .concat(e.slice(1))).map((i,l)=>rl(i,l,t,n))}function ng(e,t){return e.map((\
 n,o)=>o==0?{}:Ue({},t,n))}function rl(e,t,n,o){return Ue({},t==0?n:o,e)}func\
 tion Qc(e,t,n){return t==null?Zo:[t,n]}var og=Qc;function rg(e,t,n){return t\
@@ -1037,19 +1037,19 @@ opts&&(e=c.opts(o,e)||e)});let D=e.ms||.001,x=o.series=r==1?uc(e.series||[],\
 Xu,rc,!1):ng(e.series||[null],oc),A=o.axes=uc(e.axes||[],Zu,tc,!0),C=o.scale\
 s={},Q=o.bands=e.bands||[];Q.forEach(c=>{c.fill=fe(c.fill||null),c.dir=be(c.\
 dir,-1)});let F=r==2?x[1].facets[0].scale:x[0].scale,ne={axes:Sf,series:_f},\
-G=(e.drawOrder||["axes","series"]).map(c=>ne[c]);function le(c){let f=c.dist\
-r==3?p=>Rn(p>0?p:c.clamp(o,p,c.min,c.max,c.key)):c.distr==4?p=>Bi(p,c.asinh)\
+B=(e.drawOrder||["axes","series"]).map(c=>ne[c]);function le(c){let f=c.dist\
+r==3?p=>Rn(p>0?p:c.clamp(o,p,c.min,c.max,c.key)):c.distr==4?p=>Gi(p,c.asinh)\
 :c.distr==100?p=>c.fwd(p):p=>p;return p=>{let g=f(p),{_min:_,_max:w}=c,k=w-_\
-;return(g-_)/k}}function B(c){let f=C[c];if(f==null){let p=(e.scales||Er)[c]\
-||Er;if(p.from!=null){B(p.from);let g=Ue({},C[p.from],p,{key:c});g.valToPct=\
+;return(g-_)/k}}function G(c){let f=C[c];if(f==null){let p=(e.scales||Er)[c]\
+||Er;if(p.from!=null){G(p.from);let g=Ue({},C[p.from],p,{key:c});g.valToPct=\
 le(g),C[c]=g}else{f=C[c]=Ue({},c==F?Fc:Wp,p),f.key=c;let g=f.time,_=f.range,\
 w=qn(_);if((c!=F||r==2&&!g)&&(w&&(_[0]==null||_[1]==null)&&(_={min:_[0]==nul\
 l?Fu:{mode:1,hard:_[0],soft:_[0]},max:_[1]==null?Fu:{mode:1,hard:_[1],soft:_\
 [1]}},w=!1),!w&&Ls(_))){let k=_;_=(T,N,$)=>N==null?Zo:Ss(N,$,k)}f.range=fe(_\
 ||(g?og:c==F?f.distr==3?sg:f.distr==4?ig:Qc:f.distr==3?Uc:f.distr==4?Kc:rg))\
 ,f.auto=fe(w?!1:f.auto),f.clamp=fe(f.clamp||zp),f._min=f._max=null,f.valToPc\
-t=le(f)}}}B("x"),B("y"),r==1&&x.forEach(c=>{B(c.scale)}),A.forEach(c=>{B(c.s\
-cale)});for(let c in e.scales)B(c);let O=C[F],J=O.distr,V,Y;O.ori==0?(jt(d,h\
+t=le(f)}}}G("x"),G("y"),r==1&&x.forEach(c=>{G(c.scale)}),A.forEach(c=>{G(c.s\
+cale)});for(let c in e.scales)G(c);let O=C[F],J=O.distr,V,Y;O.ori==0?(jt(d,h\
 m),V=i,Y=l):(jt(d,ym),V=l,Y=i);let W={};for(let c in C){let f=C[c];(f.min!=n\
 ull||f.max!=null)&&(W[c]={min:f.min,max:f.max},f.min=f.max=null)}let me=e.tz\
 Date||(c=>new Date(nt(c/D))),z=e.fmtDate||fl,Mt=D==1?hp(me):_p(me),Fe=Uu(me,\
@@ -1069,20 +1069,20 @@ ackground=je.fill(o,f)}}let w=Xt(Cu,_);c.label instanceof HTMLElement?w.appe\
 ndChild(c.label):w.textContent=c.label,f>0&&(je.show||(w.style.color=c.width\
 >0?je.stroke(o,f):je.fill(o,f)),wt("click",_,T=>{if(q._lock)return;Kn(T);let\
  N=x.indexOf(c);if((T.ctrlKey||T.metaKey)!=ue.isolate){let $=x.some((E,I)=>I\
->0&&I!=N&&E.show);x.forEach((E,I)=>{I>0&&hn(I,$?I==N?xo:cr:xo,!0,Be.setSerie\
-s)})}else hn(N,{show:!c.show},!0,Be.setSeries)},!1),Po&&wt(Lu,_,T=>{q._lock|\
-|(Kn(T),hn(x.indexOf(c),Fo,!0,Be.setSeries))},!1));for(var k in Sn){let T=cn\
-("td",Om,g);T.textContent="--",p.push(T)}return[g,p]}let Bn=new Map;function\
- wt(c,f,p,g=!0){let _=Bn.get(f)||{},w=q.bind[c](o,f,p,g);w&&(mo(c,f,_[c]=w),\
-Bn.set(f,_))}function ko(c,f,p){let g=Bn.get(f)||{};for(let _ in g)(c==null|\
-|_==c)&&(Zi(_,f,g[_]),delete g[_]);c==null&&Bn.delete(f)}let Cn=0,Gn=0,re=0,\
+>0&&I!=N&&E.show);x.forEach((E,I)=>{I>0&&hn(I,$?I==N?xo:cr:xo,!0,Ge.setSerie\
+s)})}else hn(N,{show:!c.show},!0,Ge.setSeries)},!1),Po&&wt(Lu,_,T=>{q._lock|\
+|(Kn(T),hn(x.indexOf(c),Fo,!0,Ge.setSeries))},!1));for(var k in Sn){let T=cn\
+("td",Om,g);T.textContent="--",p.push(T)}return[g,p]}let Gn=new Map;function\
+ wt(c,f,p,g=!0){let _=Gn.get(f)||{},w=q.bind[c](o,f,p,g);w&&(mo(c,f,_[c]=w),\
+Gn.set(f,_))}function ko(c,f,p){let g=Gn.get(f)||{};for(let _ in g)(c==null|\
+|_==c)&&(Zi(_,f,g[_]),delete g[_]);c==null&&Gn.delete(f)}let Cn=0,Bn=0,re=0,\
 j=0,Ne=0,Ye=0,So=Ne,Jn=Ye,pn=re,Qn=j,At=0,Wt=0,Tt=0,nn=0;o.bbox={};let Zs=!1\
-,Br=!1,Co=!1,Un=!1,Gr=!1,Bt=!1;function Xs(c,f,p){(p||c!=o.width||f!=o.heigh\
-t)&&Fl(c,f),No(!1),Co=!0,Br=!0,Oo()}function Fl(c,f){o.width=Cn=re=c,o.heigh\
-t=Gn=j=f,Ne=Ye=0,ff(),mf();let p=o.bbox;At=p.left=uo(Ne*xe,.5),Wt=p.top=uo(Y\
+,Gr=!1,Co=!1,Un=!1,Br=!1,Gt=!1;function Xs(c,f,p){(p||c!=o.width||f!=o.heigh\
+t)&&Fl(c,f),No(!1),Co=!0,Gr=!0,Oo()}function Fl(c,f){o.width=Cn=re=c,o.heigh\
+t=Bn=j=f,Ne=Ye=0,ff(),mf();let p=o.bbox;At=p.left=uo(Ne*xe,.5),Wt=p.top=uo(Y\
 e*xe,.5),Tt=p.width=uo(re*xe,.5),nn=p.height=uo(j*xe,.5)}let uf=3;function c\
 f(){let c=!1,f=0;for(;!c;){f++;let p=xf(f),g=kf(f);c=f==uf||p&&g,c||(Fl(o.wi\
-dth,o.height),Br=!0)}}function df({width:c,height:f}){Xs(c,f)}o.setSize=df;f\
+dth,o.height),Gr=!0)}}function df({width:c,height:f}){Xs(c,f)}o.setSize=df;f\
 unction ff(){let c=!1,f=!1,p=!1,g=!1;A.forEach((_,w)=>{if(_.show&&_._show){l\
 et{side:k,_size:T}=_,N=k%2,$=_.label!=null?_.labelSize:0,E=T+$;E>0&&(N?(re-=\
 E,k==3?(Ne+=E,g=!0):p=!0):(j-=E,k==0?(Ye+=E,c=!0):f=!0))}}),Yn[0]=c,Yn[1]=p,\
@@ -1102,24 +1102,24 @@ de:de==null?U:k-de<=U-k?de:U}else E&&ot(ee-V(_e[k],O,I,0))>$&&(N=null);retur\
 n N}}let Kn=c=>{q.event=c};q.idxs=Ce,q._lock=!1;let bt=q.points;bt.show=fe(b\
 t.show),bt.size=fe(bt.size),bt.stroke=fe(bt.stroke),bt.width=fe(bt.width),bt\
 .fill=fe(bt.fill);let gn=o.focus=Ue({},e.focus||{alpha:.3},q.focus),Po=gn.pr\
-ox>=0,Mo=Po&&bt.one,Gt=[],To=[],Lo=[];function jl(c,f){let p=bt.show(o,f);if\
+ox>=0,Mo=Po&&bt.one,Bt=[],To=[],Lo=[];function jl(c,f){let p=bt.show(o,f);if\
 (p instanceof HTMLElement)return jt(p,Pm),jt(p,c.class),vn(p,-10,-10,re,j),v\
-.insertBefore(p,Gt[f]),p}function Il(c,f){if(r==1||f>0){let p=r==1&&C[c.scal\
+.insertBefore(p,Bt[f]),p}function Il(c,f){if(r==1||f>0){let p=r==1&&C[c.scal\
 e].time,g=c.value;c.value=p?Wu(g)?Yu(me,Ku(g,z)):g||pe:g||Ip,c.label=c.label\
 ||(p?Op:Np)}if(Mo||f>0){c.width=c.width==null?1:c.width,c.paths=c.paths||eg|\
-|Wm,c.fillTo=fe(c.fillTo||Bp),c.pxAlign=+be(c.pxAlign,P),c.pxRound=ic(c.pxAl\
+|Wm,c.fillTo=fe(c.fillTo||Gp),c.pxAlign=+be(c.pxAlign,P),c.pxRound=ic(c.pxAl\
 ign),c.stroke=fe(c.stroke||null),c.fill=fe(c.fill||null),c._stroke=c._fill=c\
 ._paths=c._focus=null;let p=qp(Ct(1,c.width),1),g=c.points=Ue({},{size:p,wid\
 th:Ct(1,p*.2),stroke:c.stroke,space:p*2,paths:tg,_stroke:null,_fill:null},c.\
 points);g.show=fe(g.show),g.filter=fe(g.filter),g.fill=fe(g.fill),g.stroke=f\
 e(g.stroke),g.paths=fe(g.paths),g.pxAlign=c.pxAlign}if(Ke){let p=Wr(c,f);qe.\
 splice(f,0,p[0]),mn.splice(f,0,p[1]),ue.values.push(null)}if(_t){Ce.splice(f\
-,0,null);let p=null;Mo?f==0&&(p=jl(c,f)):f>0&&(p=jl(c,f)),Gt.splice(f,0,p),T\
+,0,null);let p=null;Mo?f==0&&(p=jl(c,f)):f>0&&(p=jl(c,f)),Bt.splice(f,0,p),T\
 o.splice(f,0,0),Lo.splice(f,0,0)}at("addSeries",f)}function pf(c,f){f=f??x.l\
 ength,c=r==1?rl(c,f,Xu,rc):rl(c,f,{},oc),x.splice(f,0,c),Il(x[f],f)}o.addSer\
 ies=pf;function gf(c){if(x.splice(c,1),Ke){ue.values.splice(c,1),mn.splice(c\
 ,1);let f=qe.splice(c,1)[0];ko(null,f.firstChild),f.remove()}_t&&(Ce.splice(\
-c,1),Gt.splice(c,1)[0].remove(),To.splice(c,1),Lo.splice(c,1)),at("delSeries\
+c,1),Bt.splice(c,1)[0].remove(),To.splice(c,1),Lo.splice(c,1)),at("delSeries\
 ",c)}o.delSeries=gf;let Yn=[!1,!1,!1,!1];function hf(c,f){if(c._show=c.show,\
 c.show){let p=c.side%2,g=C[c.scale];g==null&&(c.scale=p?x[1].scale:F,g=C[c.s\
 cale]);let _=g.time;c.size=fe(c.size),c.space=fe(c.space),c.rotate=fe(c.rota\
@@ -1140,7 +1140,7 @@ unction Hl(c,f){if(t=c??[],o.data=o._data=t,r==2){pt=0;for(let p=1;p<x.lengt\
 h;p++)pt+=t[p][0].length}else{t.length==0&&(o.data=o._data=t=[[]]),on=t[0],p\
 t=on.length;let p=t;if(J==2){p=t.slice();let g=p[0]=Array(pt);for(let _=0;_<\
 pt;_++)g[_]=_}o._data=t=p}if(No(!0),at("setData"),J==2&&(Co=!0),f!==!1){let \
-p=O;p.auto(o,fr)?ei():$n(F,p.min,p.max),Un=Un||q.left>=0,Bt=!0,Oo()}}o.setDa\
+p=O;p.auto(o,fr)?ei():$n(F,p.min,p.max),Un=Un||q.left>=0,Gt=!0,Oo()}}o.setDa\
 ta=Hl;function ei(){fr=!0;let c,f;r==1&&(pt>0?(rt=Jr[0]=0,st=Jr[1]=pt-1,c=t[\
 0][rt],f=t[0][st],J==2?(c=rt,f=st):c==f&&(J==3?[c,f]=Ms(c,c,O.log,!1):J==4?[\
 c,f]=al(c,c,O.log,!1):O.time?f=c+nt(86400/D):[c,f]=Ss(c,f,ul,!0))):(rt=Jr[0]\
@@ -1152,10 +1152,10 @@ Wl(c,f,p,g){f!=Ro&&(h.fillStyle=Ro=f),c!=si&&(h.font=si=c),p!=ii&&(h.textAli\
 gn=ii=p),g!=li&&(h.textBaseline=li=g)}function ai(c,f,p,g,_=0){if(g.length>0\
 &&c.auto(o,fr)&&(f==null||f.min==null)){let w=be(rt,0),k=be(st,g.length-1),T\
 =p.min==null?Fm(g,w,k,_,c.distr==3):[p.min,p.max];c.min=fn(c.min,p.min=T[0])\
-,c.max=Ct(c.max,p.max=T[1])}}let Bl={min:null,max:null};function yf(){for(le\
+,c.max=Ct(c.max,p.max=T[1])}}let Gl={min:null,max:null};function yf(){for(le\
 t g in C){let _=C[g];W[g]==null&&(_.min==null||W[F]!=null&&_.auto(o,fr))&&(W\
-[g]=Bl)}for(let g in C){let _=C[g];W[g]==null&&_.from!=null&&W[_.from]!=null\
-&&(W[g]=Bl)}W[F]!=null&&No(!0);let c={};for(let g in W){let _=W[g];if(_!=nul\
+[g]=Gl)}for(let g in C){let _=C[g];W[g]==null&&_.from!=null&&W[_.from]!=null\
+&&(W[g]=Gl)}W[F]!=null&&No(!0);let c={};for(let g in W){let _=W[g];if(_!=nul\
 l){let w=c[g]=Xo(C[g],Jm);if(_.min!=null)Ue(w,_);else if(g!=F||r==2)if(pt==0\
 &&w.from==null){let k=w.range(o,null,null,g);w.min=k[0],w.max=k[1]}else w.mi\
 n=Le,w.max=-Le}}if(pt>0){x.forEach((g,_)=>{if(r==1){let w=g.scale,k=W[w];if(\
@@ -1171,21 +1171,21 @@ ll)){let k=_.range(o,_.min==Le?null:_.min,_.max==-Le?null:_.max,g);_.min=k[0\
 f(w.min==null)_.min=_.max=null;else{let k=_.range(o,w.min,w.max,g);_.min=k[0\
 ],_.max=k[1]}}}let f={},p=!1;for(let g in c){let _=c[g],w=C[g];if(w.min!=_.m\
 in||w.max!=_.max){w.min=_.min,w.max=_.max;let k=w.distr;w._min=k==3?Rn(w.min\
-):k==4?Bi(w.min,w.asinh):k==100?w.fwd(w.min):w.min,w._max=k==3?Rn(w.max):k==\
-4?Bi(w.max,w.asinh):k==100?w.fwd(w.max):w.max,f[g]=p=!0}}if(p){x.forEach((g,\
+):k==4?Gi(w.min,w.asinh):k==100?w.fwd(w.min):w.min,w._max=k==3?Rn(w.max):k==\
+4?Gi(w.max,w.asinh):k==100?w.fwd(w.max):w.max,f[g]=p=!0}}if(p){x.forEach((g,\
 _)=>{r==2?_>0&&f.y&&(g._paths=null):f[g.scale]&&(g._paths=null)});for(let g \
-in f)Co=!0,at("setScale",g);_t&&q.left>=0&&(Un=Bt=!0)}for(let g in W)W[g]=nu\
+in f)Co=!0,at("setScale",g);_t&&q.left>=0&&(Un=Gt=!0)}for(let g in W)W[g]=nu\
 ll}function bf(c){let f=Xi(rt-1,0,pt-1),p=Xi(st+1,0,pt-1);for(;c[f]==null&&f\
 >0;)f--;for(;c[p]==null&&p<pt-1;)p++;return[f,p]}function _f(){if(pt>0){let \
 c=x.some(f=>f._focus)&&Lt!=gn.alpha;c&&(h.globalAlpha=Lt=gn.alpha),x.forEach\
-((f,p)=>{if(p>0&&f.show&&(Gl(p,!1),Gl(p,!0),f._paths==null)){let g=Lt;Lt!=f.\
+((f,p)=>{if(p>0&&f.show&&(Bl(p,!1),Bl(p,!0),f._paths==null)){let g=Lt;Lt!=f.\
 alpha&&(h.globalAlpha=Lt=f.alpha);let _=r==2?[0,t[p][0].length-1]:bf(t[p]);f\
 ._paths=f.paths(o,p,_[0],_[1]),Lt!=g&&(h.globalAlpha=Lt=g)}}),x.forEach((f,p\
 )=>{if(p>0&&f.show){let g=Lt;Lt!=f.alpha&&(h.globalAlpha=Lt=f.alpha),f._path\
 s!=null&&Jl(p,!1);{let _=f._paths!=null?f._paths.gaps:null,w=f.points.show(o\
 ,p,rt,st,_),k=f.points.filter(o,p,w,_);(w||k)&&(f.points._paths=f.points.pat\
 hs(o,p,rt,st,k),Jl(p,!0))}Lt!=g&&(h.globalAlpha=Lt=g),at("drawSeries",p)}}),\
-c&&(h.globalAlpha=Lt=1)}}function Gl(c,f){let p=f?x[c].points:x[c];p._stroke\
+c&&(h.globalAlpha=Lt=1)}}function Bl(c,f){let p=f?x[c].points:x[c];p._stroke\
 =p.stroke(o,c),p._fill=p.fill(o,c)}function Jl(c,f){let p=f?x[c].points:x[c]\
 ,{stroke:g,fill:_,clip:w,flags:k,_stroke:T=p._stroke,_fill:N=p._fill,_width:\
 $=p.width}=p._paths;$=Re($*xe,3);let E=null,I=$%2/2;f&&N==null&&(N=$>0?"#fff\
@@ -1245,21 +1245,21 @@ x=null):f.facets.forEach(g=>{g.min=null,g.max=null})))})}let Yr=!1,di=!1,mr=\
 [];function Cf(){di=!1;for(let c=0;c<mr.length;c++)at(...mr[c]);mr.length=0}\
 function Oo(){Yr||(ep(Ul),Yr=!0)}function Pf(c,f=!1){Yr=!0,di=f,c(o),Ul(),f&\
 &mr.length>0&&queueMicrotask(Cf)}o.batch=Pf;function Ul(){if(Zs&&(yf(),Zs=!1\
-),Co&&(cf(),Co=!1),Br){if(Ee(y,Qo,Ne),Ee(y,"top",Ye),Ee(y,Dr,re),Ee(y,Ar,j),\
-Ee(v,Qo,Ne),Ee(v,"top",Ye),Ee(v,Dr,re),Ee(v,Ar,j),Ee(b,Dr,Cn),Ee(b,Ar,Gn),m.\
-width=nt(Cn*xe),m.height=nt(Gn*xe),A.forEach(({_el:c,_show:f,_size:p,_pos:g,\
+),Co&&(cf(),Co=!1),Gr){if(Ee(y,Qo,Ne),Ee(y,"top",Ye),Ee(y,Dr,re),Ee(y,Ar,j),\
+Ee(v,Qo,Ne),Ee(v,"top",Ye),Ee(v,Dr,re),Ee(v,Ar,j),Ee(b,Dr,Cn),Ee(b,Ar,Bn),m.\
+width=nt(Cn*xe),m.height=nt(Bn*xe),A.forEach(({_el:c,_show:f,_size:p,_pos:g,\
 side:_})=>{if(c!=null)if(f){let w=_===3||_===0?p:0,k=_%2==1;Ee(c,k?"left":"t\
 op",g-w),Ee(c,k?"width":"height",p),Ee(c,k?"top":"left",k?Ye:Ne),Ee(c,k?"hei\
 ght":"width",k?j:re),Yi(c,fo)}else jt(c,fo)}),Qr=Ro=ti=oi=ri=si=ii=li=ni=nul\
 l,Lt=1,hr(!0),Ne!=So||Ye!=Jn||re!=pn||j!=Qn){No(!1);let c=re/pn,f=j/Qn;if(_t\
 &&!Un&&q.left>=0){q.left*=c,q.top*=f,Do&&vn(Do,nt(q.left),0,re,j),Ao&&vn(Ao,\
-0,nt(q.top),re,j);for(let p=0;p<Gt.length;p++){let g=Gt[p];g!=null&&(To[p]*=\
-c,Lo[p]*=f,vn(g,en(To[p]),en(Lo[p]),re,j))}}if(Ae.show&&!Gr&&Ae.left>=0&&Ae.\
+0,nt(q.top),re,j);for(let p=0;p<Bt.length;p++){let g=Bt[p];g!=null&&(To[p]*=\
+c,Lo[p]*=f,vn(g,en(To[p]),en(Lo[p]),re,j))}}if(Ae.show&&!Br&&Ae.left>=0&&Ae.\
 width>0){Ae.left*=c,Ae.width*=c,Ae.top*=f,Ae.height*=f;for(let p in yi)Ee(Eo\
-,p,Ae[p])}So=Ne,Jn=Ye,pn=re,Qn=j}at("setSize"),Br=!1}Cn>0&&Gn>0&&(h.clearRec\
-t(0,0,m.width,m.height),at("drawClear"),G.forEach(c=>c()),at("draw")),Ae.sho\
-w&&Gr&&(Zr(Ae),Gr=!1),_t&&Un&&(Xn(null,!0,!1),Un=!1),ue.show&&ue.live&&Bt&&(\
-gi(),Bt=!1),u||(u=!0,o.status=1,at("ready")),fr=!1,Yr=!1}o.redraw=(c,f)=>{Co\
+,p,Ae[p])}So=Ne,Jn=Ye,pn=re,Qn=j}at("setSize"),Gr=!1}Cn>0&&Bn>0&&(h.clearRec\
+t(0,0,m.width,m.height),at("drawClear"),B.forEach(c=>c()),at("draw")),Ae.sho\
+w&&Br&&(Zr(Ae),Br=!1),_t&&Un&&(Xn(null,!0,!1),Un=!1),ue.show&&ue.live&&Gt&&(\
+gi(),Gt=!1),u||(u=!0,o.status=1,at("ready")),fr=!1,Yr=!1}o.redraw=(c,f)=>{Co\
 =f||!1,c!==!1?$n(F,O.min,O.max):Oo()};function fi(c,f){let p=C[c];if(p.from=\
 =null){if(pt==0){let g=p.range(o,f.min,f.max,c);f.min=g[0],f.max=g[1]}if(f.m\
 in>f.max){let g=f.min;f.min=f.max,f.max=g}if(pt>1&&f.min!=null&&f.max!=null&\
@@ -1271,7 +1271,7 @@ q.left,Ie=q.top);let Ae=o.select=Ue({show:!0,over:!0,left:0,width:0,top:0,he\
 ight:0},e.select),Eo=Ae.show?Xt(km,Ae.over?v:y):null;function Zr(c,f){if(Ae.\
 show){for(let p in c)Ae[p]=c[p],p in yi&&Ee(Eo,p,c[p]);f!==!1&&at("setSelect\
 ")}}o.setSelect=Zr;function Mf(c){if(x[c].show)Ke&&Yi(qe[c],fo);else if(Ke&&\
-jt(qe[c],fo),_t){let p=Mo?Gt[0]:Gt[c];p!=null&&vn(p,-10,-10,re,j)}}function \
+jt(qe[c],fo),_t){let p=Mo?Bt[0]:Bt[c];p!=null&&vn(p,-10,-10,re,j)}}function \
 $n(c,f,p){fi(c,{min:f,max:p})}function hn(c,f,p,g){f.focus!=null&&Of(c),f.sh\
 ow!=null&&x.forEach((_,w)=>{w>0&&(c==w||c==null)&&(_.show=f.show,Mf(w),r==2?\
 ($n(_.facets[0].scale,null,null),$n(_.facets[1].scale,null,null)):$n(_.scale\
@@ -1279,11 +1279,11 @@ ow!=null&&x.forEach((_,w)=>{w>0&&(c==w||c==null)&&(_.show=f.show,Mf(w),r==2?\
 etSeries=hn;function Tf(c,f){Ue(Q[c],f)}function Lf(c,f){c.fill=fe(c.fill||n\
 ull),c.dir=be(c.dir,-1),f=f??Q.length,Q.splice(f,0,c)}function Rf(c){c==null\
 ?Q.length=0:Q.splice(c,1)}o.addBand=Lf,o.setBand=Tf,o.delBand=Rf;function Nf\
-(c,f){x[c].alpha=f,_t&&Gt[c]!=null&&(Gt[c].style.opacity=f),Ke&&qe[c]&&(qe[c\
+(c,f){x[c].alpha=f,_t&&Bt[c]!=null&&(Bt[c].style.opacity=f),Ke&&qe[c]&&(qe[c\
 ].style.opacity=f)}let Pn,Vn,Zn,Fo={focus:!0};function Of(c){if(c!=Zn){let f\
 =c==null,p=gn.alpha!=1;x.forEach((g,_)=>{if(r==1||_>0){let w=f||_==0||_==c;g\
 ._focus=f?null:w,p&&Nf(_,w?1:gn.alpha)}}),Zn=c,p&&Oo()}}Ke&&Po&&wt(Ru,ke,c=>\
-{q._lock||(Kn(c),Zn!=null&&hn(null,Fo,!0,Be.setSeries))});function yn(c,f,p)\
+{q._lock||(Kn(c),Zn!=null&&hn(null,Fo,!0,Ge.setSeries))});function yn(c,f,p)\
 {let g=C[f];p&&(c=c/xe-(g.ori==1?Ye:Ne));let _=re;g.ori==1&&(_=j,c=_-c),g.di\
 r==-1&&(c=_-c);let w=g._min,k=g._max,T=c/_,N=w+(k-w)*T,$=g.distr;return $==3\
 ?Yo(10,N):$==4?Hm(N,g.asinh):$==100?g.bwd(N):N}function Df(c,f){let p=yn(c,F\
@@ -1294,34 +1294,34 @@ j,p?Wt:0),o.setCursor=(c,f,p)=>{De=c.left,Ie=c.top,Xn(null,f,p)};function ea\
 Ae.top=c),Ee(Eo,Ar,Ae.height=f)}let pr=O.ori==0?ea:ta,gr=O.ori==1?ea:ta;func\
 tion Af(){if(Ke&&ue.live)for(let c=r==2?1:0;c<x.length;c++){if(c==0&&zt)cont\
 inue;let f=ue.values[c],p=0;for(let g in f)mn[c][p++].firstChild.nodeValue=f\
-[g]}}function gi(c,f){if(c!=null&&(c.idxs?c.idxs.forEach((p,g)=>{Ce[g]=p}):G\
+[g]}}function gi(c,f){if(c!=null&&(c.idxs?c.idxs.forEach((p,g)=>{Ce[g]=p}):B\
 m(c.idx)||Ce.fill(c.idx),ue.idx=Ce[0]),Ke&&ue.live){for(let p=0;p<x.length;p\
-++)(p>0||r==1&&!zt)&&$f(p,Ce[p]);Af()}Bt=!1,f!==!1&&at("setLegend")}o.setLeg\
+++)(p>0||r==1&&!zt)&&$f(p,Ce[p]);Af()}Gt=!1,f!==!1&&at("setLegend")}o.setLeg\
 end=gi;function $f(c,f){let p=x[c],g=c==0&&J==2?on:t[c],_;zt?_=p.values(o,c,\
 f)??On:(_=p.value(o,f==null?null:g[f],c,f),_=_==null?On:{_}),ue.values[c]=_}\
 function Xn(c,f,p){Zl=De,Xl=Ie,[De,Ie]=q.move(o,De,Ie),q.left=De,q.top=Ie,_t\
 &&(Do&&vn(Do,nt(De),0,re,j),Ao&&vn(Ao,0,nt(Ie),re,j));let g,_=rt>st;Pn=Le,Vn\
 =null;let w=O.ori==0?re:j,k=O.ori==1?re:j;if(De<0||pt==0||_){g=q.idx=null;fo\
-r(let T=0;T<x.length;T++){let N=Gt[T];N!=null&&vn(N,-10,-10,re,j)}Po&&hn(nul\
-l,Fo,!0,c==null&&Be.setSeries),ue.live&&(Ce.fill(g),Bt=!0)}else{let T,N,$;r=\
+r(let T=0;T<x.length;T++){let N=Bt[T];N!=null&&vn(N,-10,-10,re,j)}Po&&hn(nul\
+l,Fo,!0,c==null&&Ge.setSeries),ue.live&&(Ce.fill(g),Gt=!0)}else{let T,N,$;r=\
 =1&&(T=O.ori==0?De:Ie,N=yn(T,F),g=q.idx=dn(N,t[0],rt,st),$=V(t[0][g],O,w,0))\
 ;let E=-10,I=-10,ee=0,_e=0,ge=!0,de="",U="";for(let H=r==2?1:0;H<x.length;H+\
 +){let $e=x[H],He=Ce[H],ut=He==null?null:r==1?t[H][He]:t[H][1][He],Pe=q.data\
-Idx(o,H,g,N),ze=Pe==null?null:r==1?t[H][Pe]:t[H][1][Pe];if(Bt=Bt||ze!=ut||Pe\
+Idx(o,H,g,N),ze=Pe==null?null:r==1?t[H][Pe]:t[H][1][Pe];if(Gt=Gt||ze!=ut||Pe\
 !=He,Ce[H]=Pe,H>0&&$e.show){let $t=Pe==null?-10:Pe==g?$:V(r==1?t[0][Pe]:t[H]\
 [0][Pe],O,w,0),vt=ze==null?-10:Y(ze,r==1?C[$e.scale]:C[$e.facets[1].scale],k\
 ,0);if(Po&&ze!=null){let Jt=O.ori==1?De:Ie,rn=ot(gn.dist(o,H,Pe,vt,Jt));if(r\
 n<Pn){let bn=gn.bias;if(bn!=0){let Vt=yn(Jt,$e.scale),Qt=ze>=0?1:-1,sn=Vt>=0\
 ?1:-1;sn==Qt&&(sn==1?bn==1?ze>=Vt:ze<=Vt:bn==1?ze<=Vt:ze>=Vt)&&(Pn=rn,Vn=H)}\
-else Pn=rn,Vn=H}}if(Bt||Mo){let Jt,rn;O.ori==0?(Jt=$t,rn=vt):(Jt=vt,rn=$t);l\
+else Pn=rn,Vn=H}}if(Gt||Mo){let Jt,rn;O.ori==0?(Jt=$t,rn=vt):(Jt=vt,rn=$t);l\
 et bn,Vt,Qt,sn,_n,xt,Et=!0,eo=bt.bbox;if(eo!=null){Et=!1;let kt=eo(o,H);Qt=k\
 t.left,sn=kt.top,bn=kt.width,Vt=kt.height}else Qt=Jt,sn=rn,bn=Vt=bt.size(o,H\
 );if(xt=bt.fill(o,H),_n=bt.stroke(o,H),Mo)H==Vn&&Pn<=gn.prox&&(E=Qt,I=sn,ee=\
-bn,_e=Vt,ge=Et,de=xt,U=_n);else{let kt=Gt[H];kt!=null&&(To[H]=Qt,Lo[H]=sn,Eu\
+bn,_e=Vt,ge=Et,de=xt,U=_n);else{let kt=Bt[H];kt!=null&&(To[H]=Qt,Lo[H]=sn,Eu\
 (kt,bn,Vt,Et),$u(kt,xt,_n),vn(kt,en(Qt),en(sn),re,j))}}}}if(Mo){let H=gn.pro\
-x,$e=Zn==null?Pn<=H:Pn>H||Vn!=Zn;if(Bt||$e){let He=Gt[0];He!=null&&(To[0]=E,\
+x,$e=Zn==null?Pn<=H:Pn>H||Vn!=Zn;if(Gt||$e){let He=Bt[0];He!=null&&(To[0]=E,\
 Lo[0]=I,Eu(He,ee,_e,ge),$u(He,de,U),vn(He,en(E),en(I),re,j))}}}if(Ae.show&&A\
-n)if(c!=null){let[T,N]=Be.scales,[$,E]=Be.match,[I,ee]=c.cursor.sync.scales,\
+n)if(c!=null){let[T,N]=Ge.scales,[$,E]=Ge.match,[I,ee]=c.cursor.sync.scales,\
 _e=c.cursor.drag;if(it=_e._x,lt=_e._y,it||lt){let{left:ge,top:de,width:U,hei\
 ght:H}=c.select,$e=c.scales[I].ori,He=c.posToVal,ut,Pe,ze,$t,vt,Jt=T!=null&&\
 $(T,I),rn=N!=null&&E(N,ee);Jt&&it?($e==0?(ut=ge,Pe=U):(ut=de,Pe=H),ze=C[T],$\
@@ -1333,18 +1333,18 @@ t=gt.y&&N>=gt.dist;let $=gt.uni;$!=null?it&&lt&&(it=T>=$,lt=N>=$,!it&&!lt&&(\
 N>T?lt=!0:it=!0)):gt.x&&gt.y&&(it||lt)&&(it=lt=!0);let E,I;it&&(O.ori==0?(E=\
 $o,I=De):(E=Vo,I=Ie),pr(fn(E,I),ot(I-E)),lt||gr(0,k)),lt&&(O.ori==1?(E=$o,I=\
 De):(E=Vo,I=Ie),gr(fn(E,I),ot(I-E)),it||pr(0,w)),!it&&!lt&&(pr(0,0),gr(0,0))\
-}if(gt._x=it,gt._y=lt,c==null){if(p){if(fa!=null){let[T,N]=Be.scales;Be.valu\
-es[0]=T!=null?yn(O.ori==0?De:Ie,T):null,Be.values[1]=N!=null?yn(O.ori==1?De:\
-Ie,N):null}yr(zi,o,De,Ie,re,j,g)}if(Po){let T=p&&Be.setSeries,N=gn.prox;Zn==\
-null?Pn<=N&&hn(Vn,Fo,!0,T):Pn>N?hn(null,Fo,!0,T):Vn!=Zn&&hn(Vn,Fo,!0,T)}}Bt&\
+}if(gt._x=it,gt._y=lt,c==null){if(p){if(fa!=null){let[T,N]=Ge.scales;Ge.valu\
+es[0]=T!=null?yn(O.ori==0?De:Ie,T):null,Ge.values[1]=N!=null?yn(O.ori==1?De:\
+Ie,N):null}yr(zi,o,De,Ie,re,j,g)}if(Po){let T=p&&Ge.setSeries,N=gn.prox;Zn==\
+null?Pn<=N&&hn(Vn,Fo,!0,T):Pn>N?hn(null,Fo,!0,T):Vn!=Zn&&hn(Vn,Fo,!0,T)}}Gt&\
 &(ue.idx=g,gi()),f!==!1&&at("setCursor")}let En=null;Object.defineProperty(o\
 ,"rect",{get(){return En==null&&hr(!1),En}});function hr(c=!1){c?En=null:(En\
 =v.getBoundingClientRect(),at("syncRect",En))}function na(c,f,p,g,_,w,k){q._\
 lock||An&&c!=null&&c.movementX==0&&c.movementY==0||(hi(c,f,p,g,_,w,k,!1,c!=n\
 ull),c!=null?Xn(null,!0,!0):Xn(f,!0,!1))}function hi(c,f,p,g,_,w,k,T,N){if(E\
 n==null&&hr(!1),Kn(c),c!=null)p=c.clientX-En.left,g=c.clientY-En.top;else{if\
-(p<0||g<0){De=-10,Ie=-10;return}let[$,E]=Be.scales,I=f.cursor.sync,[ee,_e]=I\
-.values,[ge,de]=I.scales,[U,H]=Be.match,$e=f.axes[0].side%2==1,He=O.ori==0?r\
+(p<0||g<0){De=-10,Ie=-10;return}let[$,E]=Ge.scales,I=f.cursor.sync,[ee,_e]=I\
+.values,[ge,de]=I.scales,[U,H]=Ge.match,$e=f.axes[0].side%2==1,He=O.ori==0?r\
 e:j,ut=O.ori==1?re:j,Pe=$e?w:_,ze=$e?_:w,$t=$e?g:p,vt=$e?p:g;if(ge!=null?p=U\
 ($,ge)?a(ee,C[$],He,0):-10:p=He*($t/Pe),de!=null?g=H(E,de)?a(_e,C[E],ut,0):-\
 10:g=ut*(vt/ze),O.ori==1){let Jt=p;p=g,g=Jt}}N&&(f==null||f.cursor.event.typ\
@@ -1366,24 +1366,24 @@ ull,!0,!0),An=!1}De=-10,Ie=-10,Ce.fill(null),Xn(null,!0,!0),T&&(An=T)}functi\
 on ua(c,f,p,g,_,w,k){q._lock||(Kn(c),ei(),bi(),c!=null&&yr(Nu,o,De,Ie,re,j,n\
 ull))}function ca(){A.forEach(ag),Xs(o.width,o.height,!0)}mo(ks,Ko,ca);let j\
 o={};jo.mousedown=la,jo.mousemove=na,jo.mouseup=aa,jo.dblclick=ua,jo.setSeri\
-es=(c,f,p,g)=>{let _=Be.match[2];p=_(o,f,p),p!=-1&&hn(p,g,!0,!1)},_t&&(wt(Tu\
+es=(c,f,p,g)=>{let _=Ge.match[2];p=_(o,f,p),p!=-1&&hn(p,g,!0,!1)},_t&&(wt(Tu\
 ,v,la),wt(zi,v,na),wt(Lu,v,c=>{Kn(c),hr(!1)}),wt(Ru,v,Vf),wt(Nu,v,ua),ol.add\
 (o),o.syncRect=hr);let Xr=o.hooks=e.hooks||{};function at(c,f,p){di?mr.push(\
 [c,f,p]):c in Xr&&Xr[c].forEach(g=>{g.call(null,o,f,p)})}(e.plugins||[]).for\
 Each(c=>{for(let f in c.hooks)Xr[f]=(Xr[f]||[]).concat(c.hooks[f])});let da=\
-(c,f,p)=>p,Be=Ue({key:null,setSeries:!1,filters:{pub:Hu,sub:Hu},scales:[F,x[\
-1]?x[1].scale:null],match:[zu,zu,da],values:[null,null]},q.sync);Be.match.le\
-ngth==2&&Be.match.push(da),q.sync=Be;let fa=Be.key,_i=jc(fa);function yr(c,f\
-,p,g,_,w,k){Be.filters.pub(c,f,p,g,_,w,k)&&_i.pub(c,f,p,g,_,w,k)}_i.sub(o);f\
-unction Ef(c,f,p,g,_,w,k){Be.filters.sub(c,f,p,g,_,w,k)&&jo[c](null,f,p,g,_,\
-w,k)}o.pub=Ef;function Ff(){_i.unsub(o),ol.delete(o),Bn.clear(),Zi(ks,Ko,ca)\
+(c,f,p)=>p,Ge=Ue({key:null,setSeries:!1,filters:{pub:Hu,sub:Hu},scales:[F,x[\
+1]?x[1].scale:null],match:[zu,zu,da],values:[null,null]},q.sync);Ge.match.le\
+ngth==2&&Ge.match.push(da),q.sync=Ge;let fa=Ge.key,_i=jc(fa);function yr(c,f\
+,p,g,_,w,k){Ge.filters.pub(c,f,p,g,_,w,k)&&_i.pub(c,f,p,g,_,w,k)}_i.sub(o);f\
+unction Ef(c,f,p,g,_,w,k){Ge.filters.sub(c,f,p,g,_,w,k)&&jo[c](null,f,p,g,_,\
+w,k)}o.pub=Ef;function Ff(){_i.unsub(o),ol.delete(o),Gn.clear(),Zi(ks,Ko,ca)\
 ,d.remove(),ke?.remove(),at("destroy")}o.destroy=Ff;function wi(){at("init",\
-e,t),Hl(t||e.data,!1),W[F]?fi(F,W[F]):ei(),Gr=Ae.show&&(Ae.width>0||Ae.heigh\
-t>0),Un=Bt=!0,Xs(e.width,e.height)}return x.forEach(Il),A.forEach(hf),n?n in\
+e,t),Hl(t||e.data,!1),W[F]?fi(F,W[F]):ei(),Br=Ae.show&&(Ae.width>0||Ae.heigh\
+t>0),Un=Gt=!0,Xs(e.width,e.height)}return x.forEach(Il),A.forEach(hf),n?n in\
 stanceof HTMLElement?(n.appendChild(d),wi()):n(o,wi):wi(),o}yt.assign=Ue;yt.\
 fmtNum=cl;yt.rangeNum=Ss;yt.rangeLog=Ms;yt.rangeAsinh=al;yt.orient=go;yt.pxR\
-atio=xe;yt.join=Xm;yt.fmtDate=fl,yt.tzDate=cp;yt.sync=jc;{yt.addGap=Gp,yt.cl\
-ipGaps=Rs;let e=yt.paths={points:Bc};e.linear=Jc,e.stepped=Up,e.bars=Kp,e.sp\
+atio=xe;yt.join=Xm;yt.fmtDate=fl,yt.tzDate=cp;yt.sync=jc;{yt.addGap=Bp,yt.cl\
+ipGaps=Rs;let e=yt.paths={points:Gc};e.linear=Jc,e.stepped=Up,e.bars=Kp,e.sp\
 line=Zp}var _l=50,ug=new Intl.Collator("en",{numeric:!0});function mt(e){let\
 {title:t,columns:n,rows:o,idOf:r,head:i=Yc}=e;return o===void 0&&e.hasFailed\
 ===!0?null:o?.length?s("table",{"aria-label":t,children:[s("thead",{children\
@@ -1481,420 +1481,421 @@ i=n.get(r);i===void 0?n.set(r,[o]):i.push(o)}return n}var xn={logs:2,cursors\
 teProducers:3,describedBackups:3,groups:4,schedules:4,holes:4,wipes:4,bucket\
 :4,compression:4,newerQueues:4,producerDigests:4,statedFormat:4,uniqueSchedu\
 les:5,jobOutcomes:5,provisionalQueues:5,notedJobs:5,bucketNotes:5,losses:5,a\
-tomicAppends:5,recoveries:6,jobOptions:6};var Es={retentionBytes:{kind:"size\
-Limit",format:xn.logs},retentionMs:{kind:"ageLimit",format:xn.logs},keys:{ki\
-nd:"switch",format:xn.logs},compact:{kind:"switch",format:xn.holes},compactA\
-fterMs:{kind:"duration",format:xn.holes},tombstoneMs:{kind:"duration",format\
-:xn.holes},localBytes:{kind:"sizeLimit",format:xn.bucket},localMs:{kind:"age\
-Limit",format:xn.bucket}},Fs=Object.keys(Es),sd=Fs.filter(e=>Es[e].kind==="s\
-witch"),id=Fs.filter(e=>Es[e].kind!=="switch"),jb=Fs.filter(e=>Es[e].format>\
-xn.logs);function ld(e,t=Fs){let n=t.filter(o=>e[o]!==void 0);return Object.\
-fromEntries(n.map(o=>[o,e[o]]))}function sr(e){return X(e,async(t,n)=>{let o\
-=await t.json(Z(["logs",e])),i=(await t.list(["logs"],{prefix:\`\${e}~\`})).\
-filter(({name:l})=>Xe(l)===e);return i.sort((l,a)=>et(l.name)-et(a.name)),Wo\
-([o,...i],n)})}function kl(e,...t){return Z(["groups","-",...t],{name:e})}va\
-r ir=new Ut(void 0),yo=new Ut(void 0);oe.listen(()=>{ir.set(void 0),yo.set(v\
-oid 0)});var ad="The node hasn't said yet what you may do.",yg={not_applied:\
-"Nothing was changed.",unknown:"The change may have been made."};function Ht\
-(e,t="write"){let n=Z(e===void 0?["dashboard","rights"]:["logs",e,"rights"])\
-,{value:o}=X(n,async r=>r.json(n),{everyMs:3e4});return o===void 0?ad:o[t===\
-"write"?"reason":"adminReason"]??void 0}function js({reason:e}){return e===v\
-oid 0||e===ad?null:s("p",{class:"notice plain",children:[s("strong",{childre\
-n:"You can't change anything here."})," ",e]})}function Sl({detail:e}){retur\
-n e>1}function Oe(e){let{refusal:t}=e,[n,o]=te(!1),r=async()=>{t!==void 0&&y\
-o.set({tone:"bad",text:t}),!(t!==void 0||n)&&(yo.set(void 0),"form"in e?ir.s\
-et(e.form):e.question?ir.set({...e.question,change:e.change}):(o(!0),yo.set(\
-await ud(e.change)),o(!1)))};return s("button",{type:"button",class:e.isDang\
-erous?"danger":e.isPrimary?"primary":void 0,"aria-label":e.label,"aria-disab\
-led":t!==void 0||n,title:t,onClick:i=>Sl(i)||void r(),onKeyDown:i=>i.repeat&\
-&i.key==="Enter"&&i.preventDefault(),children:e.children})}async function ud\
-(e){try{return{tone:"good",text:await e()}}catch(t){let{message:n,outcome:o}\
-=an(t);return{tone:"bad",text:\`\${n} \${yg[o??""]??""}\`}}finally{ao()}}fun\
-ction cd(){let e=ro(ir),t=ro(yo);return s(L,{children:[e&&s(bg,{shown:e}),s(\
-"div",{id:"result",role:"status",children:t&&s("p",{class:\`notice \${t.tone\
-}\`,children:[s("span",{children:M(t.text,500)}),s("button",{type:"button",o\
-nClick:()=>yo.set(void 0),children:"Dismiss"})]})})]})}function bg({shown:e}\
-){let t=Ze(null),[n,o]=te(""),[r,i]=te(void 0);wn(()=>t.current?.showModal()\
-,[]);let l="change"in e?e.name:void 0,a=r!=="busy"&&(l===void 0||n.trim()===\
-l),u=()=>{t.current?.close(),ir.value===e&&ir.set(void 0)},d=async m=>{i("bu\
-sy"),"change"in e&&u();let h=await ud("change"in e?e.change:async()=>e.submi\
-t(m));if(h.tone==="bad"&&t.current?.open===!0){i(h);return}u(),yo.set(h)};re\
-turn s("dialog",{ref:t,"aria-labelledby":"question",onClose:u,children:s("fo\
-rm",{autocomplete:"off",onSubmit:m=>{m.preventDefault(),a&&d(m.currentTarget\
-)},children:[s("h2",{id:"question",children:e.title}),e.body,l!==void 0&&s(_\
-g,{name:l,onType:o}),typeof r=="object"&&s("p",{class:"notice bad",role:"ale\
-rt",children:M(r.text,500)}),s("div",{class:"row end",children:[s("button",{\
-type:"button",onClick:u,children:"Cancel"}),s("button",{type:"submit",class:\
-"change"in e?"primary danger":"primary","aria-disabled":!a,children:e.verb})\
-]})]})})}function _g(e){return s("label",{children:[s("span",{children:["Typ\
-e ",s("code",{children:M(e.name)})," to confirm"]}),s("input",{type:"text",s\
-pellcheck:!1,autocapitalize:"off",onInput:t=>e.onType(t.currentTarget.value)\
-})]})}function zn({fields:e,values:t}){return s("div",{class:"settings",chil\
-dren:e.map(n=>s(wg,{field:n,value:t[n.name]}))})}function wg(e){let{field:t,\
-value:n}=e,o=cs();return s("div",{children:[s("label",{for:o,children:t.titl\
-e}),"choices"in t?s("select",{id:o,name:t.name,children:t.choices.map(([r,i]\
-)=>s("option",{value:String(r),selected:r===n,children:i}))}):s(vg,{id:o,fie\
-ld:t,value:typeof n=="number"?n:void 0})]})}function vg(e){let{id:t,field:n,\
-value:o}=e,{name:r,title:i,units:l,hasNoLimit:a=!1}=n,[,u]=qi(o??0,l);return\
- s(L,{children:[s("div",{class:"quantity",children:[s("input",{id:t,name:r,t\
-ype:"number",min:0,step:l?"any":1,required:o!==void 0,placeholder:o===void 0\
-?"default":"",defaultValue:o===void 0?"":String(o/u),"aria-describedby":a?\`\
-\${t}-note\`:void 0}),l&&s("select",{name:\`\${r}-unit\`,"aria-label":\`\${i\
-}: unit\`,children:l.map(([d,m])=>s("option",{value:m,selected:m===u,childre\
-n:d}))})]}),a&&s("span",{class:"note",id:\`\${t}-note\`,children:"0 is no li\
-mit"})]})}function lr(e){return new Ot({code:"invalid-request",detail:e,outc\
-ome:null})}function Wn(e,{fields:t,values:n}){let o=_u(t,n,r=>ye(e,r));if(ty\
-peof o=="string")throw lr(o);return o}function ar(e){return s("label",{child\
-ren:[e.title,s("input",{name:e.name,type:"text",required:!0,spellcheck:!1,au\
-tocapitalize:"off"})]})}function bo(e,t){let n=ye(e,t).trim();if(/^\\.{0,2}$\
-/.test(n))throw lr("A name can't be empty, or one or two dots.");return n}fu\
-nction Cl(e){let{compactAfterMs:t,tombstoneMs:n}={...qo,...e};return[["Compa\
-ction",e.compact===!0?"on":"off"],["Compact after",t===0?"no delay":un(t)],[\
-"Tombstones stay",un(n)]]}function dd({log:e,partitions:t,refusal:n}){let[o,\
-r]=te({count:0}),i=async()=>{let d=[];for(let h of t){let b=await St(...fd(h\
-,{waitMs:0}));d.push({...We(await b.text()),log:h})}return r({count:o.count+\
-1,passes:d}),\`Started to compact \${t.length===1?"":\`all \${S(t.length)} p\
-artitions of \`}\${e.name}.\`},l=e.compact===!0,a=s(Oe,{change:i,refusal:n??\
-(l?void 0:"Turn compaction on first."),children:"Compact now"}),u=[...Cl(e),\
-...l?xg(t):[]];return s(ce,{id:"compaction",title:"Compaction",tools:a,child\
-ren:s("div",{class:"card-body",children:[s("p",{class:"note",children:["Comp\
-action keeps only the newest record of each key. Offsets don't change."," ",\
-s("a",{href:ae({tab:"settings"}),children:"Go to the settings"})]}),s(Me,{as\
-:"list",facts:u}),o.passes&&s(kg,{first:o.passes},o.count)]})})}function xg(\
-e){let t=({startOffset:r,compactedOffset:i=0})=>Math.max(r,i),n=se(e,r=>r.en\
-dOffset-t(r)),o=["Compacted up to",\`offset \${S(se(e,t))}\`];return[...e.le\
-ngth===1?[o]:[],["Not compacted yet",he(n,"record")]]}function fd({name:e,id\
-:t},n){let o=JSON.stringify({...n,logId:t});return[Z(["logs",e,"compaction"]\
-),{method:"POST",body:o}]}function kg({first:e}){let[t,n]=te(!1),o=X("passes\
-",async(u,d=e)=>{let m=[...d];for(let[h,{log:b,offset:y,isDone:v}]of d.entri\
-es()){if(v)continue;let P=await u.json(...fd(b,{offset:y,waitMs:1e3}));if(m[\
-h]={...P,log:b},!P.isDone)break}return m},{everyMs:200,isPaused:t}),r=o.valu\
-e??e;!t&&r.every(u=>u.isDone)&&n(!0);let i=se(r,({progress:u})=>u)/r.length,\
-l=Ge(se(r,({log:u})=>u.bytes)),a=Ge(se(r,({bytes:u})=>u));return s(L,{childr\
-en:[s("p",{id:"pass",role:"status",children:t?\`The pass has ended. The size\
- went from \${l} to \${a}.\`:"Compacting\\u2026"}),!t&&s("progress",{"aria-l\
-abel":"Compacted",value:i,max:1}),s(ie,{of:o,what:"the progress"})]})}var md\
-=Object.fromEntries(sd.map(e=>[e,!1])),Sg=Object.fromEntries(id.map(e=>[e,0]\
-));function pd(){let e={fields:Fi,values:md},t=async o=>{let r=bo(o,"name");\
-return await hs(Z(["logs",r]),Wn(o,e),\`The log \${r}\`),Nt(K(["logs",r])),\`\
-Created the log \${r}.\`},n=s(L,{children:[s(ar,{title:"Name",name:"name"}),\
-s(zn,{...e})]});return s(Oe,{form:{title:"Create a log",body:n,verb:"Create"\
-,submit:t},refusal:Ht(void 0,"admin"),isPrimary:!0,children:"Create a log"})\
-}function Is({topic:e}){let t=sr(e),n=Ht(e,"admin"),o=t.value?.logs??[],[r]=\
-o;if(r===void 0)return s(ie,{of:t,what:"the settings"});let{id:i,retentionMs\
-:l,retentionBytes:a,keys:u}=r;return s(ce,{id:"settings",title:"Settings",to\
-ols:s(L,{children:[s(Pg,{log:r,partitions:o,refusal:n}),s(Mg,{log:r,partitio\
-ns:o,refusal:n})]}),children:s("div",{class:"card-body",children:[s(gd,{log:\
-r,partitions:o}),s(Me,{as:"list",facts:[["Retention by age",l===0?"no limit"\
-:un(l)],["Retention by size",a===0?"no limit":Ge(a)],["Index by key",u===!0?\
-Cg(o):"off"],...Cl(r),...Su(r,o),["Id",i]]})]})})}function Cg(e){let t=se(e,\
-n=>n.endOffset-(n.indexedOffset??n.endOffset));return t>0?\`on; this node st\
-ill has to index \${he(t,"record")}\`:"on"}function gd({log:e,partitions:t})\
-{return t.length===1?null:s("p",{children:["These settings apply to each of \
-the ",S(t.length)," partitions of the topic"," ",M(e.name),"."]})}function P\
-g({log:e,partitions:t,refusal:n}){let{name:o,id:r}=e,i={...md,...Sg,...qo,..\
-.ld(e)},l={fields:Fi,values:i},a=async d=>{let m=JSON.stringify(Wn(d,l));ret\
-urn m==="{}"?"Nothing was changed.":(await St(Z(["logs",o,"cursors"],{logId:\
-r})).catch(Sr),await Qe(Z(["logs",o]),{method:"PUT",body:m}),\`Changed the s\
-ettings of \${t.length===1?"":\`all \${S(t.length)} partitions of \`}\${o}.\`\
-)},u=s(L,{children:[s(gd,{log:e,partitions:t}),s(zn,{...l}),s("p",{class:"no\
-te",children:"A lower retention deletes the older records permanently. So do\
-es compaction, with all but the newest record of each key. Records beyond a \
-local limit stay only in the bucket, if there is one."})]});return s(Oe,{for\
-m:{title:\`Change the settings of \${M(o)}\`,body:u,verb:"Save",submit:a},re\
-fusal:n,label:"Change the settings",children:"Change"})}function Mg({log:{na\
-me:e,id:t},partitions:n,refusal:o}){let r=n.length===1?"log":"topic",i=n.len\
-gth===1?"":\`all \${S(n.length)} partitions with \`,l=se(n,d=>d.endOffset-d.\
-startOffset),a=async()=>(await Qe(Z(["logs",e],{id:t}),{method:"DELETE"}),Nt\
-(K([]),"replace"),\`Deleted the \${r} \${e}.\`),u=s("p",{children:["This del\
-etes ",i,fs(n),he(l,"record"),", and the ",r,"'s cursors, queues and schedul\
-es. You can't undo it."]});return s(Oe,{change:a,refusal:o??(t===0?"The defa\
-ult log can't be deleted.":void 0),question:{title:\`Delete the \${r} \${M(e\
-)}?\`,body:u,verb:"Delete",name:e},isDangerous:!0,children:["Delete the ",r]\
-})}var Tg=20,hd={...mu,...$i};function qs(e){let t={fields:ji,values:hd},n=a\
-sync r=>{let[i,l]=[e.log?.name??bo(r,"log"),bo(r,"name")],a=ye(r,"from"),u=a\
-==="offset"?Number(ye(r,"offset")):a,d=["logs",i,"queues",l],m={...Wn(r,t),f\
-rom:u,logId:e.log?.id};return await hs(Z(d),m,\`The queue \${l}\`),Nt(K(d)),\
-\`Created the queue \${l}.\`},o=s(L,{children:[s(Lg,{...e}),s(ar,{title:"Nam\
-e",name:"name"}),s(Rg,{}),s(zn,{...t})]});return s(Oe,{form:{title:"Create a\
- queue",body:o,verb:"Create",submit:n},refusal:Ht(e.log?.name),isPrimary:e.l\
-og===void 0,children:"Create a queue"})}function Lg({log:e,logs:t}){let[n,o]\
-=te(""),r=e??t.find(({name:l})=>l===n.trim()),i=t.filter(({name:l})=>l.inclu\
-des(n)).slice(0,Tg);return s(L,{children:[e===void 0&&s("label",{children:["\
-Log",s("input",{name:"log",list:"log-names",required:!0,spellcheck:!1,autoca\
-pitalize:"off",onInput:l=>o(l.currentTarget.value)})]}),s("datalist",{id:"lo\
-g-names",children:i.map(({name:l})=>s("option",{value:l}))}),r?.partitions!=\
-=void 0&&s("p",{class:"notice warn",role:"status",children:["The queue gets \
-only the records of partition ",et(r.name),". The topic"," ",M(Xe(r.name)),"\
- has ",S(r.partitions)," partitions, and each needs its own queue."]})]})}fu\
-nction Rg(){let[e,t]=te(!1);return s("div",{class:"settings",children:[s("la\
-bel",{children:["First job",s("select",{name:"from",onChange:n=>t(n.currentT\
-arget.value==="offset"),children:[s("option",{value:"earliest",children:"the\
- oldest record"}),s("option",{value:"latest",children:"the next new record"}\
-),s("option",{value:"offset",children:"at an offset"})]})]}),e&&s("label",{c\
-hildren:["Offset",s("input",{name:"offset",type:"number",min:0,required:!0})\
-]})]})}function yd(e){let{queue:t}=e,{only:n,activeMax:o,startsMax:r,startsP\
-erMs:i}={...$i,...t},l=\`\${S(r)} in \${ft(i)}\`,a=s(L,{children:[s(Ng,{...e\
-}),s(Og,{...e})]});return s(ce,{id:"settings",title:"Settings",tools:a,child\
-ren:s("div",{class:"card-body",children:s(Me,{as:"list",facts:[["Attempts",S\
-(t.attempts)],["First backoff",ft(t.backoffMs)],["Longest backoff",ft(t.back\
-offMsMax)],["Lease",ft(t.leaseMs)],["Dead jobs stay",ft(t.deadMs)],["Order",\
-t.order==="key"?"by key":"none"],["Jobs of a key",n==="newest"?"only the new\
-est":"all"],["Most active jobs",o===0?"no limit":S(o)],["Most starts",r===0?\
-"no limit":l],["Priorities",t.priorities===!0?"on":"off"],["Id",t.id]]})})})\
-}function Ng({queue:e,refusal:t}){let{log:n,name:o,id:r,workers:i,...l}=e,a=\
-{fields:ji,values:{...hd,...l}},u=async m=>{let h=Wn(m,a);if(Object.keys(h).\
-length===0)return"Nothing was changed.";let b=JSON.stringify({...h,id:r});re\
-turn await Qe(Z(["logs",n,"queues",o]),{method:"PUT",body:b}),\`Changed the \
-settings of \${o}.\`},d=s(zn,{...a});return s(Oe,{form:{title:\`Change the s\
-ettings of \${M(o)}\`,body:d,verb:"Save",submit:u},refusal:t,label:"Change t\
-he settings",children:"Change"})}function Og({queue:e,refusal:t}){let{log:n,\
-name:o,id:r,waiting:i,active:l,delayed:a,dead:u}=e,d=async()=>(await Qe(Z(["\
-logs",n,"queues",o],{id:r}),{method:"DELETE"}),Nt(K(["logs",n],{tab:"queues"\
-}),"replace"),\`Deleted the queue \${o}.\`),m=s("p",{children:["The queue ha\
-s ",he(i+l+a+u,"unfinished job"),". The records stay in the log ",M(n),". A \
-worker that starts later may create the queue again, and then gets jobs that\
- were already done."]});return s(Oe,{change:d,refusal:t,question:{title:\`De\
-lete the queue \${M(o)}?\`,body:m,verb:"Delete",name:o},isDangerous:!0,child\
-ren:"Delete the queue"})}var Dg={tone:"plain",text:"Still counting"},bd=[["W\
-aiting",({waiting:e})=>e],["Active",({active:e})=>e],["Delayed",({delayed:e}\
-)=>e],["Dead",({dead:e})=>e],["Done",({done:e})=>e],["Workers",({workers:e})\
-=>e.length]];function Ag(e){let t=n=>Ir(n).concat(e.has(n)?xl:[]);return[{ti\
-tle:"Name",cell:({log:n,name:o})=>s(L,{children:[s("a",{href:K(["logs",n,"qu\
-eues",o]),children:M(o)}),s("span",{class:"sub",children:M(n)})]}),rank:({na\
-me:n})=>n},{title:"Status",kind:"wide",cell:n=>s(Zt,{of:t(n).concat(n.counti\
-ng?Dg:[])}),rank:n=>rr(t(n))},...bd.map(([n,o])=>({title:n,kind:"number",cel\
-l:r=>S(o(r)),rank:o}))]}function Hr(e){let t=e===void 0?["queues"]:["logs",e\
-,"queues"];return X(t.join("/"),async n=>n.list(t))}function Pl(e){return bd\
-.map(([t,n])=>{let o=e&&se(e,n);return[t,ve(o,S),t==="Dead"&&!!o&&"bad"]})}f\
-unction _d({logs:e}){let t=Hr();return s(L,{children:[s(tt,{title:"Queues",c\
-hildren:s(qs,{logs:e})}),s(Me,{as:"tiles",facts:Pl(t.value)}),s(Ml,{queues:t\
-,logs:e})]})}function Ml(e){let{queues:t,logs:n=[],tools:o}=e,r=new Map(n.ma\
-p(({name:l,partitions:a})=>[Xe(l),a])),i=As(t.value??[],l=>r.get(l)??1);retu\
-rn s(L,{children:[s(ie,{of:t,what:"the queues"}),s(Pt,{title:"All queues",co\
-lumns:Ag(new Set(i)),tools:o,rows:t.value,hasFailed:t.problem!==void 0,idOf:\
-({id:l})=>l,textOf:({log:l,name:a})=>\`\${l}/\${a}\`,order:"Status",empty:"T\
-here are no queues. Create one, or start a worker."})]})}var vd=({records:e}\
-)=>e,wd=({slowest:e})=>e?.lag??-1,$g=[{title:"Name",cell:({name:e,partitions\
-:t})=>s(L,{children:[s("a",{href:K([t>1?"topics":"logs",e]),children:M(e)}),\
-t>1&&s("span",{class:"sub",children:he(t,"partition")})]}),rank:({name:e})=>\
-e},{title:"Status",kind:"wide",cell:({concerns:e,isChecked:t})=>t||e.length>\
-0?s(Zt,{of:e}):"\\u2013",rank:e=>rr(e.concerns)*1e15+(e.concerns.length>0?wd\
-(e):0)},{title:"Records/s",kind:"number",cell:({rate:e})=>ve(e,ln),rank:({ra\
-te:e})=>e??0},{title:"Records",kind:"number",cell:e=>ds(e.records,e.hasHoles\
-),rank:vd},{title:"Size",kind:"number",cell:({bytes:e})=>Ge(e),rank:({bytes:\
-e})=>e},{title:"Slowest reader",kind:"long",cell:({slowest:e})=>e?s(Vg,{curs\
-or:e}):"\\u2013"},{title:"Lag",kind:"number",cell:({slowest:e})=>ve(e?.lag,S\
-),rank:wd}];function Vg({cursor:e}){let{log:t,name:n,group:o}=e,r=o===void 0\
-?K(["logs",t],{tab:"cursors"}):K(["groups",o]);return s("a",{href:r,children\
-:M(o??n)})}function xd({logs:e}){let t=X("cursors",async u=>u.list(["cursors\
-"]),{isPaused:e.value===void 0}),n=Hr(),o=Mn(()=>e.value&&rd(e.value.logs,t.\
-value,n.value),[e.value,t.value,n.value]),r=t.value&&o?.filter(({concerns:u}\
-)=>u.length>0).length,i=t.value&&se(t.value,u=>u.lag),l=o?.some(u=>u.hasHole\
-s)===!0,a=n.value&&se(n.value,u=>u.dead);return s(L,{children:[s(tt,{title:"\
-Logs",children:s(pd,{})}),s(ie,{of:e,what:"the logs"}),s(ie,{of:t,what:"the \
-cursors"}),s(ie,{of:n,what:"the queues"}),s("div",{class:"summary",children:\
-[s(Me,{as:"tiles",facts:[["Logs",ve(o?.length,S)],[Io(l),ve(o&&se(o,vd),S)],\
-["Size",ve(o&&se(o,({bytes:u})=>u),Ge)],["Need attention",ve(r,S),!!r&&"warn\
-"],["Total lag",ve(i,S)],["Dead jobs",ve(a,S),!!a&&"bad"]]}),s(Tl,{title:"Ap\
-pends to all logs",of:e.value})]}),s(xu,{}),s(Pt,{title:"All logs",columns:$\
-g,rows:o,hasFailed:e.problem!==void 0,idOf:({id:u})=>u,textOf:({name:u,slowe\
-st:d})=>\`\${u} \${d?.group??d?.name??""}\`,order:"Status",empty:"There are \
-no logs that you may read."})]})}function Tl(e){let t=[["Records/s","blue"]]\
-;return s(ho,{title:e.title,lines:t,points:e.of?.points,format:ln})}var Eg=1\
-e3,Fg=5e3;function kd(e){let{status:t}=e,n=Rr(t===void 0);if(t===void 0)retu\
-rn s(tt,{title:"Cluster"});let{tone:o,title:r,text:i}=bs(t),l=t.readOnly||t.\
-leader===null;return s(L,{children:[s(tt,{title:"Cluster",children:s("span",\
-{class:"note",children:["Id ",s("code",{children:t.clusterId??"none yet"})]}\
-)}),s("p",{id:"verdict",class:\`notice \${o}\`,children:[s("strong",{childre\
-n:[r,"."]})," ",M(i)]}),s(Me,{as:"tiles",facts:[["Leader",M(t.leader?.name??\
-"none")],["Writes",l?"refused":"accepted",l&&"bad"],["Term",S(t.term)],["Com\
-mit index",S(t.commitIndex)],["Applied index",S(t.appliedIndex)],["End of de\
-fault",S(t.endOffset)]]}),s(Ig,{status:t}),s("div",{class:"pair",children:[s\
-(Tl,{title:"Appends to all logs",of:e.logs.value}),s(Hg,{status:t})]}),s(ku,\
-{of:n}),s(Nr,{findings:n?.findings??[]})]})}var Hs=({node:e},t)=>t===e.id&&e\
-.name===Ho.value;function Sd(e){let t=fu(e.httpAddr,location);return t===voi\
-d 0?s(L,{children:M(e.name)}):s("a",{href:t,children:M(e.name)})}function Ll\
-(e){return e!==null?s(L,{children:S(e)}):s("span",{class:"note",children:"un\
-known"})}var jg=[{title:"Role",cell:({role:e,voter:t})=>s(L,{children:[s("sp\
-an",{class:\`chip \${e}\`,children:e}),s("span",{class:"sub",children:t?"vot\
-er":"no vote"})]})},{title:"Health",cell:({alive:e,lastContactMs:t})=>s(L,{c\
-hildren:[s(Te,{tone:e?"good":"bad",children:e?"reachable":"unreachable"}),s(\
-"span",{class:"sub",children:t===null?"":t===0?"now":\`\${ft(t)} ago\`})]})}\
-,{title:"Lag in entries",kind:"number",cell:({lag:e})=>(e??0)<Eg?Ll(e):s("b"\
-,{class:"warn",children:Ll(e)})},{title:"Match index",kind:"number",cell:({m\
-atchIndex:e})=>Ll(e)},{title:"gRPC address",cell:({rpcAddr:e})=>s("code",{ch\
-ildren:M(e)})}];function Ig({status:e}){let{members:t,node:n,leader:o,source\
-:r}=e,i=\`As only \${M(n.name)} sees them, because it has no contact with a \
-leader\`,l=r==="leader"?"As the leader sees them":i,a=Hs(e,o?.id)?"As this n\
-ode, the leader, sees them":l;return s(ce,{id:"members",title:"Members",tool\
-s:s("span",{class:"note",children:a}),children:s(mt,{title:"Members",columns\
-:[{title:"Member",cell:d=>{let m=Object.entries(d.tags??{}).map(h=>h.join("=\
-"));return s(L,{children:[Hs(e,d.id)?M(d.name):s(Sd,{...d}),Hs(e,d.id)&&s("s\
-pan",{class:"note",children:" this node"}),s("code",{class:"sub",children:M(\
-[d.httpAddr,...m].join(" "))})]})}},...jg],rows:t.toSorted((d,m)=>d.name.loc\
-aleCompare(m.name,"en",{numeric:!0})),idOf:({id:d})=>d,empty:"This node does\
-n't belong to a cluster yet."})})}function qg(e,t){let n={atMs:Je.wallNow(),\
-histogram:tu(e)},{samples:o=[],points:r}=t??{},i=o.filter(u=>u.atMs>=n.atMs-\
-Fg),l=i[0]??o.at(-1),a=[.5,.99].map(u=>nu(l?.histogram,n.histogram,u)).map(u\
-=>u&&u*1e3);return{samples:[...i,n],points:lo(r,{atMs:n.atMs,values:a})}}fun\
-ction Hg({status:e}){let{leader:t}=e,n=Hs(e,t?.id),{value:o,problem:r}=X("me\
-trics",async(l,a)=>qg(await l.text("metrics"),a),{hasRates:!0,weight:4,isPau\
-sed:!n});return s(ho,{title:"Append latency",lines:[["p50","blue"],["p99","a\
-mber"]],points:o?.points,format:ft,children:[n?r?.message??"Appends that thi\
-s node answered, estimated from buckets.":"Only the leader measures appends.\
-",!n&&t&&s(L,{children:[" See ",s(Sd,{...t}),"."]})]})}var Cd=5,zg={stable:"\
-good",rebalancing:"warn",empty:"plain"};function Rl(e=""){return X(e,async t\
-=>t.list(["groups"],{topic:e}))}function Nl({state:e}){return s(Te,{tone:zg[\
-e],children:e})}function Pd({logs:e}){return s(L,{children:[s(tt,{title:"Gro\
-ups"}),s(Ol,{groups:Rl(),logs:e})]})}function Ol(e){let{groups:t}=e,n=Vs(e.l\
-ogs);return s(L,{children:[s(ie,{of:t,what:"the groups"}),s(Pt,{title:"All g\
-roups",columns:[{title:"Name",cell:({name:r})=>s("a",{href:K(["groups",r]),c\
-hildren:M(r)}),rank:({name:r})=>r},{title:"Status",kind:"wide",cell:r=>s(Zt,\
-{of:qr(r,n)}),rank:r=>rr(qr(r,n))},{title:"State",cell:({state:r})=>s(Nl,{st\
-ate:r})},{title:"Members",kind:"number",cell:({memberCount:r})=>S(r),rank:({\
-memberCount:r})=>r},{title:"Lag",kind:"number",cell:r=>s(Bo,{...r}),rank:({l\
-ag:r})=>r},{title:"Topics",kind:"long",cell:({topics:r})=>s(Wg,{topics:r})}]\
-,rows:t.value,hasFailed:t.problem!==void 0,idOf:({name:r})=>r,textOf:({name:\
-r,topics:i})=>[r,...i.map(({topic:l})=>l)].join(" "),order:"Status",empty:"T\
-here are no groups. A group appears when a Kafka consumer joins it."})]})}fu\
-nction Wg({topics:e}){let t=e.length-Cd;return s("span",{class:"row",childre\
-n:[e.slice(0,Cd).map(({topic:n})=>s("a",{href:K(["topics",n]),children:M(n)}\
-)),t>0&&s("span",{class:"note",children:["and ",S(t)," more"]}),e.length===0\
-&&"\\u2013"]})}function Md(e){let t=kl(e.name),n=X(t,async i=>i.json(t)),o=n\
-.problem?.code==="unknown-cursor",r=o?void 0:n.value;return s(L,{children:[s\
-(tt,{title:e.name,above:[["Groups",K(["groups"])]],beside:r&&s(Zt,{of:qr(r,V\
-s(e.logs))})}),s(ie,{of:o?{problem:n.problem}:n,what:"this group"}),r&&s(Bg,\
-{group:r})]})}function Bg({group:e}){let{state:t,memberCount:n,topics:o,part\
-itions:r,lag:i,deleted:l=0}=e,a=oe.value.query.tab==="members"?"members":"la\
-g";return s(L,{children:[s(Me,{as:"tiles",facts:[["State",s(Nl,{state:t})],[\
-"Members",S(n)],["Topics",S(o.length)],["Partitions",S(r.length)],["Lag",S(i\
-)],["Deleted unread",S(l),l>0&&"bad"]]}),s(jn,{current:a,tabs:[["lag","Lag"]\
-,["members","Members",S(n)]]}),a==="lag"&&s(Gg,{group:e}),a==="lag"&&s(Jg,{g\
-roup:e}),a==="members"&&s(Qg,{group:e})]})}function Gg({group:e}){let t=Ht()\
-;return s(ce,{id:"topics",title:"Topics",children:s(mt,{title:"Topics",colum\
-ns:[{title:"Topic",cell:({topic:o})=>s("a",{href:K(["topics",o]),children:M(\
-o)})},{title:"Lag",kind:"number",cell:({lag:o})=>S(o)},{title:"Actions",kind\
-:"actions",cell:({topic:o})=>s(Kg,{group:e,topic:o,refusal:t})}],rows:e.topi\
-cs,idOf:({topic:o})=>o,empty:"The group hasn't read a topic yet."})})}functi\
-on Jg({group:e}){let t=new Map(e.members.map(o=>[o.id,o]));return s(Pt,{titl\
-e:"Partitions",columns:[{title:"Name",cell:({topic:o,partition:r,log:i,offse\
-t:l})=>s(L,{children:[s("a",{href:K(["logs",i],{from:l??""}),children:["Part\
-ition ",r]}),s("span",{class:"sub",children:M(o)})]}),rank:({topic:o,partiti\
-on:r})=>\`\${o} \${r}\`},{title:"Offset",kind:"number",cell:({offset:o})=>ve\
-(o,S)},{title:"End offset",kind:"number",cell:({endOffset:o})=>S(o)},{title:\
-"Lag",kind:"number",cell:o=>s(Bo,{...o}),rank:({lag:o})=>o??-1},{title:"Memb\
-er",kind:"long",cell:({member:o})=>M(t.get(o??"")?.clientId||(o??"\\u2013"),\
-200)},{title:"Last moved",kind:"tight",cell:({movedAt:o})=>o===null?"\\u2013\
-":s(ht,{at:o})}],rows:e.partitions,idOf:({log:o})=>o,textOf:({log:o,member:r\
-})=>\`\${o} \${r??""}\`,order:"Name",empty:"The group has no partitions."})}\
-function Qg({group:e}){let t=new Map;for(let{member:i,lag:l}of e.partitions)\
-t.set(i,(t.get(i)??0)+(l??0));let n=({id:i})=>t.get(i)??0;return s(Pt,{title\
-:"Members",columns:[{title:"Name",cell:({clientId:i,instanceId:l,id:a})=>s(L\
-,{children:[M(l??i,200)," ",s("span",{class:"sub",children:M(a,300)})]}),ran\
-k:({clientId:i,instanceId:l})=>l??i},{title:"Host",kind:"tight",cell:({host:\
-i})=>s("code",{children:M(i,100)})},{title:"Lag",kind:"number",cell:i=>S(n(i\
-)),rank:n},{title:"Partitions",kind:"long",cell:i=>s(Ug,{...i})}],rows:e.mem\
-bers,idOf:({id:i})=>i,textOf:({id:i,clientId:l,instanceId:a,host:u})=>[i,l,a\
-,u].join(" "),order:"Name",empty:e.memberCount>0?"You may not read all topic\
-s of the members, so they aren't shown.":"The group has no members."})}funct\
-ion Ug({assigned:e}){return s(L,{children:[e.map(({topic:t,partitions:n})=>s\
-("div",{children:[M(t,249),": ",n.join(", ")]})),e.length===0&&"none"]})}fun\
-ction Kg(e){let{group:t,topic:n,refusal:o}=e,r=async a=>{let u=ye(a,"to"),d=\
-u==="time"?Math.max(0,new Date(ye(a,"time")).getTime()):u,m=JSON.stringify({\
-topic:n,to:d}),h=await Qe(kl(t.name,"reset"),{method:"POST",body:m}),{partit\
-ions:b}=We(await h.text()),y=S(se(b,v=>v.lag));return\`Reset \${he(b.length,\
-"partition")} of \${n}. The lag is \${y} now.\`},i="The group has members. S\
-top them first.",l=\`Reset the group \${M(t.name)}?\`;return s(Oe,{form:{tit\
-le:l,body:s(Yg,{topic:n}),verb:"Reset",submit:r},refusal:o??(t.memberCount>0\
-?i:void 0),label:\`Reset in \${M(n)}\`,children:"Reset"})}function Yg({topic\
-:e}){let[t,n]=te(!1);return s(L,{children:[s("p",{children:["This moves the \
-group in all partitions of the topic ",M(e),". If you move it back, it gets \
-records again. If you move it forward, it skips records."]}),s("label",{chil\
-dren:["Move to",s("select",{name:"to",onChange:o=>n(o.currentTarget.value===\
-"time"),children:[s("option",{value:"earliest",children:"the oldest record"}\
-),s("option",{value:"latest",children:"the end"}),s("option",{value:"time",c\
-hildren:"the first record from a time on"})]})]}),t&&s("label",{children:["T\
-ime (",Ft,")",s("input",{name:"time",type:"datetime-local",step:1,max:"9999-\
-12-31T23:59",required:!0})]})]})}function ur(e){let{name:t,partitions:n}=e.l\
-og,o=Xe(t);return n===void 0&&o===t?null:s("p",{class:"notice plain partitio\
-n",children:[s("strong",{children:["Partition ",et(t)," ",n!==void 0&&\`of \$\
-{S(n)}\`]})," ","of the topic ",s("a",{href:K(["topics",o]),children:M(o)}),\
-". ",e.children]})}var Zg={not_applied:"Nothing was appended.",unknown:"It m\
-ay have been appended. It's safe to press Append again: nothing is appended \
-twice.",applied:"It was appended."},Xg="The log was deleted and created agai\
-n. To append to it, open this form again.";function Td(e){let[t]=te(e.log),n\
-=e.refusal??(t.id===e.log.id?void 0:Xg),o=Ze(null),r=Ze(void 0),[i,l]=te(voi\
-d 0),a=d=>o.current?.querySelector(\`[name=\${d}]\`)?.focus();wn(()=>a("mess\
-age"),[]);let u=async()=>{if(o.current===null||n!==void 0||i==="busy")return\
-;let d=nh(o.current);if(typeof d!="string"){a(d.field),l(s("p",{class:"fault\
-",children:M(d.fault)}));return}l("busy"),r.current?.body!==d&&(r.current={b\
-ody:d,key:\`dashboard-\${Ia.uuid()}\`});let{said:m,isAppended:h}=await oh(t,\
-r.current);h&&(r.current=void 0),l(m),ao()};return s(ce,{id:"append",title:"\
-Append a record",tools:s(Ve,{to:ae({append:""}),children:"Close"}),children:\
-s("form",{ref:o,class:"card-body",autocomplete:"off",onKeyDown:d=>eh(d,u),on\
-Submit:d=>{d.preventDefault(),u()},children:[s(th,{}),s("div",{class:"row",c\
-hildren:[s("button",{type:"submit",class:"primary","aria-disabled":n!==void \
-0||i==="busy",title:n,onClick:d=>Sl(d)&&d.preventDefault(),children:"Append"\
-}),s("span",{class:"note",children:n??"or press Ctrl+Enter"})]}),s("div",{ro\
-le:"status",children:i==="busy"?"Appending\\u2026":i})]})})}function eh(e,t)\
-{if(e.key!=="Enter"||e.isComposing)return;let n=e.ctrlKey||e.metaKey;!n&&e.t\
-arget instanceof HTMLTextAreaElement||((n||e.repeat)&&e.preventDefault(),n&&\
-!e.repeat&&t())}function th(){return s("div",{class:"fields",children:[s("la\
-bel",{class:"whole",children:["Value",s("textarea",{name:"message",rows:4,sp\
-ellcheck:!1})]}),s("label",{children:["Store as",s("select",{name:"form",chi\
-ldren:[s("option",{children:"Text"}),s("option",{children:"JSON"})]})]}),s("\
-label",{children:["Key (optional)",s("input",{name:"key",type:"text",spellch\
-eck:!1})]}),s("label",{children:["Headers (optional)",s("textarea",{name:"he\
-aders",rows:1,spellcheck:!1,placeholder:"name: value"})]})]})}function nh(e)\
-{let t=ye(e,"message"),n=ye(e,"form")==="JSON";try{n&&We(t)}catch(i){return{\
-field:"message",fault:\`This isn't JSON: \${i.message}\`}}let o=new Map;for(\
-let i of ye(e,"headers").match(/\\S.*/g)??[]){let[,l,a=""]=/^([^:]+):\\s*(.*\
-)$/.exec(i)??[];if(l===void 0)return{field:"headers",fault:"Write each heade\
-r as name: value."};if(o.has(l.trim()))return{field:"headers",fault:"Name ea\
-ch header only once."};o.set(l.trim(),a)}let r=JSON.stringify({json:n,key:ye\
-(e,"key")||void 0,headers:o.size>0?Object.fromEntries(o):void 0});return\`{"\
-message":\${n?t:JSON.stringify(t)},\${r.slice(1)}\`}async function oh({name:\
-e,id:t},n){let o=t===0?"dashboard/append":Z(["logs",e,"data"],{id:t}),{body:\
-r,key:i}=n,l=Je.now();try{let u=await(await St(o,{method:"POST",headers:{"Id\
-empotency-Key":i},body:r})).text(),{offset:d,duplicate:m}=We(u),h=\` in \${f\
-t(Je.now()-l)}, on the disks of a majority\`;return{said:s("p",{class:"notic\
-e good",children:[m?"Already appended":"Appended"," at offset"," ",s("a",{hr\
-ef:ae({tab:"",record:d}),children:S(d)}),m?"":h,"."]}),isAppended:!0}}catch(\
-a){let{message:u,outcome:d}=an(a);n.isInDoubt||=d==="unknown";let m=n.isInDo\
-ubt&&d!=="applied"?"unknown":d;return{said:s("p",{class:"notice bad",childre\
-n:\`\${M(u)} \${Zg[m??""]??""}\`}),isAppended:!1}}}function Ld(e){let{log:t,\
-cursors:n}=e;return s(L,{children:[s(ie,{of:n,what:"the cursors"}),s(Pt,{tit\
-le:"Cursors",columns:[{title:"Name",cell:r=>s(rh,{...r}),rank:({name:r,group\
-:i})=>i??r},{title:"Status",kind:"wide",cell:r=>s(Zt,{of:$s(r,t.rate)})},{ti\
-tle:"Offset",kind:"number",cell:({offset:r})=>s("a",{href:K(["logs",t.name],\
-{from:r}),children:S(r)}),rank:({offset:r})=>r},{title:"Lag",kind:"number",c\
-ell:r=>s(Bo,{...r}),rank:({lag:r})=>r},{title:"Holder",cell:({holder:r})=>M(\
-r??"\\u2013")},{title:"Last moved",kind:"tight",cell:({movedAt:r})=>s(ht,{at\
-:r})},{title:"Actions",kind:"actions",cell:r=>s(sh,{...e,cursor:r})}],rows:n\
-.value,hasFailed:n.problem!==void 0,idOf:({id:r})=>r,textOf:({name:r,group:i\
-,holder:l})=>\`\${i??r} \${l??""}\`,order:"Lag",empty:"This log has no curso\
-rs. A cursor appears when a reader first saves its place."})]})}function rh(\
-{name:e,group:t}){return t===void 0?s(L,{children:M(e)}):s(L,{children:[s("a\
-",{href:K(["groups",t]),children:M(t)})," ",s("span",{class:"sub",children:"\
-Kafka group"})]})}function sh({log:e,refusal:t,cursor:n}){let o=M(n.group??n\
-.name),r=async a=>{let u=Number(ye(a,"offset")),d=JSON.stringify({offset:u,r\
-eset:!0,id:n.id,logId:e.id});return await Qe(Z(["logs",e.name,"cursors",n.na\
-me]),{method:"PUT",body:d}),\`The cursor \${o} is at offset \${S(u)} now.\`}\
-,i=n.holder===null?void 0:"A reader holds this cursor. Stop it first.",l=s(i\
-h,{log:e,cursor:n});return s(Oe,{refusal:t??i,label:\`Reset \${o}\`,form:{ti\
-tle:\`Reset the cursor \${o}?\`,body:l,verb:"Reset",submit:r},children:"Rese\
-t"})}function ih(e){let{startOffset:t}=e.log,{offset:n,lag:o,deleted:r=0}=e.\
-cursor,i=Math.max(e.log.endOffset,n+r+o),[l,a]=te(String(n));return s(L,{chi\
-ldren:[s("p",{children:["It is at offset ",S(n),". If you move it back, its \
-reader gets records again. If you move it forward, its reader skips records.\
-"]}),s("p",{children:"Stop its readers first. A running Kafka consumer would\
- overwrite the new offset."}),s(ur,{log:e.log,children:"The other partitions\
- stay as they are."}),s("label",{children:["New offset",s("input",{name:"off\
-set",type:"number",required:!0,min:t,max:i,value:l,onInput:u=>a(u.currentTar\
-get.value)})]}),s("div",{class:"row",children:[s("button",{type:"button",onC\
-lick:()=>a(String(t)),children:["Start: ",S(t)]}),s("button",{type:"button",\
-onClick:()=>a(String(i)),children:["End: ",S(i)]})]})]})}var Rd=\`
+tomicAppends:5,recoveries:6,jobOptions:6,newerGroupsRefused:7};var Es={reten\
+tionBytes:{kind:"sizeLimit",format:xn.logs},retentionMs:{kind:"ageLimit",for\
+mat:xn.logs},keys:{kind:"switch",format:xn.logs},compact:{kind:"switch",form\
+at:xn.holes},compactAfterMs:{kind:"duration",format:xn.holes},tombstoneMs:{k\
+ind:"duration",format:xn.holes},localBytes:{kind:"sizeLimit",format:xn.bucke\
+t},localMs:{kind:"ageLimit",format:xn.bucket}},Fs=Object.keys(Es),sd=Fs.filt\
+er(e=>Es[e].kind==="switch"),id=Fs.filter(e=>Es[e].kind!=="switch"),jb=Fs.fi\
+lter(e=>Es[e].format>xn.logs);function ld(e,t=Fs){let n=t.filter(o=>e[o]!==v\
+oid 0);return Object.fromEntries(n.map(o=>[o,e[o]]))}function sr(e){return X\
+(e,async(t,n)=>{let o=await t.json(Z(["logs",e])),i=(await t.list(["logs"],{\
+prefix:\`\${e}~\`})).filter(({name:l})=>Xe(l)===e);return i.sort((l,a)=>et(l\
+.name)-et(a.name)),Wo([o,...i],n)})}function kl(e,...t){return Z(["groups","\
+-",...t],{name:e})}var ir=new Ut(void 0),yo=new Ut(void 0);oe.listen(()=>{ir\
+.set(void 0),yo.set(void 0)});var ad="The node hasn't said yet what you may \
+do.",yg={not_applied:"Nothing was changed.",unknown:"The change may have bee\
+n made."};function Ht(e,t="write"){let n=Z(e===void 0?["dashboard","rights"]\
+:["logs",e,"rights"]),{value:o}=X(n,async r=>r.json(n),{everyMs:3e4});return\
+ o===void 0?ad:o[t==="write"?"reason":"adminReason"]??void 0}function js({re\
+ason:e}){return e===void 0||e===ad?null:s("p",{class:"notice plain",children\
+:[s("strong",{children:"You can't change anything here."})," ",e]})}function\
+ Sl({detail:e}){return e>1}function Oe(e){let{refusal:t}=e,[n,o]=te(!1),r=as\
+ync()=>{t!==void 0&&yo.set({tone:"bad",text:t}),!(t!==void 0||n)&&(yo.set(vo\
+id 0),"form"in e?ir.set(e.form):e.question?ir.set({...e.question,change:e.ch\
+ange}):(o(!0),yo.set(await ud(e.change)),o(!1)))};return s("button",{type:"b\
+utton",class:e.isDangerous?"danger":e.isPrimary?"primary":void 0,"aria-label\
+":e.label,"aria-disabled":t!==void 0||n,title:t,onClick:i=>Sl(i)||void r(),o\
+nKeyDown:i=>i.repeat&&i.key==="Enter"&&i.preventDefault(),children:e.childre\
+n})}async function ud(e){try{return{tone:"good",text:await e()}}catch(t){let\
+{message:n,outcome:o}=an(t);return{tone:"bad",text:\`\${n} \${yg[o??""]??""}\
+\`}}finally{ao()}}function cd(){let e=ro(ir),t=ro(yo);return s(L,{children:[\
+e&&s(bg,{shown:e}),s("div",{id:"result",role:"status",children:t&&s("p",{cla\
+ss:\`notice \${t.tone}\`,children:[s("span",{children:M(t.text,500)}),s("but\
+ton",{type:"button",onClick:()=>yo.set(void 0),children:"Dismiss"})]})})]})}\
+function bg({shown:e}){let t=Ze(null),[n,o]=te(""),[r,i]=te(void 0);wn(()=>t\
+.current?.showModal(),[]);let l="change"in e?e.name:void 0,a=r!=="busy"&&(l=\
+==void 0||n.trim()===l),u=()=>{t.current?.close(),ir.value===e&&ir.set(void \
+0)},d=async m=>{i("busy"),"change"in e&&u();let h=await ud("change"in e?e.ch\
+ange:async()=>e.submit(m));if(h.tone==="bad"&&t.current?.open===!0){i(h);ret\
+urn}u(),yo.set(h)};return s("dialog",{ref:t,"aria-labelledby":"question",onC\
+lose:u,children:s("form",{autocomplete:"off",onSubmit:m=>{m.preventDefault()\
+,a&&d(m.currentTarget)},children:[s("h2",{id:"question",children:e.title}),e\
+.body,l!==void 0&&s(_g,{name:l,onType:o}),typeof r=="object"&&s("p",{class:"\
+notice bad",role:"alert",children:M(r.text,500)}),s("div",{class:"row end",c\
+hildren:[s("button",{type:"button",onClick:u,children:"Cancel"}),s("button",\
+{type:"submit",class:"change"in e?"primary danger":"primary","aria-disabled"\
+:!a,children:e.verb})]})]})})}function _g(e){return s("label",{children:[s("\
+span",{children:["Type ",s("code",{children:M(e.name)})," to confirm"]}),s("\
+input",{type:"text",spellcheck:!1,autocapitalize:"off",onInput:t=>e.onType(t\
+.currentTarget.value)})]})}function zn({fields:e,values:t}){return s("div",{\
+class:"settings",children:e.map(n=>s(wg,{field:n,value:t[n.name]}))})}functi\
+on wg(e){let{field:t,value:n}=e,o=cs();return s("div",{children:[s("label",{\
+for:o,children:t.title}),"choices"in t?s("select",{id:o,name:t.name,children\
+:t.choices.map(([r,i])=>s("option",{value:String(r),selected:r===n,children:\
+i}))}):s(vg,{id:o,field:t,value:typeof n=="number"?n:void 0})]})}function vg\
+(e){let{id:t,field:n,value:o}=e,{name:r,title:i,units:l,hasNoLimit:a=!1}=n,[\
+,u]=qi(o??0,l);return s(L,{children:[s("div",{class:"quantity",children:[s("\
+input",{id:t,name:r,type:"number",min:0,step:l?"any":1,required:o!==void 0,p\
+laceholder:o===void 0?"default":"",defaultValue:o===void 0?"":String(o/u),"a\
+ria-describedby":a?\`\${t}-note\`:void 0}),l&&s("select",{name:\`\${r}-unit\`\
+,"aria-label":\`\${i}: unit\`,children:l.map(([d,m])=>s("option",{value:m,se\
+lected:m===u,children:d}))})]}),a&&s("span",{class:"note",id:\`\${t}-note\`,\
+children:"0 is no limit"})]})}function lr(e){return new Ot({code:"invalid-re\
+quest",detail:e,outcome:null})}function Wn(e,{fields:t,values:n}){let o=_u(t\
+,n,r=>ye(e,r));if(typeof o=="string")throw lr(o);return o}function ar(e){ret\
+urn s("label",{children:[e.title,s("input",{name:e.name,type:"text",required\
+:!0,spellcheck:!1,autocapitalize:"off"})]})}function bo(e,t){let n=ye(e,t).t\
+rim();if(/^\\.{0,2}$/.test(n))throw lr("A name can't be empty, or one or two\
+ dots.");return n}function Cl(e){let{compactAfterMs:t,tombstoneMs:n}={...qo,\
+...e};return[["Compaction",e.compact===!0?"on":"off"],["Compact after",t===0\
+?"no delay":un(t)],["Tombstones stay",un(n)]]}function dd({log:e,partitions:\
+t,refusal:n}){let[o,r]=te({count:0}),i=async()=>{let d=[];for(let h of t){le\
+t b=await St(...fd(h,{waitMs:0}));d.push({...We(await b.text()),log:h})}retu\
+rn r({count:o.count+1,passes:d}),\`Started to compact \${t.length===1?"":\`a\
+ll \${S(t.length)} partitions of \`}\${e.name}.\`},l=e.compact===!0,a=s(Oe,{\
+change:i,refusal:n??(l?void 0:"Turn compaction on first."),children:"Compact\
+ now"}),u=[...Cl(e),...l?xg(t):[]];return s(ce,{id:"compaction",title:"Compa\
+ction",tools:a,children:s("div",{class:"card-body",children:[s("p",{class:"n\
+ote",children:["Compaction keeps only the newest record of each key. Offsets\
+ don't change."," ",s("a",{href:ae({tab:"settings"}),children:"Go to the set\
+tings"})]}),s(Me,{as:"list",facts:u}),o.passes&&s(kg,{first:o.passes},o.coun\
+t)]})})}function xg(e){let t=({startOffset:r,compactedOffset:i=0})=>Math.max\
+(r,i),n=se(e,r=>r.endOffset-t(r)),o=["Compacted up to",\`offset \${S(se(e,t)\
+)}\`];return[...e.length===1?[o]:[],["Not compacted yet",he(n,"record")]]}fu\
+nction fd({name:e,id:t},n){let o=JSON.stringify({...n,logId:t});return[Z(["l\
+ogs",e,"compaction"]),{method:"POST",body:o}]}function kg({first:e}){let[t,n\
+]=te(!1),o=X("passes",async(u,d=e)=>{let m=[...d];for(let[h,{log:b,offset:y,\
+isDone:v}]of d.entries()){if(v)continue;let P=await u.json(...fd(b,{offset:y\
+,waitMs:1e3}));if(m[h]={...P,log:b},!P.isDone)break}return m},{everyMs:200,i\
+sPaused:t}),r=o.value??e;!t&&r.every(u=>u.isDone)&&n(!0);let i=se(r,({progre\
+ss:u})=>u)/r.length,l=Be(se(r,({log:u})=>u.bytes)),a=Be(se(r,({bytes:u})=>u)\
+);return s(L,{children:[s("p",{id:"pass",role:"status",children:t?\`The pass\
+ has ended. The size went from \${l} to \${a}.\`:"Compacting\\u2026"}),!t&&s\
+("progress",{"aria-label":"Compacted",value:i,max:1}),s(ie,{of:o,what:"the p\
+rogress"})]})}var md=Object.fromEntries(sd.map(e=>[e,!1])),Sg=Object.fromEnt\
+ries(id.map(e=>[e,0]));function pd(){let e={fields:Fi,values:md},t=async o=>\
+{let r=bo(o,"name");return await hs(Z(["logs",r]),Wn(o,e),\`The log \${r}\`)\
+,Nt(K(["logs",r])),\`Created the log \${r}.\`},n=s(L,{children:[s(ar,{title:\
+"Name",name:"name"}),s(zn,{...e})]});return s(Oe,{form:{title:"Create a log"\
+,body:n,verb:"Create",submit:t},refusal:Ht(void 0,"admin"),isPrimary:!0,chil\
+dren:"Create a log"})}function Is({topic:e}){let t=sr(e),n=Ht(e,"admin"),o=t\
+.value?.logs??[],[r]=o;if(r===void 0)return s(ie,{of:t,what:"the settings"})\
+;let{id:i,retentionMs:l,retentionBytes:a,keys:u}=r;return s(ce,{id:"settings\
+",title:"Settings",tools:s(L,{children:[s(Pg,{log:r,partitions:o,refusal:n})\
+,s(Mg,{log:r,partitions:o,refusal:n})]}),children:s("div",{class:"card-body"\
+,children:[s(gd,{log:r,partitions:o}),s(Me,{as:"list",facts:[["Retention by \
+age",l===0?"no limit":un(l)],["Retention by size",a===0?"no limit":Be(a)],["\
+Index by key",u===!0?Cg(o):"off"],...Cl(r),...Su(r,o),["Id",i]]})]})})}funct\
+ion Cg(e){let t=se(e,n=>n.endOffset-(n.indexedOffset??n.endOffset));return t\
+>0?\`on; this node still has to index \${he(t,"record")}\`:"on"}function gd(\
+{log:e,partitions:t}){return t.length===1?null:s("p",{children:["These setti\
+ngs apply to each of the ",S(t.length)," partitions of the topic"," ",M(e.na\
+me),"."]})}function Pg({log:e,partitions:t,refusal:n}){let{name:o,id:r}=e,i=\
+{...md,...Sg,...qo,...ld(e)},l={fields:Fi,values:i},a=async d=>{let m=JSON.s\
+tringify(Wn(d,l));return m==="{}"?"Nothing was changed.":(await St(Z(["logs"\
+,o,"cursors"],{logId:r})).catch(Sr),await Qe(Z(["logs",o]),{method:"PUT",bod\
+y:m}),\`Changed the settings of \${t.length===1?"":\`all \${S(t.length)} par\
+titions of \`}\${o}.\`)},u=s(L,{children:[s(gd,{log:e,partitions:t}),s(zn,{.\
+..l}),s("p",{class:"note",children:"A lower retention deletes the older reco\
+rds permanently. So does compaction, with all but the newest record of each \
+key. Records beyond a local limit stay only in the bucket, if there is one."\
+})]});return s(Oe,{form:{title:\`Change the settings of \${M(o)}\`,body:u,ve\
+rb:"Save",submit:a},refusal:n,label:"Change the settings",children:"Change"}\
+)}function Mg({log:{name:e,id:t},partitions:n,refusal:o}){let r=n.length===1\
+?"log":"topic",i=n.length===1?"":\`all \${S(n.length)} partitions with \`,l=\
+se(n,d=>d.endOffset-d.startOffset),a=async()=>(await Qe(Z(["logs",e],{id:t})\
+,{method:"DELETE"}),Nt(K([]),"replace"),\`Deleted the \${r} \${e}.\`),u=s("p\
+",{children:["This deletes ",i,fs(n),he(l,"record"),", and the ",r,"'s curso\
+rs, queues and schedules. You can't undo it."]});return s(Oe,{change:a,refus\
+al:o??(t===0?"The default log can't be deleted.":void 0),question:{title:\`D\
+elete the \${r} \${M(e)}?\`,body:u,verb:"Delete",name:e},isDangerous:!0,chil\
+dren:["Delete the ",r]})}var Tg=20,hd={...mu,...$i};function qs(e){let t={fi\
+elds:ji,values:hd},n=async r=>{let[i,l]=[e.log?.name??bo(r,"log"),bo(r,"name\
+")],a=ye(r,"from"),u=a==="offset"?Number(ye(r,"offset")):a,d=["logs",i,"queu\
+es",l],m={...Wn(r,t),from:u,logId:e.log?.id};return await hs(Z(d),m,\`The qu\
+eue \${l}\`),Nt(K(d)),\`Created the queue \${l}.\`},o=s(L,{children:[s(Lg,{.\
+..e}),s(ar,{title:"Name",name:"name"}),s(Rg,{}),s(zn,{...t})]});return s(Oe,\
+{form:{title:"Create a queue",body:o,verb:"Create",submit:n},refusal:Ht(e.lo\
+g?.name),isPrimary:e.log===void 0,children:"Create a queue"})}function Lg({l\
+og:e,logs:t}){let[n,o]=te(""),r=e??t.find(({name:l})=>l===n.trim()),i=t.filt\
+er(({name:l})=>l.includes(n)).slice(0,Tg);return s(L,{children:[e===void 0&&\
+s("label",{children:["Log",s("input",{name:"log",list:"log-names",required:!\
+0,spellcheck:!1,autocapitalize:"off",onInput:l=>o(l.currentTarget.value)})]}\
+),s("datalist",{id:"log-names",children:i.map(({name:l})=>s("option",{value:\
+l}))}),r?.partitions!==void 0&&s("p",{class:"notice warn",role:"status",chil\
+dren:["The queue gets only the records of partition ",et(r.name),". The topi\
+c"," ",M(Xe(r.name))," has ",S(r.partitions)," partitions, and each needs it\
+s own queue."]})]})}function Rg(){let[e,t]=te(!1);return s("div",{class:"set\
+tings",children:[s("label",{children:["First job",s("select",{name:"from",on\
+Change:n=>t(n.currentTarget.value==="offset"),children:[s("option",{value:"e\
+arliest",children:"the oldest record"}),s("option",{value:"latest",children:\
+"the next new record"}),s("option",{value:"offset",children:"at an offset"})\
+]})]}),e&&s("label",{children:["Offset",s("input",{name:"offset",type:"numbe\
+r",min:0,required:!0})]})]})}function yd(e){let{queue:t}=e,{only:n,activeMax\
+:o,startsMax:r,startsPerMs:i}={...$i,...t},l=\`\${S(r)} in \${ft(i)}\`,a=s(L\
+,{children:[s(Ng,{...e}),s(Og,{...e})]});return s(ce,{id:"settings",title:"S\
+ettings",tools:a,children:s("div",{class:"card-body",children:s(Me,{as:"list\
+",facts:[["Attempts",S(t.attempts)],["First backoff",ft(t.backoffMs)],["Long\
+est backoff",ft(t.backoffMsMax)],["Lease",ft(t.leaseMs)],["Dead jobs stay",f\
+t(t.deadMs)],["Order",t.order==="key"?"by key":"none"],["Jobs of a key",n===\
+"newest"?"only the newest":"all"],["Most active jobs",o===0?"no limit":S(o)]\
+,["Most starts",r===0?"no limit":l],["Priorities",t.priorities===!0?"on":"of\
+f"],["Id",t.id]]})})})}function Ng({queue:e,refusal:t}){let{log:n,name:o,id:\
+r,workers:i,...l}=e,a={fields:ji,values:{...hd,...l}},u=async m=>{let h=Wn(m\
+,a);if(Object.keys(h).length===0)return"Nothing was changed.";let b=JSON.str\
+ingify({...h,id:r});return await Qe(Z(["logs",n,"queues",o]),{method:"PUT",b\
+ody:b}),\`Changed the settings of \${o}.\`},d=s(zn,{...a});return s(Oe,{form\
+:{title:\`Change the settings of \${M(o)}\`,body:d,verb:"Save",submit:u},ref\
+usal:t,label:"Change the settings",children:"Change"})}function Og({queue:e,\
+refusal:t}){let{log:n,name:o,id:r,waiting:i,active:l,delayed:a,dead:u}=e,d=a\
+sync()=>(await Qe(Z(["logs",n,"queues",o],{id:r}),{method:"DELETE"}),Nt(K(["\
+logs",n],{tab:"queues"}),"replace"),\`Deleted the queue \${o}.\`),m=s("p",{c\
+hildren:["The queue has ",he(i+l+a+u,"unfinished job"),". The records stay i\
+n the log ",M(n),". A worker that starts later may create the queue again, a\
+nd then gets jobs that were already done."]});return s(Oe,{change:d,refusal:\
+t,question:{title:\`Delete the queue \${M(o)}?\`,body:m,verb:"Delete",name:o\
+},isDangerous:!0,children:"Delete the queue"})}var Dg={tone:"plain",text:"St\
+ill counting"},bd=[["Waiting",({waiting:e})=>e],["Active",({active:e})=>e],[\
+"Delayed",({delayed:e})=>e],["Dead",({dead:e})=>e],["Done",({done:e})=>e],["\
+Workers",({workers:e})=>e.length]];function Ag(e){let t=n=>Ir(n).concat(e.ha\
+s(n)?xl:[]);return[{title:"Name",cell:({log:n,name:o})=>s(L,{children:[s("a"\
+,{href:K(["logs",n,"queues",o]),children:M(o)}),s("span",{class:"sub",childr\
+en:M(n)})]}),rank:({name:n})=>n},{title:"Status",kind:"wide",cell:n=>s(Zt,{o\
+f:t(n).concat(n.counting?Dg:[])}),rank:n=>rr(t(n))},...bd.map(([n,o])=>({tit\
+le:n,kind:"number",cell:r=>S(o(r)),rank:o}))]}function Hr(e){let t=e===void \
+0?["queues"]:["logs",e,"queues"];return X(t.join("/"),async n=>n.list(t))}fu\
+nction Pl(e){return bd.map(([t,n])=>{let o=e&&se(e,n);return[t,ve(o,S),t==="\
+Dead"&&!!o&&"bad"]})}function _d({logs:e}){let t=Hr();return s(L,{children:[\
+s(tt,{title:"Queues",children:s(qs,{logs:e})}),s(Me,{as:"tiles",facts:Pl(t.v\
+alue)}),s(Ml,{queues:t,logs:e})]})}function Ml(e){let{queues:t,logs:n=[],too\
+ls:o}=e,r=new Map(n.map(({name:l,partitions:a})=>[Xe(l),a])),i=As(t.value??[\
+],l=>r.get(l)??1);return s(L,{children:[s(ie,{of:t,what:"the queues"}),s(Pt,\
+{title:"All queues",columns:Ag(new Set(i)),tools:o,rows:t.value,hasFailed:t.\
+problem!==void 0,idOf:({id:l})=>l,textOf:({log:l,name:a})=>\`\${l}/\${a}\`,o\
+rder:"Status",empty:"There are no queues. Create one, or start a worker."})]\
+})}var vd=({records:e})=>e,wd=({slowest:e})=>e?.lag??-1,$g=[{title:"Name",ce\
+ll:({name:e,partitions:t})=>s(L,{children:[s("a",{href:K([t>1?"topics":"logs\
+",e]),children:M(e)}),t>1&&s("span",{class:"sub",children:he(t,"partition")}\
+)]}),rank:({name:e})=>e},{title:"Status",kind:"wide",cell:({concerns:e,isChe\
+cked:t})=>t||e.length>0?s(Zt,{of:e}):"\\u2013",rank:e=>rr(e.concerns)*1e15+(\
+e.concerns.length>0?wd(e):0)},{title:"Records/s",kind:"number",cell:({rate:e\
+})=>ve(e,ln),rank:({rate:e})=>e??0},{title:"Records",kind:"number",cell:e=>d\
+s(e.records,e.hasHoles),rank:vd},{title:"Size",kind:"number",cell:({bytes:e}\
+)=>Be(e),rank:({bytes:e})=>e},{title:"Slowest reader",kind:"long",cell:({slo\
+west:e})=>e?s(Vg,{cursor:e}):"\\u2013"},{title:"Lag",kind:"number",cell:({sl\
+owest:e})=>ve(e?.lag,S),rank:wd}];function Vg({cursor:e}){let{log:t,name:n,g\
+roup:o}=e,r=o===void 0?K(["logs",t],{tab:"cursors"}):K(["groups",o]);return \
+s("a",{href:r,children:M(o??n)})}function xd({logs:e}){let t=X("cursors",asy\
+nc u=>u.list(["cursors"]),{isPaused:e.value===void 0}),n=Hr(),o=Mn(()=>e.val\
+ue&&rd(e.value.logs,t.value,n.value),[e.value,t.value,n.value]),r=t.value&&o\
+?.filter(({concerns:u})=>u.length>0).length,i=t.value&&se(t.value,u=>u.lag),\
+l=o?.some(u=>u.hasHoles)===!0,a=n.value&&se(n.value,u=>u.dead);return s(L,{c\
+hildren:[s(tt,{title:"Logs",children:s(pd,{})}),s(ie,{of:e,what:"the logs"})\
+,s(ie,{of:t,what:"the cursors"}),s(ie,{of:n,what:"the queues"}),s("div",{cla\
+ss:"summary",children:[s(Me,{as:"tiles",facts:[["Logs",ve(o?.length,S)],[Io(\
+l),ve(o&&se(o,vd),S)],["Size",ve(o&&se(o,({bytes:u})=>u),Be)],["Need attenti\
+on",ve(r,S),!!r&&"warn"],["Total lag",ve(i,S)],["Dead jobs",ve(a,S),!!a&&"ba\
+d"]]}),s(Tl,{title:"Appends to all logs",of:e.value})]}),s(xu,{}),s(Pt,{titl\
+e:"All logs",columns:$g,rows:o,hasFailed:e.problem!==void 0,idOf:({id:u})=>u\
+,textOf:({name:u,slowest:d})=>\`\${u} \${d?.group??d?.name??""}\`,order:"Sta\
+tus",empty:"There are no logs that you may read."})]})}function Tl(e){let t=\
+[["Records/s","blue"]];return s(ho,{title:e.title,lines:t,points:e.of?.point\
+s,format:ln})}var Eg=1e3,Fg=5e3;function kd(e){let{status:t}=e,n=Rr(t===void\
+ 0);if(t===void 0)return s(tt,{title:"Cluster"});let{tone:o,title:r,text:i}=\
+bs(t),l=t.readOnly||t.leader===null;return s(L,{children:[s(tt,{title:"Clust\
+er",children:s("span",{class:"note",children:["Id ",s("code",{children:t.clu\
+sterId??"none yet"})]})}),s("p",{id:"verdict",class:\`notice \${o}\`,childre\
+n:[s("strong",{children:[r,"."]})," ",M(i)]}),s(Me,{as:"tiles",facts:[["Lead\
+er",M(t.leader?.name??"none")],["Writes",l?"refused":"accepted",l&&"bad"],["\
+Term",S(t.term)],["Commit index",S(t.commitIndex)],["Applied index",S(t.appl\
+iedIndex)],["End of default",S(t.endOffset)]]}),s(Ig,{status:t}),s("div",{cl\
+ass:"pair",children:[s(Tl,{title:"Appends to all logs",of:e.logs.value}),s(H\
+g,{status:t})]}),s(ku,{of:n}),s(Nr,{findings:n?.findings??[]})]})}var Hs=({n\
+ode:e},t)=>t===e.id&&e.name===Ho.value;function Sd(e){let t=fu(e.httpAddr,lo\
+cation);return t===void 0?s(L,{children:M(e.name)}):s("a",{href:t,children:M\
+(e.name)})}function Ll(e){return e!==null?s(L,{children:S(e)}):s("span",{cla\
+ss:"note",children:"unknown"})}var jg=[{title:"Role",cell:({role:e,voter:t})\
+=>s(L,{children:[s("span",{class:\`chip \${e}\`,children:e}),s("span",{class\
+:"sub",children:t?"voter":"no vote"})]})},{title:"Health",cell:({alive:e,las\
+tContactMs:t})=>s(L,{children:[s(Te,{tone:e?"good":"bad",children:e?"reachab\
+le":"unreachable"}),s("span",{class:"sub",children:t===null?"":t===0?"now":\`\
+\${ft(t)} ago\`})]})},{title:"Lag in entries",kind:"number",cell:({lag:e})=>\
+(e??0)<Eg?Ll(e):s("b",{class:"warn",children:Ll(e)})},{title:"Match index",k\
+ind:"number",cell:({matchIndex:e})=>Ll(e)},{title:"gRPC address",cell:({rpcA\
+ddr:e})=>s("code",{children:M(e)})}];function Ig({status:e}){let{members:t,n\
+ode:n,leader:o,source:r}=e,i=\`As only \${M(n.name)} sees them, because it h\
+as no contact with a leader\`,l=r==="leader"?"As the leader sees them":i,a=H\
+s(e,o?.id)?"As this node, the leader, sees them":l;return s(ce,{id:"members"\
+,title:"Members",tools:s("span",{class:"note",children:a}),children:s(mt,{ti\
+tle:"Members",columns:[{title:"Member",cell:d=>{let m=Object.entries(d.tags?\
+?{}).map(h=>h.join("="));return s(L,{children:[Hs(e,d.id)?M(d.name):s(Sd,{..\
+.d}),Hs(e,d.id)&&s("span",{class:"note",children:" this node"}),s("code",{cl\
+ass:"sub",children:M([d.httpAddr,...m].join(" "))})]})}},...jg],rows:t.toSor\
+ted((d,m)=>d.name.localeCompare(m.name,"en",{numeric:!0})),idOf:({id:d})=>d,\
+empty:"This node doesn't belong to a cluster yet."})})}function qg(e,t){let \
+n={atMs:Je.wallNow(),histogram:tu(e)},{samples:o=[],points:r}=t??{},i=o.filt\
+er(u=>u.atMs>=n.atMs-Fg),l=i[0]??o.at(-1),a=[.5,.99].map(u=>nu(l?.histogram,\
+n.histogram,u)).map(u=>u&&u*1e3);return{samples:[...i,n],points:lo(r,{atMs:n\
+.atMs,values:a})}}function Hg({status:e}){let{leader:t}=e,n=Hs(e,t?.id),{val\
+ue:o,problem:r}=X("metrics",async(l,a)=>qg(await l.text("metrics"),a),{hasRa\
+tes:!0,weight:4,isPaused:!n});return s(ho,{title:"Append latency",lines:[["p\
+50","blue"],["p99","amber"]],points:o?.points,format:ft,children:[n?r?.messa\
+ge??"Appends that this node answered, estimated from buckets.":"Only the lea\
+der measures appends.",!n&&t&&s(L,{children:[" See ",s(Sd,{...t}),"."]})]})}\
+var Cd=5,zg={stable:"good",rebalancing:"warn",empty:"plain"};function Rl(e="\
+"){return X(e,async t=>t.list(["groups"],{topic:e}))}function Nl({state:e}){\
+return s(Te,{tone:zg[e],children:e})}function Pd({logs:e}){return s(L,{child\
+ren:[s(tt,{title:"Groups"}),s(Ol,{groups:Rl(),logs:e})]})}function Ol(e){let\
+{groups:t}=e,n=Vs(e.logs);return s(L,{children:[s(ie,{of:t,what:"the groups"\
+}),s(Pt,{title:"All groups",columns:[{title:"Name",cell:({name:r})=>s("a",{h\
+ref:K(["groups",r]),children:M(r)}),rank:({name:r})=>r},{title:"Status",kind\
+:"wide",cell:r=>s(Zt,{of:qr(r,n)}),rank:r=>rr(qr(r,n))},{title:"State",cell:\
+({state:r})=>s(Nl,{state:r})},{title:"Members",kind:"number",cell:({memberCo\
+unt:r})=>S(r),rank:({memberCount:r})=>r},{title:"Lag",kind:"number",cell:r=>\
+s(Go,{...r}),rank:({lag:r})=>r},{title:"Topics",kind:"long",cell:({topics:r}\
+)=>s(Wg,{topics:r})}],rows:t.value,hasFailed:t.problem!==void 0,idOf:({name:\
+r})=>r,textOf:({name:r,topics:i})=>[r,...i.map(({topic:l})=>l)].join(" "),or\
+der:"Status",empty:"There are no groups. A group appears when a Kafka consum\
+er joins it."})]})}function Wg({topics:e}){let t=e.length-Cd;return s("span"\
+,{class:"row",children:[e.slice(0,Cd).map(({topic:n})=>s("a",{href:K(["topic\
+s",n]),children:M(n)})),t>0&&s("span",{class:"note",children:["and ",S(t)," \
+more"]}),e.length===0&&"\\u2013"]})}function Md(e){let t=kl(e.name),n=X(t,as\
+ync i=>i.json(t)),o=n.problem?.code==="unknown-cursor",r=o?void 0:n.value;re\
+turn s(L,{children:[s(tt,{title:e.name,above:[["Groups",K(["groups"])]],besi\
+de:r&&s(Zt,{of:qr(r,Vs(e.logs))})}),s(ie,{of:o?{problem:n.problem}:n,what:"t\
+his group"}),r&&s(Gg,{group:r})]})}function Gg({group:e}){let{state:t,member\
+Count:n,topics:o,partitions:r,lag:i,deleted:l=0}=e,a=oe.value.query.tab==="m\
+embers"?"members":"lag";return s(L,{children:[s(Me,{as:"tiles",facts:[["Stat\
+e",s(Nl,{state:t})],["Members",S(n)],["Topics",S(o.length)],["Partitions",S(\
+r.length)],["Lag",S(i)],["Deleted unread",S(l),l>0&&"bad"]]}),s(jn,{current:\
+a,tabs:[["lag","Lag"],["members","Members",S(n)]]}),a==="lag"&&s(Bg,{group:e\
+}),a==="lag"&&s(Jg,{group:e}),a==="members"&&s(Qg,{group:e})]})}function Bg(\
+{group:e}){let t=Ht();return s(ce,{id:"topics",title:"Topics",children:s(mt,\
+{title:"Topics",columns:[{title:"Topic",cell:({topic:o})=>s("a",{href:K(["to\
+pics",o]),children:M(o)})},{title:"Lag",kind:"number",cell:({lag:o})=>S(o)},\
+{title:"Actions",kind:"actions",cell:({topic:o})=>s(Kg,{group:e,topic:o,refu\
+sal:t})}],rows:e.topics,idOf:({topic:o})=>o,empty:"The group hasn't read a t\
+opic yet."})})}function Jg({group:e}){let t=new Map(e.members.map(o=>[o.id,o\
+]));return s(Pt,{title:"Partitions",columns:[{title:"Name",cell:({topic:o,pa\
+rtition:r,log:i,offset:l})=>s(L,{children:[s("a",{href:K(["logs",i],{from:l?\
+?""}),children:["Partition ",r]}),s("span",{class:"sub",children:M(o)})]}),r\
+ank:({topic:o,partition:r})=>\`\${o} \${r}\`},{title:"Offset",kind:"number",\
+cell:({offset:o})=>ve(o,S)},{title:"End offset",kind:"number",cell:({endOffs\
+et:o})=>S(o)},{title:"Lag",kind:"number",cell:o=>s(Go,{...o}),rank:({lag:o})\
+=>o??-1},{title:"Member",kind:"long",cell:({member:o})=>M(t.get(o??"")?.clie\
+ntId||(o??"\\u2013"),200)},{title:"Last moved",kind:"tight",cell:({movedAt:o\
+})=>o===null?"\\u2013":s(ht,{at:o})}],rows:e.partitions,idOf:({log:o})=>o,te\
+xtOf:({log:o,member:r})=>\`\${o} \${r??""}\`,order:"Name",empty:"The group h\
+as no partitions."})}function Qg({group:e}){let t=new Map;for(let{member:i,l\
+ag:l}of e.partitions)t.set(i,(t.get(i)??0)+(l??0));let n=({id:i})=>t.get(i)?\
+?0;return s(Pt,{title:"Members",columns:[{title:"Name",cell:({clientId:i,ins\
+tanceId:l,id:a})=>s(L,{children:[M(l??i,200)," ",s("span",{class:"sub",child\
+ren:M(a,300)})]}),rank:({clientId:i,instanceId:l})=>l??i},{title:"Host",kind\
+:"tight",cell:({host:i})=>s("code",{children:M(i,100)})},{title:"Lag",kind:"\
+number",cell:i=>S(n(i)),rank:n},{title:"Partitions",kind:"long",cell:i=>s(Ug\
+,{...i})}],rows:e.members,idOf:({id:i})=>i,textOf:({id:i,clientId:l,instance\
+Id:a,host:u})=>[i,l,a,u].join(" "),order:"Name",empty:e.memberCount>0?"You m\
+ay not read all topics of the members, so they aren't shown.":"The group has\
+ no members."})}function Ug({assigned:e}){return s(L,{children:[e.map(({topi\
+c:t,partitions:n})=>s("div",{children:[M(t,249),": ",n.join(", ")]})),e.leng\
+th===0&&"none"]})}function Kg(e){let{group:t,topic:n,refusal:o}=e,r=async a=\
+>{let u=ye(a,"to"),d=u==="time"?Math.max(0,new Date(ye(a,"time")).getTime())\
+:u,m=JSON.stringify({topic:n,to:d}),h=await Qe(kl(t.name,"reset"),{method:"P\
+OST",body:m}),{partitions:b}=We(await h.text()),y=S(se(b,v=>v.lag));return\`\
+Reset \${he(b.length,"partition")} of \${n}. The lag is \${y} now.\`},i="The\
+ group has members. Stop them first.",l=\`Reset the group \${M(t.name)}?\`;r\
+eturn s(Oe,{form:{title:l,body:s(Yg,{topic:n}),verb:"Reset",submit:r},refusa\
+l:o??(t.memberCount>0?i:void 0),label:\`Reset in \${M(n)}\`,children:"Reset"\
+})}function Yg({topic:e}){let[t,n]=te(!1);return s(L,{children:[s("p",{child\
+ren:["This moves the group in all partitions of the topic ",M(e),". If you m\
+ove it back, it gets records again. If you move it forward, it skips records\
+."]}),s("label",{children:["Move to",s("select",{name:"to",onChange:o=>n(o.c\
+urrentTarget.value==="time"),children:[s("option",{value:"earliest",children\
+:"the oldest record"}),s("option",{value:"latest",children:"the end"}),s("op\
+tion",{value:"time",children:"the first record from a time on"})]})]}),t&&s(\
+"label",{children:["Time (",Ft,")",s("input",{name:"time",type:"datetime-loc\
+al",step:1,max:"9999-12-31T23:59",required:!0})]})]})}function ur(e){let{nam\
+e:t,partitions:n}=e.log,o=Xe(t);return n===void 0&&o===t?null:s("p",{class:"\
+notice plain partition",children:[s("strong",{children:["Partition ",et(t),"\
+ ",n!==void 0&&\`of \${S(n)}\`]})," ","of the topic ",s("a",{href:K(["topics\
+",o]),children:M(o)}),". ",e.children]})}var Zg={not_applied:"Nothing was ap\
+pended.",unknown:"It may have been appended. It's safe to press Append again\
+: nothing is appended twice.",applied:"It was appended."},Xg="The log was de\
+leted and created again. To append to it, open this form again.";function Td\
+(e){let[t]=te(e.log),n=e.refusal??(t.id===e.log.id?void 0:Xg),o=Ze(null),r=Z\
+e(void 0),[i,l]=te(void 0),a=d=>o.current?.querySelector(\`[name=\${d}]\`)?.\
+focus();wn(()=>a("message"),[]);let u=async()=>{if(o.current===null||n!==voi\
+d 0||i==="busy")return;let d=nh(o.current);if(typeof d!="string"){a(d.field)\
+,l(s("p",{class:"fault",children:M(d.fault)}));return}l("busy"),r.current?.b\
+ody!==d&&(r.current={body:d,key:\`dashboard-\${Ia.uuid()}\`});let{said:m,isA\
+ppended:h}=await oh(t,r.current);h&&(r.current=void 0),l(m),ao()};return s(c\
+e,{id:"append",title:"Append a record",tools:s(Ve,{to:ae({append:""}),childr\
+en:"Close"}),children:s("form",{ref:o,class:"card-body",autocomplete:"off",o\
+nKeyDown:d=>eh(d,u),onSubmit:d=>{d.preventDefault(),u()},children:[s(th,{}),\
+s("div",{class:"row",children:[s("button",{type:"submit",class:"primary","ar\
+ia-disabled":n!==void 0||i==="busy",title:n,onClick:d=>Sl(d)&&d.preventDefau\
+lt(),children:"Append"}),s("span",{class:"note",children:n??"or press Ctrl+E\
+nter"})]}),s("div",{role:"status",children:i==="busy"?"Appending\\u2026":i})\
+]})})}function eh(e,t){if(e.key!=="Enter"||e.isComposing)return;let n=e.ctrl\
+Key||e.metaKey;!n&&e.target instanceof HTMLTextAreaElement||((n||e.repeat)&&\
+e.preventDefault(),n&&!e.repeat&&t())}function th(){return s("div",{class:"f\
+ields",children:[s("label",{class:"whole",children:["Value",s("textarea",{na\
+me:"message",rows:4,spellcheck:!1})]}),s("label",{children:["Store as",s("se\
+lect",{name:"form",children:[s("option",{children:"Text"}),s("option",{child\
+ren:"JSON"})]})]}),s("label",{children:["Key (optional)",s("input",{name:"ke\
+y",type:"text",spellcheck:!1})]}),s("label",{children:["Headers (optional)",\
+s("textarea",{name:"headers",rows:1,spellcheck:!1,placeholder:"name: value"}\
+)]})]})}function nh(e){let t=ye(e,"message"),n=ye(e,"form")==="JSON";try{n&&\
+We(t)}catch(i){return{field:"message",fault:\`This isn't JSON: \${i.message}\
+\`}}let o=new Map;for(let i of ye(e,"headers").match(/\\S.*/g)??[]){let[,l,a\
+=""]=/^([^:]+):\\s*(.*)$/.exec(i)??[];if(l===void 0)return{field:"headers",f\
+ault:"Write each header as name: value."};if(o.has(l.trim()))return{field:"h\
+eaders",fault:"Name each header only once."};o.set(l.trim(),a)}let r=JSON.st\
+ringify({json:n,key:ye(e,"key")||void 0,headers:o.size>0?Object.fromEntries(\
+o):void 0});return\`{"message":\${n?t:JSON.stringify(t)},\${r.slice(1)}\`}as\
+ync function oh({name:e,id:t},n){let o=t===0?"dashboard/append":Z(["logs",e,\
+"data"],{id:t}),{body:r,key:i}=n,l=Je.now();try{let u=await(await St(o,{meth\
+od:"POST",headers:{"Idempotency-Key":i},body:r})).text(),{offset:d,duplicate\
+:m}=We(u),h=\` in \${ft(Je.now()-l)}, on the disks of a majority\`;return{sa\
+id:s("p",{class:"notice good",children:[m?"Already appended":"Appended"," at\
+ offset"," ",s("a",{href:ae({tab:"",record:d}),children:S(d)}),m?"":h,"."]})\
+,isAppended:!0}}catch(a){let{message:u,outcome:d}=an(a);n.isInDoubt||=d==="u\
+nknown";let m=n.isInDoubt&&d!=="applied"?"unknown":d;return{said:s("p",{clas\
+s:"notice bad",children:\`\${M(u)} \${Zg[m??""]??""}\`}),isAppended:!1}}}fun\
+ction Ld(e){let{log:t,cursors:n}=e;return s(L,{children:[s(ie,{of:n,what:"th\
+e cursors"}),s(Pt,{title:"Cursors",columns:[{title:"Name",cell:r=>s(rh,{...r\
+}),rank:({name:r,group:i})=>i??r},{title:"Status",kind:"wide",cell:r=>s(Zt,{\
+of:$s(r,t.rate)})},{title:"Offset",kind:"number",cell:({offset:r})=>s("a",{h\
+ref:K(["logs",t.name],{from:r}),children:S(r)}),rank:({offset:r})=>r},{title\
+:"Lag",kind:"number",cell:r=>s(Go,{...r}),rank:({lag:r})=>r},{title:"Holder"\
+,cell:({holder:r})=>M(r??"\\u2013")},{title:"Last moved",kind:"tight",cell:(\
+{movedAt:r})=>s(ht,{at:r})},{title:"Actions",kind:"actions",cell:r=>s(sh,{..\
+.e,cursor:r})}],rows:n.value,hasFailed:n.problem!==void 0,idOf:({id:r})=>r,t\
+extOf:({name:r,group:i,holder:l})=>\`\${i??r} \${l??""}\`,order:"Lag",empty:\
+"This log has no cursors. A cursor appears when a reader first saves its pla\
+ce."})]})}function rh({name:e,group:t}){return t===void 0?s(L,{children:M(e)\
+}):s(L,{children:[s("a",{href:K(["groups",t]),children:M(t)})," ",s("span",{\
+class:"sub",children:"Kafka group"})]})}function sh({log:e,refusal:t,cursor:\
+n}){let o=M(n.group??n.name),r=async a=>{let u=Number(ye(a,"offset")),d=JSON\
+.stringify({offset:u,reset:!0,id:n.id,logId:e.id});return await Qe(Z(["logs"\
+,e.name,"cursors",n.name]),{method:"PUT",body:d}),\`The cursor \${o} is at o\
+ffset \${S(u)} now.\`},i=n.holder===null?void 0:"A reader holds this cursor.\
+ Stop it first.",l=s(ih,{log:e,cursor:n});return s(Oe,{refusal:t??i,label:\`\
+Reset \${o}\`,form:{title:\`Reset the cursor \${o}?\`,body:l,verb:"Reset",su\
+bmit:r},children:"Reset"})}function ih(e){let{startOffset:t}=e.log,{offset:n\
+,lag:o,deleted:r=0}=e.cursor,i=Math.max(e.log.endOffset,n+r+o),[l,a]=te(Stri\
+ng(n));return s(L,{children:[s("p",{children:["It is at offset ",S(n),". If \
+you move it back, its reader gets records again. If you move it forward, its\
+ reader skips records."]}),s("p",{children:"Stop its readers first. A runnin\
+g Kafka consumer would overwrite the new offset."}),s(ur,{log:e.log,children\
+:"The other partitions stay as they are."}),s("label",{children:["New offset\
+",s("input",{name:"offset",type:"number",required:!0,min:t,max:i,value:l,onI\
+nput:u=>a(u.currentTarget.value)})]}),s("div",{class:"row",children:[s("butt\
+on",{type:"button",onClick:()=>a(String(t)),children:["Start: ",S(t)]}),s("b\
+utton",{type:"button",onClick:()=>a(String(i)),children:["End: ",S(i)]})]})]\
+})}var Rd=\`
 --
 \`;function zs(e){let t=e?.lastIndexOf(Rd)??-1;return e===null||t<0?{error:e\
 }:{error:e.slice(0,t),errorDetails:e.slice(t+Rd.length)}}function Ws({error:\
@@ -1919,7 +1920,7 @@ r>0&&he(r,"attempt"),n==="delayed"&&\`until \${Kt(i)}\`,l!==void 0&&\`at \${\
 M(l)}\`];return s(L,{children:[s("a",{href:t,children:s(Te,{tone:lh[u]??"pla\
 in",children:u})})," ",s("span",{class:"note",children:d.filter(Boolean).joi\
 n(", ")}),a!==null&&s("div",{children:s("code",{class:"error",children:M(Ws(\
-zs(a)))})})]})}var _o={row:300,card:2e4},Bs=4096,Dd=200;function wo({record:\
+zs(a)))})})]})}var _o={row:300,card:2e4},Gs=4096,Dd=200;function wo({record:\
 e,max:t=80}){let{key:n,keyBytes:o}=e;return o!==void 0?s(Al,{base64:o,max:t/\
 4}):n===void 0||n===""?s("span",{class:"note",children:n===""?"empty":"\\u20\
 13"}):s("code",{children:Dl(n,t)})}function Dl(e,t){return M(e,t)+(e.length>\
@@ -1931,7 +1932,7 @@ null")return s(Te,{children:"no value"});if(n==="bytes")return s(Al,{base64:\
 t,max:16});if(t==="")return s("span",{class:"note",children:"empty"});let o=\
 t.length-_o.row;return s(L,{children:[s("code",{class:"preview",children:M(t\
 ,_o.row)}),o>0&&s("span",{class:"note",children:he(o,"more character")})]})}\
-function Gs(e){let{log:t,offset:n}=e,o=Tr(t,{offset:n}),r=X(o,async m=>za(aw\
+function Bs(e){let{log:t,offset:n}=e,o=Tr(t,{offset:n}),r=X(o,async m=>za(aw\
 ait m.text(o)),{everyMs:1/0}),i=X(o,lu(t,n),{everyMs:1/0,isPaused:!Yt(t)}),[\
 l,a]=i.value??[n-1,n+1],u=Ze(null);dt(()=>{let m=document.activeElement;retu\
 rn()=>{m instanceof HTMLElement&&m.focus({preventScroll:!0})}},[]),dt(()=>{u\
@@ -1949,7 +1950,7 @@ No other record ever gets its offset."]})});let{timestamp:n,producedAtMs:o,f\
 orm:r,message:i,headers:l={}}=e,a=Object.entries(l).map(([h,b])=>({name:h,va\
 lue:b})),u=e.headerList??a,d=[["Time",s(ht,{at:n})]];o!==void 0&&d.push(["Pr\
 oducer's time",Kt(o)]),d.push(["Key",s(wo,{record:e,max:_o.card})]);let m=r=\
-=="bytes"?Ge(atob(i).length):he(i.length,"character");return d.push(["Value"\
+=="bytes"?Be(atob(i).length):he(i.length,"character");return d.push(["Value"\
 ,r==="null"?s(kn,{record:e}):\`\${r}, \${m}\`]),s("div",{class:"card-body",c\
 hildren:[s(Me,{as:"list",facts:d}),kr(e)&&s("p",{class:"note",children:"This\
  is the tombstone of an erasure, which removes the key's earlier records. La\
@@ -1958,14 +1959,14 @@ ter, it is removed too."}),u.length>0&&s("h3",{children:"Headers"}),u.length\
 ,path:t}),s("p",{class:"note",children:[i.length>_o.card||u.length>Dd?"This \
 is only a part. ":"",s("a",{href:t,onClick:ys,children:"Show all as JSON"})]\
 })]})}function ch({name:e,value:t,encoding:n}){let o=Dl(e,1e3);return t===nu\
-ll?[o,s(Te,{children:"no value"})]:n==="base64"?[o,s(Al,{base64:t,max:Bs})]:\
+ll?[o,s(Te,{children:"no value"})]:n==="base64"?[o,s(Al,{base64:t,max:Gs})]:\
 [o,s("code",{children:Dl(t,_o.card)})]}function dh({record:e,path:t}){let{me\
 ssage:n,form:o}=e,r=Mn(()=>o==="bytes"?void 0:Ja(n,_o.card),[e]),i=[...r?["J\
 SON"]:[],...o==="bytes"?[]:["Text"],"Bytes"],l=i.find(d=>d===oe.value.query.\
 as)??i[0],a={Accept:"application/octet-stream"},u=X(t,async d=>{let m=await \
-d.blob(t,{headers:a}),h=Qa(new Uint8Array(await m.slice(0,Bs).arrayBuffer())\
-);return m.size>Bs?\`\${h}
-\${he(m.size-Bs,"more byte")}\`:h},{everyMs:1/0,isPaused:l!=="Bytes"});retur\
+d.blob(t,{headers:a}),h=Qa(new Uint8Array(await m.slice(0,Gs).arrayBuffer())\
+);return m.size>Gs?\`\${h}
+\${he(m.size-Gs,"more byte")}\`:h},{everyMs:1/0,isPaused:l!=="Bytes"});retur\
 n s(L,{children:[s("nav",{class:"switch","aria-label":"Show the value as",ch\
 ildren:i.map(d=>s("a",{href:ae({as:d}),"aria-current":d===l?"true":void 0,ch\
 ildren:d}))}),s(ie,{of:u,what:"the bytes"}),s("pre",{tabIndex:0,role:"group"\
@@ -1982,7 +1983,7 @@ Paused:u}:{everyMs:1/0}),{value:m,problem:h}=d,b=u?"Paused":m&&!h?"Live":"Co\
 nnecting",y=so(o),v=r&&s(L,{children:[s(Te,{tone:b==="Live"?"good":"plain",c\
 hildren:b}),s("button",{type:"button",onClick:()=>a(u?void 0:i),children:u?"\
 Resume":"Pause"})]}),P=r?m?.records.at(-1)?.offset:void 0;return s("div",{cl\
-ass:y===void 0?"split":"split open",children:[y!==void 0&&s(Gs,{log:e,offset\
+ass:y===void 0?"split":"split open",children:[y!==void 0&&s(Bs,{log:e,offset\
 :y}),s(ce,{id:"records",title:r?"Newest records":"Records",tools:v,children:\
 [s("div",{class:"toolbar",children:[s(hh,{}),s(ph,{log:e,page:m})]}),s(ie,{o\
 f:d,what:"the records"}),h?.code==="keys-not-kept"&&s("p",{class:"card-body"\
@@ -1990,7 +1991,7 @@ f:d,what:"the records"}),h?.code==="keys-not-kept"&&s("p",{class:"card-body"\
 ch without an index"})}),s(mt,{title:r?"Records, newest first":"Records, old\
 est first",columns:fh,rows:r?m?.records.toReversed():m?.records,idOf:({offse\
 t:R})=>R,chosenId:y,empty:r?mh(e,n):"There are no records on this page.",has\
-Failed:h!==void 0})]}),s(Go,{text:P===void 0?"":\`Newest offset: \${P}.\`,ev\
+Failed:h!==void 0})]}),s(Bo,{text:P===void 0?"":\`Newest offset: \${P}.\`,ev\
 eryMs:2e4})]})}function mh(e,t){let{startOffset:n,endOffset:o}=e;return t===\
 ""||n===o?"There are no records yet.":\`None of \${fs([e])}\${he(o-n,"record\
 ")} has this key.\`}function ph(e){let{from:t="",key:n=""}=oe.value.query,{l\
@@ -2056,103 +2057,103 @@ M(o)}?\`,body:v,verb:"Erase",name:o},isDangerous:!0,children:"Erase the key"\
 ??[],[r]=o;if(r===void 0)return s(ie,{of:t,what:"compaction and erasures"});\
 let i=o.some(({compact:l,erasing:a})=>(l??a)!==void 0);return s(L,{children:\
 [i&&s(wu,{codes:["compaction-behind","compaction-with-retention","erasure-st\
-uck"]}),s(dd,{log:r,partitions:o,refusal:n}),s(Vd,{log:r,partitions:o,refusa\
-l:n})]})}var Qs={spellcheck:!1,autocapitalize:"off"},jd={message:btoa("{}"),\
-json:!0,headers:{}};function Id({log:e,refusal:t}){return s(Oe,{form:{title:\
-"Create a schedule",body:s(L,{children:[s(ar,{title:"Name",name:"name"}),s(z\
-d,{cron:""}),s(Wd,{content:jd,recordKey:""})]}),verb:"Create",submit:async r\
-=>{let i=bo(r,"name");if(await $l(e,i))throw lr(\`The schedule \${i} already\
- exists.\`);return\`Created the schedule \${i}. \${await Hd(e,r,{name:i,key:\
-i})}\`}},refusal:t,children:"Create a schedule"})}function qd(e){let{log:t,r\
-efusal:n,schedule:o}=e,{name:r,cron:i,timeZone:l,everyMs:a}=o,u=async h=>{le\
-t b=await $l(t,r);if(b===void 0)throw lr(\`The schedule \${r} was deleted.\`\
-);return\`Changed the schedule \${r}. \${await Hd(t,h,b)}\`},d=s(L,{children\
-:[s(zd,{cron:i,timeZone:l,everyMs:a}),s(wh,{log:t,name:r}),s("p",{class:"not\
-e",children:"A program that declares it at its start will change it back."})\
-]}),m=\`Change the schedule \${M(r)}\`;return s(Oe,{form:{title:m,body:d,ver\
-b:"Save",submit:u},refusal:n,label:\`Change \${M(r)}\`,children:"Change"})}a\
-sync function $l(e,t){let n=Z(["logs",e.name,"schedules"],{logId:e.id,schedu\
-le:t}),o=await St(n).catch(Sr),[r]=We(await o.text()).schedules;if(r===void \
-0||r.content!==void 0)return r;throw lr("A member runs a release that is too\
- old for this. Upgrade it first.")}async function Hd(e,t,{name:n,key:o,conte\
-nt:r=jd}){let i=ye(t,"kind")==="cron"?{cron:ye(t,"cron").trim(),timeZone:ye(\
-t,"timeZone").trim()}:Wn(t,{fields:Ii,values:{}}),l=Ed(t,"value"),a=Ed(t,"ke\
-y"),u=ye(t,"as"),d=JSON.stringify({...i,...r,...l!==void 0&&{message:Bd(l)},\
-...u!==""&&{json:u==="json"},key:a===""?n:a??o,encoding:"base64",logId:e.id}\
-),m=Z(["logs",e.name,"schedules",n]),h=await Qe(m,{method:"PUT",body:d});ret\
-urn\`Its next run is at \${Kt(We(await h.text()).nextMs)}.\`}function Ed(e,t\
-){return e.querySelector(\`[name=\${t}][data-edited]\`)?.value}function Fd({\
-currentTarget:e}){e.setAttribute("data-edited","")}function zd({cron:e,timeZ\
-one:t=Ft,everyMs:n=36e5}){let[o,r]=te(e===void 0?"interval":"cron");return s\
-(L,{children:[s("label",{children:["Runs",s("select",{name:"kind",value:o,on\
-Change:i=>r(i.currentTarget.value),children:[s("option",{value:"cron",childr\
-en:"by a cron rule"}),s("option",{value:"interval",children:"at an interval"\
-})]})]}),o==="cron"?s("div",{class:"settings",children:[s("label",{children:\
-["Cron rule",s("input",{name:"cron",...Qs,required:!0,placeholder:"0 9 * * 1\
--5",defaultValue:e})]}),s("label",{children:["Time zone",s("input",{name:"ti\
-meZone",...Qs,required:!0,defaultValue:t})]})]}):s(zn,{fields:Ii,values:{eve\
-ryMs:n}})]})}function wh({log:e,name:t}){let n=X(t,async()=>$l(e,t),{everyMs\
-:1/0}),{content:o,key:r=""}=n.value??{};return o===void 0?s(ie,{of:n,what:"i\
-ts record"}):s(Wd,{content:o,recordKey:r})}function Wd(e){let t=vh(e.content\
-.message),[n,o]=te(e.content.json?"json":"text");return s(L,{children:[s("di\
-v",{class:"settings",children:[s("label",{children:["Key",s("input",{name:"k\
-ey",...Qs,placeholder:"the schedule's name",defaultValue:e.recordKey,onInput\
-:Fd})]}),s("label",{children:["Store the value as",s("select",{name:"as",val\
-ue:n,onChange:r=>o(r.currentTarget.value),children:[s("option",{value:"json"\
-,children:"JSON"}),s("option",{value:"text",children:"text"})]})]})]}),s("la\
-bel",{children:["Value",s("textarea",{name:"value",...Qs,rows:3,placeholder:\
-t===void 0?"Bytes, which stay unless you type here":"",defaultValue:t,onInpu\
-t:Fd})]})]})}function Bd(e){return btoa(Array.from(new TextEncoder().encode(\
-e),t=>String.fromCharCode(t)).join(""))}function vh(e){let t=new TextDecoder\
-().decode(Uint8Array.from(atob(e),n=>n.charCodeAt(0)));return Bd(t)===e?t:vo\
-id 0}var xh=50,Gd=30;function Us(e){let{log:t}=e,{from:n}=oe.value.query,o={\
-logId:t.id,after:n,limit:xh},r=Z(["logs",t.name,"schedules"],o),i=X(r,async \
-u=>u.json(r)),l=[{title:"Name",cell:u=>s(kh,{...u})},{title:"Rule",kind:"wid\
-e",cell:u=>s(Sh,{...u})},{title:"Next run",kind:"tight",cell:({nextMs:u})=>J\
-d(u)},{title:"Last run",kind:"tight",cell:({lastMs:u})=>Jd(u)},{title:"Last \
-record",kind:"number",cell:({lastOffset:u})=>u===null?"\\u2013":s("a",{href:\
-K(["logs",t.name],{from:u,record:u}),children:S(u)})},{title:"Actions",kind:\
-"actions",cell:u=>s(L,{children:[s(qd,{...e,schedule:u}),s(Ch,{...e,name:u.n\
-ame})]})}],a=i.value?.next??void 0;return s(ce,{id:"schedules",title:"Schedu\
-les",tools:s(Id,{...e}),children:[s(ie,{of:i,what:"the schedules"}),s(mt,{ti\
-tle:"Schedules",columns:l,rows:i.value?.schedules,hasFailed:i.problem!==void\
- 0,idOf:({name:u})=>u,empty:\`This log has no \${n===void 0?"":"more "}sched\
-ules.\`}),(n!==void 0||a!==void 0)&&s("div",{class:"card-foot",children:[s(V\
-e,{to:n!==void 0&&ae({from:""}),children:"First"}),s(Ve,{to:a!==void 0&&ae({\
-from:a}),children:"Next"})]})]})}function Jd(e){return e===null?"\\u2013":s(\
-ht,{at:new Date(e).toISOString()})}function kh({name:e,key:t}){let n=M(t,Gd)\
-+(t.length>Gd?"\\u2026":"");return s(L,{children:[M(e)," ",t!==e&&s("span",{\
-class:"sub",children:["key ",n]})]})}function Sh({cron:e,timeZone:t="UTC",ev\
-eryMs:n=0}){return e===void 0?s(L,{children:["every ",un(n)]}):s(L,{children\
-:[s("code",{children:M(e,200)})," ",s("span",{class:"sub",children:M(t)})]})\
-}function Ch({log:e,refusal:t,name:n}){let o=M(n),r=async()=>{let l=Z(["logs\
-",e.name,"schedules",n],{logId:e.id});return await Qe(l,{method:"DELETE"}),\`\
-Deleted the schedule \${o}.\`},i=s("p",{children:"Its records stay in the lo\
-g. A program that declares it at its start will create it again."});return s\
-(Oe,{change:r,refusal:t,label:\`Delete \${o}\`,question:{title:\`Delete the \
-schedule \${o}?\`,body:i,verb:"Delete"},isDangerous:!0,children:"Delete"})}v\
-ar Qd={records:1e4,characters:32*2**20},Ks=class{logCount;hasHoles;searched=\
-0;matchCount=0;mayLackKeys=!1;matches=[];#t=0;#e;#n;#o;constructor(t,n,o){le\
-t{contains:r,key:i,since:l,until:a}=n,u=l===""?"earliest":\`timestamp:\${l}\`\
-,d=a===""?"":\`timestamp:\${a}\`;this.logCount=t.length,this.hasHoles=t.some\
-(Yt),this.#e=t.map(m=>({log:m,from:u,to:d})),this.#n={contains:r,key:i,scan:\
-"true"},this.#o=o}get isDone(){return this.#e.length===0}get isFull(){return\
- this.matches.length>=Qd.records||this.#t>=Qd.characters}get total(){let t=(\
-{log:n,from:o,to:r})=>(typeof r=="number"?r:n.endOffset)-(typeof o=="number"\
-?o:n.startOffset);return this.searched+se(this.#e,n=>Math.max(0,t(n)))}dropM\
-atches(){this.matches=[],this.#t=0}async run(t,n){for(let[o]=this.#e;o!==voi\
-d 0&&!this.isFull;[o]=this.#e){let r=await this.#r(o,t);if(t.aborted)return;\
-this.#s(o,r),n()}}async#r({log:t,from:n,to:o},r){try{return await this.#o(t,\
-{...this.#n,from:n,to:o},r)}catch(i){if(i.code!=="offset-trimmed")throw i;re\
-turn this.#o(t,{...this.#n,from:"earliest",to:o},r)}}#s({log:t,to:n},o){let{\
-records:r,next:i,from:l,to:a,keysMayBeMissing:u}=io(o);if(i===null||l===void\
- 0||a===void 0)throw new Error("it doesn't say how far the search has come")\
-;let d=Ga(o),m=r.map((h,b)=>({log:t,record:h,text:d[b]??""}));m.length>0&&(t\
-his.matches=[...this.matches,...m].sort(Ph)),this.matchCount+=m.length,this.\
-#t+=se(d,({length:h})=>h),this.searched+=Math.min(i,a)-l,this.mayLackKeys||=\
-u===!0,this.#e.shift(),i<a&&this.#e.push({log:t,from:i,to:t.compact===!0?n:a\
-})}lines(){return this.matches.map(({log:t,text:n})=>\`{\${this.logCount>1?\`\
-"partition":\${et(t.name)},\`:""}\${n.slice(1)}
+uck","erasures-refused"]}),s(dd,{log:r,partitions:o,refusal:n}),s(Vd,{log:r,\
+partitions:o,refusal:n})]})}var Qs={spellcheck:!1,autocapitalize:"off"},jd={\
+message:btoa("{}"),json:!0,headers:{}};function Id({log:e,refusal:t}){return\
+ s(Oe,{form:{title:"Create a schedule",body:s(L,{children:[s(ar,{title:"Name\
+",name:"name"}),s(zd,{cron:""}),s(Wd,{content:jd,recordKey:""})]}),verb:"Cre\
+ate",submit:async r=>{let i=bo(r,"name");if(await $l(e,i))throw lr(\`The sch\
+edule \${i} already exists.\`);return\`Created the schedule \${i}. \${await \
+Hd(e,r,{name:i,key:i})}\`}},refusal:t,children:"Create a schedule"})}functio\
+n qd(e){let{log:t,refusal:n,schedule:o}=e,{name:r,cron:i,timeZone:l,everyMs:\
+a}=o,u=async h=>{let b=await $l(t,r);if(b===void 0)throw lr(\`The schedule \$\
+{r} was deleted.\`);return\`Changed the schedule \${r}. \${await Hd(t,h,b)}\`\
+},d=s(L,{children:[s(zd,{cron:i,timeZone:l,everyMs:a}),s(wh,{log:t,name:r}),\
+s("p",{class:"note",children:"A program that declares it at its start will c\
+hange it back."})]}),m=\`Change the schedule \${M(r)}\`;return s(Oe,{form:{t\
+itle:m,body:d,verb:"Save",submit:u},refusal:n,label:\`Change \${M(r)}\`,chil\
+dren:"Change"})}async function $l(e,t){let n=Z(["logs",e.name,"schedules"],{\
+logId:e.id,schedule:t}),o=await St(n).catch(Sr),[r]=We(await o.text()).sched\
+ules;if(r===void 0||r.content!==void 0)return r;throw lr("A member runs a re\
+lease that is too old for this. Upgrade it first.")}async function Hd(e,t,{n\
+ame:n,key:o,content:r=jd}){let i=ye(t,"kind")==="cron"?{cron:ye(t,"cron").tr\
+im(),timeZone:ye(t,"timeZone").trim()}:Wn(t,{fields:Ii,values:{}}),l=Ed(t,"v\
+alue"),a=Ed(t,"key"),u=ye(t,"as"),d=JSON.stringify({...i,...r,...l!==void 0&\
+&{message:Gd(l)},...u!==""&&{json:u==="json"},key:a===""?n:a??o,encoding:"ba\
+se64",logId:e.id}),m=Z(["logs",e.name,"schedules",n]),h=await Qe(m,{method:"\
+PUT",body:d});return\`Its next run is at \${Kt(We(await h.text()).nextMs)}.\`\
+}function Ed(e,t){return e.querySelector(\`[name=\${t}][data-edited]\`)?.val\
+ue}function Fd({currentTarget:e}){e.setAttribute("data-edited","")}function \
+zd({cron:e,timeZone:t=Ft,everyMs:n=36e5}){let[o,r]=te(e===void 0?"interval":\
+"cron");return s(L,{children:[s("label",{children:["Runs",s("select",{name:"\
+kind",value:o,onChange:i=>r(i.currentTarget.value),children:[s("option",{val\
+ue:"cron",children:"by a cron rule"}),s("option",{value:"interval",children:\
+"at an interval"})]})]}),o==="cron"?s("div",{class:"settings",children:[s("l\
+abel",{children:["Cron rule",s("input",{name:"cron",...Qs,required:!0,placeh\
+older:"0 9 * * 1-5",defaultValue:e})]}),s("label",{children:["Time zone",s("\
+input",{name:"timeZone",...Qs,required:!0,defaultValue:t})]})]}):s(zn,{field\
+s:Ii,values:{everyMs:n}})]})}function wh({log:e,name:t}){let n=X(t,async()=>\
+$l(e,t),{everyMs:1/0}),{content:o,key:r=""}=n.value??{};return o===void 0?s(\
+ie,{of:n,what:"its record"}):s(Wd,{content:o,recordKey:r})}function Wd(e){le\
+t t=vh(e.content.message),[n,o]=te(e.content.json?"json":"text");return s(L,\
+{children:[s("div",{class:"settings",children:[s("label",{children:["Key",s(\
+"input",{name:"key",...Qs,placeholder:"the schedule's name",defaultValue:e.r\
+ecordKey,onInput:Fd})]}),s("label",{children:["Store the value as",s("select\
+",{name:"as",value:n,onChange:r=>o(r.currentTarget.value),children:[s("optio\
+n",{value:"json",children:"JSON"}),s("option",{value:"text",children:"text"}\
+)]})]})]}),s("label",{children:["Value",s("textarea",{name:"value",...Qs,row\
+s:3,placeholder:t===void 0?"Bytes, which stay unless you type here":"",defau\
+ltValue:t,onInput:Fd})]})]})}function Gd(e){return btoa(Array.from(new TextE\
+ncoder().encode(e),t=>String.fromCharCode(t)).join(""))}function vh(e){let t\
+=new TextDecoder().decode(Uint8Array.from(atob(e),n=>n.charCodeAt(0)));retur\
+n Gd(t)===e?t:void 0}var xh=50,Bd=30;function Us(e){let{log:t}=e,{from:n}=oe\
+.value.query,o={logId:t.id,after:n,limit:xh},r=Z(["logs",t.name,"schedules"]\
+,o),i=X(r,async u=>u.json(r)),l=[{title:"Name",cell:u=>s(kh,{...u})},{title:\
+"Rule",kind:"wide",cell:u=>s(Sh,{...u})},{title:"Next run",kind:"tight",cell\
+:({nextMs:u})=>Jd(u)},{title:"Last run",kind:"tight",cell:({lastMs:u})=>Jd(u\
+)},{title:"Last record",kind:"number",cell:({lastOffset:u})=>u===null?"\\u20\
+13":s("a",{href:K(["logs",t.name],{from:u,record:u}),children:S(u)})},{title\
+:"Actions",kind:"actions",cell:u=>s(L,{children:[s(qd,{...e,schedule:u}),s(C\
+h,{...e,name:u.name})]})}],a=i.value?.next??void 0;return s(ce,{id:"schedule\
+s",title:"Schedules",tools:s(Id,{...e}),children:[s(ie,{of:i,what:"the sched\
+ules"}),s(mt,{title:"Schedules",columns:l,rows:i.value?.schedules,hasFailed:\
+i.problem!==void 0,idOf:({name:u})=>u,empty:\`This log has no \${n===void 0?\
+"":"more "}schedules.\`}),(n!==void 0||a!==void 0)&&s("div",{class:"card-foo\
+t",children:[s(Ve,{to:n!==void 0&&ae({from:""}),children:"First"}),s(Ve,{to:\
+a!==void 0&&ae({from:a}),children:"Next"})]})]})}function Jd(e){return e===n\
+ull?"\\u2013":s(ht,{at:new Date(e).toISOString()})}function kh({name:e,key:t\
+}){let n=M(t,Bd)+(t.length>Bd?"\\u2026":"");return s(L,{children:[M(e)," ",t\
+!==e&&s("span",{class:"sub",children:["key ",n]})]})}function Sh({cron:e,tim\
+eZone:t="UTC",everyMs:n=0}){return e===void 0?s(L,{children:["every ",un(n)]\
+}):s(L,{children:[s("code",{children:M(e,200)})," ",s("span",{class:"sub",ch\
+ildren:M(t)})]})}function Ch({log:e,refusal:t,name:n}){let o=M(n),r=async()=\
+>{let l=Z(["logs",e.name,"schedules",n],{logId:e.id});return await Qe(l,{met\
+hod:"DELETE"}),\`Deleted the schedule \${o}.\`},i=s("p",{children:"Its recor\
+ds stay in the log. A program that declares it at its start will create it a\
+gain."});return s(Oe,{change:r,refusal:t,label:\`Delete \${o}\`,question:{ti\
+tle:\`Delete the schedule \${o}?\`,body:i,verb:"Delete"},isDangerous:!0,chil\
+dren:"Delete"})}var Qd={records:1e4,characters:32*2**20},Ks=class{logCount;h\
+asHoles;searched=0;matchCount=0;mayLackKeys=!1;matches=[];#t=0;#e;#n;#o;cons\
+tructor(t,n,o){let{contains:r,key:i,since:l,until:a}=n,u=l===""?"earliest":\`\
+timestamp:\${l}\`,d=a===""?"":\`timestamp:\${a}\`;this.logCount=t.length,thi\
+s.hasHoles=t.some(Yt),this.#e=t.map(m=>({log:m,from:u,to:d})),this.#n={conta\
+ins:r,key:i,scan:"true"},this.#o=o}get isDone(){return this.#e.length===0}ge\
+t isFull(){return this.matches.length>=Qd.records||this.#t>=Qd.characters}ge\
+t total(){let t=({log:n,from:o,to:r})=>(typeof r=="number"?r:n.endOffset)-(t\
+ypeof o=="number"?o:n.startOffset);return this.searched+se(this.#e,n=>Math.m\
+ax(0,t(n)))}dropMatches(){this.matches=[],this.#t=0}async run(t,n){for(let[o\
+]=this.#e;o!==void 0&&!this.isFull;[o]=this.#e){let r=await this.#r(o,t);if(\
+t.aborted)return;this.#s(o,r),n()}}async#r({log:t,from:n,to:o},r){try{return\
+ await this.#o(t,{...this.#n,from:n,to:o},r)}catch(i){if(i.code!=="offset-tr\
+immed")throw i;return this.#o(t,{...this.#n,from:"earliest",to:o},r)}}#s({lo\
+g:t,to:n},o){let{records:r,next:i,from:l,to:a,keysMayBeMissing:u}=io(o);if(i\
+===null||l===void 0||a===void 0)throw new Error("it doesn't say how far the \
+search has come");let d=Ba(o),m=r.map((h,b)=>({log:t,record:h,text:d[b]??""}\
+));m.length>0&&(this.matches=[...this.matches,...m].sort(Ph)),this.matchCoun\
+t+=m.length,this.#t+=se(d,({length:h})=>h),this.searched+=Math.min(i,a)-l,th\
+is.mayLackKeys||=u===!0,this.#e.shift(),i<a&&this.#e.push({log:t,from:i,to:t\
+.compact===!0?n:a})}lines(){return this.matches.map(({log:t,text:n})=>\`{\${\
+this.logCount>1?\`"partition":\${et(t.name)},\`:""}\${n.slice(1)}
 \`)}};function Ph(e,t){return e.log===t.log?e.record.offset-t.record.offset:\
 Date.parse(e.record.timestamp)-Date.parse(t.record.timestamp)||et(e.log.name\
 )-et(t.log.name)}function Ys({logs:e}){let{contains:t="",key:n="",since:o=""\
@@ -2188,7 +2189,7 @@ n,o,t[0]),y=n.isFull?"Drop these and continue":"Continue",v=s(L,{children:[!\
 n.isDone&&s("button",{type:"button",onClick:i,children:o?"Stop":y}),m.length\
 >0&&s("button",{type:"button",onClick:()=>Dh(n,t[0]?.name??""),children:["Do\
 wnload ",he(n.matches.length,"record")]})]});return s("div",{class:u===void \
-0?"split":"split open",children:[u!==void 0&&d&&s(Gs,{log:d,offset:u}),s(ce,\
+0?"split":"split open",children:[u!==void 0&&d&&s(Bs,{log:d,offset:u}),s(ce,\
 {id:"matches",title:"Matches",tools:v,children:[s("div",{class:"card-body",c\
 hildren:[s("p",{id:"progress",children:b}),!n.isDone&&s("progress",{"aria-la\
 bel":"Searched records",value:n.searched,max:n.total}),n.mayLackKeys&&s("p",\
@@ -2197,7 +2198,7 @@ cord may be missing."}),r&&s("p",{class:"notice warn",role:"alert",children:\
 [s("strong",{children:"The search has failed."})," ",M(r.message,500)]})]}),\
 m.length>0&&s(mt,{title:"Matches, oldest first",columns:Oh(n.logCount>1),row\
 s:m,idOf:P=>\`\${P.log.name} \${P.record.offset}\`,chosenId:\`\${d?.name??""\
-} \${l}\`,empty:""}),h]}),s(Go,{text:b,everyMs:5e3})]})}function Nh(e,t,n){l\
+} \${l}\`,empty:""}),h]}),s(Bo,{text:b,everyMs:5e3})]})}function Nh(e,t,n){l\
 et{searched:o,total:r,matchCount:i,matches:l,logCount:a}=e,u=n?.partitions==\
 =void 0?"":\` in partition \${et(n.name)}\`,d=a>1?\` in all \${S(a)} partiti\
 ons\`:u,m=\`\${he(r,e.hasHoles?"offset":"record")}\${d}\`,h=i>1?"match":"mat\
@@ -2234,7 +2235,7 @@ plain",children:[s("strong",{children:"This node is still building the index\
 ueues","schedules","removal","settings"].find(m=>m===a)??"records",d=i.value\
 ?.length?Math.max(...i.value.map(m=>m.lag)):void 0;return s(L,{children:[s(M\
 e,{as:"tiles",facts:[["Records/s",ve(t.rate,ln)],[Io(Yt(t)),S(r-o)],["Size",\
-Ge(t.bytes)],["Start offset",S(o)],["End offset",S(r)],["Largest lag",ve(d,S\
+Be(t.bytes)],["Start offset",S(o)],["End offset",S(r)],["Largest lag",ve(d,S\
 )]]}),s(jn,{current:u,tabs:[["records","Records"],["search","Search"],["curs\
 ors","Cursors",ve(i.value?.length,S)],["queues","Queues",ve(l.value?.length,\
 S)],["schedules","Schedules"],["removal","Compact and erase"],["settings","S\
@@ -2344,25 +2345,25 @@ e",cell:({name:u})=>M(u)},{title:"Active jobs",kind:"number",cell:({active:u\
 No worker is connected."})}),i==="schedules"&&n&&s(Us,{log:n,refusal:o}),i==\
 ="settings"&&s(yd,{queue:t,refusal:o})]})}var sf=({startOffset:e,endOffset:t\
 })=>t-e,Wh=[["Records/s",({rate:e})=>e??0,ln],["Records",sf,ds],["Size",({by\
-tes:e})=>e,Ge],["Start offset",({startOffset:e})=>e,S],["End offset",({endOf\
-fset:e})=>e,S]],Bh=[{title:"Name",cell:({name:e})=>s(L,{children:[s("a",{hre\
+tes:e})=>e,Be],["Start offset",({startOffset:e})=>e,S],["End offset",({endOf\
+fset:e})=>e,S]],Gh=[{title:"Name",cell:({name:e})=>s(L,{children:[s("a",{hre\
 f:K(["logs",e]),children:["Partition ",et(e)]}),s("span",{class:"sub",childr\
 en:M(e)})]}),rank:({name:e})=>e},...Wh.map(([e,t,n])=>({title:e,kind:"number\
 ",cell:o=>n(t(o),Yt(o)),rank:t}))];function lf({name:e}){let t=sr(e),n=t.pro\
 blem?.code==="unknown-log",o=n?void 0:t.value?.logs;return s(L,{children:[s(\
 tt,{title:e,above:[["Logs",K([])]],beside:o&&s(Te,{children:["Topic with ",h\
 e(o.length,"partition")]})}),s(ie,{of:n?{problem:t.problem}:t,what:"this top\
-ic"}),o&&s(Gh,{name:e,logs:o},o[0]?.id)]})}function Gh({name:e,logs:t}){let \
+ic"}),o&&s(Bh,{name:e,logs:o},o[0]?.id)]})}function Bh({name:e,logs:t}){let \
 n=Rl(e),o=oe.value.query.tab,r=["search","groups","removal","settings"].find\
 (u=>u===o)??"partitions",i=t[0]?.rate===null?null:se(t,u=>u.rate??0),l=n.val\
 ue?.flatMap(({topics:u})=>u.filter(({topic:d})=>d===e)),a=l?.length?Math.max\
 (...l.map(u=>u.lag)):void 0;return s(L,{children:[s(Me,{as:"tiles",facts:[["\
-Records/s",ve(i,ln)],[Io(t.some(Yt)),S(se(t,sf))],["Size",Ge(se(t,({bytes:u}\
+Records/s",ve(i,ln)],[Io(t.some(Yt)),S(se(t,sf))],["Size",Be(se(t,({bytes:u}\
 )=>u))],["Partitions",S(t.length)],["Groups",ve(n.value?.length,S)],["Larges\
 t lag",ve(a,S)]]}),s(jn,{current:r,tabs:[["partitions","Partitions",S(t.leng\
 th)],["search","Search"],["groups","Groups",ve(n.value?.length,S)],["removal\
 ","Compact and erase"],["settings","Settings"]]}),r==="partitions"&&s(Pt,{ti\
-tle:"Partitions",columns:Bh,rows:t,idOf:({id:u})=>u,textOf:u=>\`partition \$\
+tle:"Partitions",columns:Gh,rows:t,idOf:({id:u})=>u,textOf:u=>\`partition \$\
 {et(u.name)} \${u.name}\`,order:"Name",empty:""}),r==="search"&&s(Ys,{logs:t\
 }),r==="groups"&&s(Ol,{groups:n,logs:t}),r==="removal"&&s(Js,{name:e}),r==="\
 settings"&&s(Is,{topic:e}),r==="settings"&&s(Jh,{name:e})]})}function Jh({na\
@@ -2400,7 +2401,7 @@ in",{ref:i,tabIndex:-1,children:[r&&s(Xh,{cluster:n}),!r&&o&&o.tone!=="good"\
 ildren:[o.title,"."]})," ",M(o.text)]}),s(Yh,{status:n.value})]}),s("footer"\
 ,{children:[["cluster","metrics","readyz?verbose","openapi.json"].map(u=>s("\
 a",{href:u,onClick:ys,children:["/",u.replace("?verbose","")]})),s("span",{c\
-lass:"note",children:["Times are in ",Ft]})]}),s(cd,{}),s(Go,{text:o&&!r?\`\$\
+lass:"note",children:["Times are in ",Ft]})]}),s(cd,{}),s(Bo,{text:o&&!r?\`\$\
 {o.title}. \${o.text}\`:"",everyMs:4e3})]})}function Yh({status:e}){let{path\
 :t}=oe.value,[n,o,r,i]=t,l=X("logs",async(d,m)=>Wo(await d.list(["logs"]),m)\
 ,{hasRates:!0,isPaused:o!==void 0&&n!=="groups"}),a=l.value?.logs??[],u=t.jo\

@@ -55,7 +55,8 @@ export interface Proposal {
 }
 
 export type Event =
-  | { readonly type: "tick" }
+  /** `isFull` says that this node's disk has nothing left but its reserve (room.ts). */
+  | { readonly type: "tick"; readonly isFull?: boolean }
   /** Leader: appends an entry only to see which members store it. */
   | { readonly type: "appendNoop" }
   | { readonly type: "receive"; readonly message: Message }

@@ -11,6 +11,7 @@ import type { NodeId, TimeoutNow, VoteRequest, VoteResponse } from "./message.js
 import { hasQuorum } from "./quorum.js";
 import { appendNoop, followConfiguration } from "./replication.js";
 import { becomeFollower, rejectForwardedReads } from "./roles.js";
+import { isFull } from "./room.js";
 import { hearSlowLeaders, slowLeaderCount } from "./slow-commits.js";
 import { checkStalls, isDiskStalled, isYielding } from "./stalls.js";
 import { isIn } from "./state.js";
@@ -42,7 +43,9 @@ function mayCampaign(state: RaftState): boolean {
  * forgets the silent leader.
  */
 export function tickElection(state: RaftState): void {
-  const silentTicks = state.tickCount - state.electionTick;
+  // A full voter would refuse appends, so the others get the first try.
+  const headStart = isFull(state, state.id) ? state.options.electionTicks : 0;
+  const silentTicks = state.tickCount - state.electionTick - headStart;
   // If this node is the only voter, it campaigns at once, because there is no leader to wait for.
   // Once it is a candidate, it only waits until its own vote is durable.
   const { voters } = state.configuration;
@@ -76,6 +79,7 @@ function campaign(state: RaftState, isTransfer: boolean): void {
   rejectForwardedReads(state);
   state.leaderId = null;
   state.transferCampaign = isTransfer;
+  for (const id of state.spareBytes.keys()) if (id !== state.id) state.spareBytes.delete(id);
   state.votes.clear();
   state.resetElectionTimer();
   if (isTransfer) {

@@ -80,7 +80,12 @@ export interface VoteRequest extends Addressed {
   readonly transfer: boolean;
 }
 
-export interface VoteResponse extends Addressed {
+interface WithRoom {
+  /** What the sender's disk can spare (room.ts). The host adds it when it sends the message. */
+  readonly spareBytes?: number;
+}
+
+export interface VoteResponse extends Addressed, WithRoom {
   readonly type: "voteResponse";
   readonly granted: boolean;
   readonly preVote: boolean;
@@ -103,7 +108,7 @@ export interface AppendEntriesRequest extends Addressed {
   readonly round: number;
 }
 
-export interface AppendEntriesResponse extends Addressed {
+export interface AppendEntriesResponse extends Addressed, WithRoom {
   readonly type: "appendResponse";
   readonly rejected: boolean;
   /**

@@ -45,6 +45,8 @@ import {
   tickHeartbeat,
 } from "./replication.js";
 import { becomeFollower } from "./roles.js";
+import { blockingVoters, isFull } from "./room.js";
+import type { NeededBytes } from "./room.js";
 import { commitWaitTicks, slowLeaderCount } from "./slow-commits.js";
 import { handleSnapshotFetched, handleSnapshotOffer, handleSnapshotResponse } from "./snapshot.js";
 import { remindFollower } from "./stalls.js";
@@ -150,6 +152,16 @@ export class Raft {
     return slowLeaderCount(this.#state);
   }
 
+  /** True if that node's disk has nothing left but its reserve. */
+  isFull(id: NodeId): boolean {
+    return isFull(this.#state, id);
+  }
+
+  /** The voters that lack room, if this node leads and can commit nothing without them. */
+  blockingVoters(neededBytes: NeededBytes): NodeId[] {
+    return this.role === "leader" ? blockingVoters(this.#state, neededBytes) : [];
+  }
+
   status(): RaftStatus {
     const state = this.#state;
     const { id, role, term, vote, leaderId, commitIndex, appliedIndex, durableIndex } = state;
@@ -210,6 +222,7 @@ export class Raft {
     const state = this.#state;
     switch (event.type) {
       case "tick":
+        state.spareBytes.set(state.id, event.isFull === true ? 0 : Infinity);
         this.#tick();
         return;
       case "receive":
@@ -281,18 +294,18 @@ export class Raft {
     const state = this.#state;
     const entries: Entry[] = [];
     // A small proposal must not overtake a refused one, because appends rely on their order.
-    let isFull = false;
+    let isOverloaded = false;
     for (const { id, data } of proposals) {
       if (state.role !== "leader") {
         state.emit({ type: "rejected", id, reason: "not-leader" });
       } else if (state.transfer !== null) {
         state.emit({ type: "rejected", id, reason: "transferring" });
       } else if (
-        isFull ||
+        isOverloaded ||
         (state.uncommittedBytes > 0 &&
           state.uncommittedBytes + data.length > state.options.uncommittedBytesMax)
       ) {
-        isFull = true;
+        isOverloaded = true;
         state.emit({ type: "rejected", id, reason: "overloaded" });
       } else {
         const index = state.log.lastIndex + entries.length + 1;
@@ -364,6 +377,8 @@ export class Raft {
       this.#answerOldTerm(message);
       return;
     }
+    if (message.type === "voteResponse" || message.type === "appendResponse")
+      state.spareBytes.set(message.from, message.spareBytes ?? Infinity);
     switch (message.type) {
       case "voteRequest":
         handleVoteRequest(state, message);

@@ -8,6 +8,7 @@
 import type { NodeId, VoteResponse } from "./message.js";
 import { hasQuorum } from "./quorum.js";
 import { becomeFollower } from "./roles.js";
+import { blockingVoters, isFull } from "./room.js";
 import type { RaftState } from "./state.js";
 import { furthestVoter, sendTimeoutNow } from "./transfer.js";
 
@@ -45,11 +46,13 @@ export function checkCommits(state: RaftState): void {
   // Clients send little to a slow leader, so its commits may stay slow without getting slower.
   const slowTicks = timelyTicks + tick - state.timelyTick;
   if (tick - state.slowLeaders.tick < pauseTicks(state)) return;
+  // Full disks may not store the votes or the first entry of another leader, and reads need those.
+  if (blockingVoters(state).length > 0) return;
   // A voter that this leader doesn't hear is probably down, but the others may still reach it.
   const isLastResort = slowTicks > options.slowTimeoutsMax * options.electionTicks;
   if (!isLastResort && !hasQuorum(state.configuration.voters, (id) => state.isHeard(id))) return;
   const successor = nextVoter(state) ?? furthestVoter(state);
-  if (successor === undefined) return;
+  if (successor === undefined || isFull(state, successor)) return;
   sendTimeoutNow(state, successor);
   state.slowLeaders = { tick, count: slowLeaderCount(state) + 1 };
   state.yielded = { tick, term };
@@ -60,6 +63,9 @@ export function checkCommits(state: RaftState): void {
 function nextVoter(state: RaftState): NodeId | undefined {
   const ids = state.configuration.voters.map(({ id }) => id);
   return [...ids.slice(ids.indexOf(state.id) + 1), ...ids].find(
-    (id) => state.isHeard(id) && (state.progress.get(id)?.matchIndex ?? 0) >= state.commitIndex,
+    (id) =>
+      state.isHeard(id) &&
+      !isFull(state, id) &&
+      (state.progress.get(id)?.matchIndex ?? 0) >= state.commitIndex,
   );
 }

@@ -11,6 +11,7 @@ import type { Progress } from "./progress.js";
 import { hasQuorum } from "./quorum.js";
 import { appendNoop } from "./replication.js";
 import { becomeFollower } from "./roles.js";
+import { blockingVoters, isFull } from "./room.js";
 import { checkCommits } from "./slow-commits.js";
 import type { RaftState } from "./state.js";
 import { furthestVoter, sendTimeoutNow } from "./transfer.js";
@@ -55,7 +56,7 @@ export function isYielding({ tickCount, yielded, options }: RaftState): boolean 
 export function remindFollower(state: RaftState, id: NodeId): void {
   const { term, tick } = state.yielded;
   const isOverdue = state.tickCount - tick > state.options.electionTicks;
-  if (term === state.term && isOverdue) sendTimeoutNow(state, id);
+  if (term === state.term && isOverdue && !isFull(state, id)) sendTimeoutNow(state, id);
 }
 
 /** Leader: called at each tick. */
@@ -76,8 +77,10 @@ function checkDisk(state: RaftState): void {
   if (state.commitIndex < state.diskTrial.index) state.diskTrial.openTick = tickCount;
   const isOutrun = tickCount - state.diskTrial.openTick > stall.outrun * options.electionTicks;
   if (!isOutrun && stalledTicks(state) <= options.slowTimeoutsMax * options.electionTicks) return;
+  // If the disks are full, no other leader would do better, and this one still serves reads.
+  if (!isOutrun && blockingVoters(state).length > 0) return;
   const successor = isOutrun ? furthestVoter(state) : undefined;
-  if (successor !== undefined) sendTimeoutNow(state, successor);
+  if (successor !== undefined && !isFull(state, successor)) sendTimeoutNow(state, successor);
   becomeFollower(state, state.term, null, "disk-stalled");
 }
 
@@ -102,7 +105,9 @@ function checkEntries(state: RaftState): void {
   };
   const isStalled = (id: NodeId): boolean => {
     const progress = state.progress.get(id);
-    return progress !== undefined && isHeard(progress) && isOverdue(progress);
+    // A full voter would store no more for another leader.
+    if (progress === undefined || (isFull(state, id) && !progress.hasLostEntries)) return false;
+    return isHeard(progress) && isOverdue(progress);
   };
   const advances = (id: NodeId): boolean => {
     const progress = state.progress.get(id);

@@ -6,6 +6,7 @@
 import type { NodeId } from "./message.js";
 import { maybeAppend } from "./replication.js";
 import { endTransfer } from "./roles.js";
+import { isFull } from "./room.js";
 import { isIn } from "./state.js";
 import type { RaftState } from "./state.js";
 
@@ -43,7 +44,8 @@ export function handleTransfer(state: RaftState, id: number, wanted: NodeId | un
 
 /**
  * Of the other voters, the one whose log reaches furthest. A silent voter is chosen only if all are
- * silent. One that has lost entries comes last, because it can't win.
+ * silent, and a full one only if all others are full or silent. One that has lost entries comes
+ * last, because it can't win.
  */
 export function furthestVoter(state: RaftState): NodeId | undefined {
   const { electionTicks } = state.options;
@@ -53,7 +55,8 @@ export function furthestVoter(state: RaftState): NodeId | undefined {
     const progress = state.progress.get(id);
     if (id === state.id || progress === undefined) continue;
     const isHeard = state.tickCount - progress.heardTick <= electionTicks;
-    const reach = progress.matchIndex + (isHeard ? state.log.lastIndex + 1 : 0);
+    const fitness = Number(isHeard) + Number(isHeard && !isFull(state, id));
+    const reach = progress.matchIndex + fitness * (state.log.lastIndex + 1);
     const rank = progress.hasForgotten(electionTicks, state.tickCount) ? 0 : reach + 1;
     if (rank <= bestRank) continue;
     best = id;

@@ -58,6 +58,7 @@ export class AddressBook {
       ...member,
       tags: member.tags ?? known?.tags,
       leaderZone: member.leaderZone ?? known?.leaderZone,
+      options: member.options ?? known?.options,
       format: member.format ?? known?.format,
       kafkaAddr: member.kafkaAddr ?? known?.kafkaAddr,
     });

@@ -52,10 +52,13 @@ import { isBulk } from "./transport.js";
 import type { Transport } from "./transport.js";
 import { ClockWatch } from "./watch/clock-watch.js";
 import { DiskPace } from "./watch/disk-pace.js";
-import { DiskWatch } from "./watch/disk-watch.js";
+import { copies, DiskWatch } from "./watch/disk-watch.js";
 import { Lag } from "./watch/lag.js";
 import { LeadWatch } from "./watch/lead-watch.js";
 import type { ReplicaObserver } from "./watch/observer.js";
+
+/** A disk that can spare this much can't fill before its next answer, so it needn't say so. */
+const plentyBytes = 4 * 1024 ** 3;
 
 /** What a replica consists of; open-replica.ts puts it together. */
 export interface ReplicaParts {
@@ -156,7 +159,9 @@ export class ReplicaLoop {
       ...parts,
       intervalMs: parts.options.diskCheckMs,
       freeBytesMin: parts.options.diskFreeBytesMin,
-      pendingBytes: () => this.proposals.pendingBytes,
+      // The Raft log has the unwritten records already, so they need only one more copy.
+      pendingBytes: () =>
+        this.proposals.pendingBytes + Math.ceil(parts.logs.unwrittenBytes / copies),
       onFailed: this.#onFailed,
     });
     this.diskPace = new DiskPace(parts.clock, parts.options.tickMs);
@@ -187,10 +192,15 @@ export class ReplicaLoop {
     });
   }
 
+  /** What the disk can take beside its reserve. */
+  get #spareBytes(): number {
+    const { raftLog, logs } = this.#parts;
+    return raftLog.isFull || logs.isFull ? 0 : this.diskWatch.spareBytes;
+  }
+
   #droppableIndex(): number {
     const { raftLog } = this.#parts;
-    const spareBytes = raftLog.isFull ? 0 : this.diskWatch.spareBytes;
-    const unheld = droppableFor(this.raft.status().followers, raftLog, spareBytes);
+    const unheld = droppableFor(this.raft.status().followers, raftLog, this.#spareBytes);
     return Math.min(unheld, this.journal.droppableIndex);
   }
 
@@ -259,7 +269,7 @@ export class ReplicaLoop {
     const tick = (): void => {
       if (this.#isStopped) return;
       this.#timer = setRoutineTimer(clock, options.tickMs, tick);
-      this.dispatch({ type: "tick" });
+      this.dispatch({ type: "tick", isFull: this.#spareBytes === 0 });
       this.#outbox.tick();
       const isExcused = raftLog.isFull || this.installing.isBusy;
       this.diskPace.tick(isExcused ? 0 : this.raft.unsyncedTicks, logs.isDiskBehind);
@@ -358,6 +368,9 @@ export class ReplicaLoop {
   #persist(persist: Persist): void {
     const { hardState, truncateFrom, entries, token, snapshot } = persist;
     for (const entry of entries) numberCommand(entry);
+    // A leader has counted its appends when it accepted them.
+    if (this.raft.role !== "leader" && this.#spareBytes > 0)
+      for (const { data } of entries) this.diskWatch.take(data.length);
     const append = {
       frames: entries.map((entry) => ({
         index: entry.index,
@@ -398,8 +411,16 @@ export class ReplicaLoop {
     });
   }
 
+  /** Answers tell the leader when room gets short (raft/room.ts). */
+  #withRoom(message: Message): Message {
+    if (message.type !== "appendResponse" && message.type !== "voteResponse") return message;
+    const spareBytes = this.#spareBytes;
+    return spareBytes < plentyBytes ? { ...message, spareBytes } : message;
+  }
+
   #transmit(message: Message): void {
-    if (this.#isStopped || this.#parts.transport.send(this.clockWatch.timed(message))) return;
+    if (this.#isStopped) return;
+    if (this.#parts.transport.send(this.clockWatch.timed(this.#withRoom(message)))) return;
     // A dropped append leaves a gap: the core must find out again where the logs match.
     if (message.type !== "appendRequest" || !isBulk(message)) return;
     const peer = message.to;

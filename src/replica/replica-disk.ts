@@ -4,8 +4,10 @@
  * Nothing here removes a record from a log. It only deletes files that the state no longer needs.
  */
 import type { WipeState } from "../common/api/removal.js";
+import { ProglogError } from "../common/errors.js";
 import type { ReplicaLoop, ReplicaParts } from "./loop.js";
 import type { DiskWiper } from "./retention/disk-wiper.js";
+import { copies } from "./watch/disk-watch.js";
 
 /** Beside a new segment, its index and the checkpoint need room. */
 const rewriteMargin = 1.25;
@@ -29,6 +31,27 @@ export class ReplicaDisk {
   get isLow(): boolean {
     const { logs, raftLog } = this.#parts;
     return this.#loop.diskWatch.isLow || logs.isFull || raftLog.isFull;
+  }
+
+  /** The names of the voters without room, if appends could only commit by using their reserve. */
+  get fullVoters(): string[] {
+    const { raft, proposals } = this.#loop;
+    const ids = raft.blockingVoters(
+      (index) => copies * Math.max(proposals.pendingBytes, this.#parts.raftLog.bytesAfter(index)),
+    );
+    if (ids.length === 0) return ids;
+    const { voters } = raft.status().configuration;
+    return voters.filter(({ id }) => ids.includes(id)).map(({ name }) => name);
+  }
+
+  /** Why this leader takes no appends now; undefined if there is room for them. */
+  refusal(): ProglogError | undefined {
+    const remedy = "Free some space, then retry.";
+    if (this.isLow) return new ProglogError("disk-full", `The leader's disk is full. ${remedy}`);
+    const { fullVoters } = this;
+    if (fullVoters.length === 0) return undefined;
+    const fact = `Too few voters have room. These disks are full: ${fullVoters.join(", ")}.`;
+    return new ProglogError("disk-full", `${fact} ${remedy}`);
   }
 
   get raftLogBytes(): number {
@@ -63,10 +86,13 @@ export class ReplicaDisk {
   /**
    * Waits until a rewrite with a new segment of this size wouldn't hold up later entries here.
    *
-   * @returns False if the disk has no room for it. @throws DiskError
+   * @returns False if this disk, or those of most voters, have no room for it. @throws DiskError
    */
   async makeRoomFor(bytes: number): Promise<boolean> {
-    const { disk, logs } = this.#parts;
+    const { disk, logs, options } = this.#parts;
+    // A rewrite may borrow the reserve. A voter that can't finish it couldn't apply a later trim.
+    const beyondReserve = rewriteMargin * bytes - options.diskFreeBytesMin;
+    if (!this.isLow && this.#loop.raft.blockingVoters(() => beyondReserve).length > 0) return false;
     const hasRoom = async (): Promise<boolean> => (await disk.freeBytes()) >= rewriteMargin * bytes;
     if (this.#loop.rewriteRoom.fits(bytes) && (await hasRoom())) return true;
     if (logs.hasTrimmed && !this.#loop.isStopped) await this.#loop.checkpointer.tidy();

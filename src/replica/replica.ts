@@ -338,29 +338,28 @@ export class Replica {
     done: AppendDone,
     onDurable?: () => void,
   ): void {
-    if (this.#loop.isStopped) {
-      done(stopping());
-    } else if (this.serving.isOutvoted) {
-      done(outvoted());
-    } else if (!this.isLeader) {
-      done(refusalError("not-leader"));
-    } else if (this.disk.isLow) {
-      done(
-        new ProglogError("disk-full", "The leader's disk is full. Free some space, then retry."),
-      );
-    } else {
-      const { pendingBytes, isEmpty: isAlone } = this.#loop.proposals;
-      const isFirst = this.#loop.proposals.add(append, timeoutMs, done, onDurable);
-      // Only an accepted append needs space on the disk. If it was accepted, `pendingBytes` has
-      // grown.
-      if (this.#loop.proposals.pendingBytes > pendingBytes)
-        this.#loop.diskWatch.take(recordBytesOf(append));
-      this.#gathered += 1;
-      if (!isFirst) return;
-      const go = (): void => this.#proposeTaken();
-      if (isAlone && this.#mayHurry) process.nextTick(go);
-      else this.#parts.clock.defer(go);
+    const refusal = this.#appendRefusal();
+    if (refusal !== undefined) {
+      done(refusal);
+      return;
     }
+    const { pendingBytes, isEmpty: isAlone } = this.#loop.proposals;
+    const isFirst = this.#loop.proposals.add(append, timeoutMs, done, onDurable);
+    // Only an accepted append needs space on the disk. If it was accepted, `pendingBytes` has
+    // grown.
+    if (this.#loop.proposals.pendingBytes > pendingBytes)
+      this.#loop.diskWatch.take(recordBytesOf(append));
+    this.#gathered += 1;
+    if (!isFirst) return;
+    const go = (): void => this.#proposeTaken();
+    if (isAlone && this.#mayHurry) process.nextTick(go);
+    else this.#parts.clock.defer(go);
+  }
+
+  #appendRefusal(): ProglogError | undefined {
+    if (this.#loop.isStopped) return stopping();
+    if (this.serving.isOutvoted) return outvoted();
+    return this.isLeader ? this.disk.refusal() : refusalError("not-leader");
   }
 
   /** Proposes all appends of one turn together. */
@@ -440,6 +439,7 @@ export class Replica {
           isConnected && keepsUp && !this.serving.outvotedIds.has(id),
       )
       .filter(({ id }) => configuration.voters.some((voter) => voter.id === id))
+      .filter(({ id }) => !this.#loop.raft.isFull(id))
       .sort((one, other) => other.matchIndex - one.matchIndex)
       .map(({ id }) => id);
   }
@@ -454,7 +454,8 @@ export class Replica {
         this.isHeard(id) &&
         configuration.voters.some((voter) => voter.id === id),
     );
-    return fit.sort((one, other) => other.matchIndex - one.matchIndex)[0]?.id;
+    fit.sort((one, other) => other.matchIndex - one.matchIndex);
+    return (fit.find(({ id }) => !this.#loop.raft.isFull(id)) ?? fit[0])?.id;
   }
 
   /**

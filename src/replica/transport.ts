@@ -22,6 +22,8 @@ export interface Introduction extends Member {
   readonly kafkaAddr?: string | undefined;
   /** Its `--leader-zone`: "" for none, undefined if this message doesn't say. */
   readonly leaderZone?: string | undefined;
+  /** The options that members compare: none before 0.7.0, undefined if this message doesn't say. */
+  readonly options?: Tags | undefined;
 }
 
 /** A message that may tell the sender's time, in milliseconds since 1970 (watch/clock-watch.ts). */

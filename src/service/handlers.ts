@@ -80,6 +80,7 @@ export interface NodeServices extends LogSources {
   readonly cleaning: Cleaning;
   readonly comparing: Pick<Comparing, "answer">;
   readonly damage: Damage;
+  readonly sharedOptions: { readonly accessDigest: string };
   readonly tickets: Tickets;
   readonly catchUp: Pick<CatchUp, "beforeLookup" | "beforeList">;
   readonly cluster: ClusterService & ClusterChanges;
@@ -130,6 +131,8 @@ const handlers: Handlers<NodeServices> = {
   compactLog: async ({ cleaning }, request, { signal }) => cleaning.compact(request, signal),
   erase: async ({ cleaning }, request) => cleaning.erase(request),
   listErasures: async ({ cleaning }, request, { signal }) => cleaning.erasures(request, signal),
+  accessDigest: async ({ sharedOptions }) =>
+    Promise.resolve({ digest: sharedOptions.accessDigest }),
   wipeState: async ({ cleaning }) => cleaning.wipeState(),
   bucketReport: async ({ bucket }) => Promise.resolve(bucket.report()),
   bucketTask: async ({ bucket }, request) => bucket.task(request),
@@ -243,6 +246,7 @@ const aboutMembers: ReadonlySet<Name> = new Set<Name>([
   "status",
   "explain",
   "compareState",
+  "accessDigest",
   "wipeState",
   "bucketReport",
   "takeTicket",

@@ -167,6 +167,7 @@ export const bindings: { readonly [N in Name]: Binding<In<N>, Out<N>> } = {
     ],
     [removal.pageToWire, removal.pageFromWire],
   ),
+  accessDigest: bind(cluster.getAccessDigest, [same, same], [same, same]),
   wipeState: bind(cluster.getWipeState, [same, same], [same, same]),
   bucketReport: bind(cluster.getBucketReport, [same, same], [same, same]),
   bucketTask: bind(cluster.runBucketTask, [same, same], [same, same]),

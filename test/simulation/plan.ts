@@ -115,6 +115,8 @@ export interface Plan {
   readonly slowness?: "only" | "with faults";
   /** True if the run ends with faults that stay (liveness/). */
   readonly checksLiveness?: true;
+  /** That check fills the disks, instead of giving faults to a minority. */
+  readonly fillsDisks?: boolean;
   readonly badDay?: BadDay;
   readonly bucket?: BucketPlan;
   /** How each cluster after the first one is founded. */

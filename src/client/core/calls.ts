@@ -43,6 +43,7 @@ export type ClientName = Exclude<
   | "bucketReport"
   | "bucketTask"
   | "wipeState"
+  | "accessDigest"
   | "compareState"
   | "changeTopic"
   | "createTopic"

@@ -97,6 +97,7 @@ interface Shapes {
   compactLog: [removal.CompactRequest, removal.Compaction];
   erase: [removal.EraseRequest & Ticketed, removal.Erasure];
   listErasures: [removal.ErasuresRequest, removal.ErasuresPage];
+  accessDigest: [object, { readonly digest: string }];
   wipeState: [object, removal.WipeState];
   bucketReport: [object, BucketReport];
   bucketTask: [BucketTask, BucketProgress];
@@ -221,6 +222,7 @@ export const operations: { readonly [N in Name]: Operation<N> } = {
   compactLog: { ...admin, repeat: "safe", isSlow: true, isNewer: true, waitMs: askedWaitMs },
   erase: { ...admin, repeat: "safe", isSlow: true, isNewer: true, subject: theKey },
   listErasures: { ...leaderRead, right: "admin", isNewer: true, waitMs: askedWaitMs },
+  accessDigest: { ...read, right: "node", isNewer: true },
   wipeState: { ...read, right: "node", isNewer: true },
   bucketReport: { ...read, right: "node", isNewer: true },
   bucketTask: { ...admin, repeat: "safe", isSlow: true, isNewer: true },

@@ -18,10 +18,13 @@ import type { CommitLogs } from "../../storage/commit-log/commit-logs.js";
 import { DamageError } from "../../storage/damage.js";
 
 /** The least that a log keeps; 0 keeps everything. */
-export interface Kept {
-  readonly log: number;
+export interface RetentionLimits {
   readonly retentionBytes: number;
   readonly retentionMs: number;
+}
+
+export interface Kept extends RetentionLimits {
+  readonly log: number;
 }
 
 /** Single records may exceed their retention time a little, so that many are trimmed together. */

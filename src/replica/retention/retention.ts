@@ -7,7 +7,7 @@ import type { LogTrim } from "../../machine/log-table.js";
 import type { Logger } from "../../observability/logger.js";
 import type { Background } from "../background.js";
 import type { Replica } from "../replica.js";
-import type { Kept, LogTrims } from "./log-trims.js";
+import type { Kept, LogTrims, RetentionLimits } from "./log-trims.js";
 
 /** An entry is applied in one step, and each trim may have to open its log first. */
 const entryLogsMax = 500;
@@ -22,7 +22,7 @@ export interface RetentionParts {
   readonly logger: Logger;
   readonly signal: AbortSignal;
   /** What a log keeps unless the cluster has set another value. */
-  readonly options: Omit<Kept, "log">;
+  readonly options: () => RetentionLimits;
   /** Time between two checks. */
   readonly intervalMs: number;
 }
@@ -58,8 +58,8 @@ export class Retention {
   /** Takes only two fields. Copying whole rows would be a long step with 10 000 logs. */
   #keptBy(log: number): Kept {
     const { replica, options } = this.#parts;
-    const { retentionBytes = options.retentionBytes, retentionMs = options.retentionMs } =
-      replica.state.logTable.settingsOf(log) ?? options;
+    const { retentionBytes = options().retentionBytes, retentionMs = options().retentionMs } =
+      replica.state.logTable.settingsOf(log) ?? {};
     return { log, retentionBytes, retentionMs };
   }
 

@@ -20,7 +20,7 @@ export interface DiskWatchParts {
 }
 
 /** Copies of each record on one disk: one in the Raft log, and one in the commit log. */
-const copies = 2;
+export const copies = 2;
 
 export class DiskWatch {
   readonly #parts: DiskWatchParts;
@@ -43,8 +43,12 @@ export class DiskWatch {
    * subtracted, because many appends can arrive between two checks.
    */
   get isLow(): boolean {
+    return this.#marginBytes < 0;
+  }
+
+  get #marginBytes(): number {
     const taken = this.#takenBytes + this.#underwayBytes;
-    return this.#isLow || this.#freeBytes - copies * taken < this.#parts.freeBytesMin;
+    return this.#freeBytes - copies * taken - this.#parts.freeBytesMin;
   }
 
   /** Undefined before the first check. */
@@ -54,7 +58,7 @@ export class DiskWatch {
 
   /** What the disk can take before it is low. */
   get spareBytes(): number {
-    return this.isLow ? 0 : this.#freeBytes - this.#parts.freeBytesMin;
+    return Math.max(0, this.#marginBytes);
   }
 
   /** Counts accepted records, which both logs will store. */

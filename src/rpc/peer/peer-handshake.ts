@@ -63,6 +63,7 @@ const keys = {
   fromKafkaAddr: "proglog-from-kafka-addr",
   fromTags: "proglog-from-tags",
   fromLeaderZone: "proglog-from-leader-zone",
+  fromOptions: "proglog-from-options",
   fromFormat: "proglog-from-format",
   to: "proglog-to",
   lane: "proglog-lane",
@@ -82,6 +83,7 @@ export function handshakeMetadata(handshake: Handshake): Metadata {
   if (from.kafkaAddr !== undefined) metadata.set(keys.fromKafkaAddr, from.kafkaAddr);
   metadata.set(keys.fromTags, tagsText(from.tags ?? {}));
   if (from.leaderZone !== undefined) metadata.set(keys.fromLeaderZone, from.leaderZone);
+  if (from.options !== undefined) metadata.set(keys.fromOptions, tagsText(from.options));
   if (from.format !== undefined) metadata.set(keys.fromFormat, String(from.format));
   metadata.set(keys.to, to);
   if (lane !== undefined) metadata.set(keys.lane, lane);
@@ -113,6 +115,7 @@ export function readHandshake(metadata: Metadata, local: Local): Handshake | Ref
     // Release 0.1.0 sends no tags, and a later release may send some that this release doesn't
     // allow. In both cases, the caller counts as having no tags.
     tags: parseTags(textOf(metadata, keys.fromTags)) ?? {},
+    options: parseTags(textOf(metadata, keys.fromOptions)) ?? {},
     // Release 0.1.0 supports format 1, but sends no format.
     format: Number(textOf(metadata, keys.fromFormat)) || 1,
   };

@@ -62,9 +62,9 @@ const memberTypes = new Map(
 /** The number of varint fields in each member. */
 const varintCounts: Readonly<Record<MessageType, number>> = {
   voteRequest: 4,
-  voteResponse: 3,
+  voteResponse: 4,
   appendRequest: 4,
-  appendResponse: 5,
+  appendResponse: 6,
   snapshotOffer: 3,
   snapshotResponse: 3,
   readIndexRequest: 1,
@@ -147,13 +147,15 @@ function valuesOf(message: Message): number[] {
       const { lastIndex, lastTerm, preVote, transfer } = message;
       return [lastIndex, lastTerm, flag(preVote), flag(transfer)];
     }
-    case "voteResponse":
-      return [flag(message.granted), flag(message.preVote), message.slowLeaders ?? 0];
+    case "voteResponse": {
+      const { granted, preVote, slowLeaders = 0, spareBytes = -1 } = message;
+      return [flag(granted), flag(preVote), slowLeaders, spareBytes + 1];
+    }
     case "appendRequest":
       return [message.prevIndex, message.prevTerm, message.commitIndex, message.round];
     case "appendResponse": {
-      const { rejected, index, conflictTerm, conflictIndex, round } = message;
-      return [flag(rejected), index, conflictTerm, conflictIndex, round];
+      const { rejected, index, conflictTerm, conflictIndex, round, spareBytes = -1 } = message;
+      return [flag(rejected), index, conflictTerm, conflictIndex, round, spareBytes + 1];
     }
     case "snapshotOffer":
       return [message.index, message.snapshotTerm, message.round];
@@ -225,7 +227,7 @@ function messageOf(
   frames: Buffer,
   head: Ends & { readonly term: number },
 ): Message {
-  const [a = 0, b = 0, c = 0, d = 0, e = 0] = values;
+  const [a = 0, b = 0, c = 0, d = 0, e = 0, f = 0] = values;
   const { from, to, term } = head;
   switch (type) {
     case "voteRequest":
@@ -248,6 +250,7 @@ function messageOf(
         granted: a !== 0,
         preVote: b !== 0,
         ...(c > 0 && { slowLeaders: c }),
+        ...(d > 0 && { spareBytes: d - 1 }),
       };
     case "appendRequest": {
       const place = { prevIndex: a, prevTerm: b, term };
@@ -255,8 +258,8 @@ function messageOf(
       return { from, to, term, type, prevIndex: a, prevTerm: b, entries, commitIndex: c, round: d };
     }
     case "appendResponse": {
-      const conflict = { conflictTerm: c, conflictIndex: d };
-      return { from, to, term, type, rejected: a !== 0, index: b, round: e, ...conflict };
+      const rest = { conflictTerm: c, conflictIndex: d, ...(f > 0 && { spareBytes: f - 1 }) };
+      return { from, to, term, type, rejected: a !== 0, index: b, round: e, ...rest };
     }
     case "snapshotOffer":
       return { from, to, term, type, index: a, snapshotTerm: b, round: c };

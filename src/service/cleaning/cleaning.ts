@@ -36,8 +36,6 @@ export interface CleaningParts {
   readonly logger: Pick<Logger, "info" | "warn">;
   readonly bytesPerSecond: number;
   readonly memoryBytes: number;
-  /** The node's retention, which new logs inherit. */
-  readonly options: Readonly<Record<"retentionBytes" | "retentionMs", number>>;
   readonly withObject: RewriterParts["withObject"];
 }
 
@@ -254,10 +252,11 @@ export class Cleaning {
 
   /** A new log stores a copy of the node's limits, so only their values show where they're from. */
   #hasNodeRetention(log: number): boolean {
-    const { replica, options } = this.#parts;
+    const { replica, logs } = this.#parts;
+    const options = logs.retention;
     if (replica.state.logTable.firstPartitionOf(log) !== log) return false;
     const own = replica.state.logTable.settingsOf(log);
-    const isInherited = (name: keyof typeof options, kafkaName: string): boolean =>
+    const isInherited = (name: "retentionBytes" | "retentionMs", kafkaName: string): boolean =>
       options[name] > 0 &&
       (own?.[name] ?? options[name]) === options[name] &&
       own?.config?.[kafkaName] === undefined;

@@ -272,7 +272,8 @@ export class Rewriter {
     const { replica, signal } = this.#parts;
     return this.#writing.run(signal, async () => {
       if (!(await replica.disk.makeRoomFor(change.result.bytes))) {
-        throw new ProglogError("disk-full", "The leader's disk has no room for a new segment.");
+        const detail = "The leader's disk has no room for a new segment, or too few voters' have.";
+        throw new ProglogError("disk-full", detail);
       }
       const isApplied = await this.change(change);
       if (replica.logs.has(change.log)) await replica.logs.at(change.log).sync();

@@ -134,7 +134,7 @@ export class Cluster implements ClusterService, ClusterChanges {
       term: raft.term,
       leader: leaderHint(replica) ?? null,
       quorum: hasQuorum,
-      readOnly: !hasQuorum || (replica.isLeader && replica.disk.isLow),
+      readOnly: !hasQuorum || (replica.isLeader && replica.disk.refusal() !== undefined),
       commitIndex: raft.commitIndex,
       appliedIndex: replica.appliedIndex,
       startOffset,

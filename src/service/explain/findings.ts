@@ -21,12 +21,16 @@ import type { BucketView } from "./bucket-findings.js";
 import { explainCleaning } from "./cleaning-findings.js";
 import { explainDifferences } from "./difference-findings.js";
 import type { DifferenceFacts } from "./difference-findings.js";
+import { explainOptions } from "./option-findings.js";
+import type { OptionFacts } from "./option-findings.js";
 import { explainPlacement } from "./placement-findings.js";
 import type { PlacementFacts } from "./placement-findings.js";
 import { explainLoad, explainStreams } from "./load-findings.js";
 import type { LoadFacts } from "./load-findings.js";
 import type { ReaderFacts } from "./reader-facts.js";
 import { explainReaders } from "./reader-findings.js";
+import { explainRoom } from "./room-findings.js";
+import type { RoomFacts } from "./room-findings.js";
 import { explainTasks } from "./task-findings.js";
 import { bySeverity, counted, countedEntries, joined, timeText } from "./types.js";
 import type { Explanation, Finding, IfStopped, NamedMember, VoteRefusal } from "./types.js";
@@ -43,11 +47,10 @@ export interface ExpiringCertificate {
 }
 
 /** What a node knows. */
-export interface ExplainFacts {
+export interface ExplainFacts extends RoomFacts {
   readonly status: ClusterStatus;
   readonly raft: RaftStatus;
   readonly votersMax: number;
-  readonly isDiskLow: boolean;
   /** Number of sealed segments that are known to be damaged. */
   readonly damagedCount: number;
   /** The logs whose index by key is still being built, and how many records it lacks. */
@@ -71,6 +74,8 @@ export interface ExplainFacts {
   readonly readers?: ReaderFacts | undefined;
   /** Only given on the leader. */
   readonly cleaning?: CleaningFacts | undefined;
+  /** Only given on the leader. */
+  readonly options?: OptionFacts | undefined;
   readonly differences?: DifferenceFacts | undefined;
   readonly bucket?: BucketView | undefined;
   /** The entries that this node must apply before it's ready. */
@@ -107,6 +112,7 @@ export function explainLocally(facts: ExplainFacts): Explanation {
     ...status.members.flatMap((member) => explainMember(facts, member)),
     ...explainAddresses(facts.addresses, node.id),
     ...explainVoters(facts),
+    ...(facts.options ? explainOptions(facts.options) : []),
     ...explainIndexes(facts),
     ...(facts.placement
       ? explainPlacement(facts.placement, node, facts.raft.role === "leader")
@@ -174,7 +180,7 @@ function explainIndexes({ unindexed = [], status: { node: member } }: ExplainFac
 
 /** Findings about this node itself. */
 function explainSelf(facts: ExplainFacts): Finding[] {
-  const { status, raft, isDiskLow, damagedCount } = facts;
+  const { status, raft, damagedCount } = facts;
   const { node: member } = status;
   const findings: Finding[] = [];
   if (status.clusterId === null) {
@@ -198,22 +204,7 @@ function explainSelf(facts: ExplainFacts): Finding[] {
         "members run. If it was removed, stop it; it can join again with an empty directory.",
     });
   }
-  if (isDiskLow) {
-    const isLeader = raft.role === "leader";
-    const effect = isLeader
-      ? "it is the leader, so writes are refused with disk-full"
-      : "it votes and serves reads, but would refuse writes as the leader";
-    findings.push({
-      code: "disk-low",
-      severity: isLeader ? "error" : "warning",
-      member,
-      detail: `The disk of ${member.name} is nearly full: ${effect}.`,
-      action:
-        (isLeader ? "If another member has space, transfer leadership to it. " : "") +
-        "Free some space outside of the data directory, or keep fewer records: find the largest " +
-        "log with proglog logs, and run proglog logs set NAME --retention-bytes SIZE.",
-    });
-  }
+  findings.push(...explainRoom(facts, member, raft.role === "leader"));
   if (damagedCount > 0) {
     findings.push({
       code: "data-damaged",

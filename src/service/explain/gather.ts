@@ -49,6 +49,7 @@ export interface ExplainingParts {
   /** The kinds of streams that this node has refused recently. */
   readonly refusedStreams?: () => readonly string[];
   readonly readers?: () => Promise<ReaderFacts | undefined>;
+  readonly options?: () => Promise<ExplainFacts["options"]>;
   readonly outsideZone?: () => PlacementFacts["outside"];
   readonly cleaning?: () => CleaningFacts;
   readonly differences?: () => DifferenceFacts;
@@ -106,9 +107,10 @@ export class Explaining {
 
   async #explain(): Promise<Explanation> {
     const { replica, clock, status, votersMax, promotionBlock, damagedCount } = this.#parts;
-    const [addresses, readers] = await Promise.all([
+    const [addresses, readers, options] = await Promise.all([
       this.#addresses(),
       this.#parts.readers?.(),
+      replica.isLeader ? this.#parts.options?.() : undefined,
       sleep(clock, leastMs),
     ]);
     const { isDone, entriesLeft, obstacle } = this.#parts.catchUp;
@@ -121,6 +123,8 @@ export class Explaining {
       status: status(),
       raft: replica.status(),
       isDiskLow: replica.disk.isLow,
+      fullVoters: replica.disk.fullVoters,
+      options,
       damagedCount: damagedCount(),
       certificate: this.#parts.certificate?.(),
       access: this.#parts.access?.(),

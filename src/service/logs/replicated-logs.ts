@@ -42,7 +42,7 @@ const namePattern = /^[A-Za-z0-9._-]{1,249}$/;
 
 export interface ReplicatedLogsParts extends ReplicatedLogParts {
   /** The retention of new logs, and of the default log until someone sets it. */
-  readonly retention: StoredLogSettings;
+  readonly retention: () => StoredLogSettings;
   /** Maximum number of named logs. */
   readonly logsMax: number;
 }
@@ -63,6 +63,11 @@ export class ReplicatedLogs implements LogsService, LogChanges {
     this.atomic = new AtomicAppends(parts, guard);
     this.series = new SeriesAppends(parts);
     this.#default = new ReplicatedLog(this.#parts);
+  }
+
+  /** The retention of new logs. */
+  get retention(): StoredLogSettings {
+    return this.#parts.retention();
   }
 
   /** The records of the default log. */
@@ -111,7 +116,7 @@ export class ReplicatedLogs implements LogsService, LogChanges {
     const { logTable } = replica.state;
     const id = this.idOf(name);
     if (id === undefined) return undefined;
-    const settings = { ...retention, ...logTable.settingsOf(id) };
+    const settings = { ...retention(), ...logTable.settingsOf(id) };
     const { startOffset, endOffset } = logs.boundsOf(id);
     const bytes = logs.bytesOf(id);
     const indexedOffset = replica.keys.indexedOffset(id);
@@ -231,7 +236,7 @@ export class ReplicatedLogs implements LogsService, LogChanges {
 
   /**
    * True if the log exists, and the cluster has stored these settings for it. A value that the
-   * default log only gets from this node's options doesn't count, because options can change.
+   * default log only gets from the nodes' options doesn't count, because options can change.
    */
   #has(name: string, settings: LogSettings): boolean {
     const { logTable } = this.#parts.replica.state;
@@ -248,7 +253,7 @@ export class ReplicatedLogs implements LogsService, LogChanges {
    */
   async create(name: string, settings: LogSettings, topic: TopicFields = {}): Promise<boolean> {
     const { replica, retention } = this.#parts;
-    const create = [{ name, ...retention, ...pickSettings(settings), ...topic }];
+    const create = [{ name, ...retention(), ...pickSettings(settings), ...topic }];
     return this.add(name, {
       count: () => (replica.state.logTable.find(name) === undefined ? (topic.partitions ?? 1) : 0),
       make: async () => replica.changeLogs({ create }),

@@ -62,17 +62,19 @@ export const configBytesMax = 4096;
 const idPrefix = "proglog";
 
 export class Topics {
-  /** The retention of new topics. */
-  readonly defaults: Kept;
   readonly #replica: Replica;
   readonly #logs: ReplicatedLogs;
   /** The changes of settings that are under way, by the topic's name. */
   readonly #changing = new Map<string, Promise<void>>();
 
-  constructor(replica: Replica, logs: ReplicatedLogs, { retentionBytes, retentionMs }: Kept) {
+  constructor(replica: Replica, logs: ReplicatedLogs) {
     this.#replica = replica;
     this.#logs = logs;
-    this.defaults = { retentionBytes, retentionMs };
+  }
+
+  /** The retention of new topics. */
+  get defaults(): Kept {
+    return this.#logs.retention;
   }
 
   all(): Topic[] {

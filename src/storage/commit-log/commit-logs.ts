@@ -465,8 +465,12 @@ export class CommitLogs {
 
   /** Like `isBehind`, but only if the disk is too slow for the records. */
   get isDiskBehind(): boolean {
-    const { unwrittenBytes } = this.#shares.load;
-    return unwrittenBytes > this.#ports.options.unwrittenBytesMax && !this.isFull;
+    return this.unwrittenBytes > this.#ports.options.unwrittenBytesMax && !this.isFull;
+  }
+
+  /** Bytes of applied records that are still only in memory. */
+  get unwrittenBytes(): number {
+    return this.#shares.load.unwrittenBytes;
   }
 
   /** True while the disk is full. */

@@ -526,6 +526,16 @@ export class RaftLogStore {
     if (this.#staleFiles.length > 0) throw new Error("the Raft log is closed");
   }
 
+  /** About how many bytes the written entries after this index have. */
+  bytesAfter(index: number): number {
+    const { places } = this;
+    const first = places.at(Math.max(index + 1, places.firstIndex));
+    const last = places.at(places.lastIndex);
+    if (first === undefined || last === undefined) return 0;
+    const between = (last.sequence - first.sequence) * this.#options.fileBytes;
+    return Math.max(0, between + last.position + last.bytes - first.position);
+  }
+
   /** The last index that can be dropped while keeping at least `bytes` of newer files, or 0. */
   indexBehind(bytes: number): number {
     let kept = 0;

@@ -12,6 +12,7 @@ import { WorkBudget } from "../../common/work-budget.js";
 import { silentLogger } from "../../observability/logger.js";
 import type { Logger } from "../../observability/logger.js";
 import type { Member } from "../../raft/index.js";
+import { announcedOptions } from "../../service/cluster/shared-options.js";
 import { formatVersionMax } from "../../storage/checkpoint/checkpoint.js";
 import type { Checkpoint } from "../../storage/checkpoint/checkpoint.js";
 import { compressAtOnce } from "../../storage/commit-log/compressed-file.js";
@@ -188,6 +189,7 @@ export class SimulatedNode {
       httpAddr,
       tags,
       leaderZone,
+      options: {},
       format: formatVersionMax,
     };
     const transport = new SimulatedTransport(network, () => endpoint);
@@ -209,7 +211,9 @@ export class SimulatedNode {
       membershipLookMs: this.#parts.membershipLookMs ?? membershipLookMs,
       limits: this.#parts.limits ?? {},
     };
-    const core = await NodeCore.open(this.#parts.adjust?.(parts, this) ?? parts);
+    const adjusted = this.#parts.adjust?.(parts, this) ?? parts;
+    self.options = announcedOptions(adjusted.options);
+    const core = await NodeCore.open(adjusted);
     const endpoint: CallEndpoint = {
       process,
       self,

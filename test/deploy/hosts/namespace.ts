@@ -32,7 +32,8 @@ export async function run(words: readonly string[], input = ""): Promise<string>
     child.once("error", reject);
     child.once("close", resolve);
   });
-  if (code !== 0) throw new Error(`${words.join(" ")}: exit code ${String(code)}: ${complaint}`);
+  if (code !== 0)
+    throw new Error(`${words.join(" ")}: exit code ${String(code)}: ${complaint}${output}`);
   return output;
 }
 

@@ -40,7 +40,8 @@ export const grpcRights: Decisions = {
     ListGroups ListJobs ListQueues ListSchedules Produce ProduceBatch ProduceStream
     PromoteMember PutLog PutQueue PutSchedule ReadSegment RemoveMember ResetGroup RunBucketTask
     SettleJobs TakeJobs TakeTicket TransferLeader TrimPartition ProduceAtomic ProduceSeries
-    ProduceAtomics GetKeyedJob ListFinishedJobs CheckJobOptions FindJobResult ReadKey Calls`,
+    ProduceAtomics GetKeyedJob ListFinishedJobs CheckJobOptions FindJobResult ReadKey Calls
+    GetAccessDigest`,
 };
 
 /** SyncGroup, Heartbeat and LeaveGroup need a member's random id, which such a caller can't see. */

@@ -12,6 +12,7 @@ import { SimulatedProcess } from "../../../src/testing/simulated/process.js";
 import { spoilingClasses } from "../plan.js";
 import type { Plan } from "../plan.js";
 import type { World } from "../world.js";
+import { fillDisks, withFillingDisks } from "./filling-disks.js";
 import { SteadyWork } from "./steady-work.js";
 
 /** The longest gap for each voter with a fault, because each of them may get the lead once. */
@@ -24,7 +25,7 @@ const onsetMs = 4000;
 export function withLastingFaults(plan: Plan, random: SeededRandom, nodeCount?: number): Plan {
   const electionTimeoutMs = random.pick([600, 1000]);
   const raft = { ...plan.limits.raft, ...(random.chance(0.8) && { cacheCountMax: 4 }) };
-  return {
+  const lasting: Plan = {
     ...plan,
     checksLiveness: true,
     nodeCount: nodeCount ?? random.pick([3, 3, 3, 3, 5]),
@@ -49,6 +50,7 @@ export function withLastingFaults(plan: Plan, random: SeededRandom, nodeCount?: 
       checkpointBytes: 32 * 1024,
     },
   };
+  return plan.seed % 3 === 0 ? withFillingDisks(lasting) : lasting;
 }
 
 /** Runs on a cluster that is whole and at rest. */
@@ -60,6 +62,7 @@ export async function endure(world: World): Promise<void> {
     world.leader()?.life?.core.replica.status().configuration.voters.length ?? 0;
   network.faults = goodLink;
   while (voterCount() < Math.min(nodes.length, world.plan.options.voters)) await sleep(clock, 200);
+  if (world.plan.fillsDisks === true) return fillDisks(world, clock);
   const faultyCount = random.integer(1, Math.floor((voterCount() - 1) / 2));
   const work = new SteadyWork(world, clock);
   await work.start();

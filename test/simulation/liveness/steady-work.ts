@@ -26,7 +26,7 @@ export class SteadyWork {
   /** Resolves once each kind has succeeded. New calls never wait for earlier ones. */
   async start(): Promise<void> {
     const clock = this.#clock;
-    const client = this.#client();
+    const client = steadyClient(this.#world, clock);
     const jobs = client.log("jobs", { create: {} });
     const keys = client.log("keys", { create: { keys: true } });
     const onError = (): void => undefined;
@@ -72,16 +72,17 @@ export class SteadyWork {
       this.#world.note("steady", "call", `${kind}: ${error.code}: ${error.message}`);
     }
   }
+}
 
-  #client(): Client {
-    const { network, nodes } = this.#world;
-    const hold = new Hold();
-    hold.release();
-    const servers = nodes.map(({ host }) => `${host}:8400`);
-    const channels = new SimulatedChannels({ network, host: "steady", process: this.#clock });
-    return new PartedClient(
-      { servers, clock: this.#clock, random: this.#world.randomOfCluster("steady work") },
-      { channels, hold, attend: async (work) => work },
-    );
-  }
+/** A client with default options, which reaches all nodes. */
+export function steadyClient(world: World, clock: SimulatedProcess): Client {
+  const { network, nodes } = world;
+  const hold = new Hold();
+  hold.release();
+  const servers = nodes.map(({ host }) => `${host}:8400`);
+  const channels = new SimulatedChannels({ network, host: "steady", process: clock });
+  return new PartedClient(
+    { servers, clock, random: world.randomOfCluster("steady work") },
+    { channels, hold, attend: async (work) => work },
+  );
 }

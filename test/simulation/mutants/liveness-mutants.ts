@@ -20,4 +20,22 @@ export const livenessMutants: readonly Mutant[] = [
     why: "the leader can't read what a member lacks, so nothing commits",
     replace: 'if (state.role === "leader" && !isDiskStalled(state)) checkCommits(state);',
   },
+  {
+    name: "only-the-leaders-disk-is-checked",
+    rule: "R-E15",
+    why: "appends use up the reserve of the followers, so no deletion can commit",
+    file: "src/replica/replica-disk.ts",
+    find: "if (fullVoters.length === 0) return undefined;",
+    replace: "return undefined;",
+    needs: ({ fillsDisks }) => fillsDisks === true,
+  },
+  {
+    name: "one-full-voter-stops-appends",
+    rule: "R-E15",
+    why: "appends are refused although a majority has room",
+    file: "src/raft/room.ts",
+    find: "if (hasQuorum(configuration.voters, stores)) return [];",
+    replace: "",
+    needs: ({ fillsDisks }) => fillsDisks === true,
+  },
 ];

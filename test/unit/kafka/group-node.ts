@@ -51,7 +51,7 @@ export class Node {
     const sizes = { recordBytesMax: 1000, appendBytesMax: 4000 };
     const logs = new ReplicatedLogs({
       replica,
-      retention,
+      retention: () => retention,
       peers: {} as PeerCalls,
       clock: systemClock,
       nodeName: id,
@@ -61,7 +61,7 @@ export class Node {
     });
     const { clock } = this;
     this.logs = logs;
-    this.topics = new Topics(replica, logs, retention);
+    this.topics = new Topics(replica, logs);
     this.cursors = new Cursors({ replica, logs, clock, cursorsMax: 3 });
     const leader = { nodeId: 1, host: "", port: 1, rack: null };
     const brokers = {

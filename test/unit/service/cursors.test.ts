@@ -42,7 +42,7 @@ function logsOn(replica: Replica, id: string, peers: PeerCalls): ReplicatedLogs 
       requestTimeoutMs: 5000,
       forwardsWrites: true,
     },
-    retention: { retentionBytes: 0, retentionMs: 0 },
+    retention: () => ({ retentionBytes: 0, retentionMs: 0 }),
     logsMax: 10,
     onDamage: () => undefined,
   });

@@ -41,7 +41,9 @@ async function cluster(
   net = new ReplicaNet(count, 5, { checkpointBytes: 20_000, keepBytes: 1000 });
   await net.startVoters();
   const peers = peersOf(() => leaderOf(all));
-  const all = net.members.map(({ id }) => serviceOn(net.replica(id), { id, peers, retention }));
+  const all = net.members.map(({ id }) =>
+    serviceOn(net.replica(id), { id, peers, retention: () => retention }),
+  );
   return all;
 }
 

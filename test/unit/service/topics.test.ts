@@ -23,7 +23,7 @@ function servicesOf(at: number, format = 3): [ReplicatedLogs, Topics] {
   for (const member of net.members) replica.hearAddress({ ...member, format });
   const own = new ReplicatedLogs({
     replica,
-    retention,
+    retention: () => retention,
     peers: {} as PeerCalls,
     clock: systemClock,
     nodeName: "node",
@@ -36,7 +36,7 @@ function servicesOf(at: number, format = 3): [ReplicatedLogs, Topics] {
     logsMax: 6,
     onDamage: () => undefined,
   });
-  return [own, new Topics(replica, own, retention)];
+  return [own, new Topics(replica, own)];
 }
 
 beforeEach(async () => {

@@ -95,6 +95,14 @@ export interface RunBucketTaskResponse {
   obstacle?: string | undefined;
 }
 
+export interface GetAccessDigestRequest {
+}
+
+export interface GetAccessDigestResponse {
+  /** A hash of the rules in force. Empty without an access file. */
+  digest: string;
+}
+
 export interface GetWipeStateRequest {
 }
 
@@ -930,6 +938,87 @@ export const RunBucketTaskResponse: MessageFns<RunBucketTaskResponse> = {
             }
 
             message.obstacle = reader.string();
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseGetAccessDigestRequest(): GetAccessDigestRequest {
+  return {};
+}
+
+export const GetAccessDigestRequest: MessageFns<GetAccessDigestRequest> = {
+  encode(_: GetAccessDigestRequest, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): GetAccessDigestRequest {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseGetAccessDigestRequest();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseGetAccessDigestResponse(): GetAccessDigestResponse {
+  return { digest: "" };
+}
+
+export const GetAccessDigestResponse: MessageFns<GetAccessDigestResponse> = {
+  encode(message: GetAccessDigestResponse, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.digest !== "") {
+      writer.uint32(10).string(message.digest);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): GetAccessDigestResponse {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseGetAccessDigestResponse();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.digest = reader.string();
             continue;
           }
         }
@@ -3475,6 +3564,18 @@ export const ClusterServiceService = {
       Buffer.from(GetBucketReportResponse.encode(value).finish()),
     responseDeserialize: (value: Buffer): GetBucketReportResponse => GetBucketReportResponse.decode(value),
   },
+  /** Used by the leader to find members that have another access file. */
+  getAccessDigest: {
+    path: "/cluster.v1.ClusterService/GetAccessDigest" as const,
+    requestStream: false as const,
+    responseStream: false as const,
+    requestSerialize: (value: GetAccessDigestRequest): Buffer =>
+      Buffer.from(GetAccessDigestRequest.encode(value).finish()),
+    requestDeserialize: (value: Buffer): GetAccessDigestRequest => GetAccessDigestRequest.decode(value),
+    responseSerialize: (value: GetAccessDigestResponse): Buffer =>
+      Buffer.from(GetAccessDigestResponse.encode(value).finish()),
+    responseDeserialize: (value: Buffer): GetAccessDigestResponse => GetAccessDigestResponse.decode(value),
+  },
   /** Starts `proglog bucket base` or `expire`, or says how far it has come. */
   runBucketTask: {
     path: "/cluster.v1.ClusterService/RunBucketTask" as const,
@@ -3541,6 +3642,8 @@ export interface ClusterServiceServer extends UntypedServiceImplementation {
   getWipeState: handleUnaryCall<GetWipeStateRequest, GetWipeStateResponse>;
   /** Used by the leader to ask for a member's --backup-keep-ms, and for objects that it can't read. */
   getBucketReport: handleUnaryCall<GetBucketReportRequest, GetBucketReportResponse>;
+  /** Used by the leader to find members that have another access file. */
+  getAccessDigest: handleUnaryCall<GetAccessDigestRequest, GetAccessDigestResponse>;
   /** Starts `proglog bucket base` or `expire`, or says how far it has come. */
   runBucketTask: handleUnaryCall<RunBucketTaskRequest, RunBucketTaskResponse>;
   /** Used by members to compare their state as of one entry. */
@@ -3825,6 +3928,22 @@ export interface ClusterServiceClient extends Client {
     metadata: Metadata,
     options: Partial<CallOptions>,
     callback: (error: ServiceError | null, response: GetBucketReportResponse) => void,
+  ): ClientUnaryCall;
+  /** Used by the leader to find members that have another access file. */
+  getAccessDigest(
+    request: GetAccessDigestRequest,
+    callback: (error: ServiceError | null, response: GetAccessDigestResponse) => void,
+  ): ClientUnaryCall;
+  getAccessDigest(
+    request: GetAccessDigestRequest,
+    metadata: Metadata,
+    callback: (error: ServiceError | null, response: GetAccessDigestResponse) => void,
+  ): ClientUnaryCall;
+  getAccessDigest(
+    request: GetAccessDigestRequest,
+    metadata: Metadata,
+    options: Partial<CallOptions>,
+    callback: (error: ServiceError | null, response: GetAccessDigestResponse) => void,
   ): ClientUnaryCall;
   /** Starts `proglog bucket base` or `expire`, or says how far it has come. */
   runBucketTask(

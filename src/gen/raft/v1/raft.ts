@@ -73,6 +73,8 @@ export interface VoteResponse {
   preVote: boolean;
   /** How many leaders in a row have recently left because of slow commits. */
   slowLeaders: bigint;
+  /** As in AppendResponse. */
+  room: bigint;
 }
 
 export interface AppendRequest {
@@ -97,6 +99,11 @@ export interface AppendResponse {
   /** If rejected: the first index that the leader should try next. */
   conflictIndex: bigint;
   round: bigint;
+  /**
+   * 1 plus the bytes that the sender's disk can spare beside its reserve. 0 if it has plenty, or
+   * runs a release before 0.7.0.
+   */
+  room: bigint;
 }
 
 /** Tells a follower that the leader's log no longer has the entries that it needs. */
@@ -504,7 +511,7 @@ export const VoteRequest: MessageFns<VoteRequest> = {
 };
 
 function createBaseVoteResponse(): VoteResponse {
-  return { granted: false, preVote: false, slowLeaders: 0n };
+  return { granted: false, preVote: false, slowLeaders: 0n, room: 0n };
 }
 
 export const VoteResponse: MessageFns<VoteResponse> = {
@@ -520,6 +527,12 @@ export const VoteResponse: MessageFns<VoteResponse> = {
         throw new globalThis.Error("value provided for field message.slowLeaders of type uint64 too large");
       }
       writer.uint32(24).uint64(message.slowLeaders);
+    }
+    if (message.room !== 0n) {
+      if (BigInt.asUintN(64, message.room) !== message.room) {
+        throw new globalThis.Error("value provided for field message.room of type uint64 too large");
+      }
+      writer.uint32(32).uint64(message.room);
     }
     return writer;
   },
@@ -559,6 +572,14 @@ export const VoteResponse: MessageFns<VoteResponse> = {
             }
 
             message.slowLeaders = reader.uint64() as bigint;
+            continue;
+          }
+          case 4: {
+            if (tag !== 32) {
+              break;
+            }
+
+            message.room = reader.uint64() as bigint;
             continue;
           }
         }
@@ -677,7 +698,7 @@ export const AppendRequest: MessageFns<AppendRequest> = {
 };
 
 function createBaseAppendResponse(): AppendResponse {
-  return { rejected: false, index: 0n, conflictTerm: 0n, conflictIndex: 0n, round: 0n };
+  return { rejected: false, index: 0n, conflictTerm: 0n, conflictIndex: 0n, round: 0n, room: 0n };
 }
 
 export const AppendResponse: MessageFns<AppendResponse> = {
@@ -708,6 +729,12 @@ export const AppendResponse: MessageFns<AppendResponse> = {
         throw new globalThis.Error("value provided for field message.round of type uint64 too large");
       }
       writer.uint32(40).uint64(message.round);
+    }
+    if (message.room !== 0n) {
+      if (BigInt.asUintN(64, message.room) !== message.room) {
+        throw new globalThis.Error("value provided for field message.room of type uint64 too large");
+      }
+      writer.uint32(48).uint64(message.room);
     }
     return writer;
   },
@@ -763,6 +790,14 @@ export const AppendResponse: MessageFns<AppendResponse> = {
             }
 
             message.round = reader.uint64() as bigint;
+            continue;
+          }
+          case 6: {
+            if (tag !== 48) {
+              break;
+            }
+
+            message.room = reader.uint64() as bigint;
             continue;
           }
         }

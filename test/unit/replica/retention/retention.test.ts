@@ -73,7 +73,7 @@ async function bench(
     background: new Background({ clock, logger: silentLogger }),
     trims: { wanted: async (rows) => [...(await ofDefault.wanted(rows)), ...cluster.named] },
     signal: stop.signal,
-    options: { retentionBytes: keep.bytes ?? 0, retentionMs: keep.ageMs ?? 0 },
+    options: () => ({ retentionBytes: keep.bytes ?? 0, retentionMs: keep.ageMs ?? 0 }),
     intervalMs: lookMs,
     logger: { ...silent, warn: () => undefined, error: () => undefined },
     replica: {

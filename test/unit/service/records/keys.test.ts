@@ -49,7 +49,7 @@ async function start(): Promise<ReplicatedLogs> {
     clock: systemClock,
     nodeName: id,
     options,
-    retention: { retentionBytes: 0, retentionMs: 0 },
+    retention: () => ({ retentionBytes: 0, retentionMs: 0 }),
     logsMax: 10,
     onDamage: (damage) => damages.push(damage),
   });

@@ -1,0 +1,47 @@
+/** The findings about full disks: this node's own, and those that keep a leader from appending. */
+import { joined } from "./types.js";
+import type { Finding, NamedMember } from "./types.js";
+
+export interface RoomFacts {
+  readonly isDiskLow: boolean;
+  /** On the leader: the names of the voters without room, if no majority has room. */
+  readonly fullVoters?: readonly string[];
+}
+
+const makeRoom =
+  "Free some space outside of the data directory, or keep fewer records: find the largest " +
+  "log with proglog logs, and run proglog logs set NAME --retention-bytes SIZE.";
+
+export function explainRoom(
+  { isDiskLow, fullVoters = [] }: RoomFacts,
+  member: NamedMember,
+  isLeader: boolean,
+): Finding[] {
+  const findings: Finding[] = [];
+  if (isDiskLow) {
+    const effect = isLeader
+      ? "it is the leader, so writes are refused with disk-full"
+      : "it votes and serves reads, but would refuse writes as the leader";
+    const mayHandOver = isLeader && fullVoters.length === 0;
+    findings.push({
+      code: "disk-low",
+      severity: isLeader ? "error" : "warning",
+      member,
+      detail: `The disk of ${member.name} is nearly full: ${effect}.`,
+      action:
+        (mayHandOver ? "If another member has space, transfer leadership to it. " : "") + makeRoom,
+    });
+  }
+  if (fullVoters.length > Number(isDiskLow)) {
+    findings.push({
+      code: "voters-full",
+      severity: "error",
+      member: null,
+      detail:
+        "Writes are refused with disk-full, because too few voters in contact have room. " +
+        `Nearly full: ${joined(fullVoters)}.`,
+      action: `Another leader wouldn't help. Start any voter that is down. ${makeRoom}`,
+    });
+  }
+  return findings;
+}
