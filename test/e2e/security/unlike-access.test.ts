@@ -25,7 +25,7 @@ test("findings name the member that differs, and follow a change of its file", a
   };
   const option = "--kafka-partitions is 3 on odd, but 1 on leader and follower.";
   const file = "The access file of odd differs from that of leader and follower.";
-  await expect.poll(details, { timeout: 30_000 }).toEqual([option, file]);
+  await expect.poll(details, { timeout: 30_000 }).toEqual([file, option]);
   await writeFile(accessFile, JSON.stringify(shopContent));
   await expect.poll(details, { timeout: 30_000 }).toEqual([option]);
 });
