@@ -171,7 +171,7 @@ export class RaftState {
   yielded = { tick: -Infinity, term: -1 };
   /** How many leaders in a row have left because of slow commits, and when the last one did. */
   slowLeaders = { tick: -Infinity, count: 0 };
-  /** What disks can spare: this node's, and those of the peers that answered since it campaigned. */
+  /** What disks can spare: this node's, and those of peers that answered since it campaigned. */
   readonly spareBytes = new Map<NodeId, number>();
   /** Leader only: the uncommitted ends that the log has had at ticks, oldest first. */
   commitWaits: { readonly index: number; readonly tick: number }[] = [];

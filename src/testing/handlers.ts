@@ -113,7 +113,10 @@ export class Handlers {
 
   /** Schedules work of the simulation, which must not count as a handler's. */
   apart(schedule: () => void): void {
-    if (!this.#isWatching) return schedule();
+    if (!this.#isWatching) {
+      schedule();
+      return;
+    }
     this.#isOwnWork = true;
     this.#context.run(null, schedule);
     this.#isOwnWork = false;

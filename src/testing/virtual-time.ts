@@ -189,7 +189,10 @@ export class VirtualTime {
   #beforeEvent(run: () => void): void {
     const { handlers } = this;
     if (!this.#isStill) {
-      if (handlers.isHolding()) return handlers.apart(() => this.#holdBack(run));
+      if (handlers.isHolding()) {
+        handlers.apart(() => this.#holdBack(run));
+        return;
+      }
       handlers.beforeEvent();
     }
     // While time passes, the program may be waiting for the result of its own real I/O.

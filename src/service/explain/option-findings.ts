@@ -1,4 +1,7 @@
-/** Findings about options that should be equal on all members. They never show a digest. */
+/**
+ * Findings about options that should be equal on all members. Every reader sees them, so they
+ * must never show the digest of an access file.
+ */
 import type { Tags } from "../../common/tags.js";
 import { joined } from "./types.js";
 import type { Finding, NamedMember } from "./types.js";

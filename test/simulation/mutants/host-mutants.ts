@@ -83,11 +83,11 @@ export const hostMutants: readonly Mutant[] = [
     also: [
       {
         file: "src/replica/replica.ts",
-        find: "    } else {\n      const { pendingBytes, isEmpty: isAlone } = this.#loop.proposals;",
+        find: "const { pendingBytes, isEmpty: isAlone }",
         replace:
-          "    } else if ((append.expectedOffset ?? this.commitLog.endOffset) !== this.commitLog.endOffset) {\n" +
-          '      done(new ProglogError("expected-offset-mismatch", "", { fields: { actualOffset: 0 } }));\n' +
-          "    } else {\n      const { pendingBytes, isEmpty: isAlone } = this.#loop.proposals;",
+          "if ((append.expectedOffset ?? this.logs.default.endOffset) !== this.logs.default.endOffset)\n" +
+          '  return done(new ProglogError("expected-offset-mismatch", "", { fields: { actualOffset: 0 } }));\n' +
+          "const { pendingBytes, isEmpty: isAlone }",
       },
     ],
   },

@@ -5,7 +5,7 @@
  * cluster-contract.test.ts checks that the group behaves as real replicas do.
  */
 import type { Clock } from "../../../src/common/clock.js";
-import type { ProglogError } from "../../../src/common/errors.js";
+import { ProglogError } from "../../../src/common/errors.js";
 import type { ConfigurationChange, Member, Refusal } from "../../../src/raft/index.js";
 import { refusalError } from "../../../src/replica/refusals.js";
 import type { Replica } from "../../../src/replica/replica.js";
@@ -157,7 +157,13 @@ export class ClusterWorld {
     };
     Object.defineProperties(replica, {
       isLeader: { get: () => this.leaderId === this.self.id },
-      disk: { get: () => ({ isLow: this.isDiskLow, slowAgoMs: Infinity }) },
+      disk: {
+        get: () => ({
+          isLow: this.isDiskLow,
+          slowAgoMs: Infinity,
+          refusal: () => (this.isDiskLow ? new ProglogError("disk-full", "Full.") : undefined),
+        }),
+      },
       appliedIndex: { get: () => this.appliedIndex },
       formats: { get: () => ({ needed: this.format }) },
       hasAppliedInTerm: { get: () => this.commitIndex > 0 },

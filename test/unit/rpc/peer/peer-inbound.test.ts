@@ -133,7 +133,7 @@ test("a handshake reports the caller's disk format", () => {
   const heard: Introduction[] = [];
   transport.onPeerAddress((member) => heard.push(member));
   open({ ...peer, format: 3 });
-  expect(heard).toEqual([{ ...peer, format: 3, kafkaAddr: "", leaderZone: "" }]);
+  expect(heard).toEqual([{ ...peer, format: 3, kafkaAddr: "", leaderZone: "", options: {} }]);
 });
 
 test("a handshake reports the caller's Kafka address", () => {

@@ -182,7 +182,7 @@ describe("handshake", () => {
     const [a, b] = [await node({ tags }), await node()];
     a.transport.setPeers([b.member]);
     await until(net, () => b.addresses.length === 2, "both lanes are greeted");
-    const heard = { ...a.member, format: 1, kafkaAddr: "", leaderZone: "" };
+    const heard = { ...a.member, format: 1, kafkaAddr: "", leaderZone: "", options: {} };
     expect(b.addresses).toEqual([heard, heard]);
     expect(b.addresses[0]).toMatchObject({ tags });
   });

@@ -80,6 +80,7 @@ const message: fc.Arbitrary<Message> = fc.oneof(
     granted: flag,
     preVote: flag,
     slowLeaders: fc.integer({ min: 1 }),
+    spareBytes: fc.nat(),
   }),
   fc.record({
     ...head,
@@ -106,6 +107,10 @@ function generated(of: Message): ExchangeRequest {
     else value[name] = typeof field === "number" ? BigInt(field) : field;
   }
   if ($case === "voteResponse") value["slowLeaders"] ??= 0n;
+  if (of.type === "voteResponse" || of.type === "appendResponse") {
+    value["room"] = BigInt((of.spareBytes ?? -1) + 1);
+    delete value["spareBytes"];
+  }
   return {
     group: 0,
     term: BigInt(term),
