@@ -40,6 +40,8 @@ export async function fillDisks(world: World, clock: SimulatedProcess): Promise<
   const moreBytes = (): number => random.pick([400, 400, 400, 440, 1200]) * kibibyte;
   for (const { disk } of nodes)
     disk.capacityBytes = disk.fileSystem.usedBytes() + reserveBytes + moreBytes();
+  // Nodes look at their disks once a second, and until then believe in the former, endless size.
+  await sleep(clock, 2000);
   for (let round = random.integer(1, 4); round > 0; round -= 1) {
     const node = random.pick(nodes);
     if (random.chance(0.4)) node.disk.capacityBytes += moreBytes();
