@@ -4,18 +4,20 @@
  *
  * Nothing shows what a promise waits for. So a handler counts as waiting for real I/O if it has no
  * call to the cluster under way, and has started something real, such as a read or a timer. A query
- * on an open connection starts nothing, so any open connection of the process counts too.
+ * on an open connection starts nothing, so it also counts if the process has sent bytes since the
+ * handler started. An idle connection never counts.
  *
  * Invariant: this file only watches. It never changes the order of promise callbacks.
  */
 import { AsyncLocalStorage, createHook } from "node:async_hooks";
-import { getActiveResourcesInfo } from "node:process";
 import { isPromise } from "node:util/types";
 
 interface Handler {
   /** Its calls to the cluster that are under way. */
   callCount: number;
   hasRealWork: boolean;
+  /** The bytes that each connection had sent when it started. */
+  readonly sent: ReadonlyMap<object, number>;
   /** How many more times it may hold up virtual time. */
   holdsLeft: number;
 }
@@ -25,17 +27,31 @@ const instantTypes = new Set(["PROMISE", "TickObject", "Microtask"]);
 /** A handler that polls the cluster with a real timer would otherwise make time crawl. */
 const holdsMax = 200;
 
+/** The bytes sent on each open connection. No documented call lists the connections. */
+function sentBytes(): Map<object, number> {
+  const { _getActiveHandles: list } = process as { _getActiveHandles?: () => object[] };
+  const sent = new Map<object, number>();
+  for (const handle of list?.() ?? []) {
+    // The standard streams and the channel to a test runner have an `fd`.
+    if ("bytesWritten" in handle && !("fd" in handle))
+      sent.set(handle, Number(handle.bytesWritten));
+  }
+  return sent;
+}
+
 export class Handlers {
   readonly #onEnd: () => void;
   readonly #running = new Set<Handler>();
   /** The running handlers without a call to the cluster. */
   readonly #away = new Set<Handler>();
-  /** Those of them for which nobody has looked for open connections. */
+  /** Those of them that have run since the last event, and so may have sent something. */
   readonly #unchecked = new Set<Handler>();
   /** Null for the simulation's own work. */
   readonly #context = new AsyncLocalStorage<Handler | null>();
   /** The handler that the last event has woken. The body of a loop can't be given a context. */
   #woken: Handler | undefined;
+  /** Shared by the handlers that one event starts, because one may wait behind another's query. */
+  #sent: Handler["sent"] | undefined;
   #isWatching = false;
   readonly #hook = createHook({
     init: (_id, type) => {
@@ -59,14 +75,21 @@ export class Handlers {
     return this.#away.size > 0;
   }
 
+  /** True if a handler may be about to use a connection. A pool sends some ticks later. */
+  get canStillSend(): boolean {
+    for (const handler of this.#unchecked) if (handler.sent.size > 0) return true;
+    return false;
+  }
+
   /** True if virtual time should stand still for a handler. */
   isHolding(): boolean {
     if (!this.isAnyAway) return false;
+    const sent = this.#unchecked.size > 0 ? [...sentBytes()] : [];
     for (const handler of this.#unchecked) {
-      // A pool may hide its idle connections, so look only now that the handler waits.
-      handler.hasRealWork ||= getActiveResourcesInfo().includes("TCPSocketWrap");
+      // A pool may hide its idle connections. They appear when they're used.
+      handler.hasRealWork ||= sent.some(([one, bytes]) => bytes > (handler.sent.get(one) ?? 0));
+      if (handler.hasRealWork) this.#unchecked.delete(handler);
     }
-    this.#unchecked.clear();
     for (const handler of this.#away) if (handler.hasRealWork && handler.holdsLeft > 0) return true;
     return false;
   }
@@ -130,6 +153,8 @@ export class Handlers {
   /** The simulation is about to run an event. */
   beforeEvent(): void {
     this.#woken = undefined;
+    this.#sent = undefined;
+    this.#unchecked.clear();
     if (this.#isWatching && this.#running.size === 0) this.clear();
   }
 
@@ -137,6 +162,7 @@ export class Handlers {
   clear(): void {
     this.#running.clear();
     this.#away.clear();
+    this.#unchecked.clear();
     this.#isWatching = false;
     this.#hook.disable();
     this.#context.disable();
@@ -145,7 +171,8 @@ export class Handlers {
   #start(): Handler {
     if (!this.#isWatching) this.#hook.enable();
     this.#isWatching = true;
-    const handler = { callCount: 0, hasRealWork: false, holdsLeft: holdsMax };
+    const sent = (this.#sent ??= sentBytes());
+    const handler = { callCount: 0, hasRealWork: false, sent, holdsLeft: holdsMax };
     this.#running.add(handler);
     this.#away.add(handler);
     this.#unchecked.add(handler);

@@ -186,11 +186,15 @@ export class VirtualTime {
     this.handlers.apart(() => this.#parts.eventLoop.thisTurn(() => this.#beforeEvent(run)));
   }
 
-  #beforeEvent(run: () => void): void {
+  #beforeEvent(run: () => void, hadTurn = false): void {
     const { handlers } = this;
     if (!this.#isStill) {
       if (handlers.isHolding()) {
         handlers.apart(() => this.#holdBack(run));
+        return;
+      }
+      if (!hadTurn && handlers.canStillSend) {
+        handlers.apart(() => this.#parts.eventLoop.nextTurn(() => this.#beforeEvent(run, true)));
         return;
       }
       handlers.beforeEvent();

@@ -71,7 +71,7 @@ test("the body of a loop gets its turn", async () => {
   });
 });
 
-test("a query on a connection that was already open gets its turn", async () => {
+test("an open connection holds up time only for a handler that uses it", async () => {
   const server = createServer((peer) =>
     peer.on("data", () => setTimeout(() => peer.write("!"), 30)),
   );
@@ -80,5 +80,12 @@ test("a query on a connection that was already open gets its turn", async () => 
   onTestFinished(() => void socket.end(() => server.close()));
   await once(socket, "connect");
   const query: Work = async () => socket.write("?") && once(socket, "data");
-  expect(await runJobs(query)).toEqual(await runJobs(nothing));
+  const pooled: Work = async () => {
+    for (let step = 0; step < 5; step += 1) await new Promise((go) => process.nextTick(go));
+    return query();
+  };
+  const plain = await runJobs(nothing);
+  expect(await runJobs(query)).toEqual(plain);
+  expect(await runJobs(pooled)).toEqual(plain);
+  expect(await runJobs(never)).toContain("waiting");
 });
