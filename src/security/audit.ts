@@ -95,7 +95,7 @@ export function isAudited<N extends Name>(name: N, request: In<N>): boolean {
   // With an index, the call only waits for a task that has begun.
   if (name === "bucketTask" && Reflect.get(request, "index") !== 0) return false;
   if (name === "changeCursor" && isCommit(request as CursorRequest)) return false;
-  return right === "admin" || subjectOf(name, request) !== undefined;
+  return right === "admin" || name === "runSchedule" || subjectOf(name, request) !== undefined;
 }
 
 /** Only a reader says where it saw the cursor, or has a claim. */

@@ -192,6 +192,7 @@ const handlers: Handlers<NodeServices> = {
   putSchedule: async ({ schedules }, request) => schedules.put(request),
   listSchedules: async ({ schedules }, request) => schedules.list(request),
   deleteSchedule: async ({ schedules }, request) => schedules.delete(request),
+  runSchedule: async ({ schedules }, request) => schedules.run(request),
   produceAtomic: async ({ logs }, request, context) => logs.atomic.produce(request, context),
   async produceSeries(services, request, { scope, span }) {
     const records = recordsOf(services, { log: request.logId, logName: request.log }, scope);

@@ -422,6 +422,11 @@ export const bindings: { readonly [N in Name]: Binding<In<N>, Out<N>> } = {
     ],
   ),
   deleteSchedule: bind(log.deleteSchedule, [same, same], nothing),
+  runSchedule: bind(
+    log.runSchedule,
+    [same, same],
+    [({ offset }) => ({ offset: BigInt(offset) }), ({ offset }) => ({ offset: Number(offset) })],
+  ),
   produceAtomic: bind(
     log.produceAtomic,
     [atomic.requestToWire, atomic.requestFromWire],

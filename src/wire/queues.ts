@@ -207,22 +207,31 @@ export function conditionFromWire({ key, lastOffset, unique }: gen.KeyCondition)
   return { key, lastOffset: last, ...(unique && { unique: uniqueOf(unique) }) };
 }
 
+/** An older server would ignore `error`, and select all dead jobs. It refuses this state. */
+const deadWithError = "dead-with-error";
+
 export function selectionToWire<Request extends api.JobSelection>(
   request: Request,
 ): Request & Pick<gen.ListJobsRequest, "queue" | "selection"> {
+  const state = request.error === undefined ? request.state : `${request.state}-with-error`;
   return {
     ...named(request),
-    selection: { ...request, offsets: listToWire(request.offsets?.map(BigInt)) },
+    selection: { ...request, state, offsets: listToWire(request.offsets?.map(BigInt)) },
   };
 }
 
 export function selectionFromWire(wire: gen.ListJobsRequest): api.JobSelection {
-  const { state, offsets, key, hasFailed } = present(wire.selection, "selection");
+  const { state, offsets, key, hasFailed, error } = present(wire.selection, "selection");
+  if ((state === deadWithError) !== (error !== undefined)) {
+    const detail = `error and the state ${deadWithError} need each other.`;
+    throw new ProglogError("invalid-request", detail);
+  }
+  const plain = state === deadWithError ? "dead" : state;
   const selection = {
-    state: oneOf(state, "state", "dead", "delayed", "waiting", "active", "any"),
+    state: oneOf(plain, "state", "dead", "delayed", "waiting", "active", "any"),
     offsets: offsets?.items.map((offset) => offsetFrom(offset, "offsets")),
   };
-  return { ...present(wire.queue, "queue"), ...selection, key, hasFailed };
+  return { ...present(wire.queue, "queue"), ...selection, key, hasFailed, error };
 }
 
 export function statusToWire(job: api.JobStatus): gen.GetJobResponse {

@@ -82,6 +82,19 @@ export async function deleteSchedule(
   return log.watch(log.calls.change(options, [], remove));
 }
 
+export async function runSchedule(
+  log: LogLookup,
+  name: string,
+  options: CallOptions,
+): Promise<{ readonly offset: number }> {
+  const run = async (limits: Deadline): Promise<{ readonly offset: number }> => {
+    const request = { name: checkName(name), ...(await beforeChange(log.place(limits))) };
+    const idempotencyKey = log.calls.parts.random.uuid();
+    return log.calls.ask("runSchedule", { ...request, idempotencyKey }, limits);
+  };
+  return log.watch(log.calls.change(options, [], run));
+}
+
 function checkName(name: unknown): string {
   if (typeof name === "string" && /^(?!\.\.?$)[\w.-]{1,249}$/.test(name)) return name;
   throw invalid("The name of a schedule has 1 to 249 letters, digits, dots, hyphens and _.");

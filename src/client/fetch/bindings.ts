@@ -35,13 +35,14 @@ export function newerNamesOf([, path]: Sent): readonly string[] {
 }
 
 /**
- * True if release 0.3.0 has refused a route or a setting that it doesn't know. The client has
- * checked the settings, so a newer server wouldn't refuse them.
+ * True if an older release has refused a route or a field that it doesn't know. The client has
+ * checked these fields, so a newer server wouldn't refuse them.
  */
 export function isOlderRefusal(error: unknown): boolean {
   if (hasCode(error, "not-found") || hasCode(error, "method-not-allowed")) return true;
   if (!hasCode(error, "invalid-request")) return false;
   const { field } = error.fields;
+  if (field === "error") return true;
   return [...Object.keys(newerQueueDefaults), ...newerSettings].some((name) => name === field);
 }
 
@@ -211,6 +212,13 @@ export const bindings: { readonly [N in ClientName]: Binding<N> } = {
   deleteSchedule: {
     send: ({ log, name, logId }) => ["DELETE", schedulePath(log, name), { logId }],
     take: nothing,
+  },
+  runSchedule: {
+    send: ({ log, name, ...fields }) => ["POST", `${schedulePath(log, name)}/run`, fields],
+    take: (json) => {
+      if ("offset" in json && typeof json.offset === "number") return { offset: json.offset };
+      throw notOfNode();
+    },
   },
   compactLog: {
     send: ({ log, waitMs = 0, ...fields }) => [

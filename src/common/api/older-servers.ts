@@ -46,9 +46,18 @@ export async function sendUnlessOlder<N extends Name>(
     if (log !== undefined) await send("checkJobOptions", { log }).catch(unsent);
     return await send(name, request);
   } catch (error) {
-    const isUnknown = error instanceof ProglogError && error.code === "not-found";
-    throw isUnknown ? olderServerError(error) : error;
+    throw isUnknown(error) ? olderServerError(error) : error;
   }
+}
+
+/** True if a server lacks the method, or the state that selects jobs by error (wire/queues.ts). */
+function isUnknown(error: unknown): boolean {
+  if (!(error instanceof ProglogError)) return false;
+  const { code, message } = error;
+  return (
+    code === "not-found" ||
+    (code === "invalid-request" && message.includes("state must be dead or"))
+  );
 }
 
 /** Throws the error of a call that had to come before a change, as the error of that change. */

@@ -138,6 +138,7 @@ interface Shapes {
   putSchedule: [schedule.PutScheduleRequest & Ticketed, schedule.PutSchedule];
   listSchedules: [schedule.SchedulesRequest, schedule.SchedulesPage];
   deleteSchedule: [schedule.InSchedule & Ticketed, undefined];
+  runSchedule: [schedule.RunScheduleRequest, { readonly offset: number }];
   produceAtomic: [AtomicRequest, AtomicReceipt];
   produceSeries: [SeriesRequest, readonly SeriesResult[]];
   produceAtomics: [AtomicCalls, readonly AtomicAnswer[]];
@@ -270,6 +271,8 @@ export const operations: { readonly [N in Name]: Operation<N> } = {
   putSchedule: { ...write, repeat: "safe", isSlow: true, subject: theSchedule, isNewer: true },
   listSchedules: { ...read, isNewer: true },
   deleteSchedule: { ...write, repeat: "safe", subject: theSchedule, isNewer: true },
+  // Clients always send a key.
+  runSchedule: { ...write, repeat: "safe", isSlow: true, isNewer: true },
   produceAtomic: { ...append, appendBytes: bytesOfAtomic },
   produceSeries: { ...append, appendBytes: bytesOfSeries },
   produceAtomics: {
@@ -323,8 +326,8 @@ function hasNewerSetting({ settings }: queue.PutQueueRequest): boolean {
   return Object.keys(newerQueueDefaults).some((name) => Reflect.get(settings, name) !== undefined);
 }
 
-function isNewerSelection({ state, hasFailed }: queue.JobSelection): boolean {
-  return (state !== "dead" && state !== "delayed") || hasFailed !== undefined;
+function isNewerSelection({ state, hasFailed, error }: queue.JobSelection): boolean {
+  return (state !== "dead" && state !== "delayed") || (hasFailed ?? error) !== undefined;
 }
 
 function theSchedule({ log, name }: schedule.InSchedule): string {
@@ -332,8 +335,8 @@ function theSchedule({ log, name }: schedule.InSchedule): string {
 }
 
 /** Each selection is a subject, so that calls about different keys don't hold each other up. */
-function theJobs({ log, name, key, offsets }: queue.JobSelection): string {
-  return `jobs ${JSON.stringify([log, name, key, offsets])}`;
+function theJobs({ log, name, key, offsets, error }: queue.JobSelection): string {
+  return `jobs ${JSON.stringify([log, name, key, offsets, error])}`;
 }
 
 /** A reader's claims and commits have no subject. Their `id`, `epoch` and `from` order them. */

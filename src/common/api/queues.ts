@@ -86,7 +86,7 @@ export const queueRanges = {
   /** Also the range of `retryMs`. */
   delayMs: { minimum: 0, maximum: 366 * dayMs },
   max: { minimum: 0, maximum: 1000 },
-  concurrency: { minimum: 1, maximum: 1000 },
+  concurrency: { minimum: 0, maximum: 1000 },
   waitMs: { minimum: 0, maximum: 60_000 },
   waitedMs: { minimum: 0, maximum: 2 ** 32 - 1 },
   limit: { minimum: 1, maximum: 1000 },
@@ -110,6 +110,12 @@ export function checkHolder(name: unknown, field: string): void {
   if (typeof name === "string" && /^[^\p{Cc}\p{Cs}]{1,200}$/u.test(name)) return;
   const detail = `${field} must be a string of 1 to 200 characters without line breaks.`;
   throw new ProglogError("invalid-request", detail);
+}
+
+/** Checks a text that selects jobs. An empty one would select all. @throws ProglogError */
+export function checkErrorText(text: unknown, field: string): void {
+  if (text === undefined || (typeof text === "string" && /^\P{Cs}{1,1024}$/u.test(text))) return;
+  throw new ProglogError("invalid-request", `${field} must be a string of 1 to 1024 characters.`);
 }
 
 /** The headers that delay a job: milliseconds from its timestamp, and a time (RFC 3339). */
@@ -330,6 +336,8 @@ export interface JobSelection extends InQueue {
   readonly key?: string | undefined;
   /** Among delayed jobs, true selects the retries, and false those that are planned for later. */
   readonly hasFailed?: boolean | undefined;
+  /** Only dead jobs whose error message contains this text. Case matters. */
+  readonly error?: string | undefined;
 }
 
 export interface ListJobsRequest extends JobSelection {

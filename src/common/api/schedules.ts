@@ -38,6 +38,12 @@ export interface PutScheduleRequest extends InSchedule, ScheduleRule {
   readonly headers?: Readonly<Record<string, string>> | undefined;
 }
 
+/** Appends a schedule's record now. */
+export interface RunScheduleRequest extends InSchedule {
+  /** A repeat with the same key appends nothing, and gets the same offset. */
+  readonly idempotencyKey?: string | undefined;
+}
+
 /** Describes a schedule. One with `cron` always has a `timeZone`. */
 export interface Schedule extends ScheduleRule {
   readonly log: string;

@@ -50,6 +50,17 @@ const selectionParameters = [
   query("hasFailed", "Only jobs with a failed attempt, or only those without one", flag),
 ] as const;
 
+const errorParameter = query("error", "Only jobs whose error message contains this text", text);
+
+/** The parameters and the body that select jobs. Only dead ones can be selected by their error. */
+function selecting(state: string) {
+  const isDead = state === "dead";
+  return {
+    parameters: [...selectionParameters, ...(isDead ? [errorParameter] : [])],
+    body: { properties: isDead ? { ...selection, error: text } : selection },
+  };
+}
+
 const problems: readonly ErrorCode[] = [
   ...(["unknown-log", "unknown-queue", "not-leader", "no-leader", "no-quorum"] as const),
   ...(["cannot-confirm", "unavailable", "outcome-unknown", "disk-full"] as const),
@@ -228,6 +239,7 @@ const states = {
 
 function listRoute(state: keyof typeof states): Route {
   const { title, time } = states[state];
+  const { parameters, body } = selecting(state);
   return jsonRoute({
     method: "GET",
     path: `${path}/${state}`,
@@ -235,13 +247,14 @@ function listRoute(state: keyof typeof states): Route {
     operationId: `list${title}Jobs`,
     summary: `List ${state} jobs by offset`,
     parameters: [
-      ...selectionParameters,
+      ...parameters,
       query("from", "The `next` of the page before", integer),
       listing[1],
     ],
-    body: { properties: selection },
+    body,
     responses: pageOf("jobs", `${title}Job`, "integer"),
     ...withLists,
+    problems: [...problems, "unsafe-change"],
     async answer(exchange, given, log = "", name = "") {
       const { jobs, next } = await exchange.call("listJobs", { ...given, log, name, state });
       const shown = jobs.map(({ atMs, ...job }) => ({ ...job, [time]: timestampText(atMs) }));
@@ -255,14 +268,15 @@ function changeRoute(state: keyof typeof states | "any", verb: "retry" | "run" |
   const action = verb === "drop" ? verb : "run";
   const place = `${path}/${state === "any" ? "jobs" : state}`;
   const which = state === "any" ? "unfinished" : state;
+  const { parameters, body } = selecting(state);
   return jsonRoute({
     method: action === "run" ? "POST" : "DELETE",
     path: action === "run" ? `${place}/${verb}` : place,
     operation: "changeJobs",
     operationId: `${verb}${state === "any" ? "" : states[state].title}Jobs`,
     summary: `${action === "run" ? "Run" : "Drop"} all ${which} jobs, or the selected ones`,
-    parameters: [...selectionParameters, ticketParameter],
-    body: { properties: selection },
+    parameters: [...parameters, ticketParameter],
+    body,
     responses: { 200: answerOf("The number of changed jobs", objectOf({ count: integer })) },
     ...withLists,
     async answer(exchange, given, log = "", name = "") {

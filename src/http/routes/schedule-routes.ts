@@ -6,8 +6,19 @@ import { hasRules, headersOfRules } from "../../common/api/job-options.js";
 import { everyMsRange } from "../../common/api/schedules.js";
 import type { ErrorCode } from "../../common/errors.js";
 import { parseJson } from "../../common/text/parse-json.js";
-import { json, listing, logId, pageOf, query, schema, text } from "../openapi/description.js";
+import {
+  integer,
+  json,
+  listing,
+  logId,
+  objectOf,
+  pageOf,
+  query,
+  schema,
+  text,
+} from "../openapi/description.js";
 import { jobRules } from "../openapi/schemas.js";
+import { idempotencyKeyOf } from "../request/append-producer.js";
 import { requireJobOptions } from "../request/job-options.js";
 import { invalid, isText } from "../request/json-body.js";
 import { jsonRoute } from "./json-route.js";
@@ -96,7 +107,30 @@ const remove = jsonRoute({
   },
 });
 
-export const scheduleRoutes: readonly Route[] = [list, put, remove];
+const run = jsonRoute({
+  method: "POST",
+  path: `${path}/run`,
+  operation: "runSchedule",
+  operationId: "runSchedule",
+  summary: "Append a schedule's record now. Its planned runs stay as they are",
+  body: {
+    properties: {
+      logId,
+      idempotencyKey: {
+        ...text,
+        description: "A repeat with the same key adds nothing. Default: the header Idempotency-Key",
+      },
+    },
+  },
+  responses: { 200: { description: "Appended", content: json(objectOf({ offset: integer })) } },
+  problems: [...problems, "unknown-schedule"],
+  async answer(exchange, given, log = "", name = "") {
+    const { idempotencyKey = idempotencyKeyOf(exchange.request) } = given;
+    return [200, await exchange.call("runSchedule", { ...given, idempotencyKey, log, name })];
+  },
+});
+
+export const scheduleRoutes: readonly Route[] = [list, put, remove, run];
 
 /** What a message stores, by the same rules as in an append. @param message Its JSON text. */
 function contentOf(

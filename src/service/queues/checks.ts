@@ -5,6 +5,7 @@
 import { progressText } from "../../common/api/job-options.js";
 import type * as api from "../../common/api/queues.js";
 import {
+  checkErrorText,
   checkHolder,
   checkRange,
   newerQueueDefaults,
@@ -67,7 +68,8 @@ export function checkChange({ action, state }: api.ChangeJobsRequest): void {
   );
 }
 
-export function checkSelection({ offsets = [] }: api.JobSelection): void {
+export function checkSelection({ offsets = [], error }: api.JobSelection): void {
+  checkErrorText(error, "error");
   checkRange("items", offsets.length, "The number of offsets");
   check(offsets.every(isCount), "offsets must be integers from 0 to 2^53-1.");
 }

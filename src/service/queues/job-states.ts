@@ -2,6 +2,7 @@
  * The states of jobs as users see them (docs/internals/queues.md), and the jobs that a call
  * selects. A selection by key compares the whole key, never only its hash.
  */
+import { jobErrorOf } from "../../common/api/job-error.js";
 import type * as api from "../../common/api/queues.js";
 import { pageJobs, pageOf } from "../../machine/queues/job-pages.js";
 import type { ParkedJob } from "../../storage/checkpoint/rows.js";
@@ -67,14 +68,15 @@ export function describeJob(dispatcher: Dispatcher, untried: ParkedJob): api.Job
 /** Those of the jobs that are in the selected state now. */
 export function inState(
   dispatcher: Dispatcher,
-  { state, hasFailed }: Pick<api.JobSelection, "state" | "hasFailed">,
+  { state, hasFailed, error }: Pick<api.JobSelection, "state" | "hasFailed" | "error">,
   offsets: readonly number[],
 ): number[] {
   const nowMs = dispatcher.parts.replica.nowMs();
-  const hasError = (offset: number): boolean =>
-    dispatcher.queue.jobs.parked(offset)?.error !== undefined;
+  const messageOf = (offset: number): string | null =>
+    jobErrorOf(dispatcher.queue.jobs.parked(offset)?.error ?? null).error;
   return offsets.filter((offset) => {
-    if (hasFailed !== undefined && hasFailed !== hasError(offset)) return false;
+    if (hasFailed !== undefined && hasFailed !== (messageOf(offset) !== null)) return false;
+    if (error !== undefined && messageOf(offset)?.includes(error) !== true) return false;
     const now = stateOf(dispatcher, offset, nowMs);
     return state === "any" ? now !== "finished" : now === state;
   });

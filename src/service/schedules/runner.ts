@@ -153,7 +153,7 @@ export class Runner {
       if (replica.state.schedules.canRun(step)) {
         await logs
           .records(row.log)
-          .produce({ records: recordOf(row), schedule: step, forwarded: true });
+          .produce({ records: recordOfRun(row, fromMs), schedule: step, forwarded: true });
         onRun?.(Math.max(0, replica.nowMs() - fromMs));
       } else await replica.change("schedules", { type: "move", ...step });
       this.failure = undefined;
@@ -204,9 +204,9 @@ export class Runner {
   }
 }
 
-/** The schedule's record for its next time, encoded. */
-function recordOf({ record, nextMs }: ScheduleRow): Buffer {
+/** The schedule's record for a run at this time, encoded. */
+export function recordOfRun({ record }: ScheduleRow, atMs: number): Buffer {
   const content = decodeRecord(Buffer.from(record, "base64"), 0);
-  const headers = { ...content.headers, [scheduledAtHeader]: new Date(nextMs).toISOString() };
+  const headers = { ...content.headers, [scheduledAtHeader]: new Date(atMs).toISOString() };
   return encodeRecords([{ ...content, headers }]);
 }

@@ -2,6 +2,8 @@
  * The service for schedules, on top of this node's replica (ADR-0045). The leader changes and runs
  * them. Any node lists them.
  */
+import { hash } from "node:crypto";
+
 import { checkRange } from "../../common/api/queues.js";
 import type * as api from "../../common/api/schedules.js";
 import { scheduledAtHeader } from "../../common/api/schedules.js";
@@ -15,9 +17,10 @@ import type { ScheduleRow } from "../../storage/checkpoint/rows.js";
 import { leaderHint } from "../leader.js";
 import type { ReplicatedLogs } from "../logs/replicated-logs.js";
 import { checkName } from "../logs/replicated-logs.js";
+import { keyedProducer } from "../records/producer.js";
 import { Rules } from "./rules.js";
 import type { RunnerParts } from "./runner.js";
-import { Runner } from "./runner.js";
+import { recordOfRun, Runner } from "./runner.js";
 
 export interface SchedulesParts extends Omit<RunnerParts, "rules"> {
   readonly logs: ReplicatedLogs;
@@ -126,7 +129,36 @@ export class Schedules {
     if (isKnown) await this.#beforeChange();
     if (isKnown && (await replica.change("schedules", { type: "delete", log, name })).before)
       return;
-    throw new ProglogError("unknown-schedule", "The log has no schedule with this name.");
+    throw unknownSchedule();
+  }
+
+  /** An ordinary append, so the schedule's row stays as it is. @throws ProglogError */
+  async run(request: api.RunScheduleRequest): Promise<{ readonly offset: number }> {
+    const { replica, logs } = this.#parts;
+    const { name, idempotencyKey: key } = request;
+    checkName(name, "schedule");
+    // The key must never be taken for that of an append, or of another schedule's run.
+    const once = key !== undefined && {
+      producer: keyedProducer(
+        `run ${hash("sha256", `${name} ${keyedProducer(key).id}`, "base64")}`,
+      ),
+    };
+    const { id: log } = await logs.findAsLeader(request);
+    const row = replica.state.schedules.find(log, name);
+    if (row === undefined) throw unknownSchedule();
+    try {
+      const records = recordOfRun(row, replica.nowMs());
+      const { offset } = await logs.records(log).produce({ records, forwarded: true, ...once });
+      return { offset };
+    } catch (error) {
+      // A repeat has a later time in its header than the first try.
+      const {
+        code,
+        fields: { offset },
+      } = ProglogError.from(error);
+      if (code === "sequence-reused" && typeof offset === "number") return { offset };
+      throw error;
+    }
   }
 
   /** @throws ProglogError `unsafe-change` if the change could destroy another schedule. */
@@ -186,6 +218,10 @@ function describe(log: string, { name, rule, record, nextMs, last }: ScheduleRow
 function contentOf({ record }: ScheduleRow): api.ScheduleContent {
   const { value, json = false, headers = {} } = decodeRecord(Buffer.from(record, "base64"), 0);
   return { message: value.toString("base64"), json, headers };
+}
+
+function unknownSchedule(): ProglogError {
+  return new ProglogError("unknown-schedule", "The log has no schedule with this name.");
 }
 
 function noRoom(): ProglogError {

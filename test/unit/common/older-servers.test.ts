@@ -5,6 +5,7 @@ import { sendUnlessOlder } from "../../../src/common/api/older-servers.js";
 import type { In, Name } from "../../../src/common/api/operations.js";
 import { ProglogError } from "../../../src/common/errors.js";
 import type { ErrorCode } from "../../../src/common/errors.js";
+import { oneOf, selectionToWire } from "../../../src/wire/queues.js";
 import { openDesk } from "../client/fetch/http-desk.js";
 
 const queue = { log: "jobs", name: "q" };
@@ -47,6 +48,14 @@ test("a change whose check gets no answer wasn't made", async () => {
     "unavailable",
   );
   expect(error).toMatchObject({ code: "unavailable", outcome: "not_applied" });
+});
+
+test("a server that would ignore `error` refuses the state that comes with it", async () => {
+  const request = { ...queue, state: "dead", action: "drop", error: "x" } as const;
+  const { selection } = selectionToWire(request);
+  const send = async (name: Name): Promise<never> =>
+    (name === "changeJobs" && oneOf(selection?.state, "state", "dead", "delayed", "any")) as never;
+  await expect(sendUnlessOlder("changeJobs", request, send)).rejects.toMatchObject(refused);
 });
 
 test("over HTTP, an older server's own refusals become unsafe-change", async () => {

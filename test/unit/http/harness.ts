@@ -97,7 +97,7 @@ function expectDescribed(target: string, method: string, response: Response): vo
     .replace(/\/cursors\/[^/]+/, "/cursors/{cursor}")
     .replace(/\/queues\/[^/]+/, "/queues/{queue}")
     .replace(/\/jobs\/[^/]+$/, "/jobs/{offset}")
-    .replace(/\/schedules\/[^/]+$/, "/schedules/{schedule}")
+    .replace(/\/schedules\/[^/]+/, "/schedules/{schedule}")
     .replace(/^(\/cluster\/members)\/.+$/, "$1/{id}")
     .replace(/^(\/dashboard)\/(?!append$|rights$).+$/, "$1/{file}");
   const paths = openApi.paths as Record<string, Record<string, { responses: object }>>;

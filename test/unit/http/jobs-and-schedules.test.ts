@@ -134,6 +134,27 @@ describe.each(["leader", "follower", "gateway"])(
       expect(withoutKeys.body).toMatchObject({ code: "keys-not-kept" });
     });
 
+    test("a run that is repeated with its key appends once", async () => {
+      const list = `/logs/${await newLog()}/schedules`;
+      for (const name of ["a", "b"])
+        await send("PUT", `${list}/${name}`, { ...hourly, message: 1 });
+      const answers = [];
+      for (const name of ["a", "a", "b", "c"])
+        answers.push((await send("POST", `${list}/${name}/run`, { idempotencyKey: "k" })).body);
+      const unknown = { code: "unknown-schedule" };
+      expect(answers).toMatchObject([{ offset: 0 }, { offset: 0 }, { offset: 1 }, unknown]);
+      expect((await send("POST", `${list}/a/run`)).body).toEqual({ offset: 2 });
+    });
+
+    test("an empty error, or one for jobs that aren't dead, selects nothing", async () => {
+      const queue = `/logs/${await newLog()}/queues/q`;
+      await send("PUT", queue, {});
+      for (const wrong of ["dead?error=", "jobs?error=x"])
+        expect(await send("DELETE", `${queue}/${wrong}`)).toMatchObject(
+          refusal(400, "invalid-request"),
+        );
+    });
+
     test("a schedule is set, listed and deleted, and bad input changes nothing", async () => {
       const list = `/logs/${await newLog()}/schedules`;
       const given = { cron: "0 6 * * *", timeZone: "Europe/Berlin", message: { a: 1 }, key: "k" };
@@ -175,6 +196,41 @@ describe.each([
     onTestFinished(async () => client.close());
     return client;
   }
+
+  test("selects dead jobs by the message of their error", async () => {
+    const queue = clientOf(scoped)
+      .log<string>(await newLog(), { json: true })
+      .queue("q", { attempts: 1 });
+    await queue.addBatch(["no inbox", "time is up", "full inbox"].map((data) => ({ data })));
+    const worker = queue.work(async ({ data }) => Promise.reject(new RangeError(data)), {
+      onError: () => {},
+    });
+    for (const offset of [0, 1, 2]) await queue.job(offset, { waitMs: 20_000 });
+    await worker.close();
+    expect(await all(queue.dead({ error: "inbox" }))).toMatchObject([{ offset: 0 }, { offset: 2 }]);
+    for (const error of ["", undefined, /inbox/ as never])
+      await expect(queue.dropDead({ error })).rejects.toThrow("Option error");
+    await expect(queue.cancel({ error: "inbox" } as never)).rejects.toThrow("error");
+    expect(await queue.dropDead({ error: "RangeError" })).toBe(0);
+    expect(await queue.dropDead({ error: "inbox", offsets: [0, 1] })).toBe(1);
+    expect(await queue.retryDead({ error: "time" })).toBe(1);
+    expect(await all(queue.dead())).toMatchObject([{ offset: 2 }]);
+  });
+
+  test("finds a key's result, once a worker without slots gets one", async () => {
+    const client = clientOf(scoped);
+    const results = client.log<number>(await newLog(), { json: true });
+    const queue = client.log(await newLog()).queue("q", { results });
+    await queue.addBatch(["a", "b"].map((data) => ({ data, key: "k" })));
+    const worker = queue.work(({ offset }) => offset, { concurrency: 0 });
+    await worker.ready;
+    expect(await queue.result({ key: "other" })).toBeUndefined();
+    expect(await queue.status()).toMatchObject({ waiting: 2 });
+    worker.set({ concurrency: 1 });
+    expect(await queue.result({ key: "k" }, { waitMs: 20_000 })).toMatchObject({
+      record: { data: 1 },
+    });
+  });
 
   test("looks up, lists and cancels jobs", async () => {
     const log = clientOf(scoped).log<string>(await newLog(), { json: true });

@@ -414,7 +414,7 @@ test("wrong options are refused, and change nothing", async () => {
     ...[{ attempts: 0 }, { leaseMs: 1.5 }, { order: "all" }, { from: -1 }, { retries: 1 }].map(
       (options) => () => log.queue("q", wrong(options)),
     ),
-    ...[{ concurrency: 0 }, { timeoutMs: -1 }, { name: "" }, { onError: 1 }, { signal: 1 }].map(
+    ...[{ concurrency: -1 }, { timeoutMs: -1 }, { name: "" }, { onError: 1 }, { signal: 1 }].map(
       (options) => () => queue.work(never, wrong(options)),
     ),
     ...[

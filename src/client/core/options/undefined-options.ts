@@ -29,7 +29,11 @@ const effects = {
     exclusive: "other readers can use the cursor at the same time",
   },
   table: { keyPrefix: allKeys },
-  jobs: { key: "the jobs of all keys are listed", offsets: "the jobs at all offsets are listed" },
+  jobs: {
+    key: "the jobs of all keys are listed",
+    offsets: "the jobs at all offsets are listed",
+    error: "the jobs with any error are listed",
+  },
   log: { schema: "values aren't checked" },
   logs: { prefix: "all logs are listed" },
   damage: { dryRun: "the records are really given up" },

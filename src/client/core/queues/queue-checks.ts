@@ -3,7 +3,12 @@
  * A filter must never select more jobs than it seems to.
  */
 import type { JobSelection, PutQueueRequest, QueueSettings } from "../../../common/api/queues.js";
-import { checkRange, newerQueueDefaults, queueDefaults } from "../../../common/api/queues.js";
+import {
+  checkErrorText,
+  checkRange,
+  newerQueueDefaults,
+  queueDefaults,
+} from "../../../common/api/queues.js";
 import type { CallOptions } from "../calls.js";
 import { invalid } from "../errors.js";
 import { checkInteger } from "../options/append-options.js";
@@ -24,6 +29,9 @@ export interface QueueOptions extends Settings, Pick<PutQueueRequest, "from"> {
  */
 export interface JobFilter extends CallOptions, Pick<JobSelection, "offsets" | "key"> {}
 
+/** Selects dead jobs. A call that changes jobs refuses `undefined` for `error` too. */
+export interface DeadFilter extends JobFilter, Pick<JobSelection, "error"> {}
+
 export const settingNames = Object.keys({
   ...queueDefaults,
   ...newerQueueDefaults,
@@ -35,12 +43,12 @@ export const settingNames = Object.keys({
  *
  * @param argumentCount Tells `cancel(undefined)` from `cancel()`.
  */
-export function filterOf(filter: JobFilter | undefined, argumentCount: number): JobFilter {
+export function filterOf(filter: DeadFilter | undefined, argumentCount: number): JobFilter {
   if (argumentCount === 0) return {};
   if (filter === undefined || Object.prototype.toString.call(filter) !== "[object Object]") {
     throw invalid("Select jobs with an object such as { key }. For all jobs, pass no argument.");
   }
-  for (const name of ["key", "offsets"] as const) {
+  for (const name of ["key", "offsets", "error"] as const) {
     if (!(name in filter) || filter[name] !== undefined) continue;
     throw invalid(`Option ${name} is undefined. To select jobs without it, leave it out.`);
   }
@@ -48,17 +56,18 @@ export function filterOf(filter: JobFilter | undefined, argumentCount: number): 
 }
 
 export function selectionOf(
-  filter: JobFilter,
+  filter: DeadFilter,
   more: readonly string[] = [],
-): Pick<JobSelection, "offsets" | "key"> {
+): Pick<JobSelection, "offsets" | "key" | "error"> {
   refuseUnknownOptions(filter, ["offsets", "key", ...more, "signal", "timeoutMs"]);
-  const { offsets, key } = filter;
+  const { offsets, key, error } = filter;
+  checkErrorText(error, "Option error");
   const list: unknown = offsets === undefined ? [] : offsets;
   // Over HTTP, they must fit into a URL.
   if (!Array.isArray(list) || list.length > 1000)
     throw invalid("Option offsets must be a list of at most 1000 offsets.");
   for (const offset of list) checkInteger("offsets", (offset ?? -1) as number);
-  return { offsets, key: key === undefined ? undefined : checkKey(key) };
+  return { offsets, key: key === undefined ? undefined : checkKey(key), error };
 }
 
 /** The options of `queue()` reach no node if the queue exists, so the client checks them. */

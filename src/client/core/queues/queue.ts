@@ -36,13 +36,13 @@ import { waitForJob } from "./job-wait.js";
 import { checkJob, checkJobs, inJob } from "./new-jobs.js";
 import type { AddOptions, CheckedJob, NewJob } from "./new-jobs.js";
 import { checkSettings, filterOf, selectionOf, settingNames } from "./queue-checks.js";
-import type { JobFilter, QueueOptions, Settings } from "./queue-checks.js";
+import type { DeadFilter, JobFilter, QueueOptions, Settings } from "./queue-checks.js";
 import { checkSameJob, Results } from "./results.js";
 import { processOf, Worker } from "./worker.js";
 import type { JobRecords, RunningWorker, WorkerParts, WorkOptions } from "./worker.js";
 import { warnOfUndefined } from "../options/undefined-options.js";
 
-export type { JobFilter, QueueOptions };
+export type { DeadFilter, JobFilter, QueueOptions };
 
 /** Selects the jobs to cancel. */
 export interface CancelFilter extends JobFilter {
@@ -358,6 +358,11 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
     return status && { ...status, ...known, ...jobErrorOf(status.error) };
   }
 
+  /** Like `result(offset)`, for the newest job of a key. Undefined if the key has no job. */
+  result(
+    which: { readonly key: string },
+    options?: JobOptions,
+  ): Promise<(Status & { readonly record?: Stored }) | undefined>;
   /**
    * Like `job()`. If the job has stored a result, `record` has it.
    *
@@ -365,16 +370,19 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
    *   `offset-out-of-range` if a restore loses the job during the wait; `offset-trimmed` if the
    *   job is deleted, and has no result.
    */
+  result(offset: number, options?: JobOptions): Promise<Status & { readonly record?: Stored }>;
   async result(
-    offset: number,
+    which: number | { readonly key: string },
     options: JobOptions = {},
-  ): Promise<Status & { readonly record?: Stored }> {
+  ): Promise<(Status & { readonly record?: Stored }) | undefined> {
     const results = this.#results;
     if (results === undefined) throw invalid("Give queue() the option results first.");
     refuseUnknownOptions(options, ["waitMs", "signal", "timeoutMs"]);
     const { waitMs: _, ...limits } = options;
-    checkOffset(offset);
+    if (typeof which !== "object") checkOffset(which);
     await results.prepareCaller(limits);
+    const offset = typeof which === "object" ? (await this.job(which, limits))?.offset : which;
+    if (offset === undefined) return undefined;
     const { clock } = this.#log.calls.parts;
     const startMs = clock.now();
     let job, status;
@@ -426,18 +434,18 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
   }
 
   /** Lists the dead jobs, by offset. */
-  dead(filter: JobFilter = {}): AsyncGenerator<ParkedJob<Item>, void, undefined> {
+  dead(filter: DeadFilter = {}): AsyncGenerator<ParkedJob<Item>, void, undefined> {
     return this.#list("dead", filter);
   }
 
   /** Gives dead jobs all their attempts again. @returns How many. */
-  async retryDead(filter?: JobFilter): Promise<number> {
-    return this.#changeJobs("dead", "run", filterOf(filter, arguments.length));
+  async retryDead(filter?: DeadFilter): Promise<number> {
+    return this.#changeJobs("dead", "run", filterOf(filter, arguments.length), ["error"]);
   }
 
   /** Forgets dead jobs. @returns How many. */
-  async dropDead(filter?: JobFilter): Promise<number> {
-    return this.#changeJobs("dead", "drop", filterOf(filter, arguments.length));
+  async dropDead(filter?: DeadFilter): Promise<number> {
+    return this.#changeJobs("dead", "drop", filterOf(filter, arguments.length), ["error"]);
   }
 
   /** Lists the jobs that are delayed or wait for a retry, by offset. */
@@ -467,14 +475,15 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
 
   async *#list(state: State, filter: JobFilter): AsyncGenerator<ParkedJob<Item>, void, undefined> {
     const { calls } = this.#log;
-    const selection = { state, ...selectionOf(filter) };
+    const more = state === "dead" ? ["error"] : [];
+    const selection = { state, ...selectionOf(filter, more) };
     warnOfUndefined(calls, "jobs", filter);
     let next = selection.offsets?.length === 0 ? null : 0;
     while (next !== null) {
       const from: number = next;
       const ask = async (limits: Deadline) =>
         calls.ask("listJobs", { ...(await this.#place(limits)), ...selection, from }, limits);
-      const page = await this.#log.watch(calls.run(filter, ["offsets", "key"], ask));
+      const page = await this.#log.watch(calls.run(filter, ["offsets", "key", ...more], ask));
       for (const { record, attempt, atMs, error, worker, priority, progress } of page.jobs) {
         yield this.#listed(record, {
           attempt,

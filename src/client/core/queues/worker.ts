@@ -34,7 +34,7 @@ import { isPassing } from "./worker-calls.js";
 
 /** Options of `queue.work()`. */
 export interface WorkOptions<Job = AnyJob> {
-  /** How many jobs run at once, from 1 (the default) to 1000. */
+  /** How many jobs run at once, at most 1000. Default 1. With 0, it waits for `set()`. */
   readonly concurrency?: number | undefined;
   /** If the handler takes longer, its signal aborts and the attempt fails. Default: no limit. */
   readonly timeoutMs?: number | undefined;
@@ -194,7 +194,7 @@ export class Worker<Job extends AnyJob> implements RunningWorker {
   set(options: { readonly concurrency: number }): void {
     refuseUnknownOptions(options, ["concurrency"]);
     const { concurrency = Number.NaN } = options as Partial<typeof options>;
-    checkRange("max", concurrency, "Option concurrency");
+    checkRange("concurrency", concurrency, "Option concurrency");
     this.#concurrency = concurrency;
     this.#follow();
     this.#wake?.();

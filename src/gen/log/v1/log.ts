@@ -1247,7 +1247,14 @@ export interface JobSelection {
     | string
     | undefined;
   /** From release 0.4.0 on: only jobs with a failed attempt, or only those without one. */
-  hasFailed?: boolean | undefined;
+  hasFailed?:
+    | boolean
+    | undefined;
+  /**
+   * From release 0.7.0 on: only dead jobs whose error message contains this text. The state must
+   * then be "dead-with-error". An older server refuses that, and would otherwise select all jobs.
+   */
+  error?: string | undefined;
 }
 
 export interface ListJobsRequest {
@@ -1507,6 +1514,18 @@ export interface DeleteScheduleRequest {
 }
 
 export interface DeleteScheduleResponse {
+}
+
+export interface RunScheduleRequest {
+  log: string;
+  logId?: number | undefined;
+  name: string;
+  /** A new name for each run. A repeat with the same name appends nothing. */
+  idempotencyKey?: string | undefined;
+}
+
+export interface RunScheduleResponse {
+  offset: bigint;
 }
 
 export interface AcceptDamageRequest {
@@ -9266,7 +9285,7 @@ export const SettleJobsResponse: MessageFns<SettleJobsResponse> = {
 };
 
 function createBaseJobSelection(): JobSelection {
-  return { state: "", offsets: undefined, key: undefined, hasFailed: undefined };
+  return { state: "", offsets: undefined, key: undefined, hasFailed: undefined, error: undefined };
 }
 
 export const JobSelection: MessageFns<JobSelection> = {
@@ -9282,6 +9301,9 @@ export const JobSelection: MessageFns<JobSelection> = {
     }
     if (message.hasFailed !== undefined) {
       writer.uint32(32).bool(message.hasFailed);
+    }
+    if (message.error !== undefined) {
+      writer.uint32(42).string(message.error);
     }
     return writer;
   },
@@ -9329,6 +9351,14 @@ export const JobSelection: MessageFns<JobSelection> = {
             }
 
             message.hasFailed = reader.bool();
+            continue;
+          }
+          case 5: {
+            if (tag !== 42) {
+              break;
+            }
+
+            message.error = reader.string();
             continue;
           }
         }
@@ -11368,6 +11398,134 @@ export const DeleteScheduleResponse: MessageFns<DeleteScheduleResponse> = {
       while (reader.pos < end) {
         const tag = reader.uint32();
         switch (tag >>> 3) {
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseRunScheduleRequest(): RunScheduleRequest {
+  return { log: "", logId: undefined, name: "", idempotencyKey: undefined };
+}
+
+export const RunScheduleRequest: MessageFns<RunScheduleRequest> = {
+  encode(message: RunScheduleRequest, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.log !== "") {
+      writer.uint32(10).string(message.log);
+    }
+    if (message.logId !== undefined) {
+      writer.uint32(16).uint32(message.logId);
+    }
+    if (message.name !== "") {
+      writer.uint32(26).string(message.name);
+    }
+    if (message.idempotencyKey !== undefined) {
+      writer.uint32(34).string(message.idempotencyKey);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): RunScheduleRequest {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseRunScheduleRequest();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.log = reader.string();
+            continue;
+          }
+          case 2: {
+            if (tag !== 16) {
+              break;
+            }
+
+            message.logId = reader.uint32();
+            continue;
+          }
+          case 3: {
+            if (tag !== 26) {
+              break;
+            }
+
+            message.name = reader.string();
+            continue;
+          }
+          case 4: {
+            if (tag !== 34) {
+              break;
+            }
+
+            message.idempotencyKey = reader.string();
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseRunScheduleResponse(): RunScheduleResponse {
+  return { offset: 0n };
+}
+
+export const RunScheduleResponse: MessageFns<RunScheduleResponse> = {
+  encode(message: RunScheduleResponse, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.offset !== 0n) {
+      if (BigInt.asUintN(64, message.offset) !== message.offset) {
+        throw new globalThis.Error("value provided for field message.offset of type uint64 too large");
+      }
+      writer.uint32(8).uint64(message.offset);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): RunScheduleResponse {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseRunScheduleResponse();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 8) {
+              break;
+            }
+
+            message.offset = reader.uint64() as bigint;
+            continue;
+          }
         }
         if ((tag & 7) === 4 || tag === 0) {
           break;
@@ -14299,6 +14457,16 @@ export const LogService = {
       Buffer.from(DeleteScheduleResponse.encode(value).finish()),
     responseDeserialize: (value: Buffer): DeleteScheduleResponse => DeleteScheduleResponse.decode(value),
   },
+  /** Appends a schedule's record now. Its planned runs stay as they are. */
+  runSchedule: {
+    path: "/log.v1.Log/RunSchedule" as const,
+    requestStream: false as const,
+    responseStream: false as const,
+    requestSerialize: (value: RunScheduleRequest): Buffer => Buffer.from(RunScheduleRequest.encode(value).finish()),
+    requestDeserialize: (value: Buffer): RunScheduleRequest => RunScheduleRequest.decode(value),
+    responseSerialize: (value: RunScheduleResponse): Buffer => Buffer.from(RunScheduleResponse.encode(value).finish()),
+    responseDeserialize: (value: Buffer): RunScheduleResponse => RunScheduleResponse.decode(value),
+  },
   /**
    * Returns a ticket. A change that has it is refused once a later change of the same thing has been
    * made. Releases before 0.4.0 don't have this method, and ignore tickets.
@@ -14509,6 +14677,8 @@ export interface LogServer extends UntypedServiceImplementation {
   listSchedules: handleUnaryCall<ListSchedulesRequest, ListSchedulesResponse>;
   /** Deletes a schedule, but not its records. */
   deleteSchedule: handleUnaryCall<DeleteScheduleRequest, DeleteScheduleResponse>;
+  /** Appends a schedule's record now. Its planned runs stay as they are. */
+  runSchedule: handleUnaryCall<RunScheduleRequest, RunScheduleResponse>;
   /**
    * Returns a ticket. A change that has it is refused once a later change of the same thing has been
    * made. Releases before 0.4.0 don't have this method, and ignore tickets.
@@ -15109,6 +15279,22 @@ export interface LogClient extends Client {
     metadata: Metadata,
     options: Partial<CallOptions>,
     callback: (error: ServiceError | null, response: DeleteScheduleResponse) => void,
+  ): ClientUnaryCall;
+  /** Appends a schedule's record now. Its planned runs stay as they are. */
+  runSchedule(
+    request: RunScheduleRequest,
+    callback: (error: ServiceError | null, response: RunScheduleResponse) => void,
+  ): ClientUnaryCall;
+  runSchedule(
+    request: RunScheduleRequest,
+    metadata: Metadata,
+    callback: (error: ServiceError | null, response: RunScheduleResponse) => void,
+  ): ClientUnaryCall;
+  runSchedule(
+    request: RunScheduleRequest,
+    metadata: Metadata,
+    options: Partial<CallOptions>,
+    callback: (error: ServiceError | null, response: RunScheduleResponse) => void,
   ): ClientUnaryCall;
   /**
    * Returns a ticket. A change that has it is refused once a later change of the same thing has been

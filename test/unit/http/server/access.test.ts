@@ -71,6 +71,7 @@ const needs: Readonly<Record<string, Right>> = {
   "get /logs/{name}/schedules": "read",
   "put /logs/{name}/schedules/{schedule}": "write",
   "delete /logs/{name}/schedules/{schedule}": "write",
+  "post /logs/{name}/schedules/{schedule}/run": "write",
   "post /logs/{name}/compaction": "admin",
   "post /logs/{name}/series": "write",
   "post /logs/{name}/accept-damage": "admin",
