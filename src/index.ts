@@ -68,6 +68,7 @@ export { GiveUp, RetryAfter } from "./client/core/queues/job.js";
 export type { AnyJob, Job, RunningJob } from "./client/core/queues/job.js";
 export type {
   CancelFilter,
+  DeadFilter,
   FinishedJob,
   FinishedOptions,
   JobFilter,

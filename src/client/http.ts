@@ -106,6 +106,7 @@ export { GiveUp, RetryAfter } from "./core/queues/job.js";
 export type { AnyJob, Job, RunningJob } from "./core/queues/job.js";
 export type {
   CancelFilter,
+  DeadFilter,
   FinishedJob,
   FinishedOptions,
   JobFilter,

@@ -43,7 +43,13 @@ import type { ResultLog } from "./queues/results.js";
 import type { JobRecords } from "./queues/worker.js";
 import { RangeEnd } from "./loops/range-end.js";
 import type { Deadline } from "./retries.js";
-import { deleteSchedule, listSchedules, putSchedule, untypedValueOf } from "./schedules.js";
+import {
+  deleteSchedule,
+  listSchedules,
+  putSchedule,
+  runSchedule,
+  untypedValueOf,
+} from "./schedules.js";
 import type { ScheduleOptions, ScheduleValue } from "./schedules.js";
 import { fitsOf, siftingOf } from "./typed/invalid-values.js";
 import type { InvalidOptions } from "./typed/invalid-values.js";
@@ -463,6 +469,15 @@ export class LogBase<
   /** Lists the schedules of the log, by name. @throws the errors of `cursors()`. */
   async schedules(options: CallOptions = {}): Promise<Schedule[]> {
     return listSchedules(this.#log, options);
+  }
+
+  /**
+   * Appends one run of a schedule now, exactly once. Its planned runs stay as they are.
+   *
+   * @throws ProglogError `unknown-schedule`; `unsafe-change` if a server runs an older release.
+   */
+  async runSchedule(name: string, options: CallOptions = {}): Promise<{ readonly offset: number }> {
+    return runSchedule(this.#log, name, options);
   }
 
   /**
