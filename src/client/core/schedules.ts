@@ -100,7 +100,8 @@ function checkName(name: unknown): string {
   throw invalid("The name of a schedule has 1 to 249 letters, digits, dots, hyphens and _.");
 }
 
-function checkRule(rule: ScheduleRule): ScheduleRule {
+/** @throws ProglogError `invalid-request` */
+export function checkRule(rule: ScheduleRule): ScheduleRule {
   if (Object(rule) !== rule) throw invalid("The rule must be an object with cron or everyMs.");
   refuseUnknownOptions(rule, ["cron", "timeZone", "everyMs"]);
   const { cron, timeZone, everyMs } = rule;

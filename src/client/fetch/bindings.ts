@@ -208,7 +208,13 @@ export const bindings: { readonly [N in ClientName]: Binding<N> } = {
       return { schedule: json as Schedule, isNew: status === 201 };
     },
   },
-  listSchedules: { send: ({ log, ...page }) => ["GET", `${logPath(log)}/schedules`, page] },
+  listSchedules: {
+    send: ({ log, name, ...page }) => [
+      "GET",
+      `${logPath(log)}/schedules`,
+      { ...page, schedule: name },
+    ],
+  },
   deleteSchedule: {
     send: ({ log, name, logId }) => ["DELETE", schedulePath(log, name), { logId }],
     take: nothing,

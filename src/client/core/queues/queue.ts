@@ -257,7 +257,7 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
     });
     if (differences.length === 0) return undefined;
     const what = `The settings of the queue ${this.#title} differ from its options`;
-    const remedy = "The queue keeps the stored ones. To change them, call set().";
+    const remedy = "The queue keeps the stored ones. To change them, call set() or client.apply().";
     return `${what}: ${differences.join("; ")}. ${remedy}`;
   }
 
