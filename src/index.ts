@@ -64,6 +64,14 @@ export type {
 } from "./common/api/queues.js";
 export type { Schedule, ScheduleRule } from "./common/api/schedules.js";
 export type { ScheduleOptions, ScheduleValue } from "./client/core/schedules.js";
+export type {
+  ApplyOptions,
+  ClusterSpec,
+  LogSpec,
+  QueueSpec,
+  ScheduleSpec,
+  SpecChange,
+} from "./client/core/apply/spec.js";
 export { GiveUp, RetryAfter } from "./client/core/queues/job.js";
 export type { AnyJob, Job, RunningJob } from "./client/core/queues/job.js";
 export type {

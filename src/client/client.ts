@@ -15,6 +15,8 @@ import type { QueueStatus } from "../common/api/queues.js";
 import { backoffMs } from "../common/random.js";
 import { isAddress } from "../wire/addresses.js";
 import { credentialsWith } from "../wire/credentials.js";
+import { applySpec } from "./core/apply/apply.js";
+import type { ApplyOptions, ClusterSpec, SpecChange } from "./core/apply/spec.js";
 import { AtomicProducer } from "./core/atomic/atomic-producer.js";
 import type { AtomicTerms } from "./core/atomic/atomic-producer.js";
 import type { AtomicParts, BatchLog } from "./core/atomic/parts.js";
@@ -212,6 +214,18 @@ export class Client extends ClientLog implements AsyncDisposable {
    */
   async createLog(name: string, options: CreateLogOptions = {}): Promise<LogDescription> {
     return this.#logs.create(name, options);
+  }
+
+  /**
+   * Creates the described logs, queues and schedules, and changes the fields that differ. It never
+   * deletes anything. See docs/guide/settings-as-code.md.
+   *
+   * @returns The changes. If nothing differs, the list is empty, and nothing is written.
+   * @throws ProglogError `invalid-request` with the place of a mistake, or `unsafe-change` for a
+   *   change that needs `force`, before it changes anything; the errors of `createLog`.
+   */
+  async apply(spec: ClusterSpec, options: ApplyOptions = {}): Promise<SpecChange[]> {
+    return applySpec(this.#calls, spec, options, (log) => this.#logs.note(log));
   }
 
   /**

@@ -21,6 +21,8 @@ import { shownValue } from "../common/shown-value.js";
 import { traceSourceOf } from "./core/active-trace.js";
 import type { TraceOption } from "./core/active-trace.js";
 import { Workload } from "./core/appends/workload.js";
+import { applySpec } from "./core/apply/apply.js";
+import type { ApplyOptions, ClusterSpec, SpecChange } from "./core/apply/spec.js";
 import { AtomicProducer } from "./core/atomic/atomic-producer.js";
 import type { AtomicTerms } from "./core/atomic/atomic-producer.js";
 import type { AtomicParts, BatchLog } from "./core/atomic/parts.js";
@@ -102,6 +104,14 @@ export type {
 } from "../common/api/queues.js";
 export type { Schedule, ScheduleRule } from "../common/api/schedules.js";
 export type { ScheduleOptions, ScheduleValue } from "./core/schedules.js";
+export type {
+  ApplyOptions,
+  ClusterSpec,
+  LogSpec,
+  QueueSpec,
+  ScheduleSpec,
+  SpecChange,
+} from "./core/apply/spec.js";
 export { GiveUp, RetryAfter } from "./core/queues/job.js";
 export type { AnyJob, Job, RunningJob } from "./core/queues/job.js";
 export type {
@@ -302,6 +312,18 @@ export class HttpClient extends HttpLog {
    */
   async createLog(name: string, options: CreateLogOptions = {}): Promise<LogDescription> {
     return this.#logs.create(name, options);
+  }
+
+  /**
+   * Creates the described logs, queues and schedules, and changes the fields that differ. It never
+   * deletes anything. See docs/guide/settings-as-code.md.
+   *
+   * @returns The changes. If nothing differs, the list is empty, and nothing is written.
+   * @throws ProglogError `invalid-request` with the place of a mistake, or `unsafe-change` for a
+   *   change that needs `force`, before it changes anything; the errors of `createLog`.
+   */
+  async apply(spec: ClusterSpec, options: ApplyOptions = {}): Promise<SpecChange[]> {
+    return applySpec(this.#calls, spec, options, (log) => this.#logs.note(log));
   }
 
   /**

@@ -10,6 +10,7 @@ import {
   mayHoldSecret,
   withoutUrlSecrets,
 } from "../../common/text/secret-text.js";
+import { byteUnits, parseSize } from "../../common/text/size.js";
 import { shownValue } from "../../common/shown-value.js";
 import { parseTags, tagCountMax, tagsText } from "../../common/tags.js";
 import type { Tags } from "../../common/tags.js";
@@ -23,7 +24,6 @@ export const kibibyte = 2 ** 10;
 export const mebibyte = 2 ** 20;
 export const gibibyte = 2 ** 30;
 
-const byteUnits = { GiB: gibibyte, MiB: mebibyte, KiB: kibibyte } as const;
 /** Maximum number of addresses or origins in a list. */
 const listMax = 64;
 
@@ -166,7 +166,7 @@ function parse(row: OptionRow, given: unknown): unknown {
     case "integer":
       return parseInteger(given, row);
     case "bytes":
-      return parseBytes(given, row);
+      return withinLimits(typeof given === "string" ? parseSize(given) : given, row);
     case "duration": {
       const ms = typeof given === "string" ? parseDuration(given) : undefined;
       return parseInteger(ms === undefined ? given : ms / unitMsOf(row), row);
@@ -206,14 +206,6 @@ function parse(row: OptionRow, given: unknown): unknown {
 export function parseInteger(given: unknown, limits: NumberLimits): number | undefined {
   const isDigits = typeof given === "string" && /^\d{1,15}$/.test(given);
   return withinLimits(isDigits ? Number(given) : given, limits);
-}
-
-function parseBytes(given: unknown, limits: NumberLimits): number | undefined {
-  if (typeof given !== "string") return withinLimits(given, limits);
-  const [, digits, unit] = /^(\d{1,15}) ?([KMG]iB)?$/.exec(given) ?? [];
-  if (digits === undefined) return undefined;
-  const factor = unit === undefined ? 1 : byteUnits[unit as keyof typeof byteUnits];
-  return withinLimits(Number(digits) * factor, limits);
 }
 
 function unitMsOf({ isInSeconds }: DurationLimits): number {

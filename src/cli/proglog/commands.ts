@@ -3,6 +3,7 @@
  *
  * To add one, write a module for it and add a row here.
  */
+import { applyCommand, describeCommand } from "./apply/commands.js";
 import { backupCommand, restoreCommand } from "./backup/backup-flags.js";
 import { bucketCommand } from "./bucket/bucket-flags.js";
 import type { ProglogCommand } from "./command.js";
@@ -27,6 +28,8 @@ export const proglogCommands: readonly ProglogCommand[] = [
   cursorsCommand,
   queuesCommand,
   schedulesCommand,
+  applyCommand,
+  describeCommand,
   topicsCommand,
   groupsCommand,
   eraseCommand,

@@ -135,10 +135,15 @@ export class Logs<K extends Kinds, Log extends PlainLog<K>> {
       checkName(name);
       const settings = settingsOf(options);
       const { log } = await this.#calls.ask("putLog", { log: name, settings }, limits);
-      const known = this.#open.get(name)?.lookup;
-      if (known?.isOther(log.id) === true) known.miss();
+      this.note(log);
       return log;
     });
+  }
+
+  /** The leader has named this log, so an earlier one with its name is deleted. */
+  note({ name, id }: LogDescription): void {
+    const known = this.#open.get(name)?.lookup;
+    if (known?.isOther(id) === true) known.miss();
   }
 
   async delete(name: string, options: CallOptions): Promise<void> {

@@ -60,7 +60,8 @@ export class UnusedSettings {
     if (differences.length === 0) return;
     this.#log.warn(
       `The settings of the log ${name} differ from its option create: ${differences.join("; ")}. ` +
-        `Only a new log gets them. To change them, call createLog("${name}", settings).`,
+        `Only a new log gets them. To change them, call createLog("${name}", settings), ` +
+        "or describe the log in client.apply().",
     );
   }
 }

@@ -1,0 +1,89 @@
+/**
+ * Reads a description from a file, applies it, and prints the difference.
+ * A mistake in the file is a usage error, because nothing was done.
+ */
+import { isUtf8 } from "node:buffer";
+import { createReadStream } from "node:fs";
+import { addAbortSignal } from "node:stream";
+
+import { parseSettings, unreadable } from "../../../agent/options/settings-file.js";
+import type { ApplyOptions, ClusterSpec, SpecChange } from "../../../client/core/apply/spec.js";
+import { hasCode } from "../../../client/core/errors.js";
+import { UsageError } from "../../../common/usage-error.js";
+import { counted } from "../../../service/explain/types.js";
+import type { Session } from "../command.js";
+import { exitCodes } from "../exit-codes.js";
+import { asUtf8 } from "../records/utf16.js";
+import { withUnit } from "./with-unit.js";
+
+const mebibytesMax = 64;
+
+interface Plan {
+  readonly path: string;
+  readonly options: ApplyOptions;
+  readonly isJson: boolean;
+}
+
+export async function applyFile(
+  { path, options, isJson }: Plan,
+  session: Session,
+): Promise<number> {
+  const { client, output, timeoutMs, stopping: signal, surroundings } = session;
+  // Without `stringKeys`, a log named 007 would become 7.
+  const spec = parseSettings(`file ${path}`, await textIn(path, session), { stringKeys: true });
+  const changes = await client
+    .apply(spec as ClusterSpec, { ...options, timeoutMs, signal })
+    .catch((error: unknown) => {
+      const isMistake = hasCode(error, "invalid-request") && error.outcome !== "unknown";
+      if (isMistake) throw new UsageError(`${path}: ${error.message}`);
+      if (hasCode(error, "unsafe-change"))
+        error.message = error.message.replace("with force", "with --force");
+      throw error;
+    });
+  for (const line of isJson ? [JSON.stringify(changes)] : changes.flatMap(linesOf))
+    await output.line(line);
+  await output.flush();
+  const count = counted(changes.length, "change");
+  if (changes.length === 0) surroundings.complain("Nothing changed: the cluster fits the file.");
+  else if (options.dryRun === true) surroundings.complain(`This dry run would make ${count}.`);
+  return exitCodes.done;
+}
+
+/** @throws UsageError */
+async function textIn(path: string, { surroundings, stopping }: Session): Promise<string> {
+  const source = path === "-" ? surroundings.stdin : createReadStream(path);
+  const chunks: Buffer[] = [];
+  let bytesLeft = mebibytesMax * 2 ** 20;
+  try {
+    for await (const chunk of asUtf8(addAbortSignal(stopping, source))) {
+      bytesLeft -= chunk.length;
+      if (bytesLeft < 0) break;
+      chunks.push(chunk);
+    }
+  } catch (error) {
+    stopping.throwIfAborted();
+    throw unreadable("file", path, error);
+  }
+  if (bytesLeft < 0) throw new UsageError(`The file ${path} is larger than ${mebibytesMax} MiB.`);
+  const bytes = Buffer.concat(chunks);
+  if (isUtf8(bytes) && !bytes.includes(0)) return new TextDecoder().decode(bytes);
+  throw new UsageError(`The file ${path} is neither UTF-8 nor UTF-16. Save it as UTF-8.`);
+}
+
+function linesOf({ log, queue, schedule, action, fields, danger }: SpecChange): string[] {
+  const name = queue ?? schedule;
+  const part =
+    name === undefined ? "" : `${queue === undefined ? "schedule" : "queue"} ${name} of `;
+  const lines = Object.entries(fields).map(([field, { from, to }]) => {
+    const values = action === "create" ? [to] : [from, to];
+    return `  ${field}: ${values.map((value) => shown(field, value)).join(" -> ")}`;
+  });
+  if (danger !== undefined) lines.push(`  danger, needs --force: ${danger}`);
+  return [`${action} ${part}log ${log}`, ...lines];
+}
+
+function shown(field: string, value: unknown): string {
+  if (value === null && field !== "value") return "unset";
+  if (value === 0 && field.startsWith("retention")) return "no limit";
+  return typeof value === "number" ? String(withUnit(field, value)) : JSON.stringify(value);
+}

@@ -1,0 +1,40 @@
+/**
+ * `proglog apply` and `proglog describe`: the settings of a cluster as a file.
+ *
+ * Their code is loaded only when they run, because it needs the parser for YAML.
+ */
+import { UsageError } from "../../../common/usage-error.js";
+import type { ProglogCommand } from "../command.js";
+import { isOn, textOf } from "../flags.js";
+
+export const applyCommand: ProglogCommand = {
+  usage: "apply [file]",
+  summary: "Set logs, queues and schedules from a file",
+  examples: [
+    ["proglog apply logs.yaml --dry-run", "show what would change"],
+    ["proglog apply logs.yaml", "create and change; never delete"],
+  ],
+  addFlags: (yargs) =>
+    yargs
+      .positional("file", { type: "string", describe: "YAML or JSON; - is standard input" })
+      .nargs("file", 1)
+      .option("dry-run", { boolean: true, describe: "Only show the changes" })
+      .option("force", { boolean: true, describe: "Even if it deletes records or runs old jobs" })
+      .option("json", { boolean: true, describe: "Print the changes as JSON" }),
+  plan: (split) => {
+    const path = textOf(split, "file") ?? "";
+    if (path === "") throw new UsageError("apply needs a file. proglog describe prints one.");
+    const options = { dryRun: isOn(split, "dry-run"), force: isOn(split, "force") };
+    const plan = { path, options, isJson: isOn(split, "json") };
+    return async (session) => (await import("./apply-file.js")).applyFile(plan, session);
+  },
+};
+
+export const describeCommand: ProglogCommand = {
+  usage: "describe",
+  summary: "Print all settings as a file for apply",
+  examples: [["proglog describe > logs.yaml", "all logs, queues and schedules"]],
+  addFlags: (yargs) => yargs.option("json", { boolean: true, describe: "Print JSON, not YAML" }),
+  plan: (split) => async (session) =>
+    (await import("./describe.js")).describe(session, isOn(split, "json")),
+};

@@ -1,0 +1,142 @@
+/**
+ * Checks a description as far as that needs no cluster, and copies it. Each error names its place.
+ *
+ * Invariant: names are only kept in maps, because a log may be called `__proto__`.
+ */
+import { headersOfRules, ruleNames } from "../../../common/api/job-options.js";
+import { topicOf } from "../../../common/api/log-description.js";
+import type { LogSettings } from "../../../common/api/log-description.js";
+import { settingNames, wrongSetting } from "../../../common/api/log-settings.js";
+import type { PutQueueRequest } from "../../../common/api/queues.js";
+import { ProglogError } from "../../../common/errors.js";
+import { shownValue } from "../../../common/shown-value.js";
+import { parseDuration } from "../../../common/text/duration.js";
+import { parseSize } from "../../../common/text/size.js";
+import { invalid } from "../errors.js";
+import { checkRecord } from "../options/record-input.js";
+import { checkSettings, settingNames as queueNames } from "../queues/queue-checks.js";
+import { messageOf } from "./schedule-fields.js";
+import type { WantedSchedule } from "./schedule-fields.js";
+import { unitOf } from "./spec.js";
+
+export type WantedQueue = PutQueueRequest["settings"] & Pick<PutQueueRequest, "from">;
+
+/** A checked `LogSpec`. No field is `undefined`, and times and sizes are numbers. */
+export interface WantedLog {
+  readonly settings: LogSettings;
+  readonly queues: ReadonlyMap<string, WantedQueue>;
+  readonly schedules: ReadonlyMap<string, WantedSchedule>;
+}
+
+type Fields = Record<string, unknown>;
+
+const scheduleNames = [
+  "cron",
+  "timeZone",
+  "everyMs",
+  "value",
+  "encoding",
+  "json",
+  "key",
+  "headers",
+];
+
+/** @throws ProglogError `invalid-request` */
+export function readSpec(spec: unknown): ReadonlyMap<string, WantedLog> {
+  const { logs } = fieldsOf(spec, "", ["logs"]);
+  if (logs === undefined) throw invalid("The description needs the field logs.");
+  return byName(logs, "logs", readLog);
+}
+
+/** Puts a place before the message of one of our errors. */
+export function placed(place: string, cause: unknown): unknown {
+  if (!(cause instanceof ProglogError)) return cause;
+  const { code, message, outcome, retryable, fields } = cause;
+  const detail = `${place}: ${message.replace(/^Option /, "")}`;
+  return new ProglogError(code, detail, { outcome, retryable, fields, cause });
+}
+
+/** Runs a check whose errors don't know their place. */
+export function checkAt<T>(place: string, check: () => T): T {
+  try {
+    return check();
+  } catch (error) {
+    throw placed(place, error);
+  }
+}
+
+function readLog(given: unknown, place: string): WantedLog {
+  const known = [...settingNames, "queues", "schedules"];
+  const { queues, schedules, ...settings } = fieldsOf(given, place, known);
+  const wrong = wrongSetting(settings);
+  if (wrong !== undefined) {
+    const right = wrong.isSwitch ? "true or false" : "an integer from 0 up";
+    throw invalid(`${place}.${wrong.name} must be ${right}.`);
+  }
+  return {
+    settings,
+    queues: byName(queues, `${place}.queues`, readQueue),
+    schedules: byName(schedules, `${place}.schedules`, readSchedule),
+  };
+}
+
+function readQueue(given: unknown, place: string): WantedQueue {
+  const fields = fieldsOf(given, place, [...queueNames, "from"]);
+  const { name } = Object(fields["events"]) as Fields;
+  if (name !== undefined) fields["events"] = name;
+  checkAt(place, () => checkSettings(fields, ["from"]));
+  return fields;
+}
+
+function readSchedule(given: unknown, place: string): WantedSchedule {
+  const { value, encoding, json, ...rest } = fieldsOf(given, place, [
+    ...scheduleNames,
+    ...ruleNames,
+  ]);
+  return checkAt(place, () => {
+    headersOfRules(rest);
+    if (Array.isArray(rest["headers"])) throw invalid("headers must be names with values.");
+    const headers = checkRecord({ ...rest, value: "" });
+    // The maps of gRPC lose this name, so the schedule would differ at each run.
+    if (Object.hasOwn(headers ?? {}, "__proto__"))
+      throw invalid("No header can be named __proto__.");
+    return { ...rest, ...(headers && { headers }), ...messageOf({ value, encoding, json }) };
+  });
+}
+
+function byName<T>(
+  given: unknown,
+  place: string,
+  read: (one: unknown, place: string) => T,
+): Map<string, T> {
+  const entries = entriesOf(given, place).map(([name, one]) => {
+    if (/^(?!\.\.?$)[\w.-]{1,249}$/.test(place === "logs" ? topicOf(name) : name))
+      return [name, read(one, `${place}.${name}`)] as const;
+    const rule = "A name has 1 to 249 letters, digits, dots, hyphens and _.";
+    throw invalid(`${place} can't have the name ${shownValue(name)}. ${rule}`);
+  });
+  return new Map(entries);
+}
+
+function fieldsOf(given: unknown, place: string, known: readonly string[]): Fields {
+  const entries = entriesOf(given, place || "The description").map(([name, value]) => {
+    const own = place === "" ? name : `${place}.${name}`;
+    if (!known.includes(name))
+      throw invalid(`There is no field ${own}; the fields are ${known.join(", ")}.`);
+    const unit = unitOf(name);
+    if (unit === undefined || typeof value !== "string") return [name, value] as const;
+    const parse = unit === "size" ? parseSize : parseDuration;
+    const number = /^\d{1,15}$/.test(value) ? Number(value) : parse(value);
+    if (number !== undefined) return [name, number] as const;
+    const examples = unit === "size" ? "64MiB or 10GiB" : "500ms, 1h30m or 7d";
+    throw invalid(`${own} can't be ${shownValue(value)}. Use a ${unit} such as ${examples}.`);
+  });
+  return Object.fromEntries(entries);
+}
+
+/** YAML gives null for a name with nothing under it. A list or a `Map` would pass as empty. */
+function entriesOf(given: unknown, place: string): [string, unknown][] {
+  if (Object.prototype.toString.call(given ?? {}) !== "[object Object]")
+    throw invalid(`${place} must be an object with names and values.`);
+  return Object.entries(given ?? {}).filter(([, value]) => value !== undefined);
+}

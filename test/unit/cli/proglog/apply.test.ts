@@ -1,0 +1,91 @@
+/** `proglog apply` and `proglog describe` on simulated clusters. */
+import { Readable } from "node:stream";
+
+import { expect, onTestFinished, test } from "vitest";
+
+import { json, JsonValue } from "../../../../src/index.js";
+import { TestCluster } from "../../../../src/testing/index.js";
+import { runWith } from "./run-with.js";
+
+async function start() {
+  const cluster = await TestCluster.start({ nodes: 1 });
+  onTestFinished(async () => cluster.close());
+  const run = async (line: string, input: string | Buffer = "") =>
+    runWith({}, line.split(" "), {
+      connect: async () => cluster.client(),
+      stdin: Readable.from([Buffer.from(input)]),
+    });
+  return { client: cluster.client(), run };
+}
+
+test.each(["describe", "describe --json"])(
+  "%s fits its cluster, and makes an equal one",
+  async (line) => {
+    const [source, empty] = [await start(), await start()];
+    const { client } = source;
+    await client.createLog("default", { retentionMs: 90_001, retentionBytes: 2 ** 53 - 1 });
+    await client.createLog("007", { compact: true, tombstoneMs: 0, localBytes: 2 ** 30 });
+    const log = client.log("__proto__", { create: { keys: true } });
+    await log.produce("old");
+    await log.queue("constructor", { paused: true, only: "newest", priorities: true }).status();
+    await client.queue("null").status();
+    const texts = ["", "7d", "null", " a\r\n\n", "\ufeff\0\u001b\u0085é", "# a: b"];
+    const others = [
+      Uint8Array.of(255),
+      json("a"),
+      json(null),
+      new JsonValue("12345678901234567891"),
+    ];
+    for (const [at, value] of [...texts, ...others, { ["__proto__"]: [], "<<": 1e21 }].entries()) {
+      const options = {
+        key: "",
+        headers: { "proglog-attempts": "x", waitMs: "1" },
+        backoffMs: 1000,
+      };
+      await log.schedule(`s${at}`, at % 2 ? { cron: "@daily" } : { everyMs: 36e5 }, value, options);
+    }
+    const { printed, complaints } = await source.run(line);
+    expect(complaints).toEqual([expect.stringContaining("is paused")]);
+    expect(await source.run("apply - --json", printed)).toMatchObject({ code: 0, printed: "[]\n" });
+    expect(await empty.run("apply -", printed)).toMatchObject({ code: 0, complaints: [] });
+    expect((await empty.run(line)).printed).toBe(printed);
+  },
+);
+
+test("a file may have a byte-order mark, CRLF and UTF-16", async () => {
+  const { run } = await start();
+  const text = "\ufefflogs:\r\n  007:\r\n    retentionBytes: 1GiB\r\n    queues:\r\n      q:\r\n";
+  for (const input of [text, Buffer.from(text, "utf16le"), Buffer.from(text, "utf16le").swap16()]) {
+    const { printed } = await run("apply - --dry-run", input);
+    expect(printed).toBe("create log 007\n  retentionBytes: 1GiB\ncreate queue q of log 007\n");
+  }
+});
+
+test("a dangerous change is shown, and needs --force", async () => {
+  const { run } = await start();
+  await run("logs create a");
+  const file = "logs: { a: { retentionMs: 1w } }";
+  expect((await run("apply - --dry-run", file)).printed).toContain("no limit -> 7d\n  danger");
+  expect(await run("apply -", file)).toMatchObject({
+    code: 1,
+    complaints: [expect.stringContaining("--force")],
+  });
+  expect((await run("apply - --force", file)).code).toBe(0);
+});
+
+test("a mistake in the file is a usage error", async () => {
+  const { run } = await start();
+  for (const [input, message] of [
+    ["", "needs the field logs"],
+    ["logs:\n  a:\n  a:", "duplicate key at line"],
+    ["logs: { a: { queues: { q: { atempts: 1 } } } }", "logs.a.queues.q.atempts"],
+    ["logs: { a~1: {} }", "Kafka client"],
+    [Buffer.from("logs: {} # é", "latin1"), "neither UTF-8 nor"],
+  ] as const) {
+    expect(await run("apply -", input)).toMatchObject({
+      code: 2,
+      complaints: [expect.stringContaining(message)],
+    });
+  }
+  expect((await run("apply missing.yaml")).complaints.join()).toContain("doesn't exist");
+});

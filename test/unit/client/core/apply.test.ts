@@ -1,0 +1,152 @@
+/** `apply()` of both clients, on a real node. */
+import { mkdtemp, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
+
+import { HttpClient } from "../../../../src/client/http.js";
+import { Client, json, startNode } from "../../../../src/index.js";
+import type { ClusterSpec, EmbeddedNode, LogSpec } from "../../../../src/index.js";
+import { clientKinds } from "./cursor-world.js";
+
+const tokenOf = (right: string): string => right.padEnd(16, "0");
+const daily = { cron: "0  7 1 6 *", value: { kind: "digest" } };
+let directory: string;
+let node: EmbeddedNode;
+
+beforeAll(async () => {
+  directory = await mkdtemp(join(tmpdir(), "proglog-apply-"));
+  const accessFile = join(directory, "access.json");
+  const tokens = ["read", "write", "admin", "node"].map((right) => ({
+    name: right,
+    right,
+    token: tokenOf(right),
+  }));
+  await writeFile(accessFile, JSON.stringify({ tokens }));
+  const ports = { httpAddr: "127.0.0.1:0", rpcAddr: "127.0.0.1:0" };
+  node = await startNode({ dataDir: join(directory, "data"), accessFile, ...ports });
+});
+
+afterAll(async () => {
+  await node.close();
+  await rm(directory, { recursive: true, force: true });
+});
+
+describe.each(clientKinds)("a client (%s)", (kind) => {
+  function open(topic: string, right = "admin") {
+    const options = { token: tokenOf(right), readTimeoutMs: 60_000 };
+    const client =
+      kind === "gRPC"
+        ? new Client({ servers: [node.rpcAddr], ...options })
+        : (new HttpClient({ servers: [`http://${node.httpAddr}`], ...options }) as never as Client);
+    onTestFinished(async () => client.close());
+    const log = `${topic}-${kind}`;
+    const apply = async (spec: LogSpec, more = {}) => client.apply({ logs: { [log]: spec } }, more);
+    return { client, log, apply };
+  }
+
+  test("creates what is missing, and changes only the fields that are given", async () => {
+    const { client, log, apply } = open("mails");
+    const s = { ...daily, timeZone: "Europe/Berlin", key: "k", headers: { a: "1" }, attempts: 2 };
+    const spec = { retentionMs: "1d", queues: { q: { attempts: 3 } }, schedules: { s } };
+    const planned = await apply(spec, { dryRun: true });
+    expect(planned).toMatchObject([
+      { log, action: "create", fields: { retentionMs: { from: null, to: 864e5 } } },
+      { log, queue: "q", action: "create" },
+      { log, schedule: "s", action: "create" },
+    ]);
+    expect(await apply(spec)).toEqual(planned);
+    await client.log(log).queue("q").set({ paused: true });
+    expect(await open("mails", "read").apply(spec)).toEqual([]);
+    expect(
+      await apply({ keys: false, queues: { q: { startsMax: 5 } }, schedules: { s: { value: 1 } } }),
+    ).toEqual([
+      { log, queue: "q", action: "change", fields: { startsMax: { from: 0, to: 5 } } },
+      { log, schedule: "s", action: "change", fields: { value: { from: daily.value, to: 1 } } },
+    ]);
+    expect(await client.log(log).queues()).toMatchObject([{ attempts: 3, paused: true }]);
+    await apply({ schedules: { s: { everyMs: "1h" } } });
+    expect(await client.log(log).schedules()).toMatchObject([{ everyMs: 36e5, key: "k" }]);
+  });
+
+  test("takes the values of schedule(), and any name", async () => {
+    const { client, log, apply } = open("values");
+    await apply({});
+    for (const value of ["", "\ufeffa", Uint8Array.of(255), json("a"), json(null), [1]]) {
+      const options = { headers: { z: "1", constructor: "2" }, priority: "low" } as const;
+      await client.log(log).schedule("__proto__", { everyMs: 36e5 }, value, options);
+      expect(await apply({ schedules: { ["__proto__"]: { value, ...options } } })).toEqual([]);
+    }
+  });
+
+  test.each<[unknown, string]>([
+    [{ retention: 1 }, "no field logs.x.retention;"],
+    [{ retentionMs: "1M" }, "logs.x.retentionMs can't be"],
+    [{ keys: "yes" }, "logs.x.keys must be"],
+    [{ queues: ["q"] }, "logs.x.queues must be"],
+    [{ queues: { "a b": {} } }, "logs.x.queues can't have the name"],
+    [{ queues: { q: { attempts: 0 } } }, "logs.x.queues.q: attempts"],
+    [{ queues: { q: { from: 7 } } }, "logs.x.queues.q: from"],
+    [{ queues: { q: { only: "newest" } } }, "needs keys"],
+    [{ compact: true, queues: { q: {} } }, "can't have compact"],
+    [{ schedules: { s: { cron: "@daily" } } }, "needs a value"],
+    [{ schedules: { s: { ...daily, cron: "61 * * * *" } } }, "logs.x.schedules.s: cron"],
+    [{ schedules: { s: { ...daily, timeZone: "Mars" } } }, "timeZone"],
+    [{ schedules: { s: { ...daily, value: "x".repeat(5000) } } }, "limit is 4096"],
+    [{ schedules: { s: { ...daily, encoding: "base64" } } }, "base64"],
+    [{ schedules: { s: { ...daily, headers: { ["__proto__"]: "" } } } }, "No header"],
+  ])("changes nothing if the description has mistake %#", async (x, message) => {
+    const { client, log } = open("first");
+    await expect(client.apply({ logs: { [log]: {}, x } } as ClusterSpec)).rejects.toThrow(message);
+    expect(await client.logs({ prefix: log })).toEqual([]);
+  });
+
+  test("needs force to delete records or to run old jobs", async () => {
+    const { client, log, apply } = open("danger");
+    await apply({ retentionMs: "2d" });
+    await client.log(log).produce("old");
+    for (const spec of [
+      { retentionMs: "1d" },
+      { retentionBytes: "1GiB" },
+      { compact: true },
+      { queues: { q: {} } },
+    ]) {
+      await expect(apply({ keys: true, ...spec })).rejects.toMatchObject({ code: "unsafe-change" });
+      expect(await apply(spec, { dryRun: true })).toMatchObject([{ danger: expect.any(String) }]);
+    }
+    await expect(apply({}, { force: "false" })).rejects.toThrow("true or false");
+    expect(await apply({ keys: false })).toEqual([]);
+    await apply({ retentionMs: 0, queues: { late: { from: "latest" } } });
+    await apply({ queues: { q: {} } }, { force: true });
+    expect(await client.log(log).queues()).toMatchObject([{ waiting: 0 }, { waiting: 1 }]);
+  });
+
+  test("takes keys away only after the queue has stopped needing them", async () => {
+    const { apply } = open("order");
+    await apply({ keys: true, queues: { q: { only: "newest" } } });
+    await expect(apply({ keys: false })).rejects.toThrow("needs keys");
+    expect(await apply({ keys: false, queues: { q: { only: "all" } } })).toHaveLength(2);
+  });
+
+  test("needs only the rights for what differs, and finishes after a failure", async () => {
+    const { apply } = open("rights");
+    await apply({ keys: true });
+    const spec = { keys: false, queues: { q: {} }, schedules: { s: daily } };
+    expect(await open("rights", "read").apply(spec, { dryRun: true })).toHaveLength(3);
+    const refusal = { code: "permission-denied", outcome: "unknown" };
+    await expect(open("rights", "write").apply(spec)).rejects.toMatchObject(refusal);
+    expect(await apply(spec)).toHaveLength(1);
+  });
+
+  test("lets twenty programs apply at once, and append right afterwards", async () => {
+    const spec = { retentionMs: "1d", queues: { q: { attempts: 2 } }, schedules: { s: daily } };
+    const start = async (): Promise<void> => {
+      const { client, log, apply } = open("twenty");
+      await apply(spec);
+      await client.log(log).produce("job");
+    };
+    await Promise.all(Array.from({ length: 20 }, start));
+    expect(await open("twenty").apply(spec)).toEqual([]);
+  });
+});
