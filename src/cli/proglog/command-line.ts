@@ -85,18 +85,12 @@ async function decide(
 ): Promise<Chosen | undefined> {
   let chosen: Chosen | undefined;
   const isCompleting = given[0] === "--get-yargs-completions";
-  // For completion, bash splits `host:8400` and `--log=orders` into three words each.
-  const args = isCompleting
-    ? given
-        .join("\0")
-        .replace(/\0([:=])\0/g, "$1")
-        .split("\0")
-    : given;
+  const { args, program } = programApart(isCompleting ? rejoined(given) : given);
   refuseStrayToken(args);
   // Like a path, a key or the name of a topic or a group can be `help`.
   const named = args.includes("topics") || args.includes("groups") ? ["show", "reset"] : [];
   const parser = addConnectionFlags(
-    yargs(withPathsMarked(withPemJoined(args), ["backup", "restore", "erase", ...named])),
+    yargs(withPathsMarked(withPemJoined(args), ["backup", "restore", "erase", "apply", ...named])),
   );
   for (const command of proglogCommands) {
     const name = nameOf(command);
@@ -106,7 +100,12 @@ async function decide(
     };
     addCommand(parser, isCompleting ? withActions(command) : { ...command, addFlags }, (split) => {
       refuseIgnoredWords(args, split);
-      chosen = { run: command.plan(split), connection: connectionOf(split, env) };
+      if (program.length > 0 && split["action"] !== "work")
+        throw new UsageError(`${name} takes nothing after --.`);
+      chosen = {
+        run: command.plan({ ...split, "--": program }),
+        connection: connectionOf(split, env),
+      };
     });
   }
   await parser
@@ -141,6 +140,23 @@ async function decide(
     })
     .parseAsync();
   return chosen;
+}
+
+/** For completion, bash splits `host:8400` and `--log=orders` into three words each. */
+function rejoined(words: readonly string[]): string[] {
+  return words
+    .join("\0")
+    .replace(/\0([:=])\0/g, "$1")
+    .split("\0");
+}
+
+/** Keeps the program of `queues work` from yargs, so that its words stay as they are. */
+function programApart(all: readonly string[]): Record<"args" | "program", readonly string[]> {
+  const args = all.includes("--") ? all.slice(0, all.indexOf("--")) : all;
+  const start = args.indexOf("queues");
+  const isWork =
+    start >= 0 && args.includes("work", start) && !args.slice(0, start).includes("produce");
+  return isWork ? { args, program: all.slice(args.length + 1) } : { args: all, program: [] };
 }
 
 /**

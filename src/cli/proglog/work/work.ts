@@ -1,0 +1,102 @@
+/**
+ * `proglog queues work`: a worker that runs a program for each job (ADR-0095).
+ * The first signal closes it as `worker.close()` does, and it then ends with the exit code 0.
+ */
+import { onAbort } from "../../../common/abort.js";
+import { queueRanges } from "../../../common/api/queues.js";
+import { ProglogError } from "../../../common/errors.js";
+import { UsageError } from "../../../common/usage-error.js";
+import type { SplitArguments } from "../../proglog-node/node-flags.js";
+import type { RunCommand, Session } from "../command.js";
+import { errorLineOf } from "../error-line.js";
+import { exitCodes } from "../exit-codes.js";
+import { durationOf, integerOf, textFlag, textOf, textsOf } from "../flags.js";
+import { notePartition } from "../topics/partition-notes.js";
+import { Program } from "./program.js";
+
+export const workFlags = {
+  concurrency: { ...textFlag, describe: "work: programs at once; default 1" },
+  "job-timeout": { ...textFlag, describe: "work: stop a program after this: 10m" },
+  results: { ...textFlag, describe: "job, work: the log that has the results" },
+  grace: { ...textFlag, describe: "work: time for jobs at a stop; default 30s" },
+} as const;
+
+/** A timer can't wait much longer. */
+const timeMsMax = 24 * 86_400_000;
+
+/** @throws UsageError */
+export function planWork(name: string, split: SplitArguments): RunCommand {
+  const plan = planOf(name, split);
+  return async (session) => work(plan, session);
+}
+
+function planOf(name: string, split: SplitArguments) {
+  const words = textsOf(split, "--");
+  if (words.length === 0) throw new UsageError("queues work needs a program after --.");
+  return {
+    name,
+    words,
+    concurrency: integerOf(split, "concurrency", { min: 1, max: queueRanges.concurrency.maximum }),
+    timeoutMs: durationOf(split, "job-timeout", { minimum: 1, maximum: timeMsMax }),
+    graceMs: durationOf(split, "grace", { minimum: 0, maximum: timeMsMax }),
+    results: textOf(split, "results"),
+  };
+}
+
+async function work(plan: ReturnType<typeof planOf>, session: Session): Promise<number> {
+  const { name, words, concurrency, timeoutMs, graceMs, results } = plan;
+  const { client, logName, stopping, surroundings } = session;
+  if (results === logName) throw new UsageError("--results needs another log than the jobs have.");
+  const broken = new AbortController();
+  const onUnstartable = (error: Error): void => broken.abort(error);
+  const program = new Program({ words, session, hasResults: results !== undefined, onUnstartable });
+  try {
+    const create = await isFirstQueue(name, session);
+    await notePartition(session);
+    stopping.throwIfAborted();
+    const options = { create, ...(results !== undefined && { results: client.log(results) }) };
+    const queue = client.log(logName).queue(name, options);
+    let reported: unknown;
+    const worker = queue.work(async (job) => program.run(job), {
+      concurrency,
+      timeoutMs,
+      onError: (error, job) => {
+        const start = job ? `Attempt ${job.attempt} of job ${job.offset} failed: ` : "";
+        if (job === undefined) reported = error;
+        surroundings.complain(start + errorLineOf(error).replace("(timeoutMs)", "(--job-timeout)"));
+      },
+    });
+    onAbort(broken.signal, () => void worker.close({ graceMs: 0 }));
+    onAbort(stopping, () => {
+      surroundings.complain("Stopping after the running jobs. A second signal kills them.");
+      void worker.close({ graceMs });
+    });
+    try {
+      await worker.closed;
+    } catch (error) {
+      if (error === reported) return exitCodes.couldNot;
+      throw error;
+    }
+    broken.signal.throwIfAborted();
+    return exitCodes.done;
+  } finally {
+    await program.close();
+  }
+}
+
+/**
+ * True if the queue should be created. With a mistyped name or a forgotten `--log`, a new queue
+ * would run old records as jobs.
+ *
+ * @throws ProglogError `unknown-queue` if it's missing, and another one may be meant.
+ */
+async function isFirstQueue(name: string, session: Session): Promise<boolean> {
+  const { client, logName, timeoutMs, stopping: signal } = session;
+  const queues = await client.allQueues({ timeoutMs, signal });
+  if (queues.some((queue) => queue.log === logName && queue.name === name)) return false;
+  const isMeant = (queue: { log: string; name: string }): boolean =>
+    queue.log === logName || (queue.name === name && logName === "default");
+  if (!queues.some(isMeant)) return true;
+  const what = `The log ${logName} has no queue ${JSON.stringify(name)}`;
+  throw new ProglogError("unknown-queue", `${what}. To add it, use queues set.`);
+}
