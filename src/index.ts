@@ -62,6 +62,7 @@ export type {
   QueueSettings,
   QueueStatus,
 } from "./common/api/queues.js";
+export type { JobEvent } from "./common/api/job-events.js";
 export type { Schedule, ScheduleRule } from "./common/api/schedules.js";
 export type { ScheduleOptions, ScheduleValue } from "./client/core/schedules.js";
 export type {

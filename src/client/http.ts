@@ -102,6 +102,7 @@ export type {
   QueueSettings,
   QueueStatus,
 } from "../common/api/queues.js";
+export type { JobEvent } from "../common/api/job-events.js";
 export type { Schedule, ScheduleRule } from "../common/api/schedules.js";
 export type { ScheduleOptions, ScheduleValue } from "./core/schedules.js";
 export type {

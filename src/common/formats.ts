@@ -65,4 +65,5 @@ export const formatFor = {
   // Release 0.7.0
   /** Every member answers Kafka's ConsumerGroupHeartbeat, so all may offer it. */
   newerGroupsRefused: 7,
+  queueEvents: 7,
 } as const;

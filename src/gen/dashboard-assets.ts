@@ -225,7 +225,7 @@ var we,ha,jf,Fn,vi,ss,ya,ts,ba,ki,xi,If,br=Symbol.for("pv"),is={},ls=[],qf=/\
 ^m(i|n|o|s|text|space)$/,_a=Array.isArray,wa=ls.slice,no=Object.assign;funct\
 ion to(e){e&&e.parentNode&&e.remove()}function ns(e,t,n,o,r){var i={type:e,p\
 rops:t,key:n,ref:o,__k:null,__:null,__b:0,__e:null,__c:null,constructor:br,_\
-_v:r||++ha,__i:-1,__u:0};return!r&&we.vnode&&we.vnode(i),i}function L(e){ret\
+_v:r||++ha,__i:-1,__u:0};return!r&&we.vnode&&we.vnode(i),i}function R(e){ret\
 urn e.children}function os(e,t){this.props=e,this.context=t,this.__g=0}funct\
 ion oo(e,t){if(t!=null){for(var n;t<e.__k.length;t++)if((n=e.__k[t])&&n.__e)\
 return n.__e;if(typeof e.type!="function"||e.props.__P)return null}return e.\
@@ -238,22 +238,22 @@ e(n),Si(r,n,t,e.__n,r.namespaceURI,32&t.__u?[o]:null,i,o||oo(t),32&t.__u,l),\
 n.__v=t.__v,n.__.__k[n.__i]=n,Ca(i,n,l),t.__=t.__e=null,n.__e!=o))for(;(n=n.\
 __)&&n.__c&&!n.props.__P;)n.__e=null,n.__k.some(function(u){return u&&(n.__e\
 =u.__e)})}finally{(ss=Fn.length)&&(vi||queueMicrotask)(va)}}function xa(e,t,\
-n,o,r,i,l,a,u,d,m){var h,b,y,v,P,R,D,x=o.__k||ls;for(_a(t)||(t=[t]),u=Hf(n,t\
-,x,u,R=t.length),h=0;h<R;h++)(y=n.__k[h])!=null&&(b=~y.__i&&x[y.__i]||is,y._\
+n,o,r,i,l,a,u,d,m){var h,b,y,v,P,L,D,x=o.__k||ls;for(_a(t)||(t=[t]),u=Hf(n,t\
+,x,u,L=t.length),h=0;h<L;h++)(y=n.__k[h])!=null&&(b=~y.__i&&x[y.__i]||is,y._\
 _i=h,D=Si(e,y,b,r,i,l,a,u,d,m),v=y.__e,(b.ref!=y.ref||8&b.__u)&&(b.ref&&Ci(b\
 .ref,null,y,b),y.ref&&m.push(y.ref,y.__c||v,y)),P=P||v,!(4&y.__u)||y.__v&&u&\
 &u==b.__e&&typeof y.type=="function"?typeof y.type=="function"&&D!==void 0?u\
 =D:v&&(u=v.nextSibling):u=ka(y,u,e,!b.__v),b.__&&(b.__=b.__e=null),y.__u&=-2\
 1);return n.__e=P,u}function Hf(e,t,n,o,r){var i,l,a,u,d,m,h,b,y,v=n.length,\
-P=v,R=0,D=0,x=e.__k=Array(r);for(i=0;i<r;i++)(l=t[i])!=null&&typeof l!="bool\
+P=v,L=0,D=0,x=e.__k=Array(r);for(i=0;i<r;i++)(l=t[i])!=null&&typeof l!="bool\
 ean"&&typeof l!="function"?(typeof l!="object"||l.constructor===String?l=x[i\
-]=ns(null,l):_a(l)?l=x[i]=ns(L,{children:l}):l.constructor===br&&l.__b?l=x[i\
-]=ns(l.type,l.props,l.key,l.ref,l.__v):x[i]=l,u=i+R,l.__=e,l.__b=e.__b+1,a=n\
+]=ns(null,l):_a(l)?l=x[i]=ns(R,{children:l}):l.constructor===br&&l.__b?l=x[i\
+]=ns(l.type,l.props,l.key,l.ref,l.__v):x[i]=l,u=i+L,l.__=e,l.__b=e.__b+1,a=n\
 ull,~(d=l.__i=zf(l,n,u,P))&&(P--,(a=n[d])&&(a.__u|=2)),a&&a.__v?(l.__u|=16,d\
-==u-1?R--:d==u+1?R++:d!=u&&(d>u?R--:R++,D=1)):(~d||(r>v?R--:r<v&&R++),typeof\
+==u-1?L--:d==u+1?L++:d!=u&&(d>u?L--:L++,D=1)):(~d||(r>v?L--:r<v&&L++),typeof\
  l.type!="function"&&(l.__u|=4))):x[i]=null;if(D){for(m=[],h=[],i=0;i<r;i++)\
-if((l=x[i])&&16&l.__u){for(R=0,b=m.length;R<b;)m[y=R+b>>1]<l.__i?R=y+1:b=y;m\
-[R]=l.__i,h[i]=R+1}for(R=m.length;i--;)h[i]&&(h[i]==R?R--:x[i].__u|=4)}if(P)\
+if((l=x[i])&&16&l.__u){for(L=0,b=m.length;L<b;)m[y=L+b>>1]<l.__i?L=y+1:b=y;m\
+[L]=l.__i,h[i]=L+1}for(L=m.length;i--;)h[i]&&(h[i]==L?L--:x[i].__u|=4)}if(P)\
 for(i=0;i<v;i++)!(a=n[i])||2&a.__u||(a.__e==o&&(o=oo(a)),Pi(a,a));return o}f\
 unction ka(e,t,n,o){var r,i,l,a,u;if(typeof e.type=="function"){if(e.props._\
 _P)return t;if(r=e.__k)for(i=0;i<r.length;i++)(l=r[i])&&(l.__=e,t=ka(l,t,n,!\
@@ -280,7 +280,7 @@ colSpan"&&t!="role"&&t!="popover"&&t in e)try{return void(e[t]=n??"")}catch{\
 (t):e.setAttribute(t,t=="popover"&&n==1?"":n)}}function Wf(e){return functio\
 n(t){var n=this.__e;if(n){if(n=n[e],t[ts]==null)t[ts]=ki++;else if(t[ts]<thi\
 s.__a[e])return;return n(we.event?we.event(t):t)}}}function Si(e,t,n,o,r,i,l\
-,a,u,d){var m,h,b,y,v,P,R,D,x,A,C,Q,F,ne,B,le,G,O,J=t.type;if(t.constructor!\
+,a,u,d){var m,h,b,y,v,P,L,D,x,A,C,Q,F,ne,B,le,G,O,J=t.type;if(t.constructor!\
 ==br)return null;128&n.__u&&(u=32&n.__u,m=n.__c.__z)&&(t.__u|=u,h=i=[],m.nod\
 eType==8?a=rs(m,i):i.push(m),a=i[0]||a),(m=we.__b)&&m(t);e:if(typeof J=="fun\
 ction"){b=l.length;try{if(D=t.props,x=(m=J.prototype)&&m.render,A=(m=J.conte\
@@ -296,13 +296,13 @@ WillReceiveProps&&y.componentWillReceiveProps(D,C),t.__v==n.__v&&!(8&y.__g)|\
 ,t.__k.some(function(V){V&&(V.__=t)}),ls.push.apply(y.__h,y.__k),y.__k=[],y.\
 __h.length&&l.push(y),a=oo(n);break e}y.componentWillUpdate&&y.componentWill\
 Update(D,y.__s,C),x&&y.componentDidUpdate&&y.__h.push(function(){y.component\
-DidUpdate(v,P,R)})}else x&&!J.getDerivedStateFromProps&&y.componentWillMount\
+DidUpdate(v,P,L)})}else x&&!J.getDerivedStateFromProps&&y.componentWillMount\
 &&y.componentWillMount(),x&&y.componentDidMount&&y.__h.push(y.componentDidMo\
 unt);y.context=C,y.props=D,y.__P=e,y.__g&=-5,Q=we.__r,F=x?1:25;do y.__g&=-9,\
 Q&&Q(t),m=y.render(y.props,y.state=y.__s,y.context);while(8&y.__g&&--F);x&&(\
 ls.push.apply(y.__h,y.__k),y.__k=[]),y.state=y.__s,y.getChildContext&&(o=no(\
-{},o,y.getChildContext())),x&&n.__c&&y.getSnapshotBeforeUpdate&&(R=y.getSnap\
-shotBeforeUpdate(v,P)),ne=m&&m.type===L&&m.key==null?m.props.children:m,D.__\
+{},o,y.getChildContext())),x&&n.__c&&y.getSnapshotBeforeUpdate&&(L=y.getSnap\
+shotBeforeUpdate(v,P)),ne=m&&m.type===R&&m.key==null?m.props.children:m,D.__\
 P&&(m=a,r=(e=D.__P).namespaceURI,u=i=null,n.props&&n.props.__P!=e&&(n.__k.so\
 me(function(V){V&&Pi(V,V)}),n.__k=null),a=n.__k&&oo(n,0)),a=xa(e,ne,t,n,o,r,\
 i,l,a,u,d),D.__P&&(t.__e=null,a=m),t.__u&=-161,h&&h.some(to),y.__h.length&&l\
@@ -321,7 +321,7 @@ ata.startsWith("/$s")&&!--n)return e}t&&t.push(e)}}function Sa(e){e&&(e.__c&\
 &(e.__c.__g|=4),e.__k&&e.__k.some(Sa))}function Ca(e,t,n){for(var o=0;o<n.le\
 ngth;)Ci(n[o++],n[o++],n[o++]);we.__c&&we.__c(t,e),e.some(function(r){try{e=\
 r.__h,r.__h=[],e.some(function(i){i.call(r)})}catch(i){we.__e(i,r.__v)}})}fu\
-nction Gf(e,t,n,o,r,i,l,a,u,d){var m,h,b,y,v,P,R,D,x=n.props||is,A=t.props,C\
+nction Gf(e,t,n,o,r,i,l,a,u,d){var m,h,b,y,v,P,L,D,x=n.props||is,A=t.props,C\
 =t.type;if(C=="svg"?r="http://www.w3.org/2000/svg":C=="math"?r="http://www.w\
 3.org/1998/Math/MathML":r||(r="http://www.w3.org/1999/xhtml"),i){for(m=0;m<i\
 .length;m++)if((v=i[m])&&(C?v.localName==C:v.nodeType==3)){e=v,i[m]=null;bre\
@@ -332,14 +332,14 @@ wa.call(d.childNodes),!a&&i)for(x={},m=0;m<e.attributes.length;m++)x[(v=e.at\
 tributes[m]).name]=v.value;for(m in x)v=x[m],m=="dangerouslySetInnerHTML"?b=\
 v:m=="children"||m in A||m=="value"&&"defaultValue"in A||m=="checked"&&"defa\
 ultChecked"in A||es(e,m,null,v,r);for(m in A)v=A[m],m=="children"?y=v:m=="da\
-ngerouslySetInnerHTML"?h=v:m=="value"?P=v:m=="checked"?R=v:a&&typeof v!="fun\
+ngerouslySetInnerHTML"?h=v:m=="value"?P=v:m=="checked"?L=v:a&&typeof v!="fun\
 ction"||x[m]===v||es(e,m,v,x[m],r);h?(a||b&&(h.__html==b.__html||h.__html==e\
 .innerHTML)||(e.innerHTML=h.__html),t.__k=[]):(b&&(e.textContent=""),(C=="fo\
 reignObject"||r=="http://www.w3.org/1998/Math/MathML"&&qf.test(C))&&(r="http\
 ://www.w3.org/1999/xhtml"),xa(d,y,t,n,o,r,i,l,i?i[0]:n.__k&&oo(n,0),a,u),i&&\
 i.some(to)),a&&C!="textarea"||(m="value",C=="progress"&&P==null?e.removeAttr\
 ibute(m):P==null||P===e[m]&&(C!="progress"||P)||es(e,m,P,x[m],r),m="checked"\
-,R!=null&&R!=e[m]&&es(e,m,R,x[m],r))}else x===A||a&&e.data==A||(e.data=A);re\
+,L!=null&&L!=e[m]&&es(e,m,L,x[m],r))}else x===A||a&&e.data==A||(e.data=A);re\
 turn e}function Ci(e,t,n,o){try{typeof e=="function"?t?t.__x=e(t)||1:o&&(o=o\
 .__c||o.__e)&&(t=o.__x)&&(o.__x=null,typeof t=="function"?t():e(null)):e.cur\
 rent=t}catch(r){we.__e(r,n)}}function Pi(e,t,n){var o,r,i,l;if(we.unmount&&w\
@@ -350,7 +350,7 @@ e.type!="function"||n&&!e.props.__P);n||((o=e.__c)&&(o=o.__z)&&(r=rs(o,i=[])\
 )&&(o==e.__e&&i.some(to),to(r),to(o)),to(e.__e)),e.__e=e.__c=e.__=null}funct\
 ion Bf(e,t,n){return this.constructor(e,n)}function Pa(e,t){var n,o,r,i;we._\
 _&&we.__(e,t),t.nodeType==9&&(t=t.documentElement),o=(n=e&&32&e.__u)?null:t.\
-__k,t.__k=ns(L,{children:[e]}),r=[],i=[],Si(t,t.__k,o||is,is,t.namespaceURI,\
+__k,t.__k=ns(R,{children:[e]}),r=[],i=[],Si(t,t.__k,o||is,is,t.namespaceURI,\
 o?null:t.firstChild?wa.call(t.childNodes):null,r,o?o.__e:t.firstChild,n,i),C\
 a(r,t.__k,i),t.__k.props.children=null}we={__e:function(e,t,n,o){for(var r,i\
 ,l;t=t.__;)if((r=t.__c)&&(t=r.__v)&&!(1&r.__g)){r.__g|=4;try{if((l=(i=r.cons\
@@ -361,35 +361,35 @@ rn void(r.__g|=2)}catch(a){e=a}}throw ss=0,e}},ha=0,jf=function(e){return e!\
 s;n&&n!=this.state||(n=this.__s=no({},this.state)),typeof e=="function"&&(e=\
 e(no({},n),this.props)),e&&(no(n,e),this.__v&&(t&&this.__k.push(t),pa(this))\
 )},os.prototype.forceUpdate=function(e){this.__v&&(this.__g|=4,e&&this.__h.p\
-ush(e),pa(this))},os.prototype.render=L,Fn=[],ss=0,ya=function(e,t){return e\
+ush(e),pa(this))},os.prototype.render=R,Fn=[],ss=0,ya=function(e,t){return e\
 .__v.__b-t.__v.__b},ts=Symbol(),ba=/(PointerCapture)$|Capture$/i,ki=0,xi={},\
-If=0;var Aa,Rt,Ma,Mi=Object.is,as=0,$a=[],us=[],ct=we,Ta=ct.__r,La=ct.diffed\
-,Ra=ct.__c,Na=ct.unmount;function wr(e){var t=Aa++;ct.__h&&ct.__h(Rt,t,as||e\
-),as=0;var n=Rt.__H||(Rt.__H={__:[],__h:[]});return n.__[t]||(n.__[t]={})}fu\
+If=0;var Aa,Lt,Ma,Mi=Object.is,as=0,$a=[],us=[],ct=we,Ta=ct.__r,Ra=ct.diffed\
+,La=ct.__c,Na=ct.unmount;function wr(e){var t=Aa++;ct.__h&&ct.__h(Lt,t,as||e\
+),as=0;var n=Lt.__H||(Lt.__H={__:[],__h:[]});return n.__[t]||(n.__[t]={})}fu\
 nction te(e){return as=1,Jf(Ea,e)}function Jf(e,t,n){var o,r=wr(2);return r.\
 t=e,r.__c||(r.__=[n?n(t):Ea(void 0,t),function(i){var l=(r.__N||r.__)[0],a=r\
-.t(l,i);Mi(l,a)||(r.__N=[a,r.__[1]],r.__c.setState({}))}],r.__c=Rt,Rt.__f||(\
-Rt.__f=!0,Rt.shouldComponentUpdate=(o=Rt.shouldComponentUpdate,function(i,l,\
+.t(l,i);Mi(l,a)||(r.__N=[a,r.__[1]],r.__c.setState({}))}],r.__c=Lt,Lt.__f||(\
+Lt.__f=!0,Lt.shouldComponentUpdate=(o=Lt.shouldComponentUpdate,function(i,l,\
 a){var u=this.__H;if(!u)return!0;var d=!1,m=this.props!=i;if(u.__.some(funct\
 ion(b){b.__N&&(d=!0,Mi(b.__[0],b.__N[0])||(m=!0))}),o){var h=o.call(this,i,l\
 ,a);return d?h||m:h}return!d||m}))),r.__}function dt(e,t){var n=wr(3);!ct.__\
-s&&Li(n.__H,t)&&(n.__P=!0,n.__=e,n.u=t,Rt.__H.__h.push(n))}function wn(e,t){\
-var n=wr(4);!ct.__s&&Li(n.__H,t)&&(n.__P=!1,n.__=e,n.u=t,Rt.__h.push(n))}fun\
+s&&Ri(n.__H,t)&&(n.__P=!0,n.__=e,n.u=t,Lt.__H.__h.push(n))}function wn(e,t){\
+var n=wr(4);!ct.__s&&Ri(n.__H,t)&&(n.__P=!1,n.__=e,n.u=t,Lt.__h.push(n))}fun\
 ction Ze(e){return as=5,Mn(function(){return{current:e}},[])}function Mn(e,t\
-){var n=wr(7);return Li(n.__H,t)&&(n.__=e(),n.__H=t),n.__}function cs(){for(\
-var e=wr(11),t=Rt.__v;!e.__;){var n=t.__c||t,o=n.__m||!t.__&&(n.__m=["P0",0]\
+){var n=wr(7);return Ri(n.__H,t)&&(n.__=e(),n.__H=t),n.__}function cs(){for(\
+var e=wr(11),t=Lt.__v;!e.__;){var n=t.__c||t,o=n.__m||!t.__&&(n.__m=["P0",0]\
 );o&&(e.__=o[0]+"-"+o[1]++),t=t.__}return e.__}function Va(e){for(var t,n=[]\
 ,o=function(){try{_r(t)}catch(r){e?ct.__e(r,{__:(t=t.__P)&&t.__v}):(t.__c=fu\
 nction(){throw r},n.push(t))}};t=us.shift();)o();us=n}function Qf(){var e;do\
  for(Va(1);e=$a.shift();){var t=e.__H;if(e.__P&&t)try{t.__h.some(_r),t.__h.s\
 ome(Ti),t.__h=[]}catch(n){t.__h=[],ct.__e(n,e.__v)}}while(us.length)}ct.__k=\
-Va,ct.__r=function(e){Ta&&Ta(e);var t=e.__c,n=t.__H;n&&(Rt==t?t.__h=[]:(n.__\
+Va,ct.__r=function(e){Ta&&Ta(e);var t=e.__c,n=t.__H;n&&(Lt==t?t.__h=[]:(n.__\
 h.some(_r),n.__h.some(Ti)),n.__h=[],n.__.some(function(o){o.__N&&(o.__=o.__N\
-),o.u=o.__N=void 0})),Rt=t,Aa=0},ct.diffed=function(e){La&&La(e);var t=e.__c\
+),o.u=o.__N=void 0})),Lt=t,Aa=0},ct.diffed=function(e){Ra&&Ra(e);var t=e.__c\
 ;t&&t.__H&&(t.__H.__h.length&&Da($a.push(t)),t.__H.__.some(function(n){n.u&&\
-(n.__H=n.u)})),Rt=null},ct.__c=function(e,t){t.some(function(n){try{n.__h.so\
+(n.__H=n.u)})),Lt=null},ct.__c=function(e,t){t.some(function(n){try{n.__h.so\
 me(_r),n.__h=n.__h.filter(function(o){return!o.__||Ti(o)})}catch(o){n.__h=[f\
-unction(){throw o}]}}),Ra&&Ra(e,t)},ct.unmount=function(e){Na&&Na(e);var t,n\
+unction(){throw o}]}}),La&&La(e,t)},ct.unmount=function(e){Na&&Na(e);var t,n\
 ,o=e.__c;o&&o.__H&&(o.__H.__.some(function(r){try{if(r.__P&&r.__c){if(n===vo\
 id 0){for(n=e.__;n&&(!n.__c||!n.__c.__P);)n=n.__;n=n&&n.__c}r.__P=n,Da(us.pu\
 sh(r))}else _r(r)}catch(i){t=i}}),o.__H=void 0,t&&ct.__e(t,o.__v))};var Oa=t\
@@ -397,7 +397,7 @@ ypeof requestAnimationFrame=="function";function Uf(e){var t=function(){clea\
 rTimeout(n),Oa&&cancelAnimationFrame(o),setTimeout(e)},n=setTimeout(t,35),o=\
 Oa&&requestAnimationFrame(t)}function Da(e){e!=1&&Ma==ct.requestAnimationFra\
 me||((Ma=ct.requestAnimationFrame)||Uf)(Qf)}function _r(e){var t=e.__c;typeo\
-f t=="function"&&(e.__c=void 0,t())}function Ti(e){e.__c=e.__()}function Li(\
+f t=="function"&&(e.__c=void 0,t())}function Ti(e){e.__c=e.__()}function Ri(\
 e,t){return!e||e.length!=t.length||t.some(function(n,o){return!Mi(n,e[o])})}\
 function Ea(e,t){return typeof t=="function"?t(e):t}function Fa(e,t){return \
 t===0?e:\`\${e}~\${String(t)}\`}function Xe(e){return e.includes("~")?e.repl\
@@ -405,8 +405,8 @@ ace(/~[1-9]\\d{0,3}$/,""):e}function et(e){return Number(e.slice(Xe(e).lengt\
 h+1))}var Ut=class{#t;#e=new Set;constructor(t){this.#t=t}get value(){return\
  this.#t}set(t){this.#t=t;for(let n of this.#e)n()}listen(t){return this.#e.\
 add(t),()=>this.#e.delete(t)}};function ro(e){let[,t]=te({});return wn(()=>e\
-.listen(()=>t({})),[e]),e.value}var oe=new Ut(Ri());addEventListener("hashch\
-ange",()=>oe.set(Ri()));function Ri(){let[,e="",t=""]=/^#?([^?]*)\\??(.*)$/s\
+.listen(()=>t({})),[e]),e.value}var oe=new Ut(Li());addEventListener("hashch\
+ange",()=>oe.set(Li()));function Li(){let[,e="",t=""]=/^#?([^?]*)\\??(.*)$/s\
 .exec(location.hash)??[];return{path:e.split("/").filter(o=>o!=="").map(Kf),\
 query:Object.fromEntries(new URLSearchParams(t))}}function Kf(e){try{return \
 decodeURIComponent(e)}catch{return e}}function Z(e,t={}){let n=Object.entrie\
@@ -414,7 +414,7 @@ s(t).filter(([,o])=>o!==void 0&&o!=="").map(([o,r])=>\`\${o}=\${encodeURICom\
 ponent(r??"")}\`);return e.map(encodeURIComponent).join("/")+(n.length?\`?\$\
 {n.join("&")}\`:"")}function K(e,t={}){return\`#/\${Z(e,t)}\`}function ae(e)\
 {let{path:t,query:n}=oe.value;return K(t,{...n,...e})}function Nt(e,t="push"\
-){history[\`\${t}State\`](null,"",e),oe.set(Ri())}var Yf=new Intl.NumberForm\
+){history[\`\${t}State\`](null,"",e),oe.set(Li())}var Yf=new Intl.NumberForm\
 at("en",{maximumFractionDigits:0});function S(e){return Yf.format(e).replace\
 All(",","\\u202F")}function he(e,t){return\`\${S(e)} \${t}\${e===1?"":"s"}\`\
 }function ds(e,t){return\`\${t&&e>0?"\\u2264\\xA0":""}\${S(e)}\`}function Io\
@@ -487,21 +487,21 @@ harCodeAt(0));return Ua(o)+(n.length>t?" \\u2026":"")}var om=/(?![\\t\\n])[\\\
 p{Cc}\\p{Cf}\\p{Cs}\\u2028\\u2029]/gu;function M(e,t=1/0){return e.slice(0,t\
 ).replace(om,n=>{let o=(n.codePointAt(0)??0).toString(16).padStart(4,"0").to\
 UpperCase();return o.length>4?\`\\\\u{\${o}}\`:\`\\\\u\${o}\`})}var ps="prog\
-log-token",Ln=new Ut({token:gs(e=>e.getItem(ps))??"",state:"open"}),Ho=new U\
+log-token",Rn=new Ut({token:gs(e=>e.getItem(ps))??"",state:"open"}),Ho=new U\
 t(""),Ot=class extends Error{code;outcome;constructor(t={}){super(t.detail??\
 "The node didn't answer."),this.code=t.code??"no-answer",this.outcome=t.outc\
 ome===void 0?"unknown":t.outcome}};function an(e){return e instanceof Ot?e:n\
 ew Ot({detail:\`The page can't use the answer: \${String(e)}\`,code:"page"})\
-}function gs(e){try{return e(sessionStorage)}catch{return}}function Ya(e){Ln\
-.set({token:e,state:"open"})}function Za(){Ln.set({token:"",state:"open"}),g\
+}function gs(e){try{return e(sessionStorage)}catch{return}}function Ya(e){Rn\
+.set({token:e,state:"open"})}function Za(){Rn.set({token:"",state:"open"}),g\
 s(e=>e.removeItem(ps)),location.reload()}async function St(e,t={}){return(aw\
-ait Xa(e,t)).body}async function Xa(e,t){let{token:n,state:o}=Ln.value;if(o!\
+ait Xa(e,t)).body}async function Xa(e,t){let{token:n,state:o}=Rn.value;if(o!\
 =="open")throw new Ot;let{timeoutMs:r=15e3,...i}=t,l=new Headers(i.headers);\
 i.body!==void 0&&l.set("Content-Type","application/json"),n!==""&&l.set("Aut\
 horization",\`Bearer \${encodeURI(n)}\`);let a=new AbortController,u=()=>a.a\
 bort(),d=Je.setTimer(r,u);i.signal?.addEventListener("abort",u);try{let m={c\
 ache:"no-store",redirect:"error",signal:a.signal},h=await fetch(e,{...i,...m\
-,headers:l});if(n===Ln.value.token&&rm(h,n),h.ok)return{status:h.status,body\
+,headers:l});if(n===Rn.value.token&&rm(h,n),h.ok)return{status:h.status,body\
 :await h.blob()};throw new Ot(await h.json())}catch(m){throw m instanceof Ot\
 ?m:new Ot}finally{d.cancel(),i.signal?.removeEventListener("abort",u)}}async\
  function Qe(e,t){return St(await eu(e),t)}async function hs(e,t,n){let o=JS\
@@ -513,9 +513,9 @@ et{ticket:t}=We(await(await St("ticket")).text());return\`\${e}\${e.includes\
 ("?")?"&":"?"}ticket=\${encodeURIComponent(t)}\`}catch(t){let{code:n}=an(t);\
 return n==="unsafe-change"||n==="not-found"?e:Sr(t)}}function rm({status:e,o\
 k:t,headers:n},o){let r=n.get("X-Proglog-Node");r!==null&&r!==Ho.value&&Ho.s\
-et(r),t&&o!==""&&gs(i=>i.setItem(ps,o)),!(e!==401||Ln.value.state!=="open")&\
-&(gs(i=>i.removeItem(ps)),Ln.set({token:"",state:o===""?"asking":"refused"})\
-)}function ys(e){Ln.value.token===""||e.ctrlKey||e.metaKey||e.shiftKey||(e.p\
+et(r),t&&o!==""&&gs(i=>i.setItem(ps,o)),!(e!==401||Rn.value.state!=="open")&\
+&(gs(i=>i.removeItem(ps)),Rn.set({token:"",state:o===""?"asking":"refused"})\
+)}function ys(e){Rn.value.token===""||e.ctrlKey||e.metaKey||e.shiftKey||(e.p\
 reventDefault(),St(e.currentTarget.href).catch(t=>new Blob([an(t).message],{\
 type:"text/plain"})).then(t=>location.assign(URL.createObjectURL(t))))}funct\
 ion lo(e=[],t){let{atMs:n,values:o}=t,i=n-(e.at(-1)?.atMs??n)>45e3?[{atMs:n-\
@@ -578,8 +578,8 @@ nt={key:e,polled:{}});let i=r.current;return dt(()=>{if(n.isPaused!==!0)retu\
 rn um(t,n,i.polled,l=>{i.polled=l,o({})})},[i,n.isPaused]),i.polled}function\
  um(e,{everyMs:t=2e3,everyMsMax:n=3e4,weight:o=1,hasRates:r=!1},i,l){let a,u\
 ,[d,m]=[0,0],h=()=>{a?.cancel(),u?.abort()},b=async()=>{h();let{signal:v}=u=\
-new AbortController,P=new Ai(v),R=await e(P,i.value).then(Q=>({value:Q,atMs:\
-Je.wallNow()}),Q=>({...i,problem:an(Q)}));if(v.aborted)return;l(i=R),d=R.pro\
+new AbortController,P=new Ai(v),L=await e(P,i.value).then(Q=>({value:Q,atMs:\
+Je.wallNow()}),Q=>({...i,problem:an(Q)}));if(v.aborted)return;l(i=L),d=L.pro\
 blem===void 0?0:d+1,m+=1;let D=Math.min(n,o*P.bytes/im),x=r&&m===1?0:D,A=d>0\
 ?Math.min(lm,500*2**d):t,C=Math.max(A,x,document.hidden?am:0);C<1/0&&(a=Je.s\
 etTimer(C,()=>{b()}))};b();let y=du.listen(()=>{b()});return()=>{y(),h()}}fu\
@@ -616,7 +616,7 @@ d 0,children:n})]}))})}function Te({tone:e="plain",children:t}){return s("sp\
 an",{class:\`chip \${e}\`,children:t})}function Zt({of:e}){let t=e.length>0?\
 e:[{tone:"good",text:"OK"}];return s("span",{class:"chips",children:t.map(({\
 tone:n,text:o})=>s(Te,{tone:n,children:o}))})}function Go(e){let{lag:t,delet\
-ed:n=0}=e;return s(L,{children:[ve(t,S),n>0&&s("small",{children:[s("br",{})\
+ed:n=0}=e;return s(R,{children:[ve(t,S),n>0&&s("small",{children:[s("br",{})\
 ,"+ ",S(n)," deleted"]})]})}function jn(e){let{path:t,query:n}=oe.value;retu\
 rn s("nav",{class:"tabs","aria-label":"Parts of this page",children:e.tabs.m\
 ap(([o,r,i],l)=>s("a",{href:K(t,{...e.kept,tab:l===0?"":o,append:n.append}),\
@@ -633,206 +633,206 @@ h.max(0,o.current+e.everyMs-Je.now()),i=Je.setTimer(r,()=>{e.text!==""&&(o.c\
 urrent=Je.now()),n(e.text)});return()=>i.cancel()},[e.text]),s("p",{class:"h\
 idden","aria-live":"polite",children:t})}function ye(e,t){let n=new FormData\
 (e).get(t);return typeof n=="string"?n:""}var Jo=1440*60*1e3;var $i={activeM\
-ax:0,startsMax:0,startsPerMs:1e3,only:"all",priorities:!1},mu={attempts:5,ba\
-ckoffMs:1e3,backoffMsMax:6e5,leaseMs:1e4,deadMs:14*Jo,order:"key",paused:!1}\
-,pu={attempts:{minimum:1,maximum:1e3},backoffMs:{minimum:0,maximum:Jo},backo\
-ffMsMax:{minimum:0,maximum:Jo},leaseMs:{minimum:100,maximum:36e5},deadMs:{mi\
-nimum:1,maximum:36500*Jo},activeMax:{minimum:0,maximum:1e6},startsMax:{minim\
-um:0,maximum:1e9},startsPerMs:{minimum:1,maximum:Jo},delayMs:{minimum:0,maxi\
-mum:366*Jo},max:{minimum:0,maximum:1e3},concurrency:{minimum:1,maximum:1e3},\
-waitMs:{minimum:0,maximum:6e4},waitedMs:{minimum:0,maximum:2**32-1},limit:{m\
-inimum:1,maximum:1e3},items:{minimum:0,maximum:1e4}};var gu={minimum:100,max\
-imum:316224e5};var Lr=Object.entries({days:864e5,h:36e5,min:6e4,s:1e3,ms:1})\
-,fm=Object.entries({GiB:2**30,MiB:2**20,KiB:2**10,B:1}),Vi=[[!1,"off"],[!0,"\
-on"]],hu={range:{minimum:0,maximum:31536e7},units:Lr},yu={range:{minimum:1e3\
-,maximum:31536e7},units:Lr},bu={range:{minimum:2**20,maximum:2**50},units:fm\
-},Fi=[{name:"retentionMs",title:"Retention by age",...yu,hasNoLimit:!0},{nam\
-e:"retentionBytes",title:"Retention by size",...bu,hasNoLimit:!0},{name:"key\
-s",title:"Index by key",choices:Vi},{name:"compact",title:"Compaction",choic\
-es:Vi},{name:"compactAfterMs",title:"Compact after",...hu},{name:"tombstoneM\
-s",title:"Tombstones stay",...hu},{name:"localMs",title:"Local limit by age"\
-,...yu,hasNoLimit:!0},{name:"localBytes",title:"Local limit by size",...bu,h\
-asNoLimit:!0}];function In(e,t){let n=e.includes("Ms"),o=pu[e];return{name:e\
-,title:t,range:o,hasNoLimit:!n&&o.minimum===0,...n&&{units:Lr}}}var ji=[In("\
-attempts","Attempts"),In("leaseMs","Lease"),In("backoffMs","First backoff"),\
-In("backoffMsMax","Longest backoff"),In("deadMs","Dead jobs stay"),In("activ\
-eMax","Most active jobs"),In("startsMax","Most starts"),In("startsPerMs","Pe\
-riod of the starts"),{name:"order",title:"Order",choices:[["key","by key"],[\
-"none","none"]]},{name:"only",title:"Jobs of a key",choices:[["all","all"],[\
-"newest","only the newest"]]},{name:"priorities",title:"Priorities",choices:\
-Vi}],Ii=[{name:"everyMs",title:"Every",range:gu,units:Lr}];function qi(e,t=[\
-]){return t.find(([,n])=>e%n===0)??["",1]}function un(e){return Ei(e,Lr)}fun\
-ction Ei(e,t){let[n,o]=qi(e,e===0?[]:t);return\`\${S(e/o)} \${e===o?n.replac\
-e("days","day"):n}\`.trim()}function _u(e,t,n){let o={};for(let r of e){let{\
-name:i}=r,l=n(i).trim(),a="choices"in r?r.choices.find(([d])=>String(d)===l)\
-?.[0]:Number(l)*Number(n(\`\${i}-unit\`)||1);if(l===""||a===void 0||a===t[i]\
-)continue;let u="range"in r?mm(r,Number(a)):void 0;if(u!==void 0)return u;o[\
-i]=typeof a=="number"?Math.round(a):a}return o}function mm(e,t){let{title:n,\
-range:o,units:r,hasNoLimit:i=!1}=e;if((r!==void 0||Number.isInteger(t))&&t>=\
-o.minimum&&t<=o.maximum||t===0&&i)return;let a=\`from \${Ei(o.minimum,r)} to\
- \${Ei(o.maximum,r)}\`;return\`\${n} must be \${i&&o.minimum>0?"0, or ":""}\$\
-{a}.\`}var pm={error:"bad",warning:"warn",info:"plain"};function Rr(e=!1){le\
-t t="cluster/explain";return X(t,async o=>o.json(t),{everyMs:1e4,isPaused:e}\
-).value}function wu({codes:e}){let t=Rr()?.findings??[];return s(Nr,{finding\
-s:t.filter(({code:n})=>e.includes(n))})}function Nr({findings:e}){return e.l\
-ength===0?null:s(ce,{id:"findings",title:"Findings",children:s("ul",{class:"\
-card-body",children:e.map(({code:t,severity:n,detail:o,action:r})=>s("li",{c\
-hildren:[s(Te,{tone:pm[n],children:t})," ",M(o),s("span",{class:"sub",childr\
-en:M(r)})]}))})})}function vu(e){return e?.findings.filter(({code:t})=>/^(bu\
-cket|backup|local)-/.test(t))??[]}function xu(){let[e,t]=te(!1),n=Rr(e),o=vu\
-(n),r=n!==void 0&&!n.bucket&&o.length===0;return dt(()=>t(r),[r]),s(Nr,{find\
-ings:o})}function ku({of:e}){if(e?.bucket===void 0)return null;let{address:t\
-,backupLagMs:n,pendingBytes:o,verifiedAt:r}=e.bucket,i=vu(e).find(({severity\
-:d})=>d!=="info"),l=e.findings.some(({code:d})=>d==="backup-behind"),a=n===0\
-?"up to date":\`\${ft(n??0)} behind\`,u=i?s(Te,{tone:i.severity==="error"?"b\
-ad":"warn",children:i.code}):e.source==="leader"&&s(Te,{tone:"good",children\
-:"OK"});return s(ce,{id:"bucket",title:"Bucket",tools:u,children:s("div",{cl\
-ass:"card-body",children:s(Me,{as:"list",facts:[["Address",s("code",{childre\
-n:M(t)})],["Backup",n===null?"the leader reports none":a,l&&"warn"],["Segmen\
-ts to upload",ve(o,Be)],["Last found whole",r?Kt(Date.parse(r)):"not yet"]]}\
-)})})}function Su(e,t){if(t.every(({localOffset:a})=>a===void 0))return[];le\
-t{localMs:n=0,localBytes:o=0,localOffset:r}=e,i=Be(se(t,a=>a.localBytesUsed?\
-?a.bytes)),l=t.length===1?\`, from offset \${ve(r,S)}\`:"";return[["Local li\
-mit by age",n===0?"no limit":un(n)],["Local limit by size",o===0?"no limit":\
-Be(o)],["On the disks",\`\${i} of \${Be(se(t,({bytes:a})=>a))}\${l}\`]]}var \
-gm="uplot",hm="u-hz",ym="u-vt",bm="u-title",_m="u-wrap",wm="u-under",vm="u-o\
-ver",xm="u-axis",fo="u-off",km="u-select",Sm="u-cursor-x",Cm="u-cursor-y",Pm\
-="u-cursor-pt",Mm="u-legend",Tm="u-live",Lm="u-inline",Rm="u-series",Nm="u-m\
-arker",Cu="u-label",Om="u-value",Dr="width",Ar="height";var Pu="bottom",Qo="\
-left",Hi="right",sl="#000",Mu=sl+"0",zi="mousemove",Tu="mousedown",Wi="mouse\
-up",Lu="mouseenter",Ru="mouseleave",Nu="dblclick",Dm="resize",Am="scroll",Ou\
-="change",ks="dppxchange",il="--",tr=typeof window<"u",Ui=tr?document:null,K\
-o=tr?window:null,$m=tr?navigator:null,xe,_s;function Ki(){let e=devicePixelR\
-atio;xe!=e&&(xe=e,_s&&Zi(Ou,_s,Ki),_s=matchMedia(\`(min-resolution: \${xe-.0\
-01}dppx) and (max-resolution: \${xe+.001}dppx)\`),mo(Ou,_s,Ki),Ko.dispatchEv\
-ent(new CustomEvent(ks)))}function jt(e,t){if(t!=null){let n=e.classList;!n.\
-contains(t)&&n.add(t)}}function Yi(e,t){let n=e.classList;n.contains(t)&&n.r\
-emove(t)}function Ee(e,t,n){e.style[t]=n+"px"}function cn(e,t,n,o){let r=Ui.\
-createElement(e);return t!=null&&jt(r,t),n?.insertBefore(r,o),r}function Xt(\
-e,t){return cn("div",e,t)}var Du=new WeakMap;function vn(e,t,n,o,r){let i="t\
-ranslate("+t+"px,"+n+"px)",l=Du.get(e);i!=l&&(e.style.transform=i,Du.set(e,i\
-),t<0||n<0||t>o||n>r?jt(e,fo):Yi(e,fo))}var Au=new WeakMap;function $u(e,t,n\
-){let o=t+n,r=Au.get(e);o!=r&&(Au.set(e,o),e.style.background=t,e.style.bord\
-erColor=n)}var Vu=new WeakMap;function Eu(e,t,n,o){let r=t+""+n,i=Vu.get(e);\
-r!=i&&(Vu.set(e,r),e.style.height=n+"px",e.style.width=t+"px",e.style.margin\
-Left=o?-t/2+"px":0,e.style.marginTop=o?-n/2+"px":0)}var ll={passive:!0},Vm={\
-...ll,capture:!0};function mo(e,t,n,o){t.addEventListener(e,n,o?Vm:ll)}funct\
-ion Zi(e,t,n,o){t.removeEventListener(e,n,ll)}tr&&Ki();function dn(e,t,n,o){\
-let r;n=n||0,o=o||t.length-1;let i=o<=2147483647;for(;o-n>1;)r=i?n+o>>1:It((\
-n+o)/2),t[r]<e?n=r:o=r;return e-t[n]<=t[o]-e?n:o}function dc(e){return(n,o,r\
-)=>{let i=-1,l=-1;for(let a=o;a<=r;a++)if(e(n[a])){i=a;break}for(let a=r;a>=\
-o;a--)if(e(n[a])){l=a;break}return[i,l]}}var fc=e=>e!=null,mc=e=>e!=null&&e>\
-0,Ps=dc(fc),Em=dc(mc);function Fm(e,t,n,o=0,r=!1){let i=r?Em:Ps,l=r?mc:fc;[t\
-,n]=i(e,t,n);let a=e[t],u=e[t];if(t>-1)if(o==1)a=e[t],u=e[n];else if(o==-1)a\
-=e[n],u=e[t];else for(let d=t;d<=n;d++){let m=e[d];l(m)&&(m<a?a=m:m>u&&(u=m)\
-)}return[a??Le,u??-Le]}function Ms(e,t,n,o){let r=Iu(e),i=Iu(t);e==t&&(r==-1\
-?(e*=n,t/=n):(e/=n,t*=n));let l=n==10?Rn:pc,a=r==1?It:en,u=i==1?en:It,d=a(l(\
-ot(e))),m=u(l(ot(t))),h=Yo(n,d),b=Yo(n,m);return n==10&&(d<0&&(h=Re(h,-d)),m\
-<0&&(b=Re(b,-m))),o||n==2?(e=h*r,t=b*i):(e=bc(e,h),t=Ts(t,b)),[e,t]}function\
- al(e,t,n,o){let r=Ms(e,t,n,o);return e==0&&(r[0]=0),t==0&&(r[1]=0),r}var ul\
-=.1,Fu={mode:3,pad:ul},Vr={pad:0,soft:null,mode:0},jm={min:Vr,max:Vr};functi\
-on Ss(e,t,n,o){return Ls(n)?ju(e,t,n):(Vr.pad=n,Vr.soft=o?0:null,Vr.mode=o?3\
-:0,ju(e,t,jm))}function be(e,t){return e??t}function Im(e,t,n){for(t=be(t,0)\
-,n=be(n,e.length-1);t<=n;){if(e[t]!=null)return!0;t++}return!1}function ju(e\
-,t,n){let o=n.min,r=n.max,i=be(o.pad,0),l=be(r.pad,0),a=be(o.hard,-Le),u=be(\
-r.hard,Le),d=be(o.soft,Le),m=be(r.soft,-Le),h=be(o.mode,0),b=be(r.mode,0),y=\
-t-e,v=Rn(y),P=Ct(ot(e),ot(t)),R=Rn(P),D=ot(R-v);(y<1e-24||D>10)&&(y=0,(e==0|\
-|t==0)&&(y=1e-24,h==2&&d!=Le&&(i=0),b==2&&m!=-Le&&(l=0)));let x=y||P||1e3,A=\
-Rn(x),C=Yo(10,It(A)),Q=x*(y==0?e==0?.1:1:i),F=Re(bc(e-Q,C/10),24),ne=e>=d&&(\
-h==1||h==3&&F<=d||h==2&&F>=d)?d:Le,B=Ct(a,F<ne&&e>=ne?ne:fn(ne,F)),le=x*(y==\
-0?t==0?.1:1:l),G=Re(Ts(t+le,C/10),24),O=t<=m&&(b==1||b==3&&G>=m||b==2&&G<=m)\
-?m:-Le,J=fn(u,G>O&&t<=O?O:Ct(O,G));return B==J&&B==0&&(J=100),[B,J]}var qm=n\
-ew Intl.NumberFormat(tr?$m.language:"en-US"),cl=e=>qm.format(e),qt=Math,xs=q\
-t.PI,ot=qt.abs,It=qt.floor,nt=qt.round,en=qt.ceil,fn=qt.min,Ct=qt.max,Yo=qt.\
-pow,Iu=qt.sign,Rn=qt.log10,pc=qt.log2,Hm=(e,t=1)=>qt.sinh(e)*t,Gi=(e,t=1)=>q\
-t.asinh(e/t),Le=1/0;function qu(e){return(Rn((e^e>>31)-(e>>31))|0)+1}functio\
-n Xi(e,t,n){return fn(Ct(e,t),n)}function gc(e){return typeof e=="function"}\
-function fe(e){return gc(e)?e:()=>e}var zm=()=>{},hc=e=>e,yc=(e,t)=>t,Wm=e=>\
-null,Hu=e=>!0,zu=(e,t)=>e==t,Gm=/\\.\\d*?(?=9{6,}|0{6,})/gm,po=e=>{if(wc(e)|\
-|Hn.has(e))return e;let t=\`\${e}\`,n=t.match(Gm);if(n==null)return e;let o=\
-n[0].length-1;if(t.indexOf("e-")!=-1){let[r,i]=t.split("e");return+\`\${po(r\
-)}e\${i}\`}return Re(e,o)};function uo(e,t){return po(Re(po(e/t))*t)}functio\
-n Ts(e,t){return po(en(po(e/t))*t)}function bc(e,t){return po(It(po(e/t))*t)\
-}function Re(e,t=0){if(wc(e))return e;let n=10**t,o=e*n*(1+Number.EPSILON);r\
-eturn nt(o)/n}var Hn=new Map;function _c(e){return((""+e).split(".")[1]||"")\
-.length}function Fr(e,t,n,o){let r=[],i=o.map(_c);for(let l=t;l<n;l++){let a\
-=ot(l),u=Re(Yo(e,l),a);for(let d=0;d<o.length;d++){let m=e==10?+\`\${o[d]}e\$\
-{l}\`:o[d]*u,h=(l>=0?0:a)+(l>=i[d]?0:i[d]),b=e==10?m:Re(m,h);r.push(b),Hn.se\
-t(b,h)}}return r}var Er={},dl=[],Zo=[null,null],qn=Array.isArray,wc=Number.i\
-sInteger,Bm=e=>e===void 0;function Wu(e){return typeof e=="string"}function \
-Ls(e){let t=!1;if(e!=null){let n=e.constructor;t=n==null||n==Object}return t\
-}function Jm(e){return e!=null&&typeof e=="object"}var Qm=Object.getPrototyp\
-eOf(Uint8Array),vc="__proto__";function Xo(e,t=Ls){let n;if(qn(e)){let o=e.f\
-ind(r=>r!=null);if(qn(o)||t(o)){n=Array(e.length);for(let r=0;r<e.length;r++\
-)n[r]=Xo(e[r],t)}else n=e.slice()}else if(e instanceof Qm)n=e.slice();else i\
-f(t(e)){n={};for(let o in e)o!=vc&&(n[o]=Xo(e[o],t))}else n=e;return n}funct\
-ion Ue(e){let t=arguments;for(let n=1;n<t.length;n++){let o=t[n];for(let r i\
-n o)r!=vc&&(Ls(e[r])?Ue(e[r],Xo(o[r])):e[r]=Xo(o[r]))}return e}var Um=0,Km=1\
-,Ym=2;function Zm(e,t,n){for(let o=0,r,i=-1;o<t.length;o++){let l=t[o];if(l>\
-i){for(r=l-1;r>=0&&e[r]==null;)e[r--]=null;for(r=l+1;r<n&&e[r]==null;)e[i=r+\
-+]=null}}}function Xm(e,t){if(np(e)){let l=e[0].slice();for(let a=1;a<e.leng\
-th;a++)l.push(...e[a].slice(1));return op(l[0])||(l=tp(l)),l}let n=new Set;f\
-or(let l=0;l<e.length;l++){let u=e[l][0],d=u.length;for(let m=0;m<d;m++)n.ad\
-d(u[m])}let o=[Array.from(n).sort((l,a)=>l-a)],r=o[0].length,i=new Map;for(l\
-et l=0;l<r;l++)i.set(o[0][l],l);for(let l=0;l<e.length;l++){let a=e[l],u=a[0\
-];for(let d=1;d<a.length;d++){let m=a[d],h=Array(r).fill(void 0),b=t?t[l][d]\
-:Km,y=[];for(let v=0;v<m.length;v++){let P=m[v],R=i.get(u[v]);P===null?b!=Um\
-&&(h[R]=P,b==Ym&&y.push(R)):h[R]=P}Zm(h,y,r),o.push(h)}}return o}var ep=type\
-of queueMicrotask>"u"?e=>Promise.resolve().then(e):queueMicrotask;function t\
-p(e){let t=e[0],n=t.length,o=Array(n);for(let i=0;i<o.length;i++)o[i]=i;o.so\
-rt((i,l)=>t[i]-t[l]);let r=[];for(let i=0;i<e.length;i++){let l=e[i],a=Array\
-(n);for(let u=0;u<n;u++)a[u]=l[o[u]];r.push(a)}return r}function np(e){let t\
-=e[0][0],n=t.length;for(let o=1;o<e.length;o++){let r=e[o][0];if(r.length!=n\
-)return!1;if(r!=t){for(let i=0;i<n;i++)if(r[i]!=t[i])return!1}}return!0}func\
-tion op(e,t=100){let n=e.length;if(n<=1)return!0;let o=0,r=n-1;for(;o<=r&&e[\
-o]==null;)o++;for(;r>=o&&e[r]==null;)r--;if(r<=o)return!0;let i=Ct(1,It((r-o\
-+1)/t));for(let l=e[o],a=o+i;a<=r;a+=i){let u=e[a];if(u!=null){if(u<=l)retur\
-n!1;l=u}}return!0}var xc=["January","February","March","April","May","June",\
-"July","August","September","October","November","December"],kc=["Sunday","M\
-onday","Tuesday","Wednesday","Thursday","Friday","Saturday"];function Sc(e){\
-return e.slice(0,3)}var rp=kc.map(Sc),sp=xc.map(Sc),ip={MMMM:xc,MMM:sp,WWWW:\
-kc,WWW:rp};function Or(e){return(e<10?"0":"")+e}function lp(e){return(e<10?"\
-00":e<100?"0":"")+e}var ap={YYYY:e=>e.getFullYear(),YY:e=>(e.getFullYear()+"\
-").slice(2),MMMM:(e,t)=>t.MMMM[e.getMonth()],MMM:(e,t)=>t.MMM[e.getMonth()],\
-MM:e=>Or(e.getMonth()+1),M:e=>e.getMonth()+1,DD:e=>Or(e.getDate()),D:e=>e.ge\
-tDate(),WWWW:(e,t)=>t.WWWW[e.getDay()],WWW:(e,t)=>t.WWW[e.getDay()],HH:e=>Or\
-(e.getHours()),H:e=>e.getHours(),h:e=>{let t=e.getHours();return t==0?12:t>1\
-2?t-12:t},AA:e=>e.getHours()>=12?"PM":"AM",aa:e=>e.getHours()>=12?"pm":"am",\
-a:e=>e.getHours()>=12?"p":"a",mm:e=>Or(e.getMinutes()),m:e=>e.getMinutes(),s\
-s:e=>Or(e.getSeconds()),s:e=>e.getSeconds(),fff:e=>lp(e.getMilliseconds())};\
-function fl(e,t){t=t||ip;let n=[],o=/\\{([a-z]+)\\}|[^{]+/gi,r;for(;r=o.exec\
-(e);)n.push(r[0][0]=="{"?ap[r[1]]:r[0]);return i=>{let l="";for(let a=0;a<n.\
-length;a++)l+=typeof n[a]=="string"?n[a]:n[a](i,t);return l}}var up=new Intl\
-.DateTimeFormat().resolvedOptions().timeZone;function cp(e,t){let n;return t\
-=="UTC"||t=="Etc/UTC"?n=new Date(+e+e.getTimezoneOffset()*6e4):t==up?n=e:(n=\
-new Date(e.toLocaleString("en-US",{timeZone:t})),n.setMilliseconds(e.getMill\
-iseconds())),n}var Cc=e=>e%1==0,Cs=[1,2,2.5,5],dp=Fr(10,-32,0,Cs),Pc=Fr(10,0\
-,32,Cs),fp=Pc.filter(Cc),co=dp.concat(Pc),ml=\`
-\`,Mc="{YYYY}",Gu=ml+Mc,Tc="{M}/{D}",$r=ml+Tc,ws=$r+"/{YY}",Lc="{aa}",mp="{h\
-}:{mm}",Uo=mp+Lc,Bu=ml+Uo,Ju=":{ss}",Se=null;function Rc(e){let t=e*1e3,n=t*\
+ax:0,startsMax:0,startsPerMs:1e3,only:"all",priorities:!1,events:null},mu={a\
+ttempts:5,backoffMs:1e3,backoffMsMax:6e5,leaseMs:1e4,deadMs:14*Jo,order:"key\
+",paused:!1},pu={attempts:{minimum:1,maximum:1e3},backoffMs:{minimum:0,maxim\
+um:Jo},backoffMsMax:{minimum:0,maximum:Jo},leaseMs:{minimum:100,maximum:36e5\
+},deadMs:{minimum:1,maximum:36500*Jo},activeMax:{minimum:0,maximum:1e6},star\
+tsMax:{minimum:0,maximum:1e9},startsPerMs:{minimum:1,maximum:Jo},delayMs:{mi\
+nimum:0,maximum:366*Jo},max:{minimum:0,maximum:1e3},concurrency:{minimum:0,m\
+aximum:1e3},waitMs:{minimum:0,maximum:6e4},waitedMs:{minimum:0,maximum:2**32\
+-1},limit:{minimum:1,maximum:1e3},items:{minimum:0,maximum:1e4}};var gu={min\
+imum:100,maximum:316224e5};var Rr=Object.entries({days:864e5,h:36e5,min:6e4,\
+s:1e3,ms:1}),fm=Object.entries({GiB:2**30,MiB:2**20,KiB:2**10,B:1}),Vi=[[!1,\
+"off"],[!0,"on"]],hu={range:{minimum:0,maximum:31536e7},units:Rr},yu={range:\
+{minimum:1e3,maximum:31536e7},units:Rr},bu={range:{minimum:2**20,maximum:2**\
+50},units:fm},Fi=[{name:"retentionMs",title:"Retention by age",...yu,hasNoLi\
+mit:!0},{name:"retentionBytes",title:"Retention by size",...bu,hasNoLimit:!0\
+},{name:"keys",title:"Index by key",choices:Vi},{name:"compact",title:"Compa\
+ction",choices:Vi},{name:"compactAfterMs",title:"Compact after",...hu},{name\
+:"tombstoneMs",title:"Tombstones stay",...hu},{name:"localMs",title:"Local l\
+imit by age",...yu,hasNoLimit:!0},{name:"localBytes",title:"Local limit by s\
+ize",...bu,hasNoLimit:!0}];function In(e,t){let n=e.includes("Ms"),o=pu[e];r\
+eturn{name:e,title:t,range:o,hasNoLimit:!n&&o.minimum===0,...n&&{units:Rr}}}\
+var ji=[In("attempts","Attempts"),In("leaseMs","Lease"),In("backoffMs","Firs\
+t backoff"),In("backoffMsMax","Longest backoff"),In("deadMs","Dead jobs stay\
+"),In("activeMax","Most active jobs"),In("startsMax","Most starts"),In("star\
+tsPerMs","Period of the starts"),{name:"order",title:"Order",choices:[["key"\
+,"by key"],["none","none"]]},{name:"only",title:"Jobs of a key",choices:[["a\
+ll","all"],["newest","only the newest"]]},{name:"priorities",title:"Prioriti\
+es",choices:Vi}],Ii=[{name:"everyMs",title:"Every",range:gu,units:Rr}];funct\
+ion qi(e,t=[]){return t.find(([,n])=>e%n===0)??["",1]}function un(e){return \
+Ei(e,Rr)}function Ei(e,t){let[n,o]=qi(e,e===0?[]:t);return\`\${S(e/o)} \${e=\
+==o?n.replace("days","day"):n}\`.trim()}function _u(e,t,n){let o={};for(let \
+r of e){let{name:i}=r,l=n(i).trim(),a="choices"in r?r.choices.find(([d])=>St\
+ring(d)===l)?.[0]:Number(l)*Number(n(\`\${i}-unit\`)||1);if(l===""||a===void\
+ 0||a===t[i])continue;let u="range"in r?mm(r,Number(a)):void 0;if(u!==void 0\
+)return u;o[i]=typeof a=="number"?Math.round(a):a}return o}function mm(e,t){\
+let{title:n,range:o,units:r,hasNoLimit:i=!1}=e;if((r!==void 0||Number.isInte\
+ger(t))&&t>=o.minimum&&t<=o.maximum||t===0&&i)return;let a=\`from \${Ei(o.mi\
+nimum,r)} to \${Ei(o.maximum,r)}\`;return\`\${n} must be \${i&&o.minimum>0?"\
+0, or ":""}\${a}.\`}var pm={error:"bad",warning:"warn",info:"plain"};functio\
+n Lr(e=!1){let t="cluster/explain";return X(t,async o=>o.json(t),{everyMs:1e\
+4,isPaused:e}).value}function wu({codes:e}){let t=Lr()?.findings??[];return \
+s(Nr,{findings:t.filter(({code:n})=>e.includes(n))})}function Nr({findings:e\
+}){return e.length===0?null:s(ce,{id:"findings",title:"Findings",children:s(\
+"ul",{class:"card-body",children:e.map(({code:t,severity:n,detail:o,action:r\
+})=>s("li",{children:[s(Te,{tone:pm[n],children:t})," ",M(o),s("span",{class\
+:"sub",children:M(r)})]}))})})}function vu(e){return e?.findings.filter(({co\
+de:t})=>/^(bucket|backup|local)-/.test(t))??[]}function xu(){let[e,t]=te(!1)\
+,n=Lr(e),o=vu(n),r=n!==void 0&&!n.bucket&&o.length===0;return dt(()=>t(r),[r\
+]),s(Nr,{findings:o})}function ku({of:e}){if(e?.bucket===void 0)return null;\
+let{address:t,backupLagMs:n,pendingBytes:o,verifiedAt:r}=e.bucket,i=vu(e).fi\
+nd(({severity:d})=>d!=="info"),l=e.findings.some(({code:d})=>d==="backup-beh\
+ind"),a=n===0?"up to date":\`\${ft(n??0)} behind\`,u=i?s(Te,{tone:i.severity\
+==="error"?"bad":"warn",children:i.code}):e.source==="leader"&&s(Te,{tone:"g\
+ood",children:"OK"});return s(ce,{id:"bucket",title:"Bucket",tools:u,childre\
+n:s("div",{class:"card-body",children:s(Me,{as:"list",facts:[["Address",s("c\
+ode",{children:M(t)})],["Backup",n===null?"the leader reports none":a,l&&"wa\
+rn"],["Segments to upload",ve(o,Be)],["Last found whole",r?Kt(Date.parse(r))\
+:"not yet"]]})})})}function Su(e,t){if(t.every(({localOffset:a})=>a===void 0\
+))return[];let{localMs:n=0,localBytes:o=0,localOffset:r}=e,i=Be(se(t,a=>a.lo\
+calBytesUsed??a.bytes)),l=t.length===1?\`, from offset \${ve(r,S)}\`:"";retu\
+rn[["Local limit by age",n===0?"no limit":un(n)],["Local limit by size",o===\
+0?"no limit":Be(o)],["On the disks",\`\${i} of \${Be(se(t,({bytes:a})=>a))}\$\
+{l}\`]]}var gm="uplot",hm="u-hz",ym="u-vt",bm="u-title",_m="u-wrap",wm="u-un\
+der",vm="u-over",xm="u-axis",fo="u-off",km="u-select",Sm="u-cursor-x",Cm="u-\
+cursor-y",Pm="u-cursor-pt",Mm="u-legend",Tm="u-live",Rm="u-inline",Lm="u-ser\
+ies",Nm="u-marker",Cu="u-label",Om="u-value",Dr="width",Ar="height";var Pu="\
+bottom",Qo="left",Hi="right",sl="#000",Mu=sl+"0",zi="mousemove",Tu="mousedow\
+n",Wi="mouseup",Ru="mouseenter",Lu="mouseleave",Nu="dblclick",Dm="resize",Am\
+="scroll",Ou="change",ks="dppxchange",il="--",tr=typeof window<"u",Ui=tr?doc\
+ument:null,Ko=tr?window:null,$m=tr?navigator:null,xe,_s;function Ki(){let e=\
+devicePixelRatio;xe!=e&&(xe=e,_s&&Zi(Ou,_s,Ki),_s=matchMedia(\`(min-resoluti\
+on: \${xe-.001}dppx) and (max-resolution: \${xe+.001}dppx)\`),mo(Ou,_s,Ki),K\
+o.dispatchEvent(new CustomEvent(ks)))}function jt(e,t){if(t!=null){let n=e.c\
+lassList;!n.contains(t)&&n.add(t)}}function Yi(e,t){let n=e.classList;n.cont\
+ains(t)&&n.remove(t)}function Ee(e,t,n){e.style[t]=n+"px"}function cn(e,t,n,\
+o){let r=Ui.createElement(e);return t!=null&&jt(r,t),n?.insertBefore(r,o),r}\
+function Xt(e,t){return cn("div",e,t)}var Du=new WeakMap;function vn(e,t,n,o\
+,r){let i="translate("+t+"px,"+n+"px)",l=Du.get(e);i!=l&&(e.style.transform=\
+i,Du.set(e,i),t<0||n<0||t>o||n>r?jt(e,fo):Yi(e,fo))}var Au=new WeakMap;funct\
+ion $u(e,t,n){let o=t+n,r=Au.get(e);o!=r&&(Au.set(e,o),e.style.background=t,\
+e.style.borderColor=n)}var Vu=new WeakMap;function Eu(e,t,n,o){let r=t+""+n,\
+i=Vu.get(e);r!=i&&(Vu.set(e,r),e.style.height=n+"px",e.style.width=t+"px",e.\
+style.marginLeft=o?-t/2+"px":0,e.style.marginTop=o?-n/2+"px":0)}var ll={pass\
+ive:!0},Vm={...ll,capture:!0};function mo(e,t,n,o){t.addEventListener(e,n,o?\
+Vm:ll)}function Zi(e,t,n,o){t.removeEventListener(e,n,ll)}tr&&Ki();function \
+dn(e,t,n,o){let r;n=n||0,o=o||t.length-1;let i=o<=2147483647;for(;o-n>1;)r=i\
+?n+o>>1:It((n+o)/2),t[r]<e?n=r:o=r;return e-t[n]<=t[o]-e?n:o}function dc(e){\
+return(n,o,r)=>{let i=-1,l=-1;for(let a=o;a<=r;a++)if(e(n[a])){i=a;break}for\
+(let a=r;a>=o;a--)if(e(n[a])){l=a;break}return[i,l]}}var fc=e=>e!=null,mc=e=\
+>e!=null&&e>0,Ps=dc(fc),Em=dc(mc);function Fm(e,t,n,o=0,r=!1){let i=r?Em:Ps,\
+l=r?mc:fc;[t,n]=i(e,t,n);let a=e[t],u=e[t];if(t>-1)if(o==1)a=e[t],u=e[n];els\
+e if(o==-1)a=e[n],u=e[t];else for(let d=t;d<=n;d++){let m=e[d];l(m)&&(m<a?a=\
+m:m>u&&(u=m))}return[a??Re,u??-Re]}function Ms(e,t,n,o){let r=Iu(e),i=Iu(t);\
+e==t&&(r==-1?(e*=n,t/=n):(e/=n,t*=n));let l=n==10?Ln:pc,a=r==1?It:en,u=i==1?\
+en:It,d=a(l(ot(e))),m=u(l(ot(t))),h=Yo(n,d),b=Yo(n,m);return n==10&&(d<0&&(h\
+=Le(h,-d)),m<0&&(b=Le(b,-m))),o||n==2?(e=h*r,t=b*i):(e=bc(e,h),t=Ts(t,b)),[e\
+,t]}function al(e,t,n,o){let r=Ms(e,t,n,o);return e==0&&(r[0]=0),t==0&&(r[1]\
+=0),r}var ul=.1,Fu={mode:3,pad:ul},Vr={pad:0,soft:null,mode:0},jm={min:Vr,ma\
+x:Vr};function Ss(e,t,n,o){return Rs(n)?ju(e,t,n):(Vr.pad=n,Vr.soft=o?0:null\
+,Vr.mode=o?3:0,ju(e,t,jm))}function be(e,t){return e??t}function Im(e,t,n){f\
+or(t=be(t,0),n=be(n,e.length-1);t<=n;){if(e[t]!=null)return!0;t++}return!1}f\
+unction ju(e,t,n){let o=n.min,r=n.max,i=be(o.pad,0),l=be(r.pad,0),a=be(o.har\
+d,-Re),u=be(r.hard,Re),d=be(o.soft,Re),m=be(r.soft,-Re),h=be(o.mode,0),b=be(\
+r.mode,0),y=t-e,v=Ln(y),P=Ct(ot(e),ot(t)),L=Ln(P),D=ot(L-v);(y<1e-24||D>10)&\
+&(y=0,(e==0||t==0)&&(y=1e-24,h==2&&d!=Re&&(i=0),b==2&&m!=-Re&&(l=0)));let x=\
+y||P||1e3,A=Ln(x),C=Yo(10,It(A)),Q=x*(y==0?e==0?.1:1:i),F=Le(bc(e-Q,C/10),24\
+),ne=e>=d&&(h==1||h==3&&F<=d||h==2&&F>=d)?d:Re,B=Ct(a,F<ne&&e>=ne?ne:fn(ne,F\
+)),le=x*(y==0?t==0?.1:1:l),G=Le(Ts(t+le,C/10),24),O=t<=m&&(b==1||b==3&&G>=m|\
+|b==2&&G<=m)?m:-Re,J=fn(u,G>O&&t<=O?O:Ct(O,G));return B==J&&B==0&&(J=100),[B\
+,J]}var qm=new Intl.NumberFormat(tr?$m.language:"en-US"),cl=e=>qm.format(e),\
+qt=Math,xs=qt.PI,ot=qt.abs,It=qt.floor,nt=qt.round,en=qt.ceil,fn=qt.min,Ct=q\
+t.max,Yo=qt.pow,Iu=qt.sign,Ln=qt.log10,pc=qt.log2,Hm=(e,t=1)=>qt.sinh(e)*t,G\
+i=(e,t=1)=>qt.asinh(e/t),Re=1/0;function qu(e){return(Ln((e^e>>31)-(e>>31))|\
+0)+1}function Xi(e,t,n){return fn(Ct(e,t),n)}function gc(e){return typeof e=\
+="function"}function fe(e){return gc(e)?e:()=>e}var zm=()=>{},hc=e=>e,yc=(e,\
+t)=>t,Wm=e=>null,Hu=e=>!0,zu=(e,t)=>e==t,Gm=/\\.\\d*?(?=9{6,}|0{6,})/gm,po=e\
+=>{if(wc(e)||Hn.has(e))return e;let t=\`\${e}\`,n=t.match(Gm);if(n==null)ret\
+urn e;let o=n[0].length-1;if(t.indexOf("e-")!=-1){let[r,i]=t.split("e");retu\
+rn+\`\${po(r)}e\${i}\`}return Le(e,o)};function uo(e,t){return po(Le(po(e/t)\
+)*t)}function Ts(e,t){return po(en(po(e/t))*t)}function bc(e,t){return po(It\
+(po(e/t))*t)}function Le(e,t=0){if(wc(e))return e;let n=10**t,o=e*n*(1+Numbe\
+r.EPSILON);return nt(o)/n}var Hn=new Map;function _c(e){return((""+e).split(\
+".")[1]||"").length}function Fr(e,t,n,o){let r=[],i=o.map(_c);for(let l=t;l<\
+n;l++){let a=ot(l),u=Le(Yo(e,l),a);for(let d=0;d<o.length;d++){let m=e==10?+\
+\`\${o[d]}e\${l}\`:o[d]*u,h=(l>=0?0:a)+(l>=i[d]?0:i[d]),b=e==10?m:Le(m,h);r.\
+push(b),Hn.set(b,h)}}return r}var Er={},dl=[],Zo=[null,null],qn=Array.isArra\
+y,wc=Number.isInteger,Bm=e=>e===void 0;function Wu(e){return typeof e=="stri\
+ng"}function Rs(e){let t=!1;if(e!=null){let n=e.constructor;t=n==null||n==Ob\
+ject}return t}function Jm(e){return e!=null&&typeof e=="object"}var Qm=Objec\
+t.getPrototypeOf(Uint8Array),vc="__proto__";function Xo(e,t=Rs){let n;if(qn(\
+e)){let o=e.find(r=>r!=null);if(qn(o)||t(o)){n=Array(e.length);for(let r=0;r\
+<e.length;r++)n[r]=Xo(e[r],t)}else n=e.slice()}else if(e instanceof Qm)n=e.s\
+lice();else if(t(e)){n={};for(let o in e)o!=vc&&(n[o]=Xo(e[o],t))}else n=e;r\
+eturn n}function Ue(e){let t=arguments;for(let n=1;n<t.length;n++){let o=t[n\
+];for(let r in o)r!=vc&&(Rs(e[r])?Ue(e[r],Xo(o[r])):e[r]=Xo(o[r]))}return e}\
+var Um=0,Km=1,Ym=2;function Zm(e,t,n){for(let o=0,r,i=-1;o<t.length;o++){let\
+ l=t[o];if(l>i){for(r=l-1;r>=0&&e[r]==null;)e[r--]=null;for(r=l+1;r<n&&e[r]=\
+=null;)e[i=r++]=null}}}function Xm(e,t){if(np(e)){let l=e[0].slice();for(let\
+ a=1;a<e.length;a++)l.push(...e[a].slice(1));return op(l[0])||(l=tp(l)),l}le\
+t n=new Set;for(let l=0;l<e.length;l++){let u=e[l][0],d=u.length;for(let m=0\
+;m<d;m++)n.add(u[m])}let o=[Array.from(n).sort((l,a)=>l-a)],r=o[0].length,i=\
+new Map;for(let l=0;l<r;l++)i.set(o[0][l],l);for(let l=0;l<e.length;l++){let\
+ a=e[l],u=a[0];for(let d=1;d<a.length;d++){let m=a[d],h=Array(r).fill(void 0\
+),b=t?t[l][d]:Km,y=[];for(let v=0;v<m.length;v++){let P=m[v],L=i.get(u[v]);P\
+===null?b!=Um&&(h[L]=P,b==Ym&&y.push(L)):h[L]=P}Zm(h,y,r),o.push(h)}}return \
+o}var ep=typeof queueMicrotask>"u"?e=>Promise.resolve().then(e):queueMicrota\
+sk;function tp(e){let t=e[0],n=t.length,o=Array(n);for(let i=0;i<o.length;i+\
++)o[i]=i;o.sort((i,l)=>t[i]-t[l]);let r=[];for(let i=0;i<e.length;i++){let l\
+=e[i],a=Array(n);for(let u=0;u<n;u++)a[u]=l[o[u]];r.push(a)}return r}functio\
+n np(e){let t=e[0][0],n=t.length;for(let o=1;o<e.length;o++){let r=e[o][0];i\
+f(r.length!=n)return!1;if(r!=t){for(let i=0;i<n;i++)if(r[i]!=t[i])return!1}}\
+return!0}function op(e,t=100){let n=e.length;if(n<=1)return!0;let o=0,r=n-1;\
+for(;o<=r&&e[o]==null;)o++;for(;r>=o&&e[r]==null;)r--;if(r<=o)return!0;let i\
+=Ct(1,It((r-o+1)/t));for(let l=e[o],a=o+i;a<=r;a+=i){let u=e[a];if(u!=null){\
+if(u<=l)return!1;l=u}}return!0}var xc=["January","February","March","April",\
+"May","June","July","August","September","October","November","December"],kc\
+=["Sunday","Monday","Tuesday","Wednesday","Thursday","Friday","Saturday"];fu\
+nction Sc(e){return e.slice(0,3)}var rp=kc.map(Sc),sp=xc.map(Sc),ip={MMMM:xc\
+,MMM:sp,WWWW:kc,WWW:rp};function Or(e){return(e<10?"0":"")+e}function lp(e){\
+return(e<10?"00":e<100?"0":"")+e}var ap={YYYY:e=>e.getFullYear(),YY:e=>(e.ge\
+tFullYear()+"").slice(2),MMMM:(e,t)=>t.MMMM[e.getMonth()],MMM:(e,t)=>t.MMM[e\
+.getMonth()],MM:e=>Or(e.getMonth()+1),M:e=>e.getMonth()+1,DD:e=>Or(e.getDate\
+()),D:e=>e.getDate(),WWWW:(e,t)=>t.WWWW[e.getDay()],WWW:(e,t)=>t.WWW[e.getDa\
+y()],HH:e=>Or(e.getHours()),H:e=>e.getHours(),h:e=>{let t=e.getHours();retur\
+n t==0?12:t>12?t-12:t},AA:e=>e.getHours()>=12?"PM":"AM",aa:e=>e.getHours()>=\
+12?"pm":"am",a:e=>e.getHours()>=12?"p":"a",mm:e=>Or(e.getMinutes()),m:e=>e.g\
+etMinutes(),ss:e=>Or(e.getSeconds()),s:e=>e.getSeconds(),fff:e=>lp(e.getMill\
+iseconds())};function fl(e,t){t=t||ip;let n=[],o=/\\{([a-z]+)\\}|[^{]+/gi,r;\
+for(;r=o.exec(e);)n.push(r[0][0]=="{"?ap[r[1]]:r[0]);return i=>{let l="";for\
+(let a=0;a<n.length;a++)l+=typeof n[a]=="string"?n[a]:n[a](i,t);return l}}va\
+r up=new Intl.DateTimeFormat().resolvedOptions().timeZone;function cp(e,t){l\
+et n;return t=="UTC"||t=="Etc/UTC"?n=new Date(+e+e.getTimezoneOffset()*6e4):\
+t==up?n=e:(n=new Date(e.toLocaleString("en-US",{timeZone:t})),n.setMilliseco\
+nds(e.getMilliseconds())),n}var Cc=e=>e%1==0,Cs=[1,2,2.5,5],dp=Fr(10,-32,0,C\
+s),Pc=Fr(10,0,32,Cs),fp=Pc.filter(Cc),co=dp.concat(Pc),ml=\`
+\`,Mc="{YYYY}",Gu=ml+Mc,Tc="{M}/{D}",$r=ml+Tc,ws=$r+"/{YY}",Rc="{aa}",mp="{h\
+}:{mm}",Uo=mp+Rc,Bu=ml+Uo,Ju=":{ss}",Se=null;function Lc(e){let t=e*1e3,n=t*\
 60,o=n*60,r=o*24,i=r*30,l=r*365,u=(e==1?Fr(10,0,3,Cs).filter(Cc):Fr(10,-3,0,\
 Cs)).concat([t,t*5,t*10,t*15,t*30,n,n*5,n*10,n*15,n*30,o,o*2,o*3,o*4,o*6,o*8\
 ,o*12,r,r*2,r*3,r*4,r*5,r*6,r*7,r*8,r*9,r*10,r*15,i,i*2,i*3,i*4,i*6,l,l*2,l*\
 5,l*10,l*25,l*50,l*100]),d=[[l,Mc,Se,Se,Se,Se,Se,Se,1],[r*28,"{MMM}",Gu,Se,S\
-e,Se,Se,Se,1],[r,Tc,Gu,Se,Se,Se,Se,Se,1],[o,"{h}"+Lc,ws,Se,$r,Se,Se,Se,1],[n\
+e,Se,Se,Se,1],[r,Tc,Gu,Se,Se,Se,Se,Se,1],[o,"{h}"+Rc,ws,Se,$r,Se,Se,Se,1],[n\
 ,Uo,ws,Se,$r,Se,Se,Se,1],[t,Ju,ws+" "+Uo,Se,$r+" "+Uo,Se,Bu,Se,1],[e,Ju+".{f\
-ff}",ws+" "+Uo,Se,$r+" "+Uo,Se,Bu,Se,1]];function m(h){return(b,y,v,P,R,D)=>\
-{let x=[],A=R>=l,C=R>=i&&R<l,Q=h(v),F=Re(Q*e,3),ne=Bi(Q.getFullYear(),A?0:Q.\
-getMonth(),C||A?1:Q.getDate()),B=Re(ne*e,3);if(C||A){let le=C?R/i:0,G=A?R/l:\
-0,O=F==B?F:Re(Bi(ne.getFullYear()+G,ne.getMonth()+le,1)*e,3),J=new Date(nt(O\
+ff}",ws+" "+Uo,Se,$r+" "+Uo,Se,Bu,Se,1]];function m(h){return(b,y,v,P,L,D)=>\
+{let x=[],A=L>=l,C=L>=i&&L<l,Q=h(v),F=Le(Q*e,3),ne=Bi(Q.getFullYear(),A?0:Q.\
+getMonth(),C||A?1:Q.getDate()),B=Le(ne*e,3);if(C||A){let le=C?L/i:0,G=A?L/l:\
+0,O=F==B?F:Le(Bi(ne.getFullYear()+G,ne.getMonth()+le,1)*e,3),J=new Date(nt(O\
 /e)),V=J.getFullYear(),Y=J.getMonth();for(let W=0;O<=P;W++){let me=Bi(V+G*W,\
-Y+le*W,1),z=me-h(Re(me*e,3));O=Re((+me+z)*e,3),O<=P&&x.push(O)}}else{let le=\
-R>=r?r:R,G=It(v)-It(F),O=B+G+Ts(F-B,le);x.push(O);let J=h(O),V=J.getHours()+\
-J.getMinutes()/n+J.getSeconds()/o,Y=R/o,W=b.axes[y]._space,me=D/W;for(;O=Re(\
-O+R,e==1?0:3),!(O>P);)if(Y>1){let z=It(Re(V+Y,6))%24,pe=h(O).getHours()-z;pe\
->1&&(pe=-1),O-=pe*o,V=(V+Y)%24;let Ce=x[x.length-1];Re((O-Ce)/R,3)*me>=.7&&x\
-.push(O)}else x.push(O)}return x}}return[u,d,m]}var[pp,gp,hp]=Rc(1),[yp,bp,_\
-p]=Rc(.001);Fr(2,-53,53,[1]);function Qu(e,t){return e.map(n=>n.map((o,r)=>r\
+Y+le*W,1),z=me-h(Le(me*e,3));O=Le((+me+z)*e,3),O<=P&&x.push(O)}}else{let le=\
+L>=r?r:L,G=It(v)-It(F),O=B+G+Ts(F-B,le);x.push(O);let J=h(O),V=J.getHours()+\
+J.getMinutes()/n+J.getSeconds()/o,Y=L/o,W=b.axes[y]._space,me=D/W;for(;O=Le(\
+O+L,e==1?0:3),!(O>P);)if(Y>1){let z=It(Le(V+Y,6))%24,pe=h(O).getHours()-z;pe\
+>1&&(pe=-1),O-=pe*o,V=(V+Y)%24;let Ce=x[x.length-1];Le((O-Ce)/L,3)*me>=.7&&x\
+.push(O)}else x.push(O)}return x}}return[u,d,m]}var[pp,gp,hp]=Lc(1),[yp,bp,_\
+p]=Lc(.001);Fr(2,-53,53,[1]);function Qu(e,t){return e.map(n=>n.map((o,r)=>r\
 ==0||r==8||o==null?o:t(r==1||n[8]==0?o:n[1]+o)))}function Uu(e,t){return(n,o\
 ,r,i,l)=>{let a=t.find(v=>l>=v[0])||t[t.length-1],u,d,m,h,b,y;return o.map(v\
-=>{let P=e(v),R=P.getFullYear(),D=P.getMonth(),x=P.getDate(),A=P.getHours(),\
-C=P.getMinutes(),Q=P.getSeconds(),F=R!=u&&a[2]||D!=d&&a[3]||x!=m&&a[4]||A!=h\
-&&a[5]||C!=b&&a[6]||Q!=y&&a[7]||a[1];return u=R,d=D,m=x,h=A,b=C,y=Q,F(P)})}}\
+=>{let P=e(v),L=P.getFullYear(),D=P.getMonth(),x=P.getDate(),A=P.getHours(),\
+C=P.getMinutes(),Q=P.getSeconds(),F=L!=u&&a[2]||D!=d&&a[3]||x!=m&&a[4]||A!=h\
+&&a[5]||C!=b&&a[6]||Q!=y&&a[7]||a[1];return u=L,d=D,m=x,h=A,b=C,y=Q,F(P)})}}\
 function wp(e,t){let n=fl(t);return(o,r,i,l,a)=>r.map(u=>n(e(u)))}function B\
 i(e,t,n){return new Date(e,t,n)}function Ku(e,t){return t(e)}var vp="{YYYY}-\
 {MM}-{DD} {h}:{mm}{aa}";function Yu(e,t){return(n,o,r,i)=>i==null?il:t(e(o))\
@@ -844,10 +844,10 @@ n=e.cursor.points,o=Xt(),r=n.size(e,t);Ee(o,Dr,r),Ee(o,Ar,r);let i=r/-2;Ee(o\
 ,"marginLeft",i),Ee(o,"marginTop",i);let l=n.width(e,t,r);return l&&Ee(o,"bo\
 rderWidth",l),o}function Pp(e,t){let n=e.series[t].points;return n._fill||n.\
 _stroke}function Mp(e,t){let n=e.series[t].points;return n._stroke||n._fill}\
-function Tp(e,t){return e.series[t].points.size}var Ji=[0,0];function Lp(e,t\
+function Tp(e,t){return e.series[t].points.size}var Ji=[0,0];function Rp(e,t\
 ,n){return Ji[0]=t,Ji[1]=n,Ji}function vs(e,t,n,o=!0){return r=>{r.button==0\
 &&(!o||r.target==t)&&n(r)}}function Qi(e,t,n,o=!0){return r=>{(!o||r.target=\
-=t)&&n(r)}}var Rp={show:!0,x:!0,y:!0,lock:!1,move:Lp,points:{one:!1,show:Cp,\
+=t)&&n(r)}}var Lp={show:!0,x:!0,y:!0,lock:!1,move:Rp,points:{one:!1,show:Cp,\
 size:Tp,width:0,stroke:Mp,fill:Pp},bind:{mousedown:vs,mouseup:vs,click:vs,db\
 lclick:vs,mousemove:Qi,mouseleave:Qi,mouseenter:Qi},drag:{setScale:!0,x:!0,y\
 :!1,dist:0,uni:null,click:(e,t)=>{t.stopPropagation(),t.stopImmediatePropaga\
@@ -860,12 +860,12 @@ s-serif, "Apple Color Emoji", "Segoe UI Emoji", "Segoe UI Symbol", "Noto Col\
 or Emoji"',Ac="bold "+gl,$c=1.5,Zu={show:!0,scale:"x",stroke:sl,space:50,gap\
 :5,alignTo:1,size:50,labelGap:0,labelSize:30,labelFont:Ac,side:2,grid:pl,tic\
 ks:Oc,border:Dc,font:gl,lineGap:$c,rotate:0},Np="Value",Op="Time",Xu={show:!\
-0,scale:"x",auto:!1,sorted:1,min:Le,max:-Le,idxs:[]};function Dp(e,t,n,o,r){\
+0,scale:"x",auto:!1,sorted:1,min:Re,max:-Re,idxs:[]};function Dp(e,t,n,o,r){\
 return t.map(i=>i==null?"":cl(i))}function Ap(e,t,n,o,r,i,l){let a=[],u=Hn.g\
-et(r)||0;n=l?n:Re(Ts(n,r),u);for(let d=n;d<=o;d=Re(d+r,u))a.push(Object.is(d\
+et(r)||0;n=l?n:Le(Ts(n,r),u);for(let d=n;d<=o;d=Le(d+r,u))a.push(Object.is(d\
 ,-0)?0:d);return a}function el(e,t,n,o,r,i,l){let a=[],u=e.scales[e.axes[t].\
-scale].log,d=u==10?Rn:pc,m=It(d(n));r=Yo(u,m),u==10&&(r=co[dn(r,co)]);let h=\
-n,b=r*u;u==10&&(b=co[dn(b,co)]);do a.push(h),h=h+r,u==10&&!Hn.has(h)&&(h=Re(\
+scale].log,d=u==10?Ln:pc,m=It(d(n));r=Yo(u,m),u==10&&(r=co[dn(r,co)]);let h=\
+n,b=r*u;u==10&&(b=co[dn(b,co)]);do a.push(h),h=h+r,u==10&&!Hn.has(h)&&(h=Le(\
 h,Hn.get(r))),h>=b&&(r=h,b=r*u,u==10&&(b=co[dn(b,co)]));while(h<=o);return a\
 }function $p(e,t,n,o,r,i,l){let u=e.scales[e.axes[t].scale].asinh,d=o>u?el(e\
 ,t,Ct(u,n),o,r):[u],m=o>=0&&n<=0?[0]:[];return(n<-u?el(e,t,Ct(u,-o),-n,r):[u\
@@ -880,13 +880,13 @@ rn d<a?tl(t.slice().reverse(),3,Vc,en(a/d)).reverse():t}function Ip(e,t,n,o)\
 {return o==null?il:t==null?"":cl(t)}var tc={show:!0,scale:"y",stroke:sl,spac\
 e:30,gap:5,alignTo:1,size:50,labelGap:0,labelSize:30,labelFont:Ac,side:3,gri\
 d:pl,ticks:Oc,border:Dc,font:gl,lineGap:$c,rotate:0};function qp(e,t){let n=\
-3+(e||1)*2;return Re(n*t,3)}function Hp(e,t){let{scale:n,idxs:o}=e.series[0]\
+3+(e||1)*2;return Le(n*t,3)}function Hp(e,t){let{scale:n,idxs:o}=e.series[0]\
 ,r=e._data[0],i=e.valToPos(r[o[0]],n,!0),l=e.valToPos(r[o[1]],n,!0),a=ot(l-i\
 ),u=e.series[t],d=a/(u.points.space*xe);return o[1]-o[0]<=d}var nc={scale:nu\
-ll,auto:!0,sorted:0,min:Le,max:-Le},Ec=(e,t,n,o,r)=>r,oc={show:!0,auto:!0,so\
+ll,auto:!0,sorted:0,min:Re,max:-Re},Ec=(e,t,n,o,r)=>r,oc={show:!0,auto:!0,so\
 rted:0,gaps:Ec,alpha:1,facets:[Ue({},nc,{scale:"x"}),Ue({},nc,{scale:"y"})]}\
 ,rc={scale:"y",auto:!0,sorted:0,show:!0,spanGaps:!1,gaps:Ec,alpha:1,points:{\
-show:Hp,filter:null},values:null,min:Le,max:-Le,idxs:[],path:null,clip:null}\
+show:Hp,filter:null},values:null,min:Re,max:-Re,idxs:[],path:null,clip:null}\
 ;function zp(e,t,n,o,r){return n/10}var Fc={time:!0,auto:!0,distr:1,log:10,a\
 sinh:1,min:null,max:null,dir:1,ori:0},Wp=Ue({},Fc,{time:!1,ori:1}),sc={};fun\
 ction jc(e,t){let n=sc[e];return n||(n={key:e,plots:[],sub(o){n.plots.push(o\
@@ -895,17 +895,17 @@ m<n.plots.length;m++)n.plots[m]!=r&&n.plots[m].pub(o,r,i,l,a,u,d)}},e!=null&\
 &(sc[e]=n)),n}var er=1,nl=2;function go(e,t,n){let o=e.mode,r=e.series[t],i=\
 o==2?e._data[t]:e._data,l=e.scales,a=e.bbox,u=i[0],d=o==2?i[1]:i[t],m=o==2?l\
 [r.facets[0].scale]:l[e.series[0].scale],h=o==2?l[r.facets[1].scale]:l[r.sca\
-le],b=a.left,y=a.top,v=a.width,P=a.height,R=e.valToPosH,D=e.valToPosV;return\
- m.ori==0?n(r,u,d,m,h,R,D,b,y,v,P,Ns,nr,Ds,qc,zc):n(r,u,d,m,h,D,R,y,b,P,v,Os\
+le],b=a.left,y=a.top,v=a.width,P=a.height,L=e.valToPosH,D=e.valToPosV;return\
+ m.ori==0?n(r,u,d,m,h,L,D,b,y,v,P,Ns,nr,Ds,qc,zc):n(r,u,d,m,h,D,L,y,b,P,v,Os\
 ,or,bl,Hc,Wc)}function hl(e,t){let n=0,o=0,r=be(e.bands,dl);for(let i=0;i<r.\
 length;i++){let l=r[i];l.series[0]==t?n=l.dir:l.series[1]==t&&(l.dir==1?o|=1\
 :o|=2)}return[n,o==1?-1:o==2?1:o==3?2:0]}function Gp(e,t,n,o,r){let i=e.mode\
 ,l=e.series[t],a=i==2?l.facets[1].scale:l.scale,u=e.scales[a];return r==-1?u\
 .min:r==1?u.max:u.distr==3?u.dir==1?u.min:u.max:0}function Nn(e,t,n,o,r,i){r\
-eturn go(e,t,(l,a,u,d,m,h,b,y,v,P,R)=>{let D=l.pxRound,x=d.dir*(d.ori==0?1:-\
+eturn go(e,t,(l,a,u,d,m,h,b,y,v,P,L)=>{let D=l.pxRound,x=d.dir*(d.ori==0?1:-\
 1),A=d.ori==0?nr:or,C,Q;x==1?(C=n,Q=o):(C=o,Q=n);let F=D(h(a[C],d,P,y)),ne=D\
-(b(u[C],m,R,v)),B=D(h(a[Q],d,P,y)),le=D(b(i==1?m.max:m.min,m,R,v)),G=new Pat\
-h2D(r);return A(G,B,le),A(G,F,le),A(G,F,ne),G})}function Rs(e,t,n,o,r,i){let\
+(b(u[C],m,L,v)),B=D(h(a[Q],d,P,y)),le=D(b(i==1?m.max:m.min,m,L,v)),G=new Pat\
+h2D(r);return A(G,B,le),A(G,F,le),A(G,F,ne),G})}function Ls(e,t,n,o,r,i){let\
  l=null;if(e.length>0){l=new Path2D;let a=t==0?Ds:bl,u=n;for(let h=0;h<e.len\
 gth;h++){let b=e[h];if(b[1]>b[0]){let y=b[0]-u;y>0&&a(l,u,o,y,o+i),u=b[1]}}l\
 et d=n+r-u,m=10;d>0&&a(l,u,o-m/2,d,o+i+m)}return l}function Bp(e,t,n){let o=\
@@ -924,16 +924,16 @@ a,u,d)=>{r.arcTo(i,l,a,u,d)}:(r,i,l,a,u,d)=>{r.arcTo(l,i,u,a,d)},o=e==0?(r,i\
 qc=(e,t,n,o,r,i)=>{e.arc(t,n,o,r,i)},Hc=(e,t,n,o,r,i)=>{e.arc(n,t,o,r,i)},zc\
 =(e,t,n,o,r,i,l)=>{e.bezierCurveTo(t,n,o,r,i,l)},Wc=(e,t,n,o,r,i,l)=>{e.bezi\
 erCurveTo(n,t,r,o,l,i)};function Gc(e){return(t,n,o,r,i)=>go(t,n,(l,a,u,d,m,\
-h,b,y,v,P,R)=>{let{pxRound:D,points:x}=l,A,C;d.ori==0?(A=Ns,C=qc):(A=Os,C=Hc\
-);let Q=Re(x.width*xe,3),F=(x.size-x.width)/2*xe,ne=Re(F*2,3),B=new Path2D,l\
+h,b,y,v,P,L)=>{let{pxRound:D,points:x}=l,A,C;d.ori==0?(A=Ns,C=qc):(A=Os,C=Hc\
+);let Q=Le(x.width*xe,3),F=(x.size-x.width)/2*xe,ne=Le(F*2,3),B=new Path2D,l\
 e=new Path2D,{left:G,top:O,width:J,height:V}=t.bbox;Ds(le,G-ne,O-ne,J+ne*2,V\
-+ne*2);let Y=W=>{if(u[W]!=null){let me=D(h(a[W],d,P,y)),z=D(b(u[W],m,R,v));A\
++ne*2);let Y=W=>{if(u[W]!=null){let me=D(h(a[W],d,P,y)),z=D(b(u[W],m,L,v));A\
 (B,me+F,z),C(B,me,z,F,0,xs*2)}};if(i)i.forEach(Y);else for(let W=o;W<=r;W++)\
 Y(W);return{stroke:Q>0?B:null,fill:B,clip:le,flags:er|nl}})}function Bc(e){r\
 eturn(t,n,o,r,i,l)=>{o!=r&&(i!=o&&l!=o&&e(t,n,o),i!=r&&l!=r&&e(t,n,r),e(t,n,\
 l))}}var Jp=Bc(nr),Qp=Bc(or);function Jc(e){let t=be(e?.alignGaps,0);return(\
-n,o,r,i)=>go(n,o,(l,a,u,d,m,h,b,y,v,P,R)=>{[r,i]=Ps(u,r,i);let D=l.pxRound,x\
-=V=>D(h(V,d,P,y)),A=V=>D(b(V,m,R,v)),C,Q;d.ori==0?(C=nr,Q=Jp):(C=or,Q=Qp);le\
+n,o,r,i)=>go(n,o,(l,a,u,d,m,h,b,y,v,P,L)=>{[r,i]=Ps(u,r,i);let D=l.pxRound,x\
+=V=>D(h(V,d,P,y)),A=V=>D(b(V,m,L,v)),C,Q;d.ori==0?(C=nr,Q=Jp):(C=or,Q=Qp);le\
 t F=d.dir*(d.ori==0?1:-1),ne={stroke:new Path2D,fill:null,clip:null,band:nul\
 l,gaps:null,flags:er},B=ne.stroke,le=!1;if(i-r>=P*4){let V=q=>n.posToVal(q,d\
 .key,!0),Y=null,W=null,me,z,Mt,Fe=x(a[F==1?r:i]),pe=x(a[r]),Ce=x(a[i]),ue=V(\
@@ -946,11 +946,11 @@ r(let V=F==1?r:i;V>=r&&V<=i;V+=F){let Y=u[V];Y===null?le=!0:Y!=null&&C(B,x(a\
 [V]),A(Y))}let[O,J]=hl(n,o);if(l.fill!=null||O!=0){let V=ne.fill=new Path2D(\
 B),Y=l.fillTo(n,o,l.min,l.max,O),W=A(Y),me=x(a[r]),z=x(a[i]);F==-1&&([z,me]=\
 [me,z]),C(V,z,W),C(V,me,W)}if(!l.spanGaps){let V=[];le&&V.push(...yl(a,u,r,i\
-,F,x,t)),ne.gaps=V=l.gaps(n,o,r,i,V),ne.clip=Rs(V,d.ori,y,v,P,R)}return J!=0\
+,F,x,t)),ne.gaps=V=l.gaps(n,o,r,i,V),ne.clip=Ls(V,d.ori,y,v,P,L)}return J!=0\
 &&(ne.band=J==2?[Nn(n,o,r,i,B,-1),Nn(n,o,r,i,B,1)]:Nn(n,o,r,i,B,J)),ne})}fun\
 ction Up(e){let t=be(e.align,1),n=be(e.ascDesc,!1),o=be(e.alignGaps,0),r=be(\
-e.extend,!1);return(i,l,a,u)=>go(i,l,(d,m,h,b,y,v,P,R,D,x,A)=>{[a,u]=Ps(h,a,\
-u);let C=d.pxRound,{left:Q,width:F}=i.bbox,ne=pe=>C(v(pe,b,x,R)),B=pe=>C(P(p\
+e.extend,!1);return(i,l,a,u)=>go(i,l,(d,m,h,b,y,v,P,L,D,x,A)=>{[a,u]=Ps(h,a,\
+u);let C=d.pxRound,{left:Q,width:F}=i.bbox,ne=pe=>C(v(pe,b,x,L)),B=pe=>C(P(p\
 e,y,A,D)),le=b.ori==0?nr:or,G={stroke:new Path2D,fill:null,clip:null,band:nu\
 ll,gaps:null,flags:er},O=G.stroke,J=b.dir*(b.ori==0?1:-1),V=B(h[J==1?a:u]),Y\
 =ne(m[J==1?a:u]),W=Y,me=Y;r&&t==-1&&(me=Q,le(O,me,V)),le(O,Y,V);for(let pe=J\
@@ -960,32 +960,32 @@ ll,gaps:null,flags:er},O=G.stroke,J=b.dir*(b.ori==0?1:-1),V=B(h[J==1?a:u]),Y\
  Path2D(O),Ce=d.fillTo(i,l,d.min,d.max,Mt),ue=B(Ce);le(pe,z,ue),le(pe,me,ue)\
 }if(!d.spanGaps){let pe=[];pe.push(...yl(m,h,a,u,J,ne,o));let Ce=d.width*xe/\
 2,ue=n||t==1?Ce:-Ce,q=n||t==-1?-Ce:Ce;pe.forEach(Ke=>{Ke[0]+=ue,Ke[1]+=q}),G\
-.gaps=pe=d.gaps(i,l,a,u,pe),G.clip=Rs(pe,b.ori,R,D,x,A)}return Fe!=0&&(G.ban\
+.gaps=pe=d.gaps(i,l,a,u,pe),G.clip=Ls(pe,b.ori,L,D,x,A)}return Fe!=0&&(G.ban\
 d=Fe==2?[Nn(i,l,a,u,O,-1),Nn(i,l,a,u,O,1)]:Nn(i,l,a,u,O,Fe)),G})}function lc\
-(e,t,n,o,r,i,l=Le){if(e.length>1){let a=null;for(let u=0,d=1/0;u<e.length;u+\
+(e,t,n,o,r,i,l=Re){if(e.length>1){let a=null;for(let u=0,d=1/0;u<e.length;u+\
 +)if(t[u]!==void 0){if(a!=null){let m=ot(e[u]-e[a]);m<d&&(d=m,l=ot(n(e[u],o,\
 r,i)-n(e[a],o,r,i)))}a=u}}return l}function Kp(e){e=e||Er;let t=be(e.size,[.\
-6,Le,1]),n=e.align||0,o=e.gap||0,r=e.radius;r=r==null?[0,0]:typeof r=="numbe\
-r"?[r,0]:r;let i=fe(r),l=1-t[0],a=be(t[1],Le),u=be(t[2],1),d=be(e.disp,Er),m\
-=be(e.each,y=>{}),{fill:h,stroke:b}=d;return(y,v,P,R)=>go(y,v,(D,x,A,C,Q,F,n\
+6,Re,1]),n=e.align||0,o=e.gap||0,r=e.radius;r=r==null?[0,0]:typeof r=="numbe\
+r"?[r,0]:r;let i=fe(r),l=1-t[0],a=be(t[1],Re),u=be(t[2],1),d=be(e.disp,Er),m\
+=be(e.each,y=>{}),{fill:h,stroke:b}=d;return(y,v,P,L)=>go(y,v,(D,x,A,C,Q,F,n\
 e,B,le,G,O)=>{let J=D.pxRound,V=n,Y=o*xe,W=a*xe,me=u*xe,z,Mt;C.ori==0?[z,Mt]\
 =i(y,v):[Mt,z]=i(y,v);let Fe=C.dir*(C.ori==0?1:-1),pe=C.ori==0?Ds:bl,Ce=C.or\
 i==0?m:(j,Ne,Ye,So,Jn,pn,Qn)=>{m(j,Ne,Ye,Jn,So,Qn,pn)},ue=be(y.bands,dl).fin\
 d(j=>j.series[0]==v),q=ue!=null?ue.dir:0,Ke=D.fillTo(y,v,D.min,D.max,q),_t=J\
 (ne(Ke,Q,O,le)),je,ke,tn,Dt=G,qe=J(D.width*xe),mn=!1,Sn=null,zt=null,On=null\
-,vo=null;h!=null&&(qe==0||b!=null)&&(mn=!0,Sn=h.values(y,v,P,R),zt=new Map,n\
+,vo=null;h!=null&&(qe==0||b!=null)&&(mn=!0,Sn=h.values(y,v,P,L),zt=new Map,n\
 ew Set(Sn).forEach(j=>{j!=null&&zt.set(j,new Path2D)}),qe>0&&(On=b.values(y,\
-v,P,R),vo=new Map,new Set(On).forEach(j=>{j!=null&&vo.set(j,new Path2D)})));\
-let{x0:xo,size:cr}=d;if(xo!=null&&cr!=null){V=1,x=xo.values(y,v,P,R),xo.unit\
-==2&&(x=x.map(Ye=>y.posToVal(B+Ye*G,C.key,!0)));let j=cr.values(y,v,P,R);cr.\
+v,P,L),vo=new Map,new Set(On).forEach(j=>{j!=null&&vo.set(j,new Path2D)})));\
+let{x0:xo,size:cr}=d;if(xo!=null&&cr!=null){V=1,x=xo.values(y,v,P,L),xo.unit\
+==2&&(x=x.map(Ye=>y.posToVal(B+Ye*G,C.key,!0)));let j=cr.values(y,v,P,L);cr.\
 unit==2?ke=j[0]*G:ke=F(j[0],C,G,B)-F(0,C,G,B),Dt=lc(x,A,F,C,G,B,Dt),tn=Dt-ke\
 +Y}else Dt=lc(x,A,F,C,G,B,Dt),tn=Dt*l+Y,ke=Dt-tn;tn<1&&(tn=0),qe>=ke/2&&(qe=\
 0),tn<5&&(J=hc);let Wr=tn>0,Gn=Dt-tn-(Wr?qe:0);ke=J(Xi(Gn,me,W)),je=(V==0?ke\
 /2:V==Fe?0:ke)-V*Fe*((V==0?Y/2:0)+(Wr?qe/2:0));let wt={stroke:null,fill:null\
 ,clip:null,band:null,gaps:null,flags:0},ko=mn?null:new Path2D,Cn=null;if(ue!\
 =null)Cn=y.data[ue.series[1]];else{let{y0:j,y1:Ne}=d;j!=null&&Ne!=null&&(A=N\
-e.values(y,v,P,R),Cn=j.values(y,v,P,R))}let Bn=z*ke,re=Mt*ke;for(let j=Fe==1\
-?P:R;j>=P&&j<=R;j+=Fe){let Ne=A[j];if(Ne==null)continue;if(Cn!=null){let Tt=\
+e.values(y,v,P,L),Cn=j.values(y,v,P,L))}let Bn=z*ke,re=Mt*ke;for(let j=Fe==1\
+?P:L;j>=P&&j<=L;j+=Fe){let Ne=A[j];if(Ne==null)continue;if(Cn!=null){let Tt=\
 Cn[j]??0;if(Ne-Tt==0)continue;_t=ne(Tt,Q,O,le)}let Ye=C.distr!=2||d!=null?x[\
 j]:j,So=F(Ye,C,G,B),Jn=ne(be(Ne,Ke),Q,O,le),pn=J(So-je),Qn=J(Ct(Jn,_t)),At=J\
 (fn(Jn,_t)),Wt=Qn-At;if(Ne!=null){let Tt=Ne<0?re:Bn,nn=Ne<0?Bn:re;mn?(qe>0&&\
@@ -994,15 +994,15 @@ ll&&pe(zt.get(Sn[j]),pn,At+It(qe/2),ke,Ct(0,Wt-qe),Tt,nn)):pe(ko,pn,At+It(qe\
 /2),ke,Ct(0,Wt-qe),Tt,nn),Ce(y,v,j,pn-qe/2,At,ke+qe,Wt)}}return qe>0?wt.stro\
 ke=mn?vo:ko:mn||(wt._fill=D.width==0?D._fill:D._stroke??D._fill,wt.width=0),\
 wt.fill=mn?zt:ko,wt})}function Yp(e,t){let n=be(t?.alignGaps,0);return(o,r,i\
-,l)=>go(o,r,(a,u,d,m,h,b,y,v,P,R,D)=>{[i,l]=Ps(d,i,l);let x=a.pxRound,A=z=>x\
-(b(z,m,R,v)),C=z=>x(y(z,h,D,P)),Q,F,ne;m.ori==0?(Q=Ns,ne=nr,F=zc):(Q=Os,ne=o\
+,l)=>go(o,r,(a,u,d,m,h,b,y,v,P,L,D)=>{[i,l]=Ps(d,i,l);let x=a.pxRound,A=z=>x\
+(b(z,m,L,v)),C=z=>x(y(z,h,D,P)),Q,F,ne;m.ori==0?(Q=Ns,ne=nr,F=zc):(Q=Os,ne=o\
 r,F=Wc);let B=m.dir*(m.ori==0?1:-1),le=A(u[B==1?i:l]),G=le,O=[],J=[];for(let\
  z=B==1?i:l;z>=i&&z<=l;z+=B)if(d[z]!=null){let Fe=u[z],pe=A(Fe);O.push(G=pe)\
 ,J.push(C(d[z]))}let V={stroke:e(O,J,Q,ne,F,x),fill:null,clip:null,band:null\
 ,gaps:null,flags:er},Y=V.stroke,[W,me]=hl(o,r);if(a.fill!=null||W!=0){let z=\
 V.fill=new Path2D(Y),Mt=a.fillTo(o,r,a.min,a.max,W),Fe=C(Mt);ne(z,G,Fe),ne(z\
 ,le,Fe)}if(!a.spanGaps){let z=[];z.push(...yl(u,d,i,l,B,A,n)),V.gaps=z=a.gap\
-s(o,r,i,l,z),V.clip=Rs(z,m.ori,v,P,R,D)}return me!=0&&(V.band=me==2?[Nn(o,r,\
+s(o,r,i,l,z),V.clip=Ls(z,m.ori,v,P,L,D)}return me!=0&&(V.band=me==2?[Nn(o,r,\
 i,l,Y,-1),Nn(o,r,i,l,Y,1)]:Nn(o,r,i,l,Y,me)),V})}function Zp(e){return Yp(Xp\
 ,e)}function Xp(e,t,n,o,r,i){let l=e.length;if(l<2)return null;let a=new Pat\
 h2D;if(n(a,e[0],t[0]),l==2)o(a,e[1],t[1]);else{let u=Array(l),d=Array(l-1),m\
@@ -1023,7 +1023,7 @@ es[o].log,!1)}var ig=Kc;function lg(e,t,n,o,r){let i=Ct(qu(e),qu(t)),l=t-e,a\
 =dn(r/o*l,n);do{let u=n[a],d=o*u/l;if(d>=r&&i+(u<5?Hn.get(u):0)<=17)return[u\
 ,d]}while(++a<n.length);return[0,0]}function cc(e){let t,n;return e=e.replac\
 e(/(\\d+)px/,(o,r)=>(t=nt((n=+r)*xe))+"px"),[e,t,n]}function ag(e){e.show&&[\
-e.font,e.labelFont].forEach(t=>{let n=Re(t[2]*xe,1);t[0]=t[0].replace(/[0-9.\
+e.font,e.labelFont].forEach(t=>{let n=Le(t[2]*xe,1);t[0]=t[0].replace(/[0-9.\
 ]+px/,n+"px"),t[1]=n})}function yt(e,t,n){let o={mode:be(e.mode,1)},r=o.mode\
 ;function i(c,f,p,g){let _=f.valToPct(c);return g+p*(f.dir==-1?1-_:_)}functi\
 on l(c,f,p,g){let _=f.valToPct(c);return g+p*(f.dir==-1?_:1-_)}function a(c,\
@@ -1032,20 +1032,20 @@ f,p,g){return f.ori==0?i(c,f,p,g):l(c,f,p,g)}o.valToPosH=i,o.valToPosV=l;let\
 ),e.title){let c=Xt(bm,d);c.textContent=e.title}let m=cn("canvas"),h=o.ctx=m\
 .getContext("2d"),b=Xt(_m,d);mo("click",b,c=>{c.target===v&&(De!=$o||Ie!=Vo)\
 &&gt.click(o,c)},!0);let y=o.under=Xt(wm,b);b.appendChild(m);let v=o.over=Xt\
-(vm,b);e=Xo(e);let P=+be(e.pxAlign,1),R=ic(P);(e.plugins||[]).forEach(c=>{c.\
+(vm,b);e=Xo(e);let P=+be(e.pxAlign,1),L=ic(P);(e.plugins||[]).forEach(c=>{c.\
 opts&&(e=c.opts(o,e)||e)});let D=e.ms||.001,x=o.series=r==1?uc(e.series||[],\
 Xu,rc,!1):ng(e.series||[null],oc),A=o.axes=uc(e.axes||[],Zu,tc,!0),C=o.scale\
 s={},Q=o.bands=e.bands||[];Q.forEach(c=>{c.fill=fe(c.fill||null),c.dir=be(c.\
 dir,-1)});let F=r==2?x[1].facets[0].scale:x[0].scale,ne={axes:Sf,series:_f},\
 B=(e.drawOrder||["axes","series"]).map(c=>ne[c]);function le(c){let f=c.dist\
-r==3?p=>Rn(p>0?p:c.clamp(o,p,c.min,c.max,c.key)):c.distr==4?p=>Gi(p,c.asinh)\
+r==3?p=>Ln(p>0?p:c.clamp(o,p,c.min,c.max,c.key)):c.distr==4?p=>Gi(p,c.asinh)\
 :c.distr==100?p=>c.fwd(p):p=>p;return p=>{let g=f(p),{_min:_,_max:w}=c,k=w-_\
 ;return(g-_)/k}}function G(c){let f=C[c];if(f==null){let p=(e.scales||Er)[c]\
 ||Er;if(p.from!=null){G(p.from);let g=Ue({},C[p.from],p,{key:c});g.valToPct=\
 le(g),C[c]=g}else{f=C[c]=Ue({},c==F?Fc:Wp,p),f.key=c;let g=f.time,_=f.range,\
 w=qn(_);if((c!=F||r==2&&!g)&&(w&&(_[0]==null||_[1]==null)&&(_={min:_[0]==nul\
 l?Fu:{mode:1,hard:_[0],soft:_[0]},max:_[1]==null?Fu:{mode:1,hard:_[1],soft:_\
-[1]}},w=!1),!w&&Ls(_))){let k=_;_=(T,N,$)=>N==null?Zo:Ss(N,$,k)}f.range=fe(_\
+[1]}},w=!1),!w&&Rs(_))){let k=_;_=(T,N,$)=>N==null?Zo:Ss(N,$,k)}f.range=fe(_\
 ||(g?og:c==F?f.distr==3?sg:f.distr==4?ig:Qc:f.distr==3?Uc:f.distr==4?Kc:rg))\
 ,f.auto=fe(w?!1:f.auto),f.clamp=fe(f.clamp||zp),f._min=f._max=null,f.valToPc\
 t=le(f)}}}G("x"),G("y"),r==1&&x.forEach(c=>{G(c.scale)}),A.forEach(c=>{G(c.s\
@@ -1054,15 +1054,15 @@ m),V=i,Y=l):(jt(d,ym),V=l,Y=i);let W={};for(let c in C){let f=C[c];(f.min!=n\
 ull||f.max!=null)&&(W[c]={min:f.min,max:f.max},f.min=f.max=null)}let me=e.tz\
 Date||(c=>new Date(nt(c/D))),z=e.fmtDate||fl,Mt=D==1?hp(me):_p(me),Fe=Uu(me,\
 Qu(D==1?gp:bp,z)),pe=Yu(me,Ku(vp,z)),Ce=[],ue=o.legend=Ue({},Sp,e.legend),q=\
-o.cursor=Ue({},Rp,{drag:{y:r==2}},e.cursor),Ke=ue.show,_t=q.show,je=ue.marke\
+o.cursor=Ue({},Lp,{drag:{y:r==2}},e.cursor),Ke=ue.show,_t=q.show,je=ue.marke\
 rs;ue.idxs=Ce,je.width=fe(je.width),je.dash=fe(je.dash),je.stroke=fe(je.stro\
 ke),je.fill=fe(je.fill);let ke,tn,Dt,qe=[],mn=[],Sn,zt=!1,On={};if(ue.live){\
 let c=x[1]?x[1].values:null;zt=c!=null,Sn=zt?c(o,1,0):{_:0};for(let f in Sn)\
 On[f]=il}if(Ke)if(ke=cn("table",Mm,d),Dt=cn("tbody",null,ke),ue.mount(o,ke),\
 zt){tn=cn("thead",null,ke,Dt);let c=cn("tr",null,tn);cn("th",null,c);for(var\
- vo in Sn)cn("th",Cu,c).textContent=vo}else jt(ke,Lm),ue.live&&jt(ke,Tm);let\
+ vo in Sn)cn("th",Cu,c).textContent=vo}else jt(ke,Rm),ue.live&&jt(ke,Tm);let\
  xo={show:!0},cr={show:!1};function Wr(c,f){if(f==0&&(zt||!ue.live||r==2))re\
-turn Zo;let p=[],g=cn("tr",Rm,Dt,Dt.childNodes[f]);jt(g,c.class),c.show||jt(\
+turn Zo;let p=[],g=cn("tr",Lm,Dt,Dt.childNodes[f]);jt(g,c.class),c.show||jt(\
 g,fo);let _=cn("th",null,g);if(je.show){let T=Xt(Nm,_);if(f>0){let N=je.widt\
 h(o,f);N&&(T.style.border=N+"px "+je.dash(o,f)+" "+je.stroke(o,f)),T.style.b\
 ackground=je.fill(o,f)}}let w=Xt(Cu,_);c.label instanceof HTMLElement?w.appe\
@@ -1070,7 +1070,7 @@ ndChild(c.label):w.textContent=c.label,f>0&&(je.show||(w.style.color=c.width\
 >0?je.stroke(o,f):je.fill(o,f)),wt("click",_,T=>{if(q._lock)return;Kn(T);let\
  N=x.indexOf(c);if((T.ctrlKey||T.metaKey)!=ue.isolate){let $=x.some((E,I)=>I\
 >0&&I!=N&&E.show);x.forEach((E,I)=>{I>0&&hn(I,$?I==N?xo:cr:xo,!0,Ge.setSerie\
-s)})}else hn(N,{show:!c.show},!0,Ge.setSeries)},!1),Po&&wt(Lu,_,T=>{q._lock|\
+s)})}else hn(N,{show:!c.show},!0,Ge.setSeries)},!1),Po&&wt(Ru,_,T=>{q._lock|\
 |(Kn(T),hn(x.indexOf(c),Fo,!0,Ge.setSeries))},!1));for(var k in Sn){let T=cn\
 ("td",Om,g);T.textContent="--",p.push(T)}return[g,p]}let Gn=new Map;function\
  wt(c,f,p,g=!0){let _=Gn.get(f)||{},w=q.bind[c](o,f,p,g);w&&(mo(c,f,_[c]=w),\
@@ -1092,8 +1092,8 @@ mf(){let c=Ne+re,f=Ye+j,p=Ne,g=Ye;function _(w,k){switch(w){case 1:return c+\
 }A.forEach((w,k)=>{if(w.show&&w._show){let T=w.side;w._pos=_(T,w._size),w.la\
 bel!=null&&(w._lpos=_(T,w.labelSize))}})}if(q.dataIdx==null){let c=q.hover,f\
 =c.skip=new Set(c.skip??[]);f.add(void 0);let p=c.prox=fe(c.prox),g=c.bias??\
-=0;q.dataIdx=(_,w,k,T)=>{if(w==0)return k;let N=k,$=p(_,w,k,T)??Le,E=$>=0&&$\
-<Le,I=O.ori==0?re:j,ee=q.left,_e=t[0],ge=t[w];if(f.has(ge[k])){N=null;let de\
+=0;q.dataIdx=(_,w,k,T)=>{if(w==0)return k;let N=k,$=p(_,w,k,T)??Re,E=$>=0&&$\
+<Re,I=O.ori==0?re:j,ee=q.left,_e=t[0],ge=t[w];if(f.has(ge[k])){N=null;let de\
 =null,U=null,H;if(g==0||g==-1)for(H=k;de==null&&H-- >0;)f.has(ge[H])||(de=H)\
 ;if(g==0||g==1)for(H=k;U==null&&H++<ge.length;)f.has(ge[H])||(U=H);if(de!=nu\
 ll||U!=null)if(E){let $e=de==null?-1/0:V(_e[de],O,I,0),He=U==null?1/0:V(_e[U\
@@ -1102,7 +1102,7 @@ de:de==null?U:k-de<=U-k?de:U}else E&&ot(ee-V(_e[k],O,I,0))>$&&(N=null);retur\
 n N}}let Kn=c=>{q.event=c};q.idxs=Ce,q._lock=!1;let bt=q.points;bt.show=fe(b\
 t.show),bt.size=fe(bt.size),bt.stroke=fe(bt.stroke),bt.width=fe(bt.width),bt\
 .fill=fe(bt.fill);let gn=o.focus=Ue({},e.focus||{alpha:.3},q.focus),Po=gn.pr\
-ox>=0,Mo=Po&&bt.one,Bt=[],To=[],Lo=[];function jl(c,f){let p=bt.show(o,f);if\
+ox>=0,Mo=Po&&bt.one,Bt=[],To=[],Ro=[];function jl(c,f){let p=bt.show(o,f);if\
 (p instanceof HTMLElement)return jt(p,Pm),jt(p,c.class),vn(p,-10,-10,re,j),v\
 .insertBefore(p,Bt[f]),p}function Il(c,f){if(r==1||f>0){let p=r==1&&C[c.scal\
 e].time,g=c.value;c.value=p?Wu(g)?Yu(me,Ku(g,z)):g||pe:g||Ip,c.label=c.label\
@@ -1115,11 +1115,11 @@ points);g.show=fe(g.show),g.filter=fe(g.filter),g.fill=fe(g.fill),g.stroke=f\
 e(g.stroke),g.paths=fe(g.paths),g.pxAlign=c.pxAlign}if(Ke){let p=Wr(c,f);qe.\
 splice(f,0,p[0]),mn.splice(f,0,p[1]),ue.values.push(null)}if(_t){Ce.splice(f\
 ,0,null);let p=null;Mo?f==0&&(p=jl(c,f)):f>0&&(p=jl(c,f)),Bt.splice(f,0,p),T\
-o.splice(f,0,0),Lo.splice(f,0,0)}at("addSeries",f)}function pf(c,f){f=f??x.l\
+o.splice(f,0,0),Ro.splice(f,0,0)}at("addSeries",f)}function pf(c,f){f=f??x.l\
 ength,c=r==1?rl(c,f,Xu,rc):rl(c,f,{},oc),x.splice(f,0,c),Il(x[f],f)}o.addSer\
 ies=pf;function gf(c){if(x.splice(c,1),Ke){ue.values.splice(c,1),mn.splice(c\
 ,1);let f=qe.splice(c,1)[0];ko(null,f.firstChild),f.remove()}_t&&(Ce.splice(\
-c,1),Bt.splice(c,1)[0].remove(),To.splice(c,1),Lo.splice(c,1)),at("delSeries\
+c,1),Bt.splice(c,1)[0].remove(),To.splice(c,1),Ro.splice(c,1)),at("delSeries\
 ",c)}o.delSeries=gf;let Yn=[!1,!1,!1,!1];function hf(c,f){if(c._show=c.show,\
 c.show){let p=c.side%2,g=C[c.scale];g==null&&(c.scale=p?x[1].scale:F,g=C[c.s\
 cale]);let _=g.time;c.size=fe(c.size),c.space=fe(c.space),c.rotate=fe(c.rota\
@@ -1144,11 +1144,11 @@ p=O;p.auto(o,fr)?ei():$n(F,p.min,p.max),Un=Un||q.left>=0,Gt=!0,Oo()}}o.setDa\
 ta=Hl;function ei(){fr=!0;let c,f;r==1&&(pt>0?(rt=Jr[0]=0,st=Jr[1]=pt-1,c=t[\
 0][rt],f=t[0][st],J==2?(c=rt,f=st):c==f&&(J==3?[c,f]=Ms(c,c,O.log,!1):J==4?[\
 c,f]=al(c,c,O.log,!1):O.time?f=c+nt(86400/D):[c,f]=Ss(c,f,ul,!0))):(rt=Jr[0]\
-=c=null,st=Jr[1]=f=null)),$n(F,c,f)}let Qr,Ro,ti,ni,oi,ri,si,ii,li,Lt;functi\
+=c=null,st=Jr[1]=f=null)),$n(F,c,f)}let Qr,Lo,ti,ni,oi,ri,si,ii,li,Rt;functi\
 on zl(c,f,p,g,_,w){c??=Mu,p??=dl,g??="butt",_??=Mu,w??="round",c!=Qr&&(h.str\
-okeStyle=Qr=c),_!=Ro&&(h.fillStyle=Ro=_),f!=ti&&(h.lineWidth=ti=f),w!=oi&&(h\
+okeStyle=Qr=c),_!=Lo&&(h.fillStyle=Lo=_),f!=ti&&(h.lineWidth=ti=f),w!=oi&&(h\
 .lineJoin=oi=w),g!=ri&&(h.lineCap=ri=g),p!=ni&&h.setLineDash(ni=p)}function \
-Wl(c,f,p,g){f!=Ro&&(h.fillStyle=Ro=f),c!=si&&(h.font=si=c),p!=ii&&(h.textAli\
+Wl(c,f,p,g){f!=Lo&&(h.fillStyle=Lo=f),c!=si&&(h.font=si=c),p!=ii&&(h.textAli\
 gn=ii=p),g!=li&&(h.textBaseline=li=g)}function ai(c,f,p,g,_=0){if(g.length>0\
 &&c.auto(o,fr)&&(f==null||f.min==null)){let w=be(rt,0),k=be(st,g.length-1),T\
 =p.min==null?Fm(g,w,k,_,c.distr==3):[p.min,p.max];c.min=fn(c.min,p.min=T[0])\
@@ -1158,7 +1158,7 @@ t g in C){let _=C[g];W[g]==null&&(_.min==null||W[F]!=null&&_.auto(o,fr))&&(W\
 &&(W[g]=Gl)}W[F]!=null&&No(!0);let c={};for(let g in W){let _=W[g];if(_!=nul\
 l){let w=c[g]=Xo(C[g],Jm);if(_.min!=null)Ue(w,_);else if(g!=F||r==2)if(pt==0\
 &&w.from==null){let k=w.range(o,null,null,g);w.min=k[0],w.max=k[1]}else w.mi\
-n=Le,w.max=-Le}}if(pt>0){x.forEach((g,_)=>{if(r==1){let w=g.scale,k=W[w];if(\
+n=Re,w.max=-Re}}if(pt>0){x.forEach((g,_)=>{if(r==1){let w=g.scale,k=W[w];if(\
 k==null)return;let T=c[w];if(_==0){let N=T.range(o,T.min,T.max,w);T.min=N[0]\
 ,T.max=N[1],rt=dn(T.min,t[0]),st=dn(T.max,t[0]),st-rt>1&&(t[0][rt]<T.min&&rt\
 ++,t[0][st]>T.max&&st--),g.min=on[rt],g.max=on[st]}else g.show&&g.auto&&ai(T\
@@ -1166,29 +1166,29 @@ k==null)return;let T=c[w];if(_==0){let N=T.range(o,T.min,T.max,w);T.min=N[0]\
 et[w,k]=g.facets,T=w.scale,N=k.scale,[$,E]=t[_],I=c[T],ee=c[N];I!=null&&ai(I\
 ,W[T],w,$,w.sorted),ee!=null&&ai(ee,W[N],k,E,k.sorted),g.min=k.min,g.max=k.m\
 ax}});for(let g in c){let _=c[g],w=W[g];if(_.from==null&&(w==null||w.min==nu\
-ll)){let k=_.range(o,_.min==Le?null:_.min,_.max==-Le?null:_.max,g);_.min=k[0\
+ll)){let k=_.range(o,_.min==Re?null:_.min,_.max==-Re?null:_.max,g);_.min=k[0\
 ],_.max=k[1]}}}for(let g in c){let _=c[g];if(_.from!=null){let w=c[_.from];i\
 f(w.min==null)_.min=_.max=null;else{let k=_.range(o,w.min,w.max,g);_.min=k[0\
 ],_.max=k[1]}}}let f={},p=!1;for(let g in c){let _=c[g],w=C[g];if(w.min!=_.m\
-in||w.max!=_.max){w.min=_.min,w.max=_.max;let k=w.distr;w._min=k==3?Rn(w.min\
-):k==4?Gi(w.min,w.asinh):k==100?w.fwd(w.min):w.min,w._max=k==3?Rn(w.max):k==\
+in||w.max!=_.max){w.min=_.min,w.max=_.max;let k=w.distr;w._min=k==3?Ln(w.min\
+):k==4?Gi(w.min,w.asinh):k==100?w.fwd(w.min):w.min,w._max=k==3?Ln(w.max):k==\
 4?Gi(w.max,w.asinh):k==100?w.fwd(w.max):w.max,f[g]=p=!0}}if(p){x.forEach((g,\
 _)=>{r==2?_>0&&f.y&&(g._paths=null):f[g.scale]&&(g._paths=null)});for(let g \
 in f)Co=!0,at("setScale",g);_t&&q.left>=0&&(Un=Gt=!0)}for(let g in W)W[g]=nu\
 ll}function bf(c){let f=Xi(rt-1,0,pt-1),p=Xi(st+1,0,pt-1);for(;c[f]==null&&f\
 >0;)f--;for(;c[p]==null&&p<pt-1;)p++;return[f,p]}function _f(){if(pt>0){let \
-c=x.some(f=>f._focus)&&Lt!=gn.alpha;c&&(h.globalAlpha=Lt=gn.alpha),x.forEach\
-((f,p)=>{if(p>0&&f.show&&(Bl(p,!1),Bl(p,!0),f._paths==null)){let g=Lt;Lt!=f.\
-alpha&&(h.globalAlpha=Lt=f.alpha);let _=r==2?[0,t[p][0].length-1]:bf(t[p]);f\
-._paths=f.paths(o,p,_[0],_[1]),Lt!=g&&(h.globalAlpha=Lt=g)}}),x.forEach((f,p\
-)=>{if(p>0&&f.show){let g=Lt;Lt!=f.alpha&&(h.globalAlpha=Lt=f.alpha),f._path\
+c=x.some(f=>f._focus)&&Rt!=gn.alpha;c&&(h.globalAlpha=Rt=gn.alpha),x.forEach\
+((f,p)=>{if(p>0&&f.show&&(Bl(p,!1),Bl(p,!0),f._paths==null)){let g=Rt;Rt!=f.\
+alpha&&(h.globalAlpha=Rt=f.alpha);let _=r==2?[0,t[p][0].length-1]:bf(t[p]);f\
+._paths=f.paths(o,p,_[0],_[1]),Rt!=g&&(h.globalAlpha=Rt=g)}}),x.forEach((f,p\
+)=>{if(p>0&&f.show){let g=Rt;Rt!=f.alpha&&(h.globalAlpha=Rt=f.alpha),f._path\
 s!=null&&Jl(p,!1);{let _=f._paths!=null?f._paths.gaps:null,w=f.points.show(o\
 ,p,rt,st,_),k=f.points.filter(o,p,w,_);(w||k)&&(f.points._paths=f.points.pat\
-hs(o,p,rt,st,k),Jl(p,!0))}Lt!=g&&(h.globalAlpha=Lt=g),at("drawSeries",p)}}),\
-c&&(h.globalAlpha=Lt=1)}}function Bl(c,f){let p=f?x[c].points:x[c];p._stroke\
+hs(o,p,rt,st,k),Jl(p,!0))}Rt!=g&&(h.globalAlpha=Rt=g),at("drawSeries",p)}}),\
+c&&(h.globalAlpha=Rt=1)}}function Bl(c,f){let p=f?x[c].points:x[c];p._stroke\
 =p.stroke(o,c),p._fill=p.fill(o,c)}function Jl(c,f){let p=f?x[c].points:x[c]\
 ,{stroke:g,fill:_,clip:w,flags:k,_stroke:T=p._stroke,_fill:N=p._fill,_width:\
-$=p.width}=p._paths;$=Re($*xe,3);let E=null,I=$%2/2;f&&N==null&&(N=$>0?"#fff\
+$=p.width}=p._paths;$=Le($*xe,3);let E=null,I=$%2/2;f&&N==null&&(N=$>0?"#fff\
 ":T);let ee=p.pxAlign==1&&I>0;if(ee&&h.translate(I,I),!f){let _e=At-$/2,ge=W\
 t-$/2,de=Tt+$,U=nn+$;E=new Path2D,E.rect(_e,ge,de,U)}f?ui(T,$,p.dash,p.cap,N\
 ,g,_,k,w):wf(c,T,$,p.dash,p.cap,N,g,_,k,E,w),ee&&h.translate(-I,-I)}function\
@@ -1202,7 +1202,7 @@ lip(I),E&&h.clip(E),Kr(_,k),Ur(c,w,f)):T&nl?(Kr(_,k),h.clip(I),Ur(c,w,f)):T&\
 er&&(h.save(),h.clip(I),E&&h.clip(E),Kr(_,k),h.restore(),Ur(c,w,f)):(Kr(_,k)\
 ,Ur(c,w,f)),(N||$||I)&&h.restore()}function Ur(c,f,p){p>0&&(f instanceof Map\
 ?f.forEach((g,_)=>{h.strokeStyle=Qr=_,h.stroke(g)}):f!=null&&c&&h.stroke(f))\
-}function Kr(c,f){f instanceof Map?f.forEach((p,g)=>{h.fillStyle=Ro=g,h.fill\
+}function Kr(c,f){f instanceof Map?f.forEach((p,g)=>{h.fillStyle=Lo=g,h.fill\
 (p)}):f!=null&&c&&h.fill(f)}function vf(c,f,p,g){let _=A[c],w;if(g<=0)w=[0,0\
 ];else{let k=_._space=_.space(o,c,f,p,g),T=_._incrs=_.incrs(o,c,f,p,g,k);w=l\
 g(f,p,T,g,k)}return _._found=w}function ci(c,f,p,g,_,w,k,T,N,$){let E=k%2/2;\
@@ -1227,19 +1227,19 @@ bel;h.fillText(eo,_,w),h.restore()}if($==0)continue;let E=C[f.scale],I=g==0?\
 Tt:nn,ee=g==0?At:Wt,_e=f._splits,ge=E.distr==2?_e.map(xt=>on[xt]):_e,de=E.di\
 str==2?on[_e[1]]-on[_e[0]]:N,U=f.ticks,H=f.border,$e=U.show?U.size:0,He=nt($\
 e*xe),ut=nt((f.alignTo==2?f._size-$e-f.gap:f.gap)*xe),Pe=f._rotate*-xs/180,z\
-e=R(f._pos*xe),$t=(He+ut)*T,vt=ze+$t;w=g==0?vt:0,_=g==1?vt:0;let Jt=f.font[0\
+e=L(f._pos*xe),$t=(He+ut)*T,vt=ze+$t;w=g==0?vt:0,_=g==1?vt:0;let Jt=f.font[0\
 ],rn=f.align==1?Qo:f.align==2?Hi:Pe>0?Qo:Pe<0?Hi:g==0?"center":p==3?Hi:Qo,bn\
 =Pe||g==1?"middle":p==2?"top":Pu;Wl(Jt,k,rn,bn);let Vt=f.font[1]*f.lineGap,Q\
-t=_e.map(xt=>R(a(xt,E,I,ee))),sn=f._values;for(let xt=0;xt<sn.length;xt++){l\
+t=_e.map(xt=>L(a(xt,E,I,ee))),sn=f._values;for(let xt=0;xt<sn.length;xt++){l\
 et Et=sn[xt];if(Et!=null){g==0?_=Qt[xt]:w=Qt[xt],Et=""+Et;let eo=Et.indexOf(\
 \`
 \`)==-1?[Et]:Et.split(/\\n/gm);for(let kt=0;kt<eo.length;kt++){let ma=eo[kt]\
 ;Pe?(h.save(),h.translate(_,w+kt*Vt),h.rotate(Pe),h.fillText(ma,0,0),h.resto\
 re()):h.fillText(ma,_,w+kt*Vt)}}}U.show&&ci(Qt,U.filter(o,ge,c,$,de),g,p,ze,\
-He,Re(U.width*xe,3),U.stroke(o,c),U.dash,U.cap);let _n=f.grid;_n.show&&ci(Qt\
-,_n.filter(o,ge,c,$,de),g,g==0?2:1,g==0?Wt:At,g==0?nn:Tt,Re(_n.width*xe,3),_\
+He,Le(U.width*xe,3),U.stroke(o,c),U.dash,U.cap);let _n=f.grid;_n.show&&ci(Qt\
+,_n.filter(o,ge,c,$,de),g,g==0?2:1,g==0?Wt:At,g==0?nn:Tt,Le(_n.width*xe,3),_\
 n.stroke(o,c),_n.dash,_n.cap),H.show&&ci([ze],[1],g==0?1:0,g==0?1:2,g==1?Wt:\
-At,g==1?nn:Tt,Re(H.width*xe,3),H.stroke(o,c),H.dash,H.cap)}at("drawAxes")}fu\
+At,g==1?nn:Tt,Le(H.width*xe,3),H.stroke(o,c),H.dash,H.cap)}at("drawAxes")}fu\
 nction No(c){x.forEach((f,p)=>{p>0&&(f._paths=null,c&&(r==1?(f.min=null,f.ma\
 x=null):f.facets.forEach(g=>{g.min=null,g.max=null})))})}let Yr=!1,di=!1,mr=\
 [];function Cf(){di=!1;for(let c=0;c<mr.length;c++)at(...mr[c]);mr.length=0}\
@@ -1250,11 +1250,11 @@ Ee(v,Qo,Ne),Ee(v,"top",Ye),Ee(v,Dr,re),Ee(v,Ar,j),Ee(b,Dr,Cn),Ee(b,Ar,Bn),m.\
 width=nt(Cn*xe),m.height=nt(Bn*xe),A.forEach(({_el:c,_show:f,_size:p,_pos:g,\
 side:_})=>{if(c!=null)if(f){let w=_===3||_===0?p:0,k=_%2==1;Ee(c,k?"left":"t\
 op",g-w),Ee(c,k?"width":"height",p),Ee(c,k?"top":"left",k?Ye:Ne),Ee(c,k?"hei\
-ght":"width",k?j:re),Yi(c,fo)}else jt(c,fo)}),Qr=Ro=ti=oi=ri=si=ii=li=ni=nul\
-l,Lt=1,hr(!0),Ne!=So||Ye!=Jn||re!=pn||j!=Qn){No(!1);let c=re/pn,f=j/Qn;if(_t\
+ght":"width",k?j:re),Yi(c,fo)}else jt(c,fo)}),Qr=Lo=ti=oi=ri=si=ii=li=ni=nul\
+l,Rt=1,hr(!0),Ne!=So||Ye!=Jn||re!=pn||j!=Qn){No(!1);let c=re/pn,f=j/Qn;if(_t\
 &&!Un&&q.left>=0){q.left*=c,q.top*=f,Do&&vn(Do,nt(q.left),0,re,j),Ao&&vn(Ao,\
 0,nt(q.top),re,j);for(let p=0;p<Bt.length;p++){let g=Bt[p];g!=null&&(To[p]*=\
-c,Lo[p]*=f,vn(g,en(To[p]),en(Lo[p]),re,j))}}if(Ae.show&&!Br&&Ae.left>=0&&Ae.\
+c,Ro[p]*=f,vn(g,en(To[p]),en(Ro[p]),re,j))}}if(Ae.show&&!Br&&Ae.left>=0&&Ae.\
 width>0){Ae.left*=c,Ae.width*=c,Ae.top*=f,Ae.height*=f;for(let p in yi)Ee(Eo\
 ,p,Ae[p])}So=Ne,Jn=Ye,pn=re,Qn=j}at("setSize"),Gr=!1}Cn>0&&Bn>0&&(h.clearRec\
 t(0,0,m.width,m.height),at("drawClear"),B.forEach(c=>c()),at("draw")),Ae.sho\
@@ -1276,13 +1276,13 @@ $n(c,f,p){fi(c,{min:f,max:p})}function hn(c,f,p,g){f.focus!=null&&Of(c),f.sh\
 ow!=null&&x.forEach((_,w)=>{w>0&&(c==w||c==null)&&(_.show=f.show,Mf(w),r==2?\
 ($n(_.facets[0].scale,null,null),$n(_.facets[1].scale,null,null)):$n(_.scale\
 ,null,null),Oo())}),p!==!1&&at("setSeries",c,f),g&&yr("setSeries",o,c,f)}o.s\
-etSeries=hn;function Tf(c,f){Ue(Q[c],f)}function Lf(c,f){c.fill=fe(c.fill||n\
-ull),c.dir=be(c.dir,-1),f=f??Q.length,Q.splice(f,0,c)}function Rf(c){c==null\
-?Q.length=0:Q.splice(c,1)}o.addBand=Lf,o.setBand=Tf,o.delBand=Rf;function Nf\
+etSeries=hn;function Tf(c,f){Ue(Q[c],f)}function Rf(c,f){c.fill=fe(c.fill||n\
+ull),c.dir=be(c.dir,-1),f=f??Q.length,Q.splice(f,0,c)}function Lf(c){c==null\
+?Q.length=0:Q.splice(c,1)}o.addBand=Rf,o.setBand=Tf,o.delBand=Lf;function Nf\
 (c,f){x[c].alpha=f,_t&&Bt[c]!=null&&(Bt[c].style.opacity=f),Ke&&qe[c]&&(qe[c\
 ].style.opacity=f)}let Pn,Vn,Zn,Fo={focus:!0};function Of(c){if(c!=Zn){let f\
 =c==null,p=gn.alpha!=1;x.forEach((g,_)=>{if(r==1||_>0){let w=f||_==0||_==c;g\
-._focus=f?null:w,p&&Nf(_,w?1:gn.alpha)}}),Zn=c,p&&Oo()}}Ke&&Po&&wt(Ru,ke,c=>\
+._focus=f?null:w,p&&Nf(_,w?1:gn.alpha)}}),Zn=c,p&&Oo()}}Ke&&Po&&wt(Lu,ke,c=>\
 {q._lock||(Kn(c),Zn!=null&&hn(null,Fo,!0,Ge.setSeries))});function yn(c,f,p)\
 {let g=C[f];p&&(c=c/xe-(g.ori==1?Ye:Ne));let _=re;g.ori==1&&(_=j,c=_-c),g.di\
 r==-1&&(c=_-c);let w=g._min,k=g._max,T=c/_,N=w+(k-w)*T,$=g.distr;return $==3\
@@ -1300,7 +1300,7 @@ m(c.idx)||Ce.fill(c.idx),ue.idx=Ce[0]),Ke&&ue.live){for(let p=0;p<x.length;p\
 end=gi;function $f(c,f){let p=x[c],g=c==0&&J==2?on:t[c],_;zt?_=p.values(o,c,\
 f)??On:(_=p.value(o,f==null?null:g[f],c,f),_=_==null?On:{_}),ue.values[c]=_}\
 function Xn(c,f,p){Zl=De,Xl=Ie,[De,Ie]=q.move(o,De,Ie),q.left=De,q.top=Ie,_t\
-&&(Do&&vn(Do,nt(De),0,re,j),Ao&&vn(Ao,0,nt(Ie),re,j));let g,_=rt>st;Pn=Le,Vn\
+&&(Do&&vn(Do,nt(De),0,re,j),Ao&&vn(Ao,0,nt(Ie),re,j));let g,_=rt>st;Pn=Re,Vn\
 =null;let w=O.ori==0?re:j,k=O.ori==1?re:j;if(De<0||pt==0||_){g=q.idx=null;fo\
 r(let T=0;T<x.length;T++){let N=Bt[T];N!=null&&vn(N,-10,-10,re,j)}Po&&hn(nul\
 l,Fo,!0,c==null&&Ge.setSeries),ue.live&&(Ce.fill(g),Gt=!0)}else{let T,N,$;r=\
@@ -1317,10 +1317,10 @@ else Pn=rn,Vn=H}}if(Gt||Mo){let Jt,rn;O.ori==0?(Jt=$t,rn=vt):(Jt=vt,rn=$t);l\
 et bn,Vt,Qt,sn,_n,xt,Et=!0,eo=bt.bbox;if(eo!=null){Et=!1;let kt=eo(o,H);Qt=k\
 t.left,sn=kt.top,bn=kt.width,Vt=kt.height}else Qt=Jt,sn=rn,bn=Vt=bt.size(o,H\
 );if(xt=bt.fill(o,H),_n=bt.stroke(o,H),Mo)H==Vn&&Pn<=gn.prox&&(E=Qt,I=sn,ee=\
-bn,_e=Vt,ge=Et,de=xt,U=_n);else{let kt=Bt[H];kt!=null&&(To[H]=Qt,Lo[H]=sn,Eu\
+bn,_e=Vt,ge=Et,de=xt,U=_n);else{let kt=Bt[H];kt!=null&&(To[H]=Qt,Ro[H]=sn,Eu\
 (kt,bn,Vt,Et),$u(kt,xt,_n),vn(kt,en(Qt),en(sn),re,j))}}}}if(Mo){let H=gn.pro\
 x,$e=Zn==null?Pn<=H:Pn>H||Vn!=Zn;if(Gt||$e){let He=Bt[0];He!=null&&(To[0]=E,\
-Lo[0]=I,Eu(He,ee,_e,ge),$u(He,de,U),vn(He,en(E),en(I),re,j))}}}if(Ae.show&&A\
+Ro[0]=I,Eu(He,ee,_e,ge),$u(He,de,U),vn(He,en(E),en(I),re,j))}}}if(Ae.show&&A\
 n)if(c!=null){let[T,N]=Ge.scales,[$,E]=Ge.match,[I,ee]=c.cursor.sync.scales,\
 _e=c.cursor.drag;if(it=_e._x,lt=_e._y,it||lt){let{left:ge,top:de,width:U,hei\
 ght:H}=c.select,$e=c.scales[I].ori,He=c.posToVal,ut,Pe,ze,$t,vt,Jt=T!=null&&\
@@ -1357,7 +1357,7 @@ it=lt=gt._x=gt._y=!1,hi(c,f,p,g,_,w,k,!0,!1),c!=null&&(wt(Wi,Ui,aa,!1),yr(Tu\
 left:T,top:N,width:$,height:E}=Ae,I=$>0||E>0,ee=oa!=T||ra!=N||sa!=$||ia!=E;i\
 f(I&&ee&&Zr(Ae),gt.setScale&&I&&ee){let _e=T,ge=$,de=N,U=E;if(O.ori==1&&(_e=\
 N,ge=E,de=T,U=$),it&&$n(F,yn(_e,F),yn(_e+ge,F)),lt)for(let H in C){let $e=C[\
-H];H!=F&&$e.from==null&&$e.min!=Le&&$n(H,yn(de+U,H),yn(de,H))}bi()}else q.lo\
+H];H!=F&&$e.from==null&&$e.min!=Re&&$n(H,yn(de+U,H),yn(de,H))}bi()}else q.lo\
 ck&&(q._lock=!q._lock,Xn(f,!0,c!=null));c!=null&&(ko(Wi,Ui),yr(Wi,o,De,Ie,re\
 ,j,null))}function Vf(c,f,p,g,_,w,k){if(q._lock)return;Kn(c);let T=An;if(An)\
 {let N=!0,$=!0,E=10,I,ee;O.ori==0?(I=it,ee=lt):(I=lt,ee=it),I&&ee&&(N=De<=E|\
@@ -1367,7 +1367,7 @@ on ua(c,f,p,g,_,w,k){q._lock||(Kn(c),ei(),bi(),c!=null&&yr(Nu,o,De,Ie,re,j,n\
 ull))}function ca(){A.forEach(ag),Xs(o.width,o.height,!0)}mo(ks,Ko,ca);let j\
 o={};jo.mousedown=la,jo.mousemove=na,jo.mouseup=aa,jo.dblclick=ua,jo.setSeri\
 es=(c,f,p,g)=>{let _=Ge.match[2];p=_(o,f,p),p!=-1&&hn(p,g,!0,!1)},_t&&(wt(Tu\
-,v,la),wt(zi,v,na),wt(Lu,v,c=>{Kn(c),hr(!1)}),wt(Ru,v,Vf),wt(Nu,v,ua),ol.add\
+,v,la),wt(zi,v,na),wt(Ru,v,c=>{Kn(c),hr(!1)}),wt(Lu,v,Vf),wt(Nu,v,ua),ol.add\
 (o),o.syncRect=hr);let Xr=o.hooks=e.hooks||{};function at(c,f,p){di?mr.push(\
 [c,f,p]):c in Xr&&Xr[c].forEach(g=>{g.call(null,o,f,p)})}(e.plugins||[]).for\
 Each(c=>{for(let f in c.hooks)Xr[f]=(Xr[f]||[]).concat(c.hooks[f])});let da=\
@@ -1383,7 +1383,7 @@ t>0),Un=Gt=!0,Xs(e.width,e.height)}return x.forEach(Il),A.forEach(hf),n?n in\
 stanceof HTMLElement?(n.appendChild(d),wi()):n(o,wi):wi(),o}yt.assign=Ue;yt.\
 fmtNum=cl;yt.rangeNum=Ss;yt.rangeLog=Ms;yt.rangeAsinh=al;yt.orient=go;yt.pxR\
 atio=xe;yt.join=Xm;yt.fmtDate=fl,yt.tzDate=cp;yt.sync=jc;{yt.addGap=Bp,yt.cl\
-ipGaps=Rs;let e=yt.paths={points:Gc};e.linear=Jc,e.stepped=Up,e.bars=Kp,e.sp\
+ipGaps=Ls;let e=yt.paths={points:Gc};e.linear=Jc,e.stepped=Up,e.bars=Kp,e.sp\
 line=Zp}var _l=50,ug=new Intl.Collator("en",{numeric:!0});function mt(e){let\
 {title:t,columns:n,rows:o,idOf:r,head:i=Yc}=e;return o===void 0&&e.hasFailed\
 ===!0?null:o?.length?s("table",{"aria-label":t,children:[s("thead",{children\
@@ -1395,7 +1395,7 @@ e":a,children:u(l)}))},r(l)))})]}):s("p",{class:"empty",children:o===void 0?\
 e:"col",class:t,children:e})}function Pt(e){let{title:t,columns:n,rows:o,tex\
 tOf:r}=e,{search:i="",sort:l=e.order}=oe.value.query,a=Mn(()=>{let m=i.trim(\
 ).toLowerCase(),h=o?.filter(b=>r(b).toLowerCase().includes(m));return h&&cg(\
-h,n,l)},[o,i,l]),u=a&&wl(a),d=s(L,{children:[s("input",{type:"search",placeh\
+h,n,l)},[o,i,l]),u=a&&wl(a),d=s(R,{children:[s("input",{type:"search",placeh\
 older:"Filter","aria-label":\`Filter \${t.toLowerCase()}\`,value:i,onInput:m\
 =>Nt(ae({search:m.currentTarget.value,page:""}),"replace")}),e.tools]});retu\
 rn s(ce,{title:t,tools:d,children:[s(mt,{...e,rows:u?.rows,empty:o?.length==\
@@ -1415,10 +1415,10 @@ dren:s("a",{href:ae({sort:t===n?\`-\${n}\`:n,page:""}),children:n})})}var Xc\
 =150,fg=3e4,Zc=matchMedia("(prefers-color-scheme: dark)");function ho(e){let\
 {title:t,lines:n,points:o=[],format:r}=e,i=Ze(null),l=Ze(void 0),[a,u]=te(vo\
 id 0);dt(()=>{if(i.current===null)return;let y=l.current=new yt(pg(e,u),[[]]\
-,i.current),v=new ResizeObserver(([R])=>{y.setSize({width:R?.contentRect.wid\
+,i.current),v=new ResizeObserver(([L])=>{y.setSize({width:L?.contentRect.wid\
 th??0,height:Xc})});v.observe(i.current);let P=()=>y.redraw();return Zc.addE\
 ventListener("change",P),()=>{Zc.removeEventListener("change",P),v.disconnec\
-t(),y.destroy()}},[]),dt(()=>{let y=n.map((v,P)=>o.map(R=>R.values[P]??null)\
+t(),y.destroy()}},[]),dt(()=>{let y=n.map((v,P)=>o.map(L=>L.values[P]??null)\
 );l.current?.setData([o.map(({atMs:v})=>v),...y])},[o]);let d=o[a??o.length-\
 1],m=n.map(([y,v],P)=>s("span",{class:\`key \${v}\`,children:[y," ",s("b",{c\
 hildren:ve(d?.values[P],r)})]})),h=a!==void 0&&d&&s("span",{class:"note",chi\
@@ -1481,424 +1481,424 @@ i=n.get(r);i===void 0?n.set(r,[o]):i.push(o)}return n}var xn={logs:2,cursors\
 teProducers:3,describedBackups:3,groups:4,schedules:4,holes:4,wipes:4,bucket\
 :4,compression:4,newerQueues:4,producerDigests:4,statedFormat:4,uniqueSchedu\
 les:5,jobOutcomes:5,provisionalQueues:5,notedJobs:5,bucketNotes:5,losses:5,a\
-tomicAppends:5,recoveries:6,jobOptions:6,newerGroupsRefused:7};var Es={reten\
-tionBytes:{kind:"sizeLimit",format:xn.logs},retentionMs:{kind:"ageLimit",for\
-mat:xn.logs},keys:{kind:"switch",format:xn.logs},compact:{kind:"switch",form\
-at:xn.holes},compactAfterMs:{kind:"duration",format:xn.holes},tombstoneMs:{k\
-ind:"duration",format:xn.holes},localBytes:{kind:"sizeLimit",format:xn.bucke\
-t},localMs:{kind:"ageLimit",format:xn.bucket}},Fs=Object.keys(Es),sd=Fs.filt\
-er(e=>Es[e].kind==="switch"),id=Fs.filter(e=>Es[e].kind!=="switch"),jb=Fs.fi\
-lter(e=>Es[e].format>xn.logs);function ld(e,t=Fs){let n=t.filter(o=>e[o]!==v\
-oid 0);return Object.fromEntries(n.map(o=>[o,e[o]]))}function sr(e){return X\
-(e,async(t,n)=>{let o=await t.json(Z(["logs",e])),i=(await t.list(["logs"],{\
-prefix:\`\${e}~\`})).filter(({name:l})=>Xe(l)===e);return i.sort((l,a)=>et(l\
-.name)-et(a.name)),Wo([o,...i],n)})}function kl(e,...t){return Z(["groups","\
--",...t],{name:e})}var ir=new Ut(void 0),yo=new Ut(void 0);oe.listen(()=>{ir\
-.set(void 0),yo.set(void 0)});var ad="The node hasn't said yet what you may \
-do.",yg={not_applied:"Nothing was changed.",unknown:"The change may have bee\
-n made."};function Ht(e,t="write"){let n=Z(e===void 0?["dashboard","rights"]\
-:["logs",e,"rights"]),{value:o}=X(n,async r=>r.json(n),{everyMs:3e4});return\
- o===void 0?ad:o[t==="write"?"reason":"adminReason"]??void 0}function js({re\
-ason:e}){return e===void 0||e===ad?null:s("p",{class:"notice plain",children\
-:[s("strong",{children:"You can't change anything here."})," ",e]})}function\
- Sl({detail:e}){return e>1}function Oe(e){let{refusal:t}=e,[n,o]=te(!1),r=as\
-ync()=>{t!==void 0&&yo.set({tone:"bad",text:t}),!(t!==void 0||n)&&(yo.set(vo\
-id 0),"form"in e?ir.set(e.form):e.question?ir.set({...e.question,change:e.ch\
-ange}):(o(!0),yo.set(await ud(e.change)),o(!1)))};return s("button",{type:"b\
-utton",class:e.isDangerous?"danger":e.isPrimary?"primary":void 0,"aria-label\
-":e.label,"aria-disabled":t!==void 0||n,title:t,onClick:i=>Sl(i)||void r(),o\
-nKeyDown:i=>i.repeat&&i.key==="Enter"&&i.preventDefault(),children:e.childre\
-n})}async function ud(e){try{return{tone:"good",text:await e()}}catch(t){let\
-{message:n,outcome:o}=an(t);return{tone:"bad",text:\`\${n} \${yg[o??""]??""}\
-\`}}finally{ao()}}function cd(){let e=ro(ir),t=ro(yo);return s(L,{children:[\
-e&&s(bg,{shown:e}),s("div",{id:"result",role:"status",children:t&&s("p",{cla\
-ss:\`notice \${t.tone}\`,children:[s("span",{children:M(t.text,500)}),s("but\
-ton",{type:"button",onClick:()=>yo.set(void 0),children:"Dismiss"})]})})]})}\
-function bg({shown:e}){let t=Ze(null),[n,o]=te(""),[r,i]=te(void 0);wn(()=>t\
-.current?.showModal(),[]);let l="change"in e?e.name:void 0,a=r!=="busy"&&(l=\
-==void 0||n.trim()===l),u=()=>{t.current?.close(),ir.value===e&&ir.set(void \
-0)},d=async m=>{i("busy"),"change"in e&&u();let h=await ud("change"in e?e.ch\
-ange:async()=>e.submit(m));if(h.tone==="bad"&&t.current?.open===!0){i(h);ret\
-urn}u(),yo.set(h)};return s("dialog",{ref:t,"aria-labelledby":"question",onC\
-lose:u,children:s("form",{autocomplete:"off",onSubmit:m=>{m.preventDefault()\
-,a&&d(m.currentTarget)},children:[s("h2",{id:"question",children:e.title}),e\
-.body,l!==void 0&&s(_g,{name:l,onType:o}),typeof r=="object"&&s("p",{class:"\
-notice bad",role:"alert",children:M(r.text,500)}),s("div",{class:"row end",c\
-hildren:[s("button",{type:"button",onClick:u,children:"Cancel"}),s("button",\
-{type:"submit",class:"change"in e?"primary danger":"primary","aria-disabled"\
-:!a,children:e.verb})]})]})})}function _g(e){return s("label",{children:[s("\
-span",{children:["Type ",s("code",{children:M(e.name)})," to confirm"]}),s("\
-input",{type:"text",spellcheck:!1,autocapitalize:"off",onInput:t=>e.onType(t\
-.currentTarget.value)})]})}function zn({fields:e,values:t}){return s("div",{\
-class:"settings",children:e.map(n=>s(wg,{field:n,value:t[n.name]}))})}functi\
-on wg(e){let{field:t,value:n}=e,o=cs();return s("div",{children:[s("label",{\
-for:o,children:t.title}),"choices"in t?s("select",{id:o,name:t.name,children\
-:t.choices.map(([r,i])=>s("option",{value:String(r),selected:r===n,children:\
-i}))}):s(vg,{id:o,field:t,value:typeof n=="number"?n:void 0})]})}function vg\
-(e){let{id:t,field:n,value:o}=e,{name:r,title:i,units:l,hasNoLimit:a=!1}=n,[\
-,u]=qi(o??0,l);return s(L,{children:[s("div",{class:"quantity",children:[s("\
-input",{id:t,name:r,type:"number",min:0,step:l?"any":1,required:o!==void 0,p\
-laceholder:o===void 0?"default":"",defaultValue:o===void 0?"":String(o/u),"a\
-ria-describedby":a?\`\${t}-note\`:void 0}),l&&s("select",{name:\`\${r}-unit\`\
-,"aria-label":\`\${i}: unit\`,children:l.map(([d,m])=>s("option",{value:m,se\
-lected:m===u,children:d}))})]}),a&&s("span",{class:"note",id:\`\${t}-note\`,\
-children:"0 is no limit"})]})}function lr(e){return new Ot({code:"invalid-re\
-quest",detail:e,outcome:null})}function Wn(e,{fields:t,values:n}){let o=_u(t\
-,n,r=>ye(e,r));if(typeof o=="string")throw lr(o);return o}function ar(e){ret\
-urn s("label",{children:[e.title,s("input",{name:e.name,type:"text",required\
-:!0,spellcheck:!1,autocapitalize:"off"})]})}function bo(e,t){let n=ye(e,t).t\
-rim();if(/^\\.{0,2}$/.test(n))throw lr("A name can't be empty, or one or two\
- dots.");return n}function Cl(e){let{compactAfterMs:t,tombstoneMs:n}={...qo,\
-...e};return[["Compaction",e.compact===!0?"on":"off"],["Compact after",t===0\
-?"no delay":un(t)],["Tombstones stay",un(n)]]}function dd({log:e,partitions:\
-t,refusal:n}){let[o,r]=te({count:0}),i=async()=>{let d=[];for(let h of t){le\
-t b=await St(...fd(h,{waitMs:0}));d.push({...We(await b.text()),log:h})}retu\
-rn r({count:o.count+1,passes:d}),\`Started to compact \${t.length===1?"":\`a\
-ll \${S(t.length)} partitions of \`}\${e.name}.\`},l=e.compact===!0,a=s(Oe,{\
-change:i,refusal:n??(l?void 0:"Turn compaction on first."),children:"Compact\
- now"}),u=[...Cl(e),...l?xg(t):[]];return s(ce,{id:"compaction",title:"Compa\
-ction",tools:a,children:s("div",{class:"card-body",children:[s("p",{class:"n\
-ote",children:["Compaction keeps only the newest record of each key. Offsets\
- don't change."," ",s("a",{href:ae({tab:"settings"}),children:"Go to the set\
-tings"})]}),s(Me,{as:"list",facts:u}),o.passes&&s(kg,{first:o.passes},o.coun\
-t)]})})}function xg(e){let t=({startOffset:r,compactedOffset:i=0})=>Math.max\
-(r,i),n=se(e,r=>r.endOffset-t(r)),o=["Compacted up to",\`offset \${S(se(e,t)\
-)}\`];return[...e.length===1?[o]:[],["Not compacted yet",he(n,"record")]]}fu\
-nction fd({name:e,id:t},n){let o=JSON.stringify({...n,logId:t});return[Z(["l\
-ogs",e,"compaction"]),{method:"POST",body:o}]}function kg({first:e}){let[t,n\
-]=te(!1),o=X("passes",async(u,d=e)=>{let m=[...d];for(let[h,{log:b,offset:y,\
-isDone:v}]of d.entries()){if(v)continue;let P=await u.json(...fd(b,{offset:y\
-,waitMs:1e3}));if(m[h]={...P,log:b},!P.isDone)break}return m},{everyMs:200,i\
-sPaused:t}),r=o.value??e;!t&&r.every(u=>u.isDone)&&n(!0);let i=se(r,({progre\
-ss:u})=>u)/r.length,l=Be(se(r,({log:u})=>u.bytes)),a=Be(se(r,({bytes:u})=>u)\
-);return s(L,{children:[s("p",{id:"pass",role:"status",children:t?\`The pass\
- has ended. The size went from \${l} to \${a}.\`:"Compacting\\u2026"}),!t&&s\
-("progress",{"aria-label":"Compacted",value:i,max:1}),s(ie,{of:o,what:"the p\
-rogress"})]})}var md=Object.fromEntries(sd.map(e=>[e,!1])),Sg=Object.fromEnt\
-ries(id.map(e=>[e,0]));function pd(){let e={fields:Fi,values:md},t=async o=>\
-{let r=bo(o,"name");return await hs(Z(["logs",r]),Wn(o,e),\`The log \${r}\`)\
-,Nt(K(["logs",r])),\`Created the log \${r}.\`},n=s(L,{children:[s(ar,{title:\
-"Name",name:"name"}),s(zn,{...e})]});return s(Oe,{form:{title:"Create a log"\
-,body:n,verb:"Create",submit:t},refusal:Ht(void 0,"admin"),isPrimary:!0,chil\
-dren:"Create a log"})}function Is({topic:e}){let t=sr(e),n=Ht(e,"admin"),o=t\
-.value?.logs??[],[r]=o;if(r===void 0)return s(ie,{of:t,what:"the settings"})\
-;let{id:i,retentionMs:l,retentionBytes:a,keys:u}=r;return s(ce,{id:"settings\
-",title:"Settings",tools:s(L,{children:[s(Pg,{log:r,partitions:o,refusal:n})\
-,s(Mg,{log:r,partitions:o,refusal:n})]}),children:s("div",{class:"card-body"\
-,children:[s(gd,{log:r,partitions:o}),s(Me,{as:"list",facts:[["Retention by \
-age",l===0?"no limit":un(l)],["Retention by size",a===0?"no limit":Be(a)],["\
-Index by key",u===!0?Cg(o):"off"],...Cl(r),...Su(r,o),["Id",i]]})]})})}funct\
-ion Cg(e){let t=se(e,n=>n.endOffset-(n.indexedOffset??n.endOffset));return t\
->0?\`on; this node still has to index \${he(t,"record")}\`:"on"}function gd(\
-{log:e,partitions:t}){return t.length===1?null:s("p",{children:["These setti\
-ngs apply to each of the ",S(t.length)," partitions of the topic"," ",M(e.na\
-me),"."]})}function Pg({log:e,partitions:t,refusal:n}){let{name:o,id:r}=e,i=\
-{...md,...Sg,...qo,...ld(e)},l={fields:Fi,values:i},a=async d=>{let m=JSON.s\
-tringify(Wn(d,l));return m==="{}"?"Nothing was changed.":(await St(Z(["logs"\
-,o,"cursors"],{logId:r})).catch(Sr),await Qe(Z(["logs",o]),{method:"PUT",bod\
-y:m}),\`Changed the settings of \${t.length===1?"":\`all \${S(t.length)} par\
-titions of \`}\${o}.\`)},u=s(L,{children:[s(gd,{log:e,partitions:t}),s(zn,{.\
-..l}),s("p",{class:"note",children:"A lower retention deletes the older reco\
-rds permanently. So does compaction, with all but the newest record of each \
-key. Records beyond a local limit stay only in the bucket, if there is one."\
-})]});return s(Oe,{form:{title:\`Change the settings of \${M(o)}\`,body:u,ve\
-rb:"Save",submit:a},refusal:n,label:"Change the settings",children:"Change"}\
-)}function Mg({log:{name:e,id:t},partitions:n,refusal:o}){let r=n.length===1\
-?"log":"topic",i=n.length===1?"":\`all \${S(n.length)} partitions with \`,l=\
-se(n,d=>d.endOffset-d.startOffset),a=async()=>(await Qe(Z(["logs",e],{id:t})\
-,{method:"DELETE"}),Nt(K([]),"replace"),\`Deleted the \${r} \${e}.\`),u=s("p\
-",{children:["This deletes ",i,fs(n),he(l,"record"),", and the ",r,"'s curso\
-rs, queues and schedules. You can't undo it."]});return s(Oe,{change:a,refus\
-al:o??(t===0?"The default log can't be deleted.":void 0),question:{title:\`D\
-elete the \${r} \${M(e)}?\`,body:u,verb:"Delete",name:e},isDangerous:!0,chil\
-dren:["Delete the ",r]})}var Tg=20,hd={...mu,...$i};function qs(e){let t={fi\
-elds:ji,values:hd},n=async r=>{let[i,l]=[e.log?.name??bo(r,"log"),bo(r,"name\
-")],a=ye(r,"from"),u=a==="offset"?Number(ye(r,"offset")):a,d=["logs",i,"queu\
-es",l],m={...Wn(r,t),from:u,logId:e.log?.id};return await hs(Z(d),m,\`The qu\
-eue \${l}\`),Nt(K(d)),\`Created the queue \${l}.\`},o=s(L,{children:[s(Lg,{.\
-..e}),s(ar,{title:"Name",name:"name"}),s(Rg,{}),s(zn,{...t})]});return s(Oe,\
-{form:{title:"Create a queue",body:o,verb:"Create",submit:n},refusal:Ht(e.lo\
-g?.name),isPrimary:e.log===void 0,children:"Create a queue"})}function Lg({l\
-og:e,logs:t}){let[n,o]=te(""),r=e??t.find(({name:l})=>l===n.trim()),i=t.filt\
-er(({name:l})=>l.includes(n)).slice(0,Tg);return s(L,{children:[e===void 0&&\
-s("label",{children:["Log",s("input",{name:"log",list:"log-names",required:!\
-0,spellcheck:!1,autocapitalize:"off",onInput:l=>o(l.currentTarget.value)})]}\
-),s("datalist",{id:"log-names",children:i.map(({name:l})=>s("option",{value:\
-l}))}),r?.partitions!==void 0&&s("p",{class:"notice warn",role:"status",chil\
-dren:["The queue gets only the records of partition ",et(r.name),". The topi\
-c"," ",M(Xe(r.name))," has ",S(r.partitions)," partitions, and each needs it\
-s own queue."]})]})}function Rg(){let[e,t]=te(!1);return s("div",{class:"set\
-tings",children:[s("label",{children:["First job",s("select",{name:"from",on\
-Change:n=>t(n.currentTarget.value==="offset"),children:[s("option",{value:"e\
-arliest",children:"the oldest record"}),s("option",{value:"latest",children:\
-"the next new record"}),s("option",{value:"offset",children:"at an offset"})\
-]})]}),e&&s("label",{children:["Offset",s("input",{name:"offset",type:"numbe\
-r",min:0,required:!0})]})]})}function yd(e){let{queue:t}=e,{only:n,activeMax\
-:o,startsMax:r,startsPerMs:i}={...$i,...t},l=\`\${S(r)} in \${ft(i)}\`,a=s(L\
-,{children:[s(Ng,{...e}),s(Og,{...e})]});return s(ce,{id:"settings",title:"S\
-ettings",tools:a,children:s("div",{class:"card-body",children:s(Me,{as:"list\
-",facts:[["Attempts",S(t.attempts)],["First backoff",ft(t.backoffMs)],["Long\
-est backoff",ft(t.backoffMsMax)],["Lease",ft(t.leaseMs)],["Dead jobs stay",f\
-t(t.deadMs)],["Order",t.order==="key"?"by key":"none"],["Jobs of a key",n===\
-"newest"?"only the newest":"all"],["Most active jobs",o===0?"no limit":S(o)]\
-,["Most starts",r===0?"no limit":l],["Priorities",t.priorities===!0?"on":"of\
-f"],["Id",t.id]]})})})}function Ng({queue:e,refusal:t}){let{log:n,name:o,id:\
-r,workers:i,...l}=e,a={fields:ji,values:{...hd,...l}},u=async m=>{let h=Wn(m\
-,a);if(Object.keys(h).length===0)return"Nothing was changed.";let b=JSON.str\
-ingify({...h,id:r});return await Qe(Z(["logs",n,"queues",o]),{method:"PUT",b\
-ody:b}),\`Changed the settings of \${o}.\`},d=s(zn,{...a});return s(Oe,{form\
-:{title:\`Change the settings of \${M(o)}\`,body:d,verb:"Save",submit:u},ref\
-usal:t,label:"Change the settings",children:"Change"})}function Og({queue:e,\
-refusal:t}){let{log:n,name:o,id:r,waiting:i,active:l,delayed:a,dead:u}=e,d=a\
-sync()=>(await Qe(Z(["logs",n,"queues",o],{id:r}),{method:"DELETE"}),Nt(K(["\
-logs",n],{tab:"queues"}),"replace"),\`Deleted the queue \${o}.\`),m=s("p",{c\
-hildren:["The queue has ",he(i+l+a+u,"unfinished job"),". The records stay i\
-n the log ",M(n),". A worker that starts later may create the queue again, a\
-nd then gets jobs that were already done."]});return s(Oe,{change:d,refusal:\
-t,question:{title:\`Delete the queue \${M(o)}?\`,body:m,verb:"Delete",name:o\
-},isDangerous:!0,children:"Delete the queue"})}var Dg={tone:"plain",text:"St\
-ill counting"},bd=[["Waiting",({waiting:e})=>e],["Active",({active:e})=>e],[\
-"Delayed",({delayed:e})=>e],["Dead",({dead:e})=>e],["Done",({done:e})=>e],["\
-Workers",({workers:e})=>e.length]];function Ag(e){let t=n=>Ir(n).concat(e.ha\
-s(n)?xl:[]);return[{title:"Name",cell:({log:n,name:o})=>s(L,{children:[s("a"\
-,{href:K(["logs",n,"queues",o]),children:M(o)}),s("span",{class:"sub",childr\
-en:M(n)})]}),rank:({name:n})=>n},{title:"Status",kind:"wide",cell:n=>s(Zt,{o\
-f:t(n).concat(n.counting?Dg:[])}),rank:n=>rr(t(n))},...bd.map(([n,o])=>({tit\
-le:n,kind:"number",cell:r=>S(o(r)),rank:o}))]}function Hr(e){let t=e===void \
-0?["queues"]:["logs",e,"queues"];return X(t.join("/"),async n=>n.list(t))}fu\
-nction Pl(e){return bd.map(([t,n])=>{let o=e&&se(e,n);return[t,ve(o,S),t==="\
-Dead"&&!!o&&"bad"]})}function _d({logs:e}){let t=Hr();return s(L,{children:[\
-s(tt,{title:"Queues",children:s(qs,{logs:e})}),s(Me,{as:"tiles",facts:Pl(t.v\
-alue)}),s(Ml,{queues:t,logs:e})]})}function Ml(e){let{queues:t,logs:n=[],too\
-ls:o}=e,r=new Map(n.map(({name:l,partitions:a})=>[Xe(l),a])),i=As(t.value??[\
-],l=>r.get(l)??1);return s(L,{children:[s(ie,{of:t,what:"the queues"}),s(Pt,\
-{title:"All queues",columns:Ag(new Set(i)),tools:o,rows:t.value,hasFailed:t.\
-problem!==void 0,idOf:({id:l})=>l,textOf:({log:l,name:a})=>\`\${l}/\${a}\`,o\
-rder:"Status",empty:"There are no queues. Create one, or start a worker."})]\
-})}var vd=({records:e})=>e,wd=({slowest:e})=>e?.lag??-1,$g=[{title:"Name",ce\
-ll:({name:e,partitions:t})=>s(L,{children:[s("a",{href:K([t>1?"topics":"logs\
-",e]),children:M(e)}),t>1&&s("span",{class:"sub",children:he(t,"partition")}\
-)]}),rank:({name:e})=>e},{title:"Status",kind:"wide",cell:({concerns:e,isChe\
-cked:t})=>t||e.length>0?s(Zt,{of:e}):"\\u2013",rank:e=>rr(e.concerns)*1e15+(\
-e.concerns.length>0?wd(e):0)},{title:"Records/s",kind:"number",cell:({rate:e\
-})=>ve(e,ln),rank:({rate:e})=>e??0},{title:"Records",kind:"number",cell:e=>d\
-s(e.records,e.hasHoles),rank:vd},{title:"Size",kind:"number",cell:({bytes:e}\
-)=>Be(e),rank:({bytes:e})=>e},{title:"Slowest reader",kind:"long",cell:({slo\
-west:e})=>e?s(Vg,{cursor:e}):"\\u2013"},{title:"Lag",kind:"number",cell:({sl\
-owest:e})=>ve(e?.lag,S),rank:wd}];function Vg({cursor:e}){let{log:t,name:n,g\
-roup:o}=e,r=o===void 0?K(["logs",t],{tab:"cursors"}):K(["groups",o]);return \
-s("a",{href:r,children:M(o??n)})}function xd({logs:e}){let t=X("cursors",asy\
-nc u=>u.list(["cursors"]),{isPaused:e.value===void 0}),n=Hr(),o=Mn(()=>e.val\
-ue&&rd(e.value.logs,t.value,n.value),[e.value,t.value,n.value]),r=t.value&&o\
-?.filter(({concerns:u})=>u.length>0).length,i=t.value&&se(t.value,u=>u.lag),\
-l=o?.some(u=>u.hasHoles)===!0,a=n.value&&se(n.value,u=>u.dead);return s(L,{c\
-hildren:[s(tt,{title:"Logs",children:s(pd,{})}),s(ie,{of:e,what:"the logs"})\
-,s(ie,{of:t,what:"the cursors"}),s(ie,{of:n,what:"the queues"}),s("div",{cla\
-ss:"summary",children:[s(Me,{as:"tiles",facts:[["Logs",ve(o?.length,S)],[Io(\
-l),ve(o&&se(o,vd),S)],["Size",ve(o&&se(o,({bytes:u})=>u),Be)],["Need attenti\
-on",ve(r,S),!!r&&"warn"],["Total lag",ve(i,S)],["Dead jobs",ve(a,S),!!a&&"ba\
-d"]]}),s(Tl,{title:"Appends to all logs",of:e.value})]}),s(xu,{}),s(Pt,{titl\
-e:"All logs",columns:$g,rows:o,hasFailed:e.problem!==void 0,idOf:({id:u})=>u\
-,textOf:({name:u,slowest:d})=>\`\${u} \${d?.group??d?.name??""}\`,order:"Sta\
-tus",empty:"There are no logs that you may read."})]})}function Tl(e){let t=\
-[["Records/s","blue"]];return s(ho,{title:e.title,lines:t,points:e.of?.point\
-s,format:ln})}var Eg=1e3,Fg=5e3;function kd(e){let{status:t}=e,n=Rr(t===void\
- 0);if(t===void 0)return s(tt,{title:"Cluster"});let{tone:o,title:r,text:i}=\
-bs(t),l=t.readOnly||t.leader===null;return s(L,{children:[s(tt,{title:"Clust\
-er",children:s("span",{class:"note",children:["Id ",s("code",{children:t.clu\
-sterId??"none yet"})]})}),s("p",{id:"verdict",class:\`notice \${o}\`,childre\
-n:[s("strong",{children:[r,"."]})," ",M(i)]}),s(Me,{as:"tiles",facts:[["Lead\
-er",M(t.leader?.name??"none")],["Writes",l?"refused":"accepted",l&&"bad"],["\
-Term",S(t.term)],["Commit index",S(t.commitIndex)],["Applied index",S(t.appl\
-iedIndex)],["End of default",S(t.endOffset)]]}),s(Ig,{status:t}),s("div",{cl\
-ass:"pair",children:[s(Tl,{title:"Appends to all logs",of:e.logs.value}),s(H\
-g,{status:t})]}),s(ku,{of:n}),s(Nr,{findings:n?.findings??[]})]})}var Hs=({n\
-ode:e},t)=>t===e.id&&e.name===Ho.value;function Sd(e){let t=fu(e.httpAddr,lo\
-cation);return t===void 0?s(L,{children:M(e.name)}):s("a",{href:t,children:M\
-(e.name)})}function Ll(e){return e!==null?s(L,{children:S(e)}):s("span",{cla\
-ss:"note",children:"unknown"})}var jg=[{title:"Role",cell:({role:e,voter:t})\
-=>s(L,{children:[s("span",{class:\`chip \${e}\`,children:e}),s("span",{class\
-:"sub",children:t?"voter":"no vote"})]})},{title:"Health",cell:({alive:e,las\
-tContactMs:t})=>s(L,{children:[s(Te,{tone:e?"good":"bad",children:e?"reachab\
-le":"unreachable"}),s("span",{class:"sub",children:t===null?"":t===0?"now":\`\
-\${ft(t)} ago\`})]})},{title:"Lag in entries",kind:"number",cell:({lag:e})=>\
-(e??0)<Eg?Ll(e):s("b",{class:"warn",children:Ll(e)})},{title:"Match index",k\
-ind:"number",cell:({matchIndex:e})=>Ll(e)},{title:"gRPC address",cell:({rpcA\
-ddr:e})=>s("code",{children:M(e)})}];function Ig({status:e}){let{members:t,n\
-ode:n,leader:o,source:r}=e,i=\`As only \${M(n.name)} sees them, because it h\
-as no contact with a leader\`,l=r==="leader"?"As the leader sees them":i,a=H\
-s(e,o?.id)?"As this node, the leader, sees them":l;return s(ce,{id:"members"\
-,title:"Members",tools:s("span",{class:"note",children:a}),children:s(mt,{ti\
-tle:"Members",columns:[{title:"Member",cell:d=>{let m=Object.entries(d.tags?\
-?{}).map(h=>h.join("="));return s(L,{children:[Hs(e,d.id)?M(d.name):s(Sd,{..\
-.d}),Hs(e,d.id)&&s("span",{class:"note",children:" this node"}),s("code",{cl\
-ass:"sub",children:M([d.httpAddr,...m].join(" "))})]})}},...jg],rows:t.toSor\
-ted((d,m)=>d.name.localeCompare(m.name,"en",{numeric:!0})),idOf:({id:d})=>d,\
-empty:"This node doesn't belong to a cluster yet."})})}function qg(e,t){let \
-n={atMs:Je.wallNow(),histogram:tu(e)},{samples:o=[],points:r}=t??{},i=o.filt\
-er(u=>u.atMs>=n.atMs-Fg),l=i[0]??o.at(-1),a=[.5,.99].map(u=>nu(l?.histogram,\
-n.histogram,u)).map(u=>u&&u*1e3);return{samples:[...i,n],points:lo(r,{atMs:n\
-.atMs,values:a})}}function Hg({status:e}){let{leader:t}=e,n=Hs(e,t?.id),{val\
-ue:o,problem:r}=X("metrics",async(l,a)=>qg(await l.text("metrics"),a),{hasRa\
-tes:!0,weight:4,isPaused:!n});return s(ho,{title:"Append latency",lines:[["p\
-50","blue"],["p99","amber"]],points:o?.points,format:ft,children:[n?r?.messa\
-ge??"Appends that this node answered, estimated from buckets.":"Only the lea\
-der measures appends.",!n&&t&&s(L,{children:[" See ",s(Sd,{...t}),"."]})]})}\
-var Cd=5,zg={stable:"good",rebalancing:"warn",empty:"plain"};function Rl(e="\
-"){return X(e,async t=>t.list(["groups"],{topic:e}))}function Nl({state:e}){\
-return s(Te,{tone:zg[e],children:e})}function Pd({logs:e}){return s(L,{child\
-ren:[s(tt,{title:"Groups"}),s(Ol,{groups:Rl(),logs:e})]})}function Ol(e){let\
-{groups:t}=e,n=Vs(e.logs);return s(L,{children:[s(ie,{of:t,what:"the groups"\
-}),s(Pt,{title:"All groups",columns:[{title:"Name",cell:({name:r})=>s("a",{h\
-ref:K(["groups",r]),children:M(r)}),rank:({name:r})=>r},{title:"Status",kind\
-:"wide",cell:r=>s(Zt,{of:qr(r,n)}),rank:r=>rr(qr(r,n))},{title:"State",cell:\
-({state:r})=>s(Nl,{state:r})},{title:"Members",kind:"number",cell:({memberCo\
-unt:r})=>S(r),rank:({memberCount:r})=>r},{title:"Lag",kind:"number",cell:r=>\
-s(Go,{...r}),rank:({lag:r})=>r},{title:"Topics",kind:"long",cell:({topics:r}\
-)=>s(Wg,{topics:r})}],rows:t.value,hasFailed:t.problem!==void 0,idOf:({name:\
-r})=>r,textOf:({name:r,topics:i})=>[r,...i.map(({topic:l})=>l)].join(" "),or\
-der:"Status",empty:"There are no groups. A group appears when a Kafka consum\
-er joins it."})]})}function Wg({topics:e}){let t=e.length-Cd;return s("span"\
-,{class:"row",children:[e.slice(0,Cd).map(({topic:n})=>s("a",{href:K(["topic\
-s",n]),children:M(n)})),t>0&&s("span",{class:"note",children:["and ",S(t)," \
-more"]}),e.length===0&&"\\u2013"]})}function Md(e){let t=kl(e.name),n=X(t,as\
-ync i=>i.json(t)),o=n.problem?.code==="unknown-cursor",r=o?void 0:n.value;re\
-turn s(L,{children:[s(tt,{title:e.name,above:[["Groups",K(["groups"])]],besi\
-de:r&&s(Zt,{of:qr(r,Vs(e.logs))})}),s(ie,{of:o?{problem:n.problem}:n,what:"t\
-his group"}),r&&s(Gg,{group:r})]})}function Gg({group:e}){let{state:t,member\
-Count:n,topics:o,partitions:r,lag:i,deleted:l=0}=e,a=oe.value.query.tab==="m\
-embers"?"members":"lag";return s(L,{children:[s(Me,{as:"tiles",facts:[["Stat\
-e",s(Nl,{state:t})],["Members",S(n)],["Topics",S(o.length)],["Partitions",S(\
-r.length)],["Lag",S(i)],["Deleted unread",S(l),l>0&&"bad"]]}),s(jn,{current:\
-a,tabs:[["lag","Lag"],["members","Members",S(n)]]}),a==="lag"&&s(Bg,{group:e\
-}),a==="lag"&&s(Jg,{group:e}),a==="members"&&s(Qg,{group:e})]})}function Bg(\
-{group:e}){let t=Ht();return s(ce,{id:"topics",title:"Topics",children:s(mt,\
-{title:"Topics",columns:[{title:"Topic",cell:({topic:o})=>s("a",{href:K(["to\
-pics",o]),children:M(o)})},{title:"Lag",kind:"number",cell:({lag:o})=>S(o)},\
-{title:"Actions",kind:"actions",cell:({topic:o})=>s(Kg,{group:e,topic:o,refu\
-sal:t})}],rows:e.topics,idOf:({topic:o})=>o,empty:"The group hasn't read a t\
-opic yet."})})}function Jg({group:e}){let t=new Map(e.members.map(o=>[o.id,o\
-]));return s(Pt,{title:"Partitions",columns:[{title:"Name",cell:({topic:o,pa\
-rtition:r,log:i,offset:l})=>s(L,{children:[s("a",{href:K(["logs",i],{from:l?\
-?""}),children:["Partition ",r]}),s("span",{class:"sub",children:M(o)})]}),r\
-ank:({topic:o,partition:r})=>\`\${o} \${r}\`},{title:"Offset",kind:"number",\
-cell:({offset:o})=>ve(o,S)},{title:"End offset",kind:"number",cell:({endOffs\
-et:o})=>S(o)},{title:"Lag",kind:"number",cell:o=>s(Go,{...o}),rank:({lag:o})\
-=>o??-1},{title:"Member",kind:"long",cell:({member:o})=>M(t.get(o??"")?.clie\
-ntId||(o??"\\u2013"),200)},{title:"Last moved",kind:"tight",cell:({movedAt:o\
-})=>o===null?"\\u2013":s(ht,{at:o})}],rows:e.partitions,idOf:({log:o})=>o,te\
-xtOf:({log:o,member:r})=>\`\${o} \${r??""}\`,order:"Name",empty:"The group h\
-as no partitions."})}function Qg({group:e}){let t=new Map;for(let{member:i,l\
-ag:l}of e.partitions)t.set(i,(t.get(i)??0)+(l??0));let n=({id:i})=>t.get(i)?\
-?0;return s(Pt,{title:"Members",columns:[{title:"Name",cell:({clientId:i,ins\
-tanceId:l,id:a})=>s(L,{children:[M(l??i,200)," ",s("span",{class:"sub",child\
-ren:M(a,300)})]}),rank:({clientId:i,instanceId:l})=>l??i},{title:"Host",kind\
-:"tight",cell:({host:i})=>s("code",{children:M(i,100)})},{title:"Lag",kind:"\
-number",cell:i=>S(n(i)),rank:n},{title:"Partitions",kind:"long",cell:i=>s(Ug\
-,{...i})}],rows:e.members,idOf:({id:i})=>i,textOf:({id:i,clientId:l,instance\
-Id:a,host:u})=>[i,l,a,u].join(" "),order:"Name",empty:e.memberCount>0?"You m\
-ay not read all topics of the members, so they aren't shown.":"The group has\
- no members."})}function Ug({assigned:e}){return s(L,{children:[e.map(({topi\
-c:t,partitions:n})=>s("div",{children:[M(t,249),": ",n.join(", ")]})),e.leng\
-th===0&&"none"]})}function Kg(e){let{group:t,topic:n,refusal:o}=e,r=async a=\
->{let u=ye(a,"to"),d=u==="time"?Math.max(0,new Date(ye(a,"time")).getTime())\
-:u,m=JSON.stringify({topic:n,to:d}),h=await Qe(kl(t.name,"reset"),{method:"P\
-OST",body:m}),{partitions:b}=We(await h.text()),y=S(se(b,v=>v.lag));return\`\
-Reset \${he(b.length,"partition")} of \${n}. The lag is \${y} now.\`},i="The\
- group has members. Stop them first.",l=\`Reset the group \${M(t.name)}?\`;r\
-eturn s(Oe,{form:{title:l,body:s(Yg,{topic:n}),verb:"Reset",submit:r},refusa\
-l:o??(t.memberCount>0?i:void 0),label:\`Reset in \${M(n)}\`,children:"Reset"\
-})}function Yg({topic:e}){let[t,n]=te(!1);return s(L,{children:[s("p",{child\
-ren:["This moves the group in all partitions of the topic ",M(e),". If you m\
-ove it back, it gets records again. If you move it forward, it skips records\
-."]}),s("label",{children:["Move to",s("select",{name:"to",onChange:o=>n(o.c\
-urrentTarget.value==="time"),children:[s("option",{value:"earliest",children\
-:"the oldest record"}),s("option",{value:"latest",children:"the end"}),s("op\
-tion",{value:"time",children:"the first record from a time on"})]})]}),t&&s(\
-"label",{children:["Time (",Ft,")",s("input",{name:"time",type:"datetime-loc\
-al",step:1,max:"9999-12-31T23:59",required:!0})]})]})}function ur(e){let{nam\
-e:t,partitions:n}=e.log,o=Xe(t);return n===void 0&&o===t?null:s("p",{class:"\
-notice plain partition",children:[s("strong",{children:["Partition ",et(t),"\
- ",n!==void 0&&\`of \${S(n)}\`]})," ","of the topic ",s("a",{href:K(["topics\
-",o]),children:M(o)}),". ",e.children]})}var Zg={not_applied:"Nothing was ap\
-pended.",unknown:"It may have been appended. It's safe to press Append again\
-: nothing is appended twice.",applied:"It was appended."},Xg="The log was de\
-leted and created again. To append to it, open this form again.";function Td\
-(e){let[t]=te(e.log),n=e.refusal??(t.id===e.log.id?void 0:Xg),o=Ze(null),r=Z\
-e(void 0),[i,l]=te(void 0),a=d=>o.current?.querySelector(\`[name=\${d}]\`)?.\
-focus();wn(()=>a("message"),[]);let u=async()=>{if(o.current===null||n!==voi\
-d 0||i==="busy")return;let d=nh(o.current);if(typeof d!="string"){a(d.field)\
-,l(s("p",{class:"fault",children:M(d.fault)}));return}l("busy"),r.current?.b\
-ody!==d&&(r.current={body:d,key:\`dashboard-\${Ia.uuid()}\`});let{said:m,isA\
-ppended:h}=await oh(t,r.current);h&&(r.current=void 0),l(m),ao()};return s(c\
-e,{id:"append",title:"Append a record",tools:s(Ve,{to:ae({append:""}),childr\
-en:"Close"}),children:s("form",{ref:o,class:"card-body",autocomplete:"off",o\
-nKeyDown:d=>eh(d,u),onSubmit:d=>{d.preventDefault(),u()},children:[s(th,{}),\
-s("div",{class:"row",children:[s("button",{type:"submit",class:"primary","ar\
-ia-disabled":n!==void 0||i==="busy",title:n,onClick:d=>Sl(d)&&d.preventDefau\
-lt(),children:"Append"}),s("span",{class:"note",children:n??"or press Ctrl+E\
-nter"})]}),s("div",{role:"status",children:i==="busy"?"Appending\\u2026":i})\
-]})})}function eh(e,t){if(e.key!=="Enter"||e.isComposing)return;let n=e.ctrl\
-Key||e.metaKey;!n&&e.target instanceof HTMLTextAreaElement||((n||e.repeat)&&\
-e.preventDefault(),n&&!e.repeat&&t())}function th(){return s("div",{class:"f\
-ields",children:[s("label",{class:"whole",children:["Value",s("textarea",{na\
-me:"message",rows:4,spellcheck:!1})]}),s("label",{children:["Store as",s("se\
-lect",{name:"form",children:[s("option",{children:"Text"}),s("option",{child\
-ren:"JSON"})]})]}),s("label",{children:["Key (optional)",s("input",{name:"ke\
-y",type:"text",spellcheck:!1})]}),s("label",{children:["Headers (optional)",\
-s("textarea",{name:"headers",rows:1,spellcheck:!1,placeholder:"name: value"}\
-)]})]})}function nh(e){let t=ye(e,"message"),n=ye(e,"form")==="JSON";try{n&&\
-We(t)}catch(i){return{field:"message",fault:\`This isn't JSON: \${i.message}\
-\`}}let o=new Map;for(let i of ye(e,"headers").match(/\\S.*/g)??[]){let[,l,a\
-=""]=/^([^:]+):\\s*(.*)$/.exec(i)??[];if(l===void 0)return{field:"headers",f\
-ault:"Write each header as name: value."};if(o.has(l.trim()))return{field:"h\
-eaders",fault:"Name each header only once."};o.set(l.trim(),a)}let r=JSON.st\
-ringify({json:n,key:ye(e,"key")||void 0,headers:o.size>0?Object.fromEntries(\
-o):void 0});return\`{"message":\${n?t:JSON.stringify(t)},\${r.slice(1)}\`}as\
-ync function oh({name:e,id:t},n){let o=t===0?"dashboard/append":Z(["logs",e,\
-"data"],{id:t}),{body:r,key:i}=n,l=Je.now();try{let u=await(await St(o,{meth\
-od:"POST",headers:{"Idempotency-Key":i},body:r})).text(),{offset:d,duplicate\
-:m}=We(u),h=\` in \${ft(Je.now()-l)}, on the disks of a majority\`;return{sa\
-id:s("p",{class:"notice good",children:[m?"Already appended":"Appended"," at\
- offset"," ",s("a",{href:ae({tab:"",record:d}),children:S(d)}),m?"":h,"."]})\
-,isAppended:!0}}catch(a){let{message:u,outcome:d}=an(a);n.isInDoubt||=d==="u\
-nknown";let m=n.isInDoubt&&d!=="applied"?"unknown":d;return{said:s("p",{clas\
-s:"notice bad",children:\`\${M(u)} \${Zg[m??""]??""}\`}),isAppended:!1}}}fun\
-ction Ld(e){let{log:t,cursors:n}=e;return s(L,{children:[s(ie,{of:n,what:"th\
-e cursors"}),s(Pt,{title:"Cursors",columns:[{title:"Name",cell:r=>s(rh,{...r\
-}),rank:({name:r,group:i})=>i??r},{title:"Status",kind:"wide",cell:r=>s(Zt,{\
-of:$s(r,t.rate)})},{title:"Offset",kind:"number",cell:({offset:r})=>s("a",{h\
-ref:K(["logs",t.name],{from:r}),children:S(r)}),rank:({offset:r})=>r},{title\
-:"Lag",kind:"number",cell:r=>s(Go,{...r}),rank:({lag:r})=>r},{title:"Holder"\
-,cell:({holder:r})=>M(r??"\\u2013")},{title:"Last moved",kind:"tight",cell:(\
-{movedAt:r})=>s(ht,{at:r})},{title:"Actions",kind:"actions",cell:r=>s(sh,{..\
-.e,cursor:r})}],rows:n.value,hasFailed:n.problem!==void 0,idOf:({id:r})=>r,t\
-extOf:({name:r,group:i,holder:l})=>\`\${i??r} \${l??""}\`,order:"Lag",empty:\
-"This log has no cursors. A cursor appears when a reader first saves its pla\
-ce."})]})}function rh({name:e,group:t}){return t===void 0?s(L,{children:M(e)\
-}):s(L,{children:[s("a",{href:K(["groups",t]),children:M(t)})," ",s("span",{\
-class:"sub",children:"Kafka group"})]})}function sh({log:e,refusal:t,cursor:\
-n}){let o=M(n.group??n.name),r=async a=>{let u=Number(ye(a,"offset")),d=JSON\
-.stringify({offset:u,reset:!0,id:n.id,logId:e.id});return await Qe(Z(["logs"\
-,e.name,"cursors",n.name]),{method:"PUT",body:d}),\`The cursor \${o} is at o\
-ffset \${S(u)} now.\`},i=n.holder===null?void 0:"A reader holds this cursor.\
- Stop it first.",l=s(ih,{log:e,cursor:n});return s(Oe,{refusal:t??i,label:\`\
-Reset \${o}\`,form:{title:\`Reset the cursor \${o}?\`,body:l,verb:"Reset",su\
-bmit:r},children:"Reset"})}function ih(e){let{startOffset:t}=e.log,{offset:n\
-,lag:o,deleted:r=0}=e.cursor,i=Math.max(e.log.endOffset,n+r+o),[l,a]=te(Stri\
-ng(n));return s(L,{children:[s("p",{children:["It is at offset ",S(n),". If \
-you move it back, its reader gets records again. If you move it forward, its\
- reader skips records."]}),s("p",{children:"Stop its readers first. A runnin\
-g Kafka consumer would overwrite the new offset."}),s(ur,{log:e.log,children\
-:"The other partitions stay as they are."}),s("label",{children:["New offset\
-",s("input",{name:"offset",type:"number",required:!0,min:t,max:i,value:l,onI\
-nput:u=>a(u.currentTarget.value)})]}),s("div",{class:"row",children:[s("butt\
-on",{type:"button",onClick:()=>a(String(t)),children:["Start: ",S(t)]}),s("b\
-utton",{type:"button",onClick:()=>a(String(i)),children:["End: ",S(i)]})]})]\
-})}var Rd=\`
+tomicAppends:5,recoveries:6,jobOptions:6,newerGroupsRefused:7,queueEvents:7}\
+;var Es={retentionBytes:{kind:"sizeLimit",format:xn.logs},retentionMs:{kind:\
+"ageLimit",format:xn.logs},keys:{kind:"switch",format:xn.logs},compact:{kind\
+:"switch",format:xn.holes},compactAfterMs:{kind:"duration",format:xn.holes},\
+tombstoneMs:{kind:"duration",format:xn.holes},localBytes:{kind:"sizeLimit",f\
+ormat:xn.bucket},localMs:{kind:"ageLimit",format:xn.bucket}},Fs=Object.keys(\
+Es),sd=Fs.filter(e=>Es[e].kind==="switch"),id=Fs.filter(e=>Es[e].kind!=="swi\
+tch"),jb=Fs.filter(e=>Es[e].format>xn.logs);function ld(e,t=Fs){let n=t.filt\
+er(o=>e[o]!==void 0);return Object.fromEntries(n.map(o=>[o,e[o]]))}function \
+sr(e){return X(e,async(t,n)=>{let o=await t.json(Z(["logs",e])),i=(await t.l\
+ist(["logs"],{prefix:\`\${e}~\`})).filter(({name:l})=>Xe(l)===e);return i.so\
+rt((l,a)=>et(l.name)-et(a.name)),Wo([o,...i],n)})}function kl(e,...t){return\
+ Z(["groups","-",...t],{name:e})}var ir=new Ut(void 0),yo=new Ut(void 0);oe.\
+listen(()=>{ir.set(void 0),yo.set(void 0)});var ad="The node hasn't said yet\
+ what you may do.",yg={not_applied:"Nothing was changed.",unknown:"The chang\
+e may have been made."};function Ht(e,t="write"){let n=Z(e===void 0?["dashbo\
+ard","rights"]:["logs",e,"rights"]),{value:o}=X(n,async r=>r.json(n),{everyM\
+s:3e4});return o===void 0?ad:o[t==="write"?"reason":"adminReason"]??void 0}f\
+unction js({reason:e}){return e===void 0||e===ad?null:s("p",{class:"notice p\
+lain",children:[s("strong",{children:"You can't change anything here."})," "\
+,e]})}function Sl({detail:e}){return e>1}function Oe(e){let{refusal:t}=e,[n,\
+o]=te(!1),r=async()=>{t!==void 0&&yo.set({tone:"bad",text:t}),!(t!==void 0||\
+n)&&(yo.set(void 0),"form"in e?ir.set(e.form):e.question?ir.set({...e.questi\
+on,change:e.change}):(o(!0),yo.set(await ud(e.change)),o(!1)))};return s("bu\
+tton",{type:"button",class:e.isDangerous?"danger":e.isPrimary?"primary":void\
+ 0,"aria-label":e.label,"aria-disabled":t!==void 0||n,title:t,onClick:i=>Sl(\
+i)||void r(),onKeyDown:i=>i.repeat&&i.key==="Enter"&&i.preventDefault(),chil\
+dren:e.children})}async function ud(e){try{return{tone:"good",text:await e()\
+}}catch(t){let{message:n,outcome:o}=an(t);return{tone:"bad",text:\`\${n} \${\
+yg[o??""]??""}\`}}finally{ao()}}function cd(){let e=ro(ir),t=ro(yo);return s\
+(R,{children:[e&&s(bg,{shown:e}),s("div",{id:"result",role:"status",children\
+:t&&s("p",{class:\`notice \${t.tone}\`,children:[s("span",{children:M(t.text\
+,500)}),s("button",{type:"button",onClick:()=>yo.set(void 0),children:"Dismi\
+ss"})]})})]})}function bg({shown:e}){let t=Ze(null),[n,o]=te(""),[r,i]=te(vo\
+id 0);wn(()=>t.current?.showModal(),[]);let l="change"in e?e.name:void 0,a=r\
+!=="busy"&&(l===void 0||n.trim()===l),u=()=>{t.current?.close(),ir.value===e\
+&&ir.set(void 0)},d=async m=>{i("busy"),"change"in e&&u();let h=await ud("ch\
+ange"in e?e.change:async()=>e.submit(m));if(h.tone==="bad"&&t.current?.open=\
+==!0){i(h);return}u(),yo.set(h)};return s("dialog",{ref:t,"aria-labelledby":\
+"question",onClose:u,children:s("form",{autocomplete:"off",onSubmit:m=>{m.pr\
+eventDefault(),a&&d(m.currentTarget)},children:[s("h2",{id:"question",childr\
+en:e.title}),e.body,l!==void 0&&s(_g,{name:l,onType:o}),typeof r=="object"&&\
+s("p",{class:"notice bad",role:"alert",children:M(r.text,500)}),s("div",{cla\
+ss:"row end",children:[s("button",{type:"button",onClick:u,children:"Cancel"\
+}),s("button",{type:"submit",class:"change"in e?"primary danger":"primary","\
+aria-disabled":!a,children:e.verb})]})]})})}function _g(e){return s("label",\
+{children:[s("span",{children:["Type ",s("code",{children:M(e.name)})," to c\
+onfirm"]}),s("input",{type:"text",spellcheck:!1,autocapitalize:"off",onInput\
+:t=>e.onType(t.currentTarget.value)})]})}function zn({fields:e,values:t}){re\
+turn s("div",{class:"settings",children:e.map(n=>s(wg,{field:n,value:t[n.nam\
+e]}))})}function wg(e){let{field:t,value:n}=e,o=cs();return s("div",{childre\
+n:[s("label",{for:o,children:t.title}),"choices"in t?s("select",{id:o,name:t\
+.name,children:t.choices.map(([r,i])=>s("option",{value:String(r),selected:r\
+===n,children:i}))}):s(vg,{id:o,field:t,value:typeof n=="number"?n:void 0})]\
+})}function vg(e){let{id:t,field:n,value:o}=e,{name:r,title:i,units:l,hasNoL\
+imit:a=!1}=n,[,u]=qi(o??0,l);return s(R,{children:[s("div",{class:"quantity"\
+,children:[s("input",{id:t,name:r,type:"number",min:0,step:l?"any":1,require\
+d:o!==void 0,placeholder:o===void 0?"default":"",defaultValue:o===void 0?"":\
+String(o/u),"aria-describedby":a?\`\${t}-note\`:void 0}),l&&s("select",{name\
+:\`\${r}-unit\`,"aria-label":\`\${i}: unit\`,children:l.map(([d,m])=>s("opti\
+on",{value:m,selected:m===u,children:d}))})]}),a&&s("span",{class:"note",id:\
+\`\${t}-note\`,children:"0 is no limit"})]})}function lr(e){return new Ot({c\
+ode:"invalid-request",detail:e,outcome:null})}function Wn(e,{fields:t,values\
+:n}){let o=_u(t,n,r=>ye(e,r));if(typeof o=="string")throw lr(o);return o}fun\
+ction ar(e){return s("label",{children:[e.title,s("input",{name:e.name,type:\
+"text",required:!0,spellcheck:!1,autocapitalize:"off"})]})}function bo(e,t){\
+let n=ye(e,t).trim();if(/^\\.{0,2}$/.test(n))throw lr("A name can't be empty\
+, or one or two dots.");return n}function Cl(e){let{compactAfterMs:t,tombsto\
+neMs:n}={...qo,...e};return[["Compaction",e.compact===!0?"on":"off"],["Compa\
+ct after",t===0?"no delay":un(t)],["Tombstones stay",un(n)]]}function dd({lo\
+g:e,partitions:t,refusal:n}){let[o,r]=te({count:0}),i=async()=>{let d=[];for\
+(let h of t){let b=await St(...fd(h,{waitMs:0}));d.push({...We(await b.text(\
+)),log:h})}return r({count:o.count+1,passes:d}),\`Started to compact \${t.le\
+ngth===1?"":\`all \${S(t.length)} partitions of \`}\${e.name}.\`},l=e.compac\
+t===!0,a=s(Oe,{change:i,refusal:n??(l?void 0:"Turn compaction on first."),ch\
+ildren:"Compact now"}),u=[...Cl(e),...l?xg(t):[]];return s(ce,{id:"compactio\
+n",title:"Compaction",tools:a,children:s("div",{class:"card-body",children:[\
+s("p",{class:"note",children:["Compaction keeps only the newest record of ea\
+ch key. Offsets don't change."," ",s("a",{href:ae({tab:"settings"}),children\
+:"Go to the settings"})]}),s(Me,{as:"list",facts:u}),o.passes&&s(kg,{first:o\
+.passes},o.count)]})})}function xg(e){let t=({startOffset:r,compactedOffset:\
+i=0})=>Math.max(r,i),n=se(e,r=>r.endOffset-t(r)),o=["Compacted up to",\`offs\
+et \${S(se(e,t))}\`];return[...e.length===1?[o]:[],["Not compacted yet",he(n\
+,"record")]]}function fd({name:e,id:t},n){let o=JSON.stringify({...n,logId:t\
+});return[Z(["logs",e,"compaction"]),{method:"POST",body:o}]}function kg({fi\
+rst:e}){let[t,n]=te(!1),o=X("passes",async(u,d=e)=>{let m=[...d];for(let[h,{\
+log:b,offset:y,isDone:v}]of d.entries()){if(v)continue;let P=await u.json(..\
+.fd(b,{offset:y,waitMs:1e3}));if(m[h]={...P,log:b},!P.isDone)break}return m}\
+,{everyMs:200,isPaused:t}),r=o.value??e;!t&&r.every(u=>u.isDone)&&n(!0);let \
+i=se(r,({progress:u})=>u)/r.length,l=Be(se(r,({log:u})=>u.bytes)),a=Be(se(r,\
+({bytes:u})=>u));return s(R,{children:[s("p",{id:"pass",role:"status",childr\
+en:t?\`The pass has ended. The size went from \${l} to \${a}.\`:"Compacting\\\
+u2026"}),!t&&s("progress",{"aria-label":"Compacted",value:i,max:1}),s(ie,{of\
+:o,what:"the progress"})]})}var md=Object.fromEntries(sd.map(e=>[e,!1])),Sg=\
+Object.fromEntries(id.map(e=>[e,0]));function pd(){let e={fields:Fi,values:m\
+d},t=async o=>{let r=bo(o,"name");return await hs(Z(["logs",r]),Wn(o,e),\`Th\
+e log \${r}\`),Nt(K(["logs",r])),\`Created the log \${r}.\`},n=s(R,{children\
+:[s(ar,{title:"Name",name:"name"}),s(zn,{...e})]});return s(Oe,{form:{title:\
+"Create a log",body:n,verb:"Create",submit:t},refusal:Ht(void 0,"admin"),isP\
+rimary:!0,children:"Create a log"})}function Is({topic:e}){let t=sr(e),n=Ht(\
+e,"admin"),o=t.value?.logs??[],[r]=o;if(r===void 0)return s(ie,{of:t,what:"t\
+he settings"});let{id:i,retentionMs:l,retentionBytes:a,keys:u}=r;return s(ce\
+,{id:"settings",title:"Settings",tools:s(R,{children:[s(Pg,{log:r,partitions\
+:o,refusal:n}),s(Mg,{log:r,partitions:o,refusal:n})]}),children:s("div",{cla\
+ss:"card-body",children:[s(gd,{log:r,partitions:o}),s(Me,{as:"list",facts:[[\
+"Retention by age",l===0?"no limit":un(l)],["Retention by size",a===0?"no li\
+mit":Be(a)],["Index by key",u===!0?Cg(o):"off"],...Cl(r),...Su(r,o),["Id",i]\
+]})]})})}function Cg(e){let t=se(e,n=>n.endOffset-(n.indexedOffset??n.endOff\
+set));return t>0?\`on; this node still has to index \${he(t,"record")}\`:"on\
+"}function gd({log:e,partitions:t}){return t.length===1?null:s("p",{children\
+:["These settings apply to each of the ",S(t.length)," partitions of the top\
+ic"," ",M(e.name),"."]})}function Pg({log:e,partitions:t,refusal:n}){let{nam\
+e:o,id:r}=e,i={...md,...Sg,...qo,...ld(e)},l={fields:Fi,values:i},a=async d=\
+>{let m=JSON.stringify(Wn(d,l));return m==="{}"?"Nothing was changed.":(awai\
+t St(Z(["logs",o,"cursors"],{logId:r})).catch(Sr),await Qe(Z(["logs",o]),{me\
+thod:"PUT",body:m}),\`Changed the settings of \${t.length===1?"":\`all \${S(\
+t.length)} partitions of \`}\${o}.\`)},u=s(R,{children:[s(gd,{log:e,partitio\
+ns:t}),s(zn,{...l}),s("p",{class:"note",children:"A lower retention deletes \
+the older records permanently. So does compaction, with all but the newest r\
+ecord of each key. Records beyond a local limit stay only in the bucket, if \
+there is one."})]});return s(Oe,{form:{title:\`Change the settings of \${M(o\
+)}\`,body:u,verb:"Save",submit:a},refusal:n,label:"Change the settings",chil\
+dren:"Change"})}function Mg({log:{name:e,id:t},partitions:n,refusal:o}){let \
+r=n.length===1?"log":"topic",i=n.length===1?"":\`all \${S(n.length)} partiti\
+ons with \`,l=se(n,d=>d.endOffset-d.startOffset),a=async()=>(await Qe(Z(["lo\
+gs",e],{id:t}),{method:"DELETE"}),Nt(K([]),"replace"),\`Deleted the \${r} \$\
+{e}.\`),u=s("p",{children:["This deletes ",i,fs(n),he(l,"record"),", and the\
+ ",r,"'s cursors, queues and schedules. You can't undo it."]});return s(Oe,{\
+change:a,refusal:o??(t===0?"The default log can't be deleted.":void 0),quest\
+ion:{title:\`Delete the \${r} \${M(e)}?\`,body:u,verb:"Delete",name:e},isDan\
+gerous:!0,children:["Delete the ",r]})}var Tg=20,hd={...mu,...$i};function q\
+s(e){let t={fields:ji,values:hd},n=async r=>{let[i,l]=[e.log?.name??bo(r,"lo\
+g"),bo(r,"name")],a=ye(r,"from"),u=a==="offset"?Number(ye(r,"offset")):a,d=[\
+"logs",i,"queues",l],m={...Wn(r,t),from:u,logId:e.log?.id};return await hs(Z\
+(d),m,\`The queue \${l}\`),Nt(K(d)),\`Created the queue \${l}.\`},o=s(R,{chi\
+ldren:[s(Rg,{...e}),s(ar,{title:"Name",name:"name"}),s(Lg,{}),s(zn,{...t})]}\
+);return s(Oe,{form:{title:"Create a queue",body:o,verb:"Create",submit:n},r\
+efusal:Ht(e.log?.name),isPrimary:e.log===void 0,children:"Create a queue"})}\
+function Rg({log:e,logs:t}){let[n,o]=te(""),r=e??t.find(({name:l})=>l===n.tr\
+im()),i=t.filter(({name:l})=>l.includes(n)).slice(0,Tg);return s(R,{children\
+:[e===void 0&&s("label",{children:["Log",s("input",{name:"log",list:"log-nam\
+es",required:!0,spellcheck:!1,autocapitalize:"off",onInput:l=>o(l.currentTar\
+get.value)})]}),s("datalist",{id:"log-names",children:i.map(({name:l})=>s("o\
+ption",{value:l}))}),r?.partitions!==void 0&&s("p",{class:"notice warn",role\
+:"status",children:["The queue gets only the records of partition ",et(r.nam\
+e),". The topic"," ",M(Xe(r.name))," has ",S(r.partitions)," partitions, and\
+ each needs its own queue."]})]})}function Lg(){let[e,t]=te(!1);return s("di\
+v",{class:"settings",children:[s("label",{children:["First job",s("select",{\
+name:"from",onChange:n=>t(n.currentTarget.value==="offset"),children:[s("opt\
+ion",{value:"earliest",children:"the oldest record"}),s("option",{value:"lat\
+est",children:"the next new record"}),s("option",{value:"offset",children:"a\
+t an offset"})]})]}),e&&s("label",{children:["Offset",s("input",{name:"offse\
+t",type:"number",min:0,required:!0})]})]})}function yd(e){let{queue:t}=e,{on\
+ly:n,activeMax:o,startsMax:r,startsPerMs:i}={...$i,...t},l=\`\${S(r)} in \${\
+ft(i)}\`,a=s(R,{children:[s(Ng,{...e}),s(Og,{...e})]});return s(ce,{id:"sett\
+ings",title:"Settings",tools:a,children:s("div",{class:"card-body",children:\
+s(Me,{as:"list",facts:[["Attempts",S(t.attempts)],["First backoff",ft(t.back\
+offMs)],["Longest backoff",ft(t.backoffMsMax)],["Lease",ft(t.leaseMs)],["Dea\
+d jobs stay",ft(t.deadMs)],["Order",t.order==="key"?"by key":"none"],["Jobs \
+of a key",n==="newest"?"only the newest":"all"],["Most active jobs",o===0?"n\
+o limit":S(o)],["Most starts",r===0?"no limit":l],["Priorities",t.priorities\
+===!0?"on":"off"],["Id",t.id]]})})})}function Ng({queue:e,refusal:t}){let{lo\
+g:n,name:o,id:r,workers:i,...l}=e,a={fields:ji,values:{...hd,...l}},u=async \
+m=>{let h=Wn(m,a);if(Object.keys(h).length===0)return"Nothing was changed.";\
+let b=JSON.stringify({...h,id:r});return await Qe(Z(["logs",n,"queues",o]),{\
+method:"PUT",body:b}),\`Changed the settings of \${o}.\`},d=s(zn,{...a});ret\
+urn s(Oe,{form:{title:\`Change the settings of \${M(o)}\`,body:d,verb:"Save"\
+,submit:u},refusal:t,label:"Change the settings",children:"Change"})}functio\
+n Og({queue:e,refusal:t}){let{log:n,name:o,id:r,waiting:i,active:l,delayed:a\
+,dead:u}=e,d=async()=>(await Qe(Z(["logs",n,"queues",o],{id:r}),{method:"DEL\
+ETE"}),Nt(K(["logs",n],{tab:"queues"}),"replace"),\`Deleted the queue \${o}.\
+\`),m=s("p",{children:["The queue has ",he(i+l+a+u,"unfinished job"),". The \
+records stay in the log ",M(n),". A worker that starts later may create the \
+queue again, and then gets jobs that were already done."]});return s(Oe,{cha\
+nge:d,refusal:t,question:{title:\`Delete the queue \${M(o)}?\`,body:m,verb:"\
+Delete",name:o},isDangerous:!0,children:"Delete the queue"})}var Dg={tone:"p\
+lain",text:"Still counting"},bd=[["Waiting",({waiting:e})=>e],["Active",({ac\
+tive:e})=>e],["Delayed",({delayed:e})=>e],["Dead",({dead:e})=>e],["Done",({d\
+one:e})=>e],["Workers",({workers:e})=>e.length]];function Ag(e){let t=n=>Ir(\
+n).concat(e.has(n)?xl:[]);return[{title:"Name",cell:({log:n,name:o})=>s(R,{c\
+hildren:[s("a",{href:K(["logs",n,"queues",o]),children:M(o)}),s("span",{clas\
+s:"sub",children:M(n)})]}),rank:({name:n})=>n},{title:"Status",kind:"wide",c\
+ell:n=>s(Zt,{of:t(n).concat(n.counting?Dg:[])}),rank:n=>rr(t(n))},...bd.map(\
+([n,o])=>({title:n,kind:"number",cell:r=>S(o(r)),rank:o}))]}function Hr(e){l\
+et t=e===void 0?["queues"]:["logs",e,"queues"];return X(t.join("/"),async n=\
+>n.list(t))}function Pl(e){return bd.map(([t,n])=>{let o=e&&se(e,n);return[t\
+,ve(o,S),t==="Dead"&&!!o&&"bad"]})}function _d({logs:e}){let t=Hr();return s\
+(R,{children:[s(tt,{title:"Queues",children:s(qs,{logs:e})}),s(Me,{as:"tiles\
+",facts:Pl(t.value)}),s(Ml,{queues:t,logs:e})]})}function Ml(e){let{queues:t\
+,logs:n=[],tools:o}=e,r=new Map(n.map(({name:l,partitions:a})=>[Xe(l),a])),i\
+=As(t.value??[],l=>r.get(l)??1);return s(R,{children:[s(ie,{of:t,what:"the q\
+ueues"}),s(Pt,{title:"All queues",columns:Ag(new Set(i)),tools:o,rows:t.valu\
+e,hasFailed:t.problem!==void 0,idOf:({id:l})=>l,textOf:({log:l,name:a})=>\`\$\
+{l}/\${a}\`,order:"Status",empty:"There are no queues. Create one, or start \
+a worker."})]})}var vd=({records:e})=>e,wd=({slowest:e})=>e?.lag??-1,$g=[{ti\
+tle:"Name",cell:({name:e,partitions:t})=>s(R,{children:[s("a",{href:K([t>1?"\
+topics":"logs",e]),children:M(e)}),t>1&&s("span",{class:"sub",children:he(t,\
+"partition")})]}),rank:({name:e})=>e},{title:"Status",kind:"wide",cell:({con\
+cerns:e,isChecked:t})=>t||e.length>0?s(Zt,{of:e}):"\\u2013",rank:e=>rr(e.con\
+cerns)*1e15+(e.concerns.length>0?wd(e):0)},{title:"Records/s",kind:"number",\
+cell:({rate:e})=>ve(e,ln),rank:({rate:e})=>e??0},{title:"Records",kind:"numb\
+er",cell:e=>ds(e.records,e.hasHoles),rank:vd},{title:"Size",kind:"number",ce\
+ll:({bytes:e})=>Be(e),rank:({bytes:e})=>e},{title:"Slowest reader",kind:"lon\
+g",cell:({slowest:e})=>e?s(Vg,{cursor:e}):"\\u2013"},{title:"Lag",kind:"numb\
+er",cell:({slowest:e})=>ve(e?.lag,S),rank:wd}];function Vg({cursor:e}){let{l\
+og:t,name:n,group:o}=e,r=o===void 0?K(["logs",t],{tab:"cursors"}):K(["groups\
+",o]);return s("a",{href:r,children:M(o??n)})}function xd({logs:e}){let t=X(\
+"cursors",async u=>u.list(["cursors"]),{isPaused:e.value===void 0}),n=Hr(),o\
+=Mn(()=>e.value&&rd(e.value.logs,t.value,n.value),[e.value,t.value,n.value])\
+,r=t.value&&o?.filter(({concerns:u})=>u.length>0).length,i=t.value&&se(t.val\
+ue,u=>u.lag),l=o?.some(u=>u.hasHoles)===!0,a=n.value&&se(n.value,u=>u.dead);\
+return s(R,{children:[s(tt,{title:"Logs",children:s(pd,{})}),s(ie,{of:e,what\
+:"the logs"}),s(ie,{of:t,what:"the cursors"}),s(ie,{of:n,what:"the queues"})\
+,s("div",{class:"summary",children:[s(Me,{as:"tiles",facts:[["Logs",ve(o?.le\
+ngth,S)],[Io(l),ve(o&&se(o,vd),S)],["Size",ve(o&&se(o,({bytes:u})=>u),Be)],[\
+"Need attention",ve(r,S),!!r&&"warn"],["Total lag",ve(i,S)],["Dead jobs",ve(\
+a,S),!!a&&"bad"]]}),s(Tl,{title:"Appends to all logs",of:e.value})]}),s(xu,{\
+}),s(Pt,{title:"All logs",columns:$g,rows:o,hasFailed:e.problem!==void 0,idO\
+f:({id:u})=>u,textOf:({name:u,slowest:d})=>\`\${u} \${d?.group??d?.name??""}\
+\`,order:"Status",empty:"There are no logs that you may read."})]})}function\
+ Tl(e){let t=[["Records/s","blue"]];return s(ho,{title:e.title,lines:t,point\
+s:e.of?.points,format:ln})}var Eg=1e3,Fg=5e3;function kd(e){let{status:t}=e,\
+n=Lr(t===void 0);if(t===void 0)return s(tt,{title:"Cluster"});let{tone:o,tit\
+le:r,text:i}=bs(t),l=t.readOnly||t.leader===null;return s(R,{children:[s(tt,\
+{title:"Cluster",children:s("span",{class:"note",children:["Id ",s("code",{c\
+hildren:t.clusterId??"none yet"})]})}),s("p",{id:"verdict",class:\`notice \$\
+{o}\`,children:[s("strong",{children:[r,"."]})," ",M(i)]}),s(Me,{as:"tiles",\
+facts:[["Leader",M(t.leader?.name??"none")],["Writes",l?"refused":"accepted"\
+,l&&"bad"],["Term",S(t.term)],["Commit index",S(t.commitIndex)],["Applied in\
+dex",S(t.appliedIndex)],["End of default",S(t.endOffset)]]}),s(Ig,{status:t}\
+),s("div",{class:"pair",children:[s(Tl,{title:"Appends to all logs",of:e.log\
+s.value}),s(Hg,{status:t})]}),s(ku,{of:n}),s(Nr,{findings:n?.findings??[]})]\
+})}var Hs=({node:e},t)=>t===e.id&&e.name===Ho.value;function Sd(e){let t=fu(\
+e.httpAddr,location);return t===void 0?s(R,{children:M(e.name)}):s("a",{href\
+:t,children:M(e.name)})}function Rl(e){return e!==null?s(R,{children:S(e)}):\
+s("span",{class:"note",children:"unknown"})}var jg=[{title:"Role",cell:({rol\
+e:e,voter:t})=>s(R,{children:[s("span",{class:\`chip \${e}\`,children:e}),s(\
+"span",{class:"sub",children:t?"voter":"no vote"})]})},{title:"Health",cell:\
+({alive:e,lastContactMs:t})=>s(R,{children:[s(Te,{tone:e?"good":"bad",childr\
+en:e?"reachable":"unreachable"}),s("span",{class:"sub",children:t===null?"":\
+t===0?"now":\`\${ft(t)} ago\`})]})},{title:"Lag in entries",kind:"number",ce\
+ll:({lag:e})=>(e??0)<Eg?Rl(e):s("b",{class:"warn",children:Rl(e)})},{title:"\
+Match index",kind:"number",cell:({matchIndex:e})=>Rl(e)},{title:"gRPC addres\
+s",cell:({rpcAddr:e})=>s("code",{children:M(e)})}];function Ig({status:e}){l\
+et{members:t,node:n,leader:o,source:r}=e,i=\`As only \${M(n.name)} sees them\
+, because it has no contact with a leader\`,l=r==="leader"?"As the leader se\
+es them":i,a=Hs(e,o?.id)?"As this node, the leader, sees them":l;return s(ce\
+,{id:"members",title:"Members",tools:s("span",{class:"note",children:a}),chi\
+ldren:s(mt,{title:"Members",columns:[{title:"Member",cell:d=>{let m=Object.e\
+ntries(d.tags??{}).map(h=>h.join("="));return s(R,{children:[Hs(e,d.id)?M(d.\
+name):s(Sd,{...d}),Hs(e,d.id)&&s("span",{class:"note",children:" this node"}\
+),s("code",{class:"sub",children:M([d.httpAddr,...m].join(" "))})]})}},...jg\
+],rows:t.toSorted((d,m)=>d.name.localeCompare(m.name,"en",{numeric:!0})),idO\
+f:({id:d})=>d,empty:"This node doesn't belong to a cluster yet."})})}functio\
+n qg(e,t){let n={atMs:Je.wallNow(),histogram:tu(e)},{samples:o=[],points:r}=\
+t??{},i=o.filter(u=>u.atMs>=n.atMs-Fg),l=i[0]??o.at(-1),a=[.5,.99].map(u=>nu\
+(l?.histogram,n.histogram,u)).map(u=>u&&u*1e3);return{samples:[...i,n],point\
+s:lo(r,{atMs:n.atMs,values:a})}}function Hg({status:e}){let{leader:t}=e,n=Hs\
+(e,t?.id),{value:o,problem:r}=X("metrics",async(l,a)=>qg(await l.text("metri\
+cs"),a),{hasRates:!0,weight:4,isPaused:!n});return s(ho,{title:"Append laten\
+cy",lines:[["p50","blue"],["p99","amber"]],points:o?.points,format:ft,childr\
+en:[n?r?.message??"Appends that this node answered, estimated from buckets."\
+:"Only the leader measures appends.",!n&&t&&s(R,{children:[" See ",s(Sd,{...\
+t}),"."]})]})}var Cd=5,zg={stable:"good",rebalancing:"warn",empty:"plain"};f\
+unction Ll(e=""){return X(e,async t=>t.list(["groups"],{topic:e}))}function \
+Nl({state:e}){return s(Te,{tone:zg[e],children:e})}function Pd({logs:e}){ret\
+urn s(R,{children:[s(tt,{title:"Groups"}),s(Ol,{groups:Ll(),logs:e})]})}func\
+tion Ol(e){let{groups:t}=e,n=Vs(e.logs);return s(R,{children:[s(ie,{of:t,wha\
+t:"the groups"}),s(Pt,{title:"All groups",columns:[{title:"Name",cell:({name\
+:r})=>s("a",{href:K(["groups",r]),children:M(r)}),rank:({name:r})=>r},{title\
+:"Status",kind:"wide",cell:r=>s(Zt,{of:qr(r,n)}),rank:r=>rr(qr(r,n))},{title\
+:"State",cell:({state:r})=>s(Nl,{state:r})},{title:"Members",kind:"number",c\
+ell:({memberCount:r})=>S(r),rank:({memberCount:r})=>r},{title:"Lag",kind:"nu\
+mber",cell:r=>s(Go,{...r}),rank:({lag:r})=>r},{title:"Topics",kind:"long",ce\
+ll:({topics:r})=>s(Wg,{topics:r})}],rows:t.value,hasFailed:t.problem!==void \
+0,idOf:({name:r})=>r,textOf:({name:r,topics:i})=>[r,...i.map(({topic:l})=>l)\
+].join(" "),order:"Status",empty:"There are no groups. A group appears when \
+a Kafka consumer joins it."})]})}function Wg({topics:e}){let t=e.length-Cd;r\
+eturn s("span",{class:"row",children:[e.slice(0,Cd).map(({topic:n})=>s("a",{\
+href:K(["topics",n]),children:M(n)})),t>0&&s("span",{class:"note",children:[\
+"and ",S(t)," more"]}),e.length===0&&"\\u2013"]})}function Md(e){let t=kl(e.\
+name),n=X(t,async i=>i.json(t)),o=n.problem?.code==="unknown-cursor",r=o?voi\
+d 0:n.value;return s(R,{children:[s(tt,{title:e.name,above:[["Groups",K(["gr\
+oups"])]],beside:r&&s(Zt,{of:qr(r,Vs(e.logs))})}),s(ie,{of:o?{problem:n.prob\
+lem}:n,what:"this group"}),r&&s(Gg,{group:r})]})}function Gg({group:e}){let{\
+state:t,memberCount:n,topics:o,partitions:r,lag:i,deleted:l=0}=e,a=oe.value.\
+query.tab==="members"?"members":"lag";return s(R,{children:[s(Me,{as:"tiles"\
+,facts:[["State",s(Nl,{state:t})],["Members",S(n)],["Topics",S(o.length)],["\
+Partitions",S(r.length)],["Lag",S(i)],["Deleted unread",S(l),l>0&&"bad"]]}),\
+s(jn,{current:a,tabs:[["lag","Lag"],["members","Members",S(n)]]}),a==="lag"&\
+&s(Bg,{group:e}),a==="lag"&&s(Jg,{group:e}),a==="members"&&s(Qg,{group:e})]}\
+)}function Bg({group:e}){let t=Ht();return s(ce,{id:"topics",title:"Topics",\
+children:s(mt,{title:"Topics",columns:[{title:"Topic",cell:({topic:o})=>s("a\
+",{href:K(["topics",o]),children:M(o)})},{title:"Lag",kind:"number",cell:({l\
+ag:o})=>S(o)},{title:"Actions",kind:"actions",cell:({topic:o})=>s(Kg,{group:\
+e,topic:o,refusal:t})}],rows:e.topics,idOf:({topic:o})=>o,empty:"The group h\
+asn't read a topic yet."})})}function Jg({group:e}){let t=new Map(e.members.\
+map(o=>[o.id,o]));return s(Pt,{title:"Partitions",columns:[{title:"Name",cel\
+l:({topic:o,partition:r,log:i,offset:l})=>s(R,{children:[s("a",{href:K(["log\
+s",i],{from:l??""}),children:["Partition ",r]}),s("span",{class:"sub",childr\
+en:M(o)})]}),rank:({topic:o,partition:r})=>\`\${o} \${r}\`},{title:"Offset",\
+kind:"number",cell:({offset:o})=>ve(o,S)},{title:"End offset",kind:"number",\
+cell:({endOffset:o})=>S(o)},{title:"Lag",kind:"number",cell:o=>s(Go,{...o}),\
+rank:({lag:o})=>o??-1},{title:"Member",kind:"long",cell:({member:o})=>M(t.ge\
+t(o??"")?.clientId||(o??"\\u2013"),200)},{title:"Last moved",kind:"tight",ce\
+ll:({movedAt:o})=>o===null?"\\u2013":s(ht,{at:o})}],rows:e.partitions,idOf:(\
+{log:o})=>o,textOf:({log:o,member:r})=>\`\${o} \${r??""}\`,order:"Name",empt\
+y:"The group has no partitions."})}function Qg({group:e}){let t=new Map;for(\
+let{member:i,lag:l}of e.partitions)t.set(i,(t.get(i)??0)+(l??0));let n=({id:\
+i})=>t.get(i)??0;return s(Pt,{title:"Members",columns:[{title:"Name",cell:({\
+clientId:i,instanceId:l,id:a})=>s(R,{children:[M(l??i,200)," ",s("span",{cla\
+ss:"sub",children:M(a,300)})]}),rank:({clientId:i,instanceId:l})=>l??i},{tit\
+le:"Host",kind:"tight",cell:({host:i})=>s("code",{children:M(i,100)})},{titl\
+e:"Lag",kind:"number",cell:i=>S(n(i)),rank:n},{title:"Partitions",kind:"long\
+",cell:i=>s(Ug,{...i})}],rows:e.members,idOf:({id:i})=>i,textOf:({id:i,clien\
+tId:l,instanceId:a,host:u})=>[i,l,a,u].join(" "),order:"Name",empty:e.member\
+Count>0?"You may not read all topics of the members, so they aren't shown.":\
+"The group has no members."})}function Ug({assigned:e}){return s(R,{children\
+:[e.map(({topic:t,partitions:n})=>s("div",{children:[M(t,249),": ",n.join(",\
+ ")]})),e.length===0&&"none"]})}function Kg(e){let{group:t,topic:n,refusal:o\
+}=e,r=async a=>{let u=ye(a,"to"),d=u==="time"?Math.max(0,new Date(ye(a,"time\
+")).getTime()):u,m=JSON.stringify({topic:n,to:d}),h=await Qe(kl(t.name,"rese\
+t"),{method:"POST",body:m}),{partitions:b}=We(await h.text()),y=S(se(b,v=>v.\
+lag));return\`Reset \${he(b.length,"partition")} of \${n}. The lag is \${y} \
+now.\`},i="The group has members. Stop them first.",l=\`Reset the group \${M\
+(t.name)}?\`;return s(Oe,{form:{title:l,body:s(Yg,{topic:n}),verb:"Reset",su\
+bmit:r},refusal:o??(t.memberCount>0?i:void 0),label:\`Reset in \${M(n)}\`,ch\
+ildren:"Reset"})}function Yg({topic:e}){let[t,n]=te(!1);return s(R,{children\
+:[s("p",{children:["This moves the group in all partitions of the topic ",M(\
+e),". If you move it back, it gets records again. If you move it forward, it\
+ skips records."]}),s("label",{children:["Move to",s("select",{name:"to",onC\
+hange:o=>n(o.currentTarget.value==="time"),children:[s("option",{value:"earl\
+iest",children:"the oldest record"}),s("option",{value:"latest",children:"th\
+e end"}),s("option",{value:"time",children:"the first record from a time on"\
+})]})]}),t&&s("label",{children:["Time (",Ft,")",s("input",{name:"time",type\
+:"datetime-local",step:1,max:"9999-12-31T23:59",required:!0})]})]})}function\
+ ur(e){let{name:t,partitions:n}=e.log,o=Xe(t);return n===void 0&&o===t?null:\
+s("p",{class:"notice plain partition",children:[s("strong",{children:["Parti\
+tion ",et(t)," ",n!==void 0&&\`of \${S(n)}\`]})," ","of the topic ",s("a",{h\
+ref:K(["topics",o]),children:M(o)}),". ",e.children]})}var Zg={not_applied:"\
+Nothing was appended.",unknown:"It may have been appended. It's safe to pres\
+s Append again: nothing is appended twice.",applied:"It was appended."},Xg="\
+The log was deleted and created again. To append to it, open this form again\
+.";function Td(e){let[t]=te(e.log),n=e.refusal??(t.id===e.log.id?void 0:Xg),\
+o=Ze(null),r=Ze(void 0),[i,l]=te(void 0),a=d=>o.current?.querySelector(\`[na\
+me=\${d}]\`)?.focus();wn(()=>a("message"),[]);let u=async()=>{if(o.current==\
+=null||n!==void 0||i==="busy")return;let d=nh(o.current);if(typeof d!="strin\
+g"){a(d.field),l(s("p",{class:"fault",children:M(d.fault)}));return}l("busy"\
+),r.current?.body!==d&&(r.current={body:d,key:\`dashboard-\${Ia.uuid()}\`});\
+let{said:m,isAppended:h}=await oh(t,r.current);h&&(r.current=void 0),l(m),ao\
+()};return s(ce,{id:"append",title:"Append a record",tools:s(Ve,{to:ae({appe\
+nd:""}),children:"Close"}),children:s("form",{ref:o,class:"card-body",autoco\
+mplete:"off",onKeyDown:d=>eh(d,u),onSubmit:d=>{d.preventDefault(),u()},child\
+ren:[s(th,{}),s("div",{class:"row",children:[s("button",{type:"submit",class\
+:"primary","aria-disabled":n!==void 0||i==="busy",title:n,onClick:d=>Sl(d)&&\
+d.preventDefault(),children:"Append"}),s("span",{class:"note",children:n??"o\
+r press Ctrl+Enter"})]}),s("div",{role:"status",children:i==="busy"?"Appendi\
+ng\\u2026":i})]})})}function eh(e,t){if(e.key!=="Enter"||e.isComposing)retur\
+n;let n=e.ctrlKey||e.metaKey;!n&&e.target instanceof HTMLTextAreaElement||((\
+n||e.repeat)&&e.preventDefault(),n&&!e.repeat&&t())}function th(){return s("\
+div",{class:"fields",children:[s("label",{class:"whole",children:["Value",s(\
+"textarea",{name:"message",rows:4,spellcheck:!1})]}),s("label",{children:["S\
+tore as",s("select",{name:"form",children:[s("option",{children:"Text"}),s("\
+option",{children:"JSON"})]})]}),s("label",{children:["Key (optional)",s("in\
+put",{name:"key",type:"text",spellcheck:!1})]}),s("label",{children:["Header\
+s (optional)",s("textarea",{name:"headers",rows:1,spellcheck:!1,placeholder:\
+"name: value"})]})]})}function nh(e){let t=ye(e,"message"),n=ye(e,"form")===\
+"JSON";try{n&&We(t)}catch(i){return{field:"message",fault:\`This isn't JSON:\
+ \${i.message}\`}}let o=new Map;for(let i of ye(e,"headers").match(/\\S.*/g)\
+??[]){let[,l,a=""]=/^([^:]+):\\s*(.*)$/.exec(i)??[];if(l===void 0)return{fie\
+ld:"headers",fault:"Write each header as name: value."};if(o.has(l.trim()))r\
+eturn{field:"headers",fault:"Name each header only once."};o.set(l.trim(),a)\
+}let r=JSON.stringify({json:n,key:ye(e,"key")||void 0,headers:o.size>0?Objec\
+t.fromEntries(o):void 0});return\`{"message":\${n?t:JSON.stringify(t)},\${r.\
+slice(1)}\`}async function oh({name:e,id:t},n){let o=t===0?"dashboard/append\
+":Z(["logs",e,"data"],{id:t}),{body:r,key:i}=n,l=Je.now();try{let u=await(aw\
+ait St(o,{method:"POST",headers:{"Idempotency-Key":i},body:r})).text(),{offs\
+et:d,duplicate:m}=We(u),h=\` in \${ft(Je.now()-l)}, on the disks of a majori\
+ty\`;return{said:s("p",{class:"notice good",children:[m?"Already appended":"\
+Appended"," at offset"," ",s("a",{href:ae({tab:"",record:d}),children:S(d)})\
+,m?"":h,"."]}),isAppended:!0}}catch(a){let{message:u,outcome:d}=an(a);n.isIn\
+Doubt||=d==="unknown";let m=n.isInDoubt&&d!=="applied"?"unknown":d;return{sa\
+id:s("p",{class:"notice bad",children:\`\${M(u)} \${Zg[m??""]??""}\`}),isApp\
+ended:!1}}}function Rd(e){let{log:t,cursors:n}=e;return s(R,{children:[s(ie,\
+{of:n,what:"the cursors"}),s(Pt,{title:"Cursors",columns:[{title:"Name",cell\
+:r=>s(rh,{...r}),rank:({name:r,group:i})=>i??r},{title:"Status",kind:"wide",\
+cell:r=>s(Zt,{of:$s(r,t.rate)})},{title:"Offset",kind:"number",cell:({offset\
+:r})=>s("a",{href:K(["logs",t.name],{from:r}),children:S(r)}),rank:({offset:\
+r})=>r},{title:"Lag",kind:"number",cell:r=>s(Go,{...r}),rank:({lag:r})=>r},{\
+title:"Holder",cell:({holder:r})=>M(r??"\\u2013")},{title:"Last moved",kind:\
+"tight",cell:({movedAt:r})=>s(ht,{at:r})},{title:"Actions",kind:"actions",ce\
+ll:r=>s(sh,{...e,cursor:r})}],rows:n.value,hasFailed:n.problem!==void 0,idOf\
+:({id:r})=>r,textOf:({name:r,group:i,holder:l})=>\`\${i??r} \${l??""}\`,orde\
+r:"Lag",empty:"This log has no cursors. A cursor appears when a reader first\
+ saves its place."})]})}function rh({name:e,group:t}){return t===void 0?s(R,\
+{children:M(e)}):s(R,{children:[s("a",{href:K(["groups",t]),children:M(t)}),\
+" ",s("span",{class:"sub",children:"Kafka group"})]})}function sh({log:e,ref\
+usal:t,cursor:n}){let o=M(n.group??n.name),r=async a=>{let u=Number(ye(a,"of\
+fset")),d=JSON.stringify({offset:u,reset:!0,id:n.id,logId:e.id});return awai\
+t Qe(Z(["logs",e.name,"cursors",n.name]),{method:"PUT",body:d}),\`The cursor\
+ \${o} is at offset \${S(u)} now.\`},i=n.holder===null?void 0:"A reader hold\
+s this cursor. Stop it first.",l=s(ih,{log:e,cursor:n});return s(Oe,{refusal\
+:t??i,label:\`Reset \${o}\`,form:{title:\`Reset the cursor \${o}?\`,body:l,v\
+erb:"Reset",submit:r},children:"Reset"})}function ih(e){let{startOffset:t}=e\
+.log,{offset:n,lag:o,deleted:r=0}=e.cursor,i=Math.max(e.log.endOffset,n+r+o)\
+,[l,a]=te(String(n));return s(R,{children:[s("p",{children:["It is at offset\
+ ",S(n),". If you move it back, its reader gets records again. If you move i\
+t forward, its reader skips records."]}),s("p",{children:"Stop its readers f\
+irst. A running Kafka consumer would overwrite the new offset."}),s(ur,{log:\
+e.log,children:"The other partitions stay as they are."}),s("label",{childre\
+n:["New offset",s("input",{name:"offset",type:"number",required:!0,min:t,max\
+:i,value:l,onInput:u=>a(u.currentTarget.value)})]}),s("div",{class:"row",chi\
+ldren:[s("button",{type:"button",onClick:()=>a(String(t)),children:["Start: \
+",S(t)]}),s("button",{type:"button",onClick:()=>a(String(i)),children:["End:\
+ ",S(i)]})]})]})}var Ld=\`
 --
-\`;function zs(e){let t=e?.lastIndexOf(Rd)??-1;return e===null||t<0?{error:e\
-}:{error:e.slice(0,t),errorDetails:e.slice(t+Rd.length)}}function Ws({error:\
+\`;function zs(e){let t=e?.lastIndexOf(Ld)??-1;return e===null||t<0?{error:e\
+}:{error:e.slice(0,t),errorDetails:e.slice(t+Ld.length)}}function Ws({error:\
 e,errorDetails:t=""}){let[n=""]=(e??"").trim().split(/\\r?\\n/,1),o=t.split(\
 \`
 \`),[r="",i=""]=/\\[(.+)\\]$/.exec(o[0]??"")??[],l=o.findLast(u=>u.startsWit\
@@ -1910,27 +1910,27 @@ a.json(r),m=u.map(async({name:h,id:b})=>{let y=await a.json(Z([...o,h,"jobs"\
 ,\`\${n}\`],{id:b}));return{name:h,job:y}});return{jobs:await Promise.all(m)\
 ,hasMore:d!==null}}),l=(i.value?.jobs??[]).map(({name:a,job:u})=>{let d=u.st\
 ate==="finished"?{}:{tab:u.state,from:n,retriesFrom:n};return[M(a),s(ah,{job\
-:u,link:K([...o,a],d)})]});return s(L,{children:[s(ie,{of:i,what:"its jobs"}\
+:u,link:K([...o,a],d)})]});return s(R,{children:[s(ie,{of:i,what:"its jobs"}\
 ),l.length>0&&s("div",{class:"card-body",id:"record-jobs",children:[s("h3",{\
 children:"Jobs, by queue"}),s(Me,{as:"list",facts:l}),i.value?.hasMore&&s("p\
 ",{class:"note",children:["These are the first ",Nd," queues."]})]})]})}func\
 tion ah({job:e,link:t}){let{state:n,outcome:o="unknown",attempt:r,atMs:i=0,w\
 orker:l,error:a}=e,u=o==="unknown"?n:o,d=[u==="finished"&&"outcome unknown",\
 r>0&&he(r,"attempt"),n==="delayed"&&\`until \${Kt(i)}\`,l!==void 0&&\`at \${\
-M(l)}\`];return s(L,{children:[s("a",{href:t,children:s(Te,{tone:lh[u]??"pla\
+M(l)}\`];return s(R,{children:[s("a",{href:t,children:s(Te,{tone:lh[u]??"pla\
 in",children:u})})," ",s("span",{class:"note",children:d.filter(Boolean).joi\
 n(", ")}),a!==null&&s("div",{children:s("code",{class:"error",children:M(Ws(\
 zs(a)))})})]})}var _o={row:300,card:2e4},Gs=4096,Dd=200;function wo({record:\
 e,max:t=80}){let{key:n,keyBytes:o}=e;return o!==void 0?s(Al,{base64:o,max:t/\
 4}):n===void 0||n===""?s("span",{class:"note",children:n===""?"empty":"\\u20\
 13"}):s("code",{children:Dl(n,t)})}function Dl(e,t){return M(e,t)+(e.length>\
-t?"\\u2026":"")}function Al({base64:e,max:t}){return s(L,{children:[s(Te,{ch\
+t?"\\u2026":"")}function Al({base64:e,max:t}){return s(R,{children:[s(Te,{ch\
 ildren:"bytes"})," ",s("code",{children:Ka(e,t)})]})}function kn({record:e})\
 {let{message:t,form:n}=e;if(e.isRemoved)return s(Te,{tone:"warn",children:"r\
 emoved"});if(kr(e))return s(Te,{tone:"warn",children:"key erased"});if(n==="\
 null")return s(Te,{children:"no value"});if(n==="bytes")return s(Al,{base64:\
 t,max:16});if(t==="")return s("span",{class:"note",children:"empty"});let o=\
-t.length-_o.row;return s(L,{children:[s("code",{class:"preview",children:M(t\
+t.length-_o.row;return s(R,{children:[s("code",{class:"preview",children:M(t\
 ,_o.row)}),o>0&&s("span",{class:"note",children:he(o,"more character")})]})}\
 function Bs(e){let{log:t,offset:n}=e,o=Tr(t,{offset:n}),r=X(o,async m=>za(aw\
 ait m.text(o)),{everyMs:1/0}),i=X(o,lu(t,n),{everyMs:1/0,isPaused:!Yt(t)}),[\
@@ -1967,7 +1967,7 @@ as)??i[0],a={Accept:"application/octet-stream"},u=X(t,async d=>{let m=await \
 d.blob(t,{headers:a}),h=Qa(new Uint8Array(await m.slice(0,Gs).arrayBuffer())\
 );return m.size>Gs?\`\${h}
 \${he(m.size-Gs,"more byte")}\`:h},{everyMs:1/0,isPaused:l!=="Bytes"});retur\
-n s(L,{children:[s("nav",{class:"switch","aria-label":"Show the value as",ch\
+n s(R,{children:[s("nav",{class:"switch","aria-label":"Show the value as",ch\
 ildren:i.map(d=>s("a",{href:ae({as:d}),"aria-current":d===l?"true":void 0,ch\
 ildren:d}))}),s(ie,{of:u,what:"the bytes"}),s("pre",{tabIndex:0,role:"group"\
 ,"aria-label":"Value",class:l==="Bytes"?"dump":"",children:[l==="JSON"&&r?.m\
@@ -1980,7 +1980,7 @@ hildren:S(e)})},{title:"Time",kind:"tight",cell:({timestamp:e})=>s(ht,{at:e}\
 =oe.value.query,r=t==="",i=\`\${t} \${n}\`,[l,a]=te(void 0);wn(()=>a(void 0)\
 ,[i]);let u=l===i,d=X(i,r?cu(e,n):uu(e,t,n),r?{everyMs:500,everyMsMax:3e3,is\
 Paused:u}:{everyMs:1/0}),{value:m,problem:h}=d,b=u?"Paused":m&&!h?"Live":"Co\
-nnecting",y=so(o),v=r&&s(L,{children:[s(Te,{tone:b==="Live"?"good":"plain",c\
+nnecting",y=so(o),v=r&&s(R,{children:[s(Te,{tone:b==="Live"?"good":"plain",c\
 hildren:b}),s("button",{type:"button",onClick:()=>a(u?void 0:i),children:u?"\
 Resume":"Pause"})]}),P=r?m?.records.at(-1)?.offset:void 0;return s("div",{cl\
 ass:y===void 0?"split":"split open",children:[y!==void 0&&s(Bs,{log:e,offset\
@@ -1990,7 +1990,7 @@ f:d,what:"the records"}),h?.code==="keys-not-kept"&&s("p",{class:"card-body"\
 ,children:s("a",{href:K(["logs",e.name],{tab:"search",key:n}),children:"Sear\
 ch without an index"})}),s(mt,{title:r?"Records, newest first":"Records, old\
 est first",columns:fh,rows:r?m?.records.toReversed():m?.records,idOf:({offse\
-t:R})=>R,chosenId:y,empty:r?mh(e,n):"There are no records on this page.",has\
+t:L})=>L,chosenId:y,empty:r?mh(e,n):"There are no records on this page.",has\
 Failed:h!==void 0})]}),s(Bo,{text:P===void 0?"":\`Newest offset: \${P}.\`,ev\
 eryMs:2e4})]})}function mh(e,t){let{startOffset:n,endOffset:o}=e;return t===\
 ""||n===o?"There are no records yet.":\`None of \${fs([e])}\${he(o-n,"record\
@@ -2021,12 +2021,12 @@ ber from 0."})]})}var $d={pending:["warn","Some member still has the records\
 good","No member has the key or its records"]},yh=[{title:"Offset",kind:"tig\
 ht",cell:({offset:e})=>S(e),rank:e=>e.offset},{title:"Started",kind:"tight",\
 cell:({startedAt:e})=>s(ht,{at:e})},{title:"State",kind:"long",cell:({state:\
-e})=>s(L,{children:[s(Te,{tone:$d[e][0],children:e}),s("span",{class:"sub",c\
+e})=>s(R,{children:[s(Te,{tone:$d[e][0],children:e}),s("span",{class:"sub",c\
 hildren:$d[e][1]})]})},{title:"Waits for",kind:"long",cell:({waitsFor:e,unse\
-enBy:t})=>s(L,{children:[M(e.join("; "),1e3)||"\\u2013",t&&s("span",{class:"\
+enBy:t})=>s(R,{children:[M(e.join("; "),1e3)||"\\u2013",t&&s("span",{class:"\
 sub",children:["Not yet seen by ",M(t.join(", "),1e3)]})]})}];function Vd(e)\
 {let{log:t,refusal:n}=e,o=X(t.name,async i=>bh(i,t),{isPaused:n!==void 0}),r\
-=\`\${he(t.erasing??0,"erasure")} under way.\`;return s(L,{children:[s(_h,{.\
+=\`\${he(t.erasing??0,"erasure")} under way.\`;return s(R,{children:[s(_h,{.\
 ..e}),s(ie,{of:o,what:"the erasures"}),s(Pt,{title:"Erasures",columns:yh,row\
 s:n===void 0?o.value:[],hasFailed:o.problem!==void 0,idOf:({offset:i})=>i,te\
 xtOf:({offset:i,state:l})=>\`\${i} \${l}\`,order:"Offset",empty:n===void 0?"\
@@ -2035,10 +2035,10 @@ No key has been erased.":\`\${r} \${n}\`})]})}async function bh(e,{name:t,id\
 from:r,isPassive:"true"}),l=await e.json(i);o.push(...l.erasures),r=l.next}r\
 eturn o}function _h({log:e,partitions:t,refusal:n}){let{name:o,id:r,keys:i=!\
 1,tombstoneMs:l=qo.tombstoneMs}=e,[a,u]=te(""),[d,m]=te(""),h=async()=>{let \
-R=JSON.stringify({key:a,logId:r,...d!==""&&{encoding:d}}),D=await Qe(Z(["log\
-s",o,"erasures"]),{method:"POST",body:R});return u(""),\`Started the erasure\
+L=JSON.stringify({key:a,logId:r,...d!==""&&{encoding:d}}),D=await Qe(Z(["log\
+s",o,"erasures"]),{method:"POST",body:L});return u(""),\`Started the erasure\
  \${S(We(await D.text()).offset)}.\`},b=t.length===1?"":\`all \${S(t.length)\
-} partitions of \`,y=\`"\${M(a,500)}"\`,v=s(L,{children:[s("p",{children:["T\
+} partitions of \`,y=\`"\${M(a,500)}"\`,v=s(R,{children:[s("p",{children:["T\
 his removes all records of the key ",s("code",{class:"exact",children:y})," \
 from"," ",b+M(o),", on every member. You can't undo it."]}),s("p",{class:"no\
 te",children:["A tombstone with the key stays for ",un(l),". Backups aren't \
@@ -2047,20 +2047,20 @@ changed."]})]}),P=i?void 0:"Turn on the index by key in the settings first."\
 ody",children:[s("p",{class:"note",children:["An erasure permanently removes\
  all records that a key has so far. ",P]}),s("div",{class:"row",children:[s(\
 "input",{type:"text","aria-label":"Key to erase",placeholder:"Key",spellchec\
-k:!1,autocapitalize:"off",autocomplete:"off",value:a,onInput:R=>u(R.currentT\
-arget.value)}),s("select",{"aria-label":"Form of the key",onChange:R=>m(R.cu\
+k:!1,autocapitalize:"off",autocomplete:"off",value:a,onInput:L=>u(L.currentT\
+arget.value)}),s("select",{"aria-label":"Form of the key",onChange:L=>m(L.cu\
 rrentTarget.value),children:[s("option",{value:"",children:"text"}),s("optio\
 n",{value:"base64",children:"bytes in base64"})]}),s(Oe,{change:h,refusal:n?\
 ?P??(a===""?"Type a key first.":void 0),question:{title:\`Erase a key in \${\
 M(o)}?\`,body:v,verb:"Erase",name:o},isDangerous:!0,children:"Erase the key"\
 })]})]})})}function Js({name:e}){let t=sr(e),n=Ht(e,"admin"),o=t.value?.logs\
 ??[],[r]=o;if(r===void 0)return s(ie,{of:t,what:"compaction and erasures"});\
-let i=o.some(({compact:l,erasing:a})=>(l??a)!==void 0);return s(L,{children:\
+let i=o.some(({compact:l,erasing:a})=>(l??a)!==void 0);return s(R,{children:\
 [i&&s(wu,{codes:["compaction-behind","compaction-with-retention","erasure-st\
 uck","erasures-refused"]}),s(dd,{log:r,partitions:o,refusal:n}),s(Vd,{log:r,\
 partitions:o,refusal:n})]})}var Qs={spellcheck:!1,autocapitalize:"off"},jd={\
 message:btoa("{}"),json:!0,headers:{}};function Id({log:e,refusal:t}){return\
- s(Oe,{form:{title:"Create a schedule",body:s(L,{children:[s(ar,{title:"Name\
+ s(Oe,{form:{title:"Create a schedule",body:s(R,{children:[s(ar,{title:"Name\
 ",name:"name"}),s(zd,{cron:""}),s(Wd,{content:jd,recordKey:""})]}),verb:"Cre\
 ate",submit:async r=>{let i=bo(r,"name");if(await $l(e,i))throw lr(\`The sch\
 edule \${i} already exists.\`);return\`Created the schedule \${i}. \${await \
@@ -2068,7 +2068,7 @@ Hd(e,r,{name:i,key:i})}\`}},refusal:t,children:"Create a schedule"})}functio\
 n qd(e){let{log:t,refusal:n,schedule:o}=e,{name:r,cron:i,timeZone:l,everyMs:\
 a}=o,u=async h=>{let b=await $l(t,r);if(b===void 0)throw lr(\`The schedule \$\
 {r} was deleted.\`);return\`Changed the schedule \${r}. \${await Hd(t,h,b)}\`\
-},d=s(L,{children:[s(zd,{cron:i,timeZone:l,everyMs:a}),s(wh,{log:t,name:r}),\
+},d=s(R,{children:[s(zd,{cron:i,timeZone:l,everyMs:a}),s(wh,{log:t,name:r}),\
 s("p",{class:"note",children:"A program that declares it at its start will c\
 hange it back."})]}),m=\`Change the schedule \${M(r)}\`;return s(Oe,{form:{t\
 itle:m,body:d,verb:"Save",submit:u},refusal:n,label:\`Change \${M(r)}\`,chil\
@@ -2085,7 +2085,7 @@ PUT",body:d});return\`Its next run is at \${Kt(We(await h.text()).nextMs)}.\`\
 }function Ed(e,t){return e.querySelector(\`[name=\${t}][data-edited]\`)?.val\
 ue}function Fd({currentTarget:e}){e.setAttribute("data-edited","")}function \
 zd({cron:e,timeZone:t=Ft,everyMs:n=36e5}){let[o,r]=te(e===void 0?"interval":\
-"cron");return s(L,{children:[s("label",{children:["Runs",s("select",{name:"\
+"cron");return s(R,{children:[s("label",{children:["Runs",s("select",{name:"\
 kind",value:o,onChange:i=>r(i.currentTarget.value),children:[s("option",{val\
 ue:"cron",children:"by a cron rule"}),s("option",{value:"interval",children:\
 "at an interval"})]})]}),o==="cron"?s("div",{class:"settings",children:[s("l\
@@ -2095,7 +2095,7 @@ input",{name:"timeZone",...Qs,required:!0,defaultValue:t})]})]}):s(zn,{field\
 s:Ii,values:{everyMs:n}})]})}function wh({log:e,name:t}){let n=X(t,async()=>\
 $l(e,t),{everyMs:1/0}),{content:o,key:r=""}=n.value??{};return o===void 0?s(\
 ie,{of:n,what:"its record"}):s(Wd,{content:o,recordKey:r})}function Wd(e){le\
-t t=vh(e.content.message),[n,o]=te(e.content.json?"json":"text");return s(L,\
+t t=vh(e.content.message),[n,o]=te(e.content.json?"json":"text");return s(R,\
 {children:[s("div",{class:"settings",children:[s("label",{children:["Key",s(\
 "input",{name:"key",...Qs,placeholder:"the schedule's name",defaultValue:e.r\
 ecordKey,onInput:Fd})]}),s("label",{children:["Store the value as",s("select\
@@ -2113,7 +2113,7 @@ n Gd(t)===e?t:void 0}var xh=50,Bd=30;function Us(e){let{log:t}=e,{from:n}=oe\
 :({nextMs:u})=>Jd(u)},{title:"Last run",kind:"tight",cell:({lastMs:u})=>Jd(u\
 )},{title:"Last record",kind:"number",cell:({lastOffset:u})=>u===null?"\\u20\
 13":s("a",{href:K(["logs",t.name],{from:u,record:u}),children:S(u)})},{title\
-:"Actions",kind:"actions",cell:u=>s(L,{children:[s(qd,{...e,schedule:u}),s(C\
+:"Actions",kind:"actions",cell:u=>s(R,{children:[s(qd,{...e,schedule:u}),s(C\
 h,{...e,name:u.name})]})}],a=i.value?.next??void 0;return s(ce,{id:"schedule\
 s",title:"Schedules",tools:s(Id,{...e}),children:[s(ie,{of:i,what:"the sched\
 ules"}),s(mt,{title:"Schedules",columns:l,rows:i.value?.schedules,hasFailed:\
@@ -2122,10 +2122,10 @@ i.problem!==void 0,idOf:({name:u})=>u,empty:\`This log has no \${n===void 0?\
 t",children:[s(Ve,{to:n!==void 0&&ae({from:""}),children:"First"}),s(Ve,{to:\
 a!==void 0&&ae({from:a}),children:"Next"})]})]})}function Jd(e){return e===n\
 ull?"\\u2013":s(ht,{at:new Date(e).toISOString()})}function kh({name:e,key:t\
-}){let n=M(t,Bd)+(t.length>Bd?"\\u2026":"");return s(L,{children:[M(e)," ",t\
+}){let n=M(t,Bd)+(t.length>Bd?"\\u2026":"");return s(R,{children:[M(e)," ",t\
 !==e&&s("span",{class:"sub",children:["key ",n]})]})}function Sh({cron:e,tim\
-eZone:t="UTC",everyMs:n=0}){return e===void 0?s(L,{children:["every ",un(n)]\
-}):s(L,{children:[s("code",{children:M(e,200)})," ",s("span",{class:"sub",ch\
+eZone:t="UTC",everyMs:n=0}){return e===void 0?s(R,{children:["every ",un(n)]\
+}):s(R,{children:[s("code",{children:M(e,200)})," ",s("span",{class:"sub",ch\
 ildren:M(t)})]})}function Ch({log:e,refusal:t,name:n}){let o=M(n),r=async()=\
 >{let l=Z(["logs",e.name,"schedules",n],{logId:e.id});return await Qe(l,{met\
 hod:"DELETE"}),\`Deleted the schedule \${o}.\`},i=s("p",{children:"Its recor\
@@ -2158,10 +2158,10 @@ this.logCount>1?\`"partition":\${et(t.name)},\`:""}\${n.slice(1)}
 Date.parse(e.record.timestamp)-Date.parse(t.record.timestamp)||et(e.log.name\
 )-et(t.log.name)}function Ys({logs:e}){let{contains:t="",key:n="",since:o=""\
 ,until:r="",all:i=""}=oe.value.query,l={contains:t,key:n,since:o,until:r},a=\
-JSON.stringify(l),[u,d]=te(0);return s(L,{children:[s(ce,{id:"search",title:\
+JSON.stringify(l),[u,d]=te(0);return s(R,{children:[s(ce,{id:"search",title:\
 "Search",children:s(Th,{criteria:l,onStart:h=>{let b=Mh(h),y=Object.values(b\
 ).join("")==="";Nt(K(oe.value.path,{tab:"search",...b,all:y?1:""})),d(u+1)}}\
-)}),t+n+o+r+i!==""&&s(Rh,{logs:e,criteria:l},\`\${u} \${a}\`)]})}function Mh\
+)}),t+n+o+r+i!==""&&s(Lh,{logs:e,criteria:l},\`\${u} \${a}\`)]})}function Mh\
 (e){let t=r=>ye(e,r)&&new Date(ye(e,r)).toISOString(),[n,o]=[ye(e,"contains"\
 ),ye(e,"key")];return{contains:n,key:o,since:t("since"),until:t("until")}}fu\
 nction Th(e){let{contains:t,key:n,since:o,until:r}=e.criteria,i={type:"text"\
@@ -2176,16 +2176,16 @@ t",{name:"since",...l,defaultValue:a(o)},o)]}),s("label",{children:["Appende\
 d before (",Ft,")",s("input",{name:"until",...l,defaultValue:a(r)},r)]})]}),\
 s("div",{class:"row",children:[s("button",{type:"submit",class:"primary",chi\
 ldren:"Search"}),s("span",{class:"note",children:"Every field is optional. U\
-pper and lower case differ."})]})]})}function Lh({logs:e,criteria:t}){let n=\
+pper and lower case differ."})]})]})}function Rh({logs:e,criteria:t}){let n=\
 Mn(()=>new Ks(e,t,async(d,m,h)=>(await St(Tr(d,m),{signal:h})).text()),[]),[\
 o,r]=te(!0),[i,l]=te(void 0),[,a]=te({});dt(()=>{if(!o)return;let d=new Abor\
 tController,m=h=>{d.signal.aborted||(l(h),r(!1))};return l(void 0),n.run(d.s\
 ignal,()=>a({})).then(()=>m(),h=>m(an(h))),()=>d.abort()},[o]);let u=()=>{!o\
 &&n.isFull&&n.dropMatches(),r(!o)};return{search:n,isRunning:o&&!n.isDone,pr\
-oblem:i,toggle:u}}function Rh(e){let{logs:t}=e,{search:n,isRunning:o,problem\
-:r,toggle:i}=Lh(e),{record:l="",partition:a=""}=oe.value.query,u=so(l),d=t.f\
+oblem:i,toggle:u}}function Lh(e){let{logs:t}=e,{search:n,isRunning:o,problem\
+:r,toggle:i}=Rh(e),{record:l="",partition:a=""}=oe.value.query,u=so(l),d=t.f\
 ind(({name:P})=>et(P)===Number(a))??t[0],{rows:m,foot:h}=wl(n.matches),b=Nh(\
-n,o,t[0]),y=n.isFull?"Drop these and continue":"Continue",v=s(L,{children:[!\
+n,o,t[0]),y=n.isFull?"Drop these and continue":"Continue",v=s(R,{children:[!\
 n.isDone&&s("button",{type:"button",onClick:i,children:o?"Stop":y}),m.length\
 >0&&s("button",{type:"button",onClick:()=>Dh(n,t[0]?.name??""),children:["Do\
 wnload ",he(n.matches.length,"record")]})]});return s("div",{class:u===void \
@@ -2205,8 +2205,8 @@ ons\`:u,m=\`\${he(r,e.hasHoles?"offset":"record")}\${d}\`,h=i>1?"match":"mat\
 ches",b=i-l.length,y=b>0?\` The page has dropped \${S(b)} of the matches.\`:\
 "";if(e.isDone&&r===0)return\`There are no records to search\${d}.\`;if(e.is\
 Done)return\`\${i===0?"None":S(i)} of \${m} \${h}.\${y}\`;let v=t?"Searched"\
-:"Stopped after",P=e.isFull?" The page can't hold more.":"",R=\`\${S(i)} fou\
-nd so far.\`;return\`\${v} \${S(o)} of \${m}. \${R}\${y}\${P}\`}function Oh(\
+:"Stopped after",P=e.isFull?" The page can't hold more.":"",L=\`\${S(i)} fou\
+nd so far.\`;return\`\${v} \${S(o)} of \${m}. \${L}\${y}\${P}\`}function Oh(\
 e){return[{title:"Offset",kind:"tight",cell:({log:n,record:{offset:o}})=>{le\
 t r=e?et(n.name):void 0,i=r===void 0?"":\` of partition \${r}\`;return s("a"\
 ,{href:ae({record:o,partition:r}),"aria-label":\`Read offset \${o}\${i}\`,ch\
@@ -2219,7 +2219,7 @@ ication/x-ndjson"})),n.download=\`\${t.slice(0,200)}.jsonl\`,n.click(),Je.se\
 tTimer(6e4,()=>URL.revokeObjectURL(n.href))}function Ud({name:e}){let t=Z(["\
 logs",e]),n=X(t,async(u,d)=>Wo([await u.json(t)],d)),o=Ht(e),r=n.problem?.co\
 de==="unknown-log",i=n.value?.logs[0],l=r?void 0:i,a=oe.value.query.append!=\
-=void 0;return s(L,{children:[s(tt,{title:e,above:[["Logs",K([])]],children:\
+=void 0;return s(R,{children:[s(tt,{title:e,above:[["Logs",K([])]],children:\
 l&&s("a",{class:"button primary",href:ae({append:a?"":1}),"aria-expanded":a,\
 children:"Append a record"})}),s(ie,{of:r?{problem:n.problem}:n,what:"this l\
 og"}),l&&s(ur,{log:l,children:Ah(e)}),l&&s($h,{log:l}),s(js,{reason:o}),a&&i\
@@ -2233,14 +2233,14 @@ plain",children:[s("strong",{children:"This node is still building the index\
 (e){let{log:t}=e,{name:n,startOffset:o,endOffset:r}=t,i=X(n,async m=>m.list(\
 ["logs",n,"cursors"])),l=Hr(n),a=oe.value.query.tab,u=["search","cursors","q\
 ueues","schedules","removal","settings"].find(m=>m===a)??"records",d=i.value\
-?.length?Math.max(...i.value.map(m=>m.lag)):void 0;return s(L,{children:[s(M\
+?.length?Math.max(...i.value.map(m=>m.lag)):void 0;return s(R,{children:[s(M\
 e,{as:"tiles",facts:[["Records/s",ve(t.rate,ln)],[Io(Yt(t)),S(r-o)],["Size",\
 Be(t.bytes)],["Start offset",S(o)],["End offset",S(r)],["Largest lag",ve(d,S\
 )]]}),s(jn,{current:u,tabs:[["records","Records"],["search","Search"],["curs\
 ors","Cursors",ve(i.value?.length,S)],["queues","Queues",ve(l.value?.length,\
 S)],["schedules","Schedules"],["removal","Compact and erase"],["settings","S\
 ettings"]]}),u==="records"&&s(Ad,{log:t}),u==="search"&&s(Ys,{logs:[t]}),u==\
-="cursors"&&s(Ld,{...e,cursors:i}),u==="queues"&&s(Ml,{queues:l,tools:s(qs,{\
+="cursors"&&s(Rd,{...e,cursors:i}),u==="queues"&&s(Ml,{queues:l,tools:s(qs,{\
 log:t,logs:[]})}),u==="schedules"&&s(Us,{...e}),u==="removal"&&s(Js,{name:n}\
 ),u==="settings"&&s(Is,{topic:Xe(n)})]})}var Kd=25,El=["dead","delayed","wai\
 ting","active"],Vl={state:"delayed",run:["Run","run"]},Yd={dead:{state:"dead\
@@ -2250,7 +2250,7 @@ le:"Delayed jobs"},retries:{...Vl,title:"Retries",part:{hasFailed:"true",oth\
 ers:"Jobs that are planned for later stay as they are."}},planned:{...Vl,tit\
 le:"Planned jobs",part:{hasFailed:"false",others:"Retries stay as they are."\
 }}},Eh={title:"Worker",cell:({worker:e="\\u2013"})=>M(e)};function Zd(e){let\
-[t,n]=te(!1);return t?s(zr,{...e,list:"delayed"},"all"):s(L,{children:[s(zr,\
+[t,n]=te(!1);return t?s(zr,{...e,list:"delayed"},"all"):s(R,{children:[s(zr,\
 {...e,list:"retries",onOlder:()=>n(!0)}),s(zr,{...e,list:"planned"})]})}func\
 tion Xd(){let{key:e=""}=oe.value.query,t=n=>ae({key:n,from:"",retriesFrom:""\
 });return s("form",{class:"row",role:"search",autocomplete:"off",onSubmit:n=\
@@ -2285,7 +2285,7 @@ ress:e}){return\`Progress: \${JSON.stringify(e)}\`}function nf(e){return[{ti\
 tle:"Offset",kind:"tight",cell:({offset:t})=>s("a",{href:K(["logs",e.log],{f\
 rom:t,record:t}),children:S(t)})},{title:"Key",cell:t=>s(wo,{record:t})}]}fu\
 nction jh(e){let{queue:t,list:n}=e,o=n==="dead"?"Died":"Due";return[...nf(t)\
-,{title:n==="planned"?"Value":"Value and last error",kind:"wide",cell:r=>s(L\
+,{title:n==="planned"?"Value":"Value and last error",kind:"wide",cell:r=>s(R\
 ,{children:[s(kn,{record:r}),r.priority!==void 0&&s("div",{children:["Priori\
 ty: ",r.priority]}),r.progress!==void 0&&s(kn,{record:{...r,form:"text",mess\
 age:Fh(r)}}),r.error!=null&&s(Ih,{text:r.error})]})},...n==="active"?[Eh]:[]\
@@ -2296,17 +2296,17 @@ e:t,refusal:n,offset:o}=e,{state:r,title:i,part:l,run:[a,u]=[]}=Yd[e.list],d\
 =o===void 0,m=d?\`all \${ef(i)}\`:\`job \${o}\`,{key:h}=oe.value.query,b={id\
 :t.id,key:h,offsets:o,hasFailed:l?.hasFailed},y=["logs",t.log,"queues",t.nam\
 e,r],v=async(Q,F)=>{let ne=await Qe(Z(F,b),{method:Q});return he(We(await ne\
-.text()).count,"job")},P=\`The queue has \${he(t[r],\`\${r} job\`)}.\`,R=l?.\
-others??(h?"Jobs with other keys stay as they are.":P),D=d?\`\${R} \`:"",x=s\
+.text()).count,"job")},P=\`The queue has \${he(t[r],\`\${r} job\`)}.\`,L=l?.\
+others??(h?"Jobs with other keys stay as they are.":P),D=d?\`\${L} \`:"",x=s\
 ("p",{children:[D,"Workers get them as soon as they are free."]}),C=s("p",{c\
 hildren:[D,r==="active"&&"The worker is told to stop, but may have done the \
 work. ","A dropped job never runs again. Its record stays in the log."]});re\
-turn s(L,{children:[a&&u&&s(Oe,{change:async()=>\`\${await v("POST",[...y,u]\
+turn s(R,{children:[a&&u&&s(Oe,{change:async()=>\`\${await v("POST",[...y,u]\
 )} will run now.\`,refusal:n,label:\`\${a} \${m}\`,...d&&{question:{title:\`\
 \${a} \${m}?\`,body:x,verb:a}},children:d?\`\${a} all\`:a}),s(Oe,{change:asy\
 nc()=>\`Dropped \${await v("DELETE",y)}.\`,refusal:n,label:\`Drop \${m}\`,qu\
 estion:{title:\`Drop \${m}?\`,body:C,verb:"Drop"},isDangerous:!0,children:d?\
-"Drop all":"Drop"})]})}function Ih({text:e}){let t=Ws(zs(e));return s(L,{chi\
+"Drop all":"Drop"})]})}function Ih({text:e}){let t=Ws(zs(e));return s(R,{chi\
 ldren:[s("code",{class:"error",children:M(t)}),t!==e&&s("details",{children:\
 [s("summary",{children:"Show the whole error"}),s("code",{class:"error",chil\
 dren:M(e)})]})]})}var qh=[["Waiting","blue"],["Active","green"],["Delayed","\
@@ -2320,7 +2320,7 @@ t(e),a=o.problem?.code.startsWith("unknown-")===!0,u=a?void 0:o.value,d=u?.q\
 ueue,m=async()=>{let b=JSON.stringify({id:d?.id,paused:!d?.paused});return a\
 wait Qe(n,{method:"PUT",body:b}),d?.paused?"The queue runs again.":"The queu\
 e is paused. Active jobs finish."},h=[["Queues",K(["queues"])],[e,K(["logs",\
-e],{tab:"queues"})]];return s(L,{children:[s(tt,{title:t,above:h,beside:d&&s\
+e],{tab:"queues"})]];return s(R,{children:[s(tt,{title:t,above:h,beside:d&&s\
 (Zt,{of:Ir(d)}),children:d&&s(Oe,{change:m,refusal:l,children:d.paused?"Resu\
 me":"Pause"})}),s(ie,{of:a?{problem:o.problem}:o,what:"this queue"}),d&&i&&s\
 (ur,{log:i,children:"This queue gets no records of the others."}),d?.countin\
@@ -2329,7 +2329,7 @@ g&&s("p",{id:"counting",class:"notice plain",children:[s("strong",{children:\
  count as waiting."]}),s(js,{reason:l}),u&&s(zh,{...u,log:i,refusal:l},d?.id\
 )]})}function zh(e){let{queue:t,log:n,refusal:o}=e,r=oe.value.query.tab,i=[.\
 ..El,"finished","workers","schedules","settings"].find(u=>u===r)??"dead",l=E\
-l.find(u=>u===i),a=t.waiting===0?"\\u2013":ft(t.oldestMs);return s(L,{childr\
+l.find(u=>u===i),a=t.waiting===0?"\\u2013":ft(t.oldestMs);return s(R,{childr\
 en:[s(Me,{as:"tiles",facts:[...Pl([t]).slice(0,-1),["Oldest waiting",a]]}),s\
 ("div",{class:"pair",children:[s(ho,{title:"Jobs",lines:qh,points:e.jobs,for\
 mat:ln}),s(ho,{title:"Done",lines:[["Jobs/s","green"]],points:e.rates,format\
@@ -2346,18 +2346,18 @@ No worker is connected."})}),i==="schedules"&&n&&s(Us,{log:n,refusal:o}),i==\
 ="settings"&&s(yd,{queue:t,refusal:o})]})}var sf=({startOffset:e,endOffset:t\
 })=>t-e,Wh=[["Records/s",({rate:e})=>e??0,ln],["Records",sf,ds],["Size",({by\
 tes:e})=>e,Be],["Start offset",({startOffset:e})=>e,S],["End offset",({endOf\
-fset:e})=>e,S]],Gh=[{title:"Name",cell:({name:e})=>s(L,{children:[s("a",{hre\
+fset:e})=>e,S]],Gh=[{title:"Name",cell:({name:e})=>s(R,{children:[s("a",{hre\
 f:K(["logs",e]),children:["Partition ",et(e)]}),s("span",{class:"sub",childr\
 en:M(e)})]}),rank:({name:e})=>e},...Wh.map(([e,t,n])=>({title:e,kind:"number\
 ",cell:o=>n(t(o),Yt(o)),rank:t}))];function lf({name:e}){let t=sr(e),n=t.pro\
-blem?.code==="unknown-log",o=n?void 0:t.value?.logs;return s(L,{children:[s(\
+blem?.code==="unknown-log",o=n?void 0:t.value?.logs;return s(R,{children:[s(\
 tt,{title:e,above:[["Logs",K([])]],beside:o&&s(Te,{children:["Topic with ",h\
 e(o.length,"partition")]})}),s(ie,{of:n?{problem:t.problem}:t,what:"this top\
 ic"}),o&&s(Bh,{name:e,logs:o},o[0]?.id)]})}function Bh({name:e,logs:t}){let \
-n=Rl(e),o=oe.value.query.tab,r=["search","groups","removal","settings"].find\
+n=Ll(e),o=oe.value.query.tab,r=["search","groups","removal","settings"].find\
 (u=>u===o)??"partitions",i=t[0]?.rate===null?null:se(t,u=>u.rate??0),l=n.val\
 ue?.flatMap(({topics:u})=>u.filter(({topic:d})=>d===e)),a=l?.length?Math.max\
-(...l.map(u=>u.lag)):void 0;return s(L,{children:[s(Me,{as:"tiles",facts:[["\
+(...l.map(u=>u.lag)):void 0;return s(R,{children:[s(Me,{as:"tiles",facts:[["\
 Records/s",ve(i,ln)],[Io(t.some(Yt)),S(se(t,sf))],["Size",Be(se(t,({bytes:u}\
 )=>u))],["Partitions",S(t.length)],["Groups",ve(n.value?.length,S)],["Larges\
 t lag",ve(a,S)]]}),s(jn,{current:r,tabs:[["partitions","Partitions",S(t.leng\
@@ -2387,7 +2387,7 @@ e:"submit",class:"primary",children:"Continue"})]})})}var Qh=[["Logs",[],"M4\
 -4M3 17l9 4 9-4"],["Groups",["groups"],"M9 5a3 3 0 100 6 3 3 0 000-6M3 20a6 \
 6 0 0112 0M16 5.3a3 3 0 010 5.4M21 20a6 6 0 00-3-5.2"],["Cluster",["cluster"\
 ],"M4 4h16v7H4zM4 14h16v7H4zM8 7.5h.1M8 17.5h.1"]];function Uh(){let{state:e\
-,token:t}=ro(Ln),n=ro(Ho);return e!=="open"?s(af,{server:n,isRefused:e==="re\
+,token:t}=ro(Rn),n=ro(Ho);return e!=="open"?s(af,{server:n,isRefused:e==="re\
 fused"}):s(Kh,{server:n,hasToken:t!==""})}function Kh(e){let{path:t}=ro(oe),\
 n=X("cluster",async u=>u.json("cluster",{timeoutMs:5e3})),o=n.value&&bs(n.va\
 lue),r=n.problem!==void 0,i=Ze(null),l=t.join("/"),a=Ze(l);return dt(()=>{le\

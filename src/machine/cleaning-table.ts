@@ -6,6 +6,8 @@
  * Invariants: a rewrite has no effect unless its log has exactly the segments and the settings that
  * it was planned for. No row has a key. A job whose record is removed is finished.
  */
+import { crc32 } from "node:zlib";
+
 import { removalDefaults } from "../common/api/removal.js";
 import type { Erasure } from "../common/api/removal.js";
 import type { Checkpoint, Wipes } from "../storage/checkpoint/checkpoint.js";
@@ -75,6 +77,8 @@ export class CleaningTable {
   readonly #compactions = new Map<number, CompactionRow>();
   /** By log, then by rising offset. */
   readonly #erasures = new Map<number, Map<number, ErasureRow>>();
+  /** A cache, by log and digest: the newest tombstone whose key's records are still there. */
+  readonly #pending = new Map<number, Map<number | undefined, number>>();
   #wipes: Wipes | undefined;
 
   constructor({ compactions, erasures, wipes }: Checkpoint, parts: CleaningTableParts) {
@@ -136,9 +140,27 @@ export class CleaningTable {
     return removed !== undefined && removed.index < doneIndex ? "values-removed" : "pending";
   }
 
-  /** Starts an erasure, whose tombstone gets this offset. */
-  begin(log: number, offset: number, atMs: number): void {
-    this.#put({ log, offset, index: this.#parts.index(), atMs });
+  /**
+   * Whether an erasure is about to remove a record with this key. It's `perhaps` if one has begun
+   * without a key.
+   */
+  isErasing(log: number, offset: number, key: string): "yes" | "no" | "perhaps" {
+    let pending = this.#pending.get(log);
+    if (pending === undefined) {
+      const rows = [...this.erasuresOf(log).values()].filter(({ removed }) => !removed);
+      pending = new Map(rows.map((row) => [row.digest, row.offset]));
+      this.#pending.set(log, pending);
+    }
+    if (pending.size === 0) return "no";
+    if ((pending.get(digestOf(key)) ?? 0) > offset) return "yes";
+    return (pending.get(undefined) ?? 0) > offset ? "perhaps" : "no";
+  }
+
+  /** Starts an erasure, whose tombstone gets this offset. @param key For `isErasing`. */
+  begin(log: number, offset: number, atMs: number, key?: string | Uint8Array): void {
+    const known = key === undefined ? undefined : { digest: digestOf(key) };
+    this.#put({ log, offset, index: this.#parts.index(), atMs, ...known });
+    this.#pending.get(log)?.set(known?.digest, offset);
     this.unfinishedCount += 1;
     this.onChange?.(log);
   }
@@ -172,9 +194,12 @@ export class CleaningTable {
       case "removed":
       case "purged":
         for (const offset of change.offsets) {
-          const row = this.erasuresOf(change.log).get(offset);
-          if (row) this.#put({ [change.type]: { index: this.#parts.index(), atMs }, ...row });
+          const known = this.erasuresOf(change.log).get(offset);
+          if (known === undefined) continue;
+          const { digest: _, ...row } = known;
+          this.#put({ [change.type]: { index: this.#parts.index(), atMs }, ...row });
         }
+        this.#pending.delete(change.log);
         this.wantWipe(atMs);
         return true;
       case "wipe":
@@ -225,8 +250,14 @@ export class CleaningTable {
 
   dropLog(log: number): void {
     this.#compactions.delete(log);
+    this.#pending.delete(log);
     this.unfinishedCount -= this.unfinishedOf(log).length;
     this.#erasures.delete(log);
     this.onChange?.(log);
   }
+}
+
+/** 52 bits, because among 100 000 keys, two probably share a CRC-32. */
+function digestOf(key: string | Uint8Array): number {
+  return crc32(key) * 2 ** 20 + (crc32(Buffer.from(key).reverse()) >>> 12);
 }

@@ -25,7 +25,7 @@
  *      0  u16  bytes of the block, this field included
  *      2  u16  flags: bit 0 expected offset, 1 producer, 2 cursor, 3 since, 4 job, 5 digest,
  *              6 the producer may skip sequences (format 4), 7 schedule,
- *              8 the record is the tombstone of an erasure (format 4)
+ *              8 the record is the tombstone of an erasure (format 4), 9 facts
  *      4  u32  ordinal of the append's first record in the entry
  *      8  u32  record count
  *     12  u32  position of its records in the body
@@ -34,6 +34,7 @@
  *      …       if bit 2: u32 number of a cursor, u64 its expected offset, u64 its new offset,
  *              u32 its epoch, or 0 if nobody has claimed it
  *      …       if bit 4 (format 3): u32 number of a queue, u64 offset of a job, u32 its attempt
+ *      …       if bit 9 (format 7): u16 bytes, and the facts of that attempt as JSON
  *      …       if bit 7 (format 4): u64 number of a schedule, u64 its planned time,
  *              u64 its next one
  *      …  u64  if bit 3 (format 3): a position from before the append's first try
@@ -59,7 +60,7 @@ import type { FrameHeader, FrameKind } from "../storage/frame.js";
 import { checksumOfRecords } from "../storage/record-cuts.js";
 import type { CursorStep } from "./cursor-table.js";
 import type { ProducerSequence } from "./producers.js";
-import type { JobStep } from "./queues/queue-table.js";
+import type { AttemptFacts, JobStep } from "./queues/queue-table.js";
 import type { ScheduleStep } from "./schedule-table.js";
 
 const placeBytes = 20;
@@ -75,6 +76,7 @@ const hasDigest = 32;
 const maySkip = 64;
 const hasSchedule = 128;
 const isErasure = 256;
+const hasFacts = 512;
 const knownFlags =
   hasExpectedOffset |
   hasProducer |
@@ -84,7 +86,8 @@ const knownFlags =
   hasDigest |
   maySkip |
   hasSchedule |
-  isErasure;
+  isErasure |
+  hasFacts;
 const jobBytes = 16;
 const cursorBytes = 24;
 /** Maximum bytes of conditions in one entry. */
@@ -146,6 +149,7 @@ export function conditionBytesOf({
   const stepBytes =
     (cursor === undefined ? 0 : cursorBytes) +
     (job === undefined ? 0 : jobBytes) +
+    (job?.facts === undefined ? 0 : 2 + Buffer.byteLength(JSON.stringify(job.facts))) +
     (schedule === undefined ? 0 : 3 * numberBytes);
   return placeBytes + offsetBytes + stepBytes + sinceBytes + digestBytes + producerBytes;
 }
@@ -322,6 +326,16 @@ function producerFlags(producer: ProducerSequence | undefined): number {
   return hasProducer | since | digest | (producer.maySkip === true ? maySkip : 0);
 }
 
+/** @returns The position after the job. */
+function writeJob(target: Buffer, at: number, { queue, offset, attempt, facts }: JobStep): number {
+  let next = target.writeUInt32BE(queue, at);
+  next = target.writeBigUInt64BE(BigInt(offset), next);
+  next = target.writeUInt32BE(attempt, next);
+  if (facts === undefined) return next;
+  const bytes = target.write(JSON.stringify(facts), next + 2);
+  return target.writeUInt16BE(bytes, next) + bytes;
+}
+
 /** @returns The position of the next condition. */
 function writeCondition(
   target: Buffer,
@@ -336,6 +350,7 @@ function writeCondition(
     (expectedOffset === undefined ? 0 : hasExpectedOffset) |
     (cursor === undefined ? 0 : hasCursor) |
     (job === undefined ? 0 : hasJob) |
+    (job?.facts === undefined ? 0 : hasFacts) |
     (schedule === undefined ? 0 : hasSchedule) |
     (append.erases === undefined ? 0 : isErasure) |
     producerFlags(producer);
@@ -355,11 +370,7 @@ function writeCondition(
     next = target.writeBigUInt64BE(BigInt(cursor.to), next);
     next = target.writeUInt32BE(cursor.epoch, next);
   }
-  if (job !== undefined) {
-    next = target.writeUInt32BE(job.queue, next);
-    next = target.writeBigUInt64BE(BigInt(job.offset), next);
-    next = target.writeUInt32BE(job.attempt, next);
-  }
+  if (job !== undefined) next = writeJob(target, next, job);
   if (schedule !== undefined) {
     for (const number of [schedule.schedule, schedule.fromMs, schedule.toMs])
       next = target.writeBigUInt64BE(BigInt(number), next);
@@ -411,8 +422,14 @@ function decodeCondition(block: Buffer): Condition {
     (flags & hasCursor) === 0
       ? undefined
       : { cursor: u32(), from: number(), to: number(), epoch: u32() };
-  const job =
+  const facts = (): AttemptFacts => {
+    const start = at + 2;
+    at = start + block.readUInt16BE(at);
+    return parseJson(block.toString("utf8", start, at)) as AttemptFacts;
+  };
+  const step =
     (flags & hasJob) === 0 ? undefined : { queue: u32(), offset: number(), attempt: u32() };
+  const job = step && (flags & hasFacts) !== 0 ? { ...step, facts: facts() } : step;
   const schedule =
     (flags & hasSchedule) === 0
       ? undefined

@@ -44,6 +44,8 @@ export class LogTable {
   #defaultRetention: DefaultRetention;
   readonly #rows = new Map<number, LogRow>();
   readonly #numbers = new Map<string, number>();
+  /** Includes all logs with a source; undefined until it's needed. */
+  #eventLogs: number[] | undefined;
 
   constructor(named: NamedLogs | undefined) {
     this.#nextLog = named?.nextLog ?? 1;
@@ -115,6 +117,26 @@ export class LogTable {
     return this.find(topicOf(this.nameOf(log) ?? "")) ?? log;
   }
 
+  /** The log whose events a log has got, unless that one is deleted. */
+  sourceOf(log: number): number | undefined {
+    const source = this.settingsOf(log)?.eventsOf;
+    return source === undefined || this.nameOf(source) === undefined ? undefined : source;
+  }
+
+  /** The logs that have ever got events of a log's queues, by rising number. */
+  eventLogsOf(source: number): number[] {
+    this.#eventLogs ??= this.all().filter((log) => this.sourceOf(log) !== undefined);
+    return this.#eventLogs.filter((log) => this.sourceOf(log) === source);
+  }
+
+  /** Notes that a log gets the events of another one's queues. */
+  bind(log: number, eventsOf: number): void {
+    if (this.sourceOf(log) === eventsOf) return;
+    if (log === 0) this.#defaultRetention = { ...this.#defaultRetention, eventsOf };
+    else this.#set({ ...present(this.#rows.get(log), "a log of events exists"), eventsOf });
+    this.#eventLogs = undefined;
+  }
+
   /** Applies all changes but the trims, which concern no row. @returns The numbers of the logs. */
   apply(changes: LogChanges): Record<"created" | "changed" | "deleted", number[]> {
     const created = [
@@ -134,7 +156,7 @@ export class LogTable {
 
   /** Adds the partitions of a topic from this one on. */
   #add(topic: NewLog, from: number): number[] {
-    const { name, partitions = 1, config: _config, ...retention } = topic;
+    const { name, partitions = 1, config: _config, eventsOf: _, ...retention } = topic;
     const added: number[] = [];
     for (let partition = from; partition < partitions; partition += 1) {
       const log = this.#nextLog;

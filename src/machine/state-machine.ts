@@ -13,6 +13,7 @@ import { crc32 } from "node:zlib";
 import { assert, present } from "../common/assert.js";
 import type { Clock } from "../common/clock.js";
 import { formatFor } from "../common/formats.js";
+import { decodeRecord } from "../common/record.js";
 import { formatOf, formatVersionMax } from "../storage/checkpoint/checkpoint.js";
 import type { Checkpoint, Floors, LogState, NamedLogs } from "../storage/checkpoint/checkpoint.js";
 import { noRows } from "../storage/checkpoint/rows.js";
@@ -20,6 +21,7 @@ import type { CommitLogs } from "../storage/commit-log/commit-logs.js";
 import { EntryError, kindNameOf } from "../storage/entry-error.js";
 import { frameKinds, readHeader } from "../storage/frame.js";
 import type { FrameHeader } from "../storage/frame.js";
+import { checksumOfRecords } from "../storage/record-cuts.js";
 import { atomicRepeatOf } from "./atomic-repeat.js";
 import type { AtomicRepeat } from "./atomic-repeat.js";
 import { BucketTable } from "./bucket-table.js";
@@ -41,8 +43,9 @@ import type {
   Settlement,
   Standing,
 } from "./producers.js";
+import { Events } from "./queues/events.js";
 import { QueueTable } from "./queues/queue-table.js";
-import type { JobFault } from "./queues/queue-table.js";
+import type { Ending, JobFault } from "./queues/queue-table.js";
 import { ScheduleTable } from "./schedule-table.js";
 import { tableEntries, tableOf } from "./table.js";
 import type { Table, Tables } from "./table.js";
@@ -99,6 +102,8 @@ export interface Applied {
   readonly drop?: AtomicDrop;
   /** Logs that were trimmed, rewritten or deleted. */
   readonly changed?: readonly number[];
+  /** Logs that got events of queues. */
+  readonly eventLogs?: readonly number[];
   /** For an entry with changes of a table: the answer to each. */
   readonly answers?: readonly unknown[];
 }
@@ -133,6 +138,7 @@ export class StateMachine {
   readonly #schedules: ScheduleTable;
   readonly #cleaning: CleaningTable;
   readonly #bucket: BucketTable;
+  readonly #events: Events;
   readonly #tables: Tables;
   /**
    * Number of records that were added to all logs together. undefined until the first change of
@@ -177,6 +183,8 @@ export class StateMachine {
     const parts = { logs, table: this.#table, queues: this.#queues, index };
     this.#bucket = new BucketTable(checkpoint, { ...parts, onClean: () => this.#cleaning.count() });
     this.#cleaning = new CleaningTable(checkpoint, { ...parts, bucket: this.#bucket });
+    this.#events = new Events(this.#table, this.#cleaning);
+    this.#queues.onEnd = (queue, ending) => this.#events.ended(queue, ending);
     this.#tables = {
       bucket: this.#bucket,
       cleaning: this.#cleaning,
@@ -224,7 +232,7 @@ export class StateMachine {
   }
 
   /** The names and settings of the logs. */
-  get logTable(): Omit<LogTable, "apply"> {
+  get logTable(): Omit<LogTable, "apply" | "bind"> {
     return this.#table;
   }
 
@@ -411,7 +419,20 @@ export class StateMachine {
     assert(header !== undefined, "a committed command has a valid header");
     const applied = this.#applyFrame(frame, header, term);
     if (applied.parts === undefined) this.#bucket.retire(header.timestampMs);
-    return applied;
+    if (this.#events.isEmpty) return applied;
+    return { ...applied, eventLogs: this.#appendEvents(header.timestampMs, term) };
+  }
+
+  /** They follow all other records of their entry, whose offsets are decided first. */
+  #appendEvents(nowMs: number, term: number): number[] {
+    assert(this.#format >= formatFor.queueEvents, "events are in force");
+    this.#timestampMs = Math.max(this.#timestampMs, nowMs);
+    return this.#events.take(nowMs).map(({ log, records, count, erases }) => {
+      const added = { log, records, count, recordsCrc: checksumOfRecords(records) };
+      const { offset } = this.#store(added, [], term);
+      if (erases === true) this.#cleaning.begin(log, offset, this.#timestampMs);
+      return log;
+    });
   }
 
   #applyFrame(frame: Buffer, header: FrameHeader, term: number): Applied {
@@ -498,7 +519,7 @@ export class StateMachine {
     const dropped =
       added.conditions.length === 0
         ? []
-        : this.#unmet(log, decodeConditions(added.conditions), this.#logs.at(log).endOffset);
+        : this.#unmet(added, decodeConditions(added.conditions), this.#logs.at(log).endOffset);
     return this.#store(added, dropped, term);
   }
 
@@ -516,16 +537,22 @@ export class StateMachine {
       const why = terms && this.#faultOf(terms, this.#logs.boundsOf(log).endOffset);
       if (why !== undefined) return { parts: [], drop: { type: "unmet", part, why } };
     }
+    const first = parts.find(({ count }) => count > 0);
+    const result = first && { log: first.log, offset: this.#logs.boundsOf(first.log).endOffset };
     const applied = parts.map((part) => {
       const place = { offset: this.#logs.boundsOf(part.log).endOffset, position: this.#position };
-      if (part.terms !== undefined) this.#accept(part.log, part.terms, place);
+      if (part.terms !== undefined) this.#accept(part, part.terms, place, result);
       return this.#store(part, [], term);
     });
     return { parts: applied };
   }
 
   /** Adds the records of a part to its log, without those of the dropped appends. */
-  #store(added: DecodedPart, dropped: readonly (Condition & Dropped)[], term: number): AppliedPart {
+  #store(
+    added: Omit<DecodedPart, "conditions">,
+    dropped: readonly (Condition & Dropped)[],
+    term: number,
+  ): AppliedPart {
     const { log } = added;
     const commitLog = this.#logs.at(log);
     const timestampMs = this.#timestampMs;
@@ -579,12 +606,16 @@ export class StateMachine {
   }
 
   /** Returns the appends that add nothing. The others are remembered if they have a producer. */
-  #unmet(log: number, conditions: readonly Condition[], offset: number): (Condition & Dropped)[] {
+  #unmet(
+    part: DecodedPart,
+    conditions: readonly Condition[],
+    offset: number,
+  ): (Condition & Dropped)[] {
     const unmet: (Condition & Dropped)[] = [];
     let droppedCount = 0;
     for (const condition of conditions) {
       const actualOffset = offset + condition.firstRecord - droppedCount;
-      const why = this.#judge(log, condition, {
+      const why = this.#judge(part, condition, {
         offset: actualOffset,
         position: this.#positionAt(actualOffset - offset),
       });
@@ -608,9 +639,9 @@ export class StateMachine {
    * job, remembers its producer and returns undefined. Otherwise, returns why the append adds
    * nothing.
    */
-  #judge(log: number, condition: Condition, place: Place): Dropped["why"] | undefined {
+  #judge(part: DecodedPart, condition: Condition, place: Place): Dropped["why"] | undefined {
     const { offset, position } = place;
-    const producer = condition.producer && producerIn(log, condition.producer);
+    const producer = condition.producer && producerIn(part.log, condition.producer);
     // A retry gets the same answer as the first time, even if its condition is no longer met.
     const terms = { position: position ?? offset, isVoid: condition.count === 0 };
     const repeat = producer === undefined ? undefined : this.#repeatOf(producer, terms);
@@ -619,7 +650,7 @@ export class StateMachine {
       return { type: "out-of-sequence", nextSequence: this.#producers.nextSequence(producer.id) };
     }
     const fault = this.#faultOf(condition, offset);
-    if (fault === undefined) this.#accept(log, condition, place);
+    if (fault === undefined) this.#accept(part, condition, place);
     return fault;
   }
 
@@ -638,11 +669,17 @@ export class StateMachine {
   }
 
   /** Does everything that an append does besides adding records. Checks nothing. */
-  #accept(log: number, condition: Condition, { offset, position }: Place): void {
+  #accept(
+    { log, records }: DecodedPart,
+    condition: Condition,
+    { offset, position }: Place,
+    result?: Ending["result"],
+  ): void {
     const { count, producer, cursor, job, schedule } = condition;
     if (schedule !== undefined) this.#schedules.run(schedule, offset);
-    if (job !== undefined) this.#queues.step(job);
-    if (condition.erases === true) this.#cleaning.begin(log, offset, this.#timestampMs);
+    if (job !== undefined) this.#queues.step(job, result ?? { log, offset });
+    if (condition.erases === true)
+      this.#erase(log, offset, records.subarray(condition.position).subarray(0, condition.bytes));
     if (cursor !== undefined) this.#cursors.step(cursor, this.#timestampMs);
     if (producer !== undefined) {
       const { sequence, digest } = producer;
@@ -650,6 +687,13 @@ export class StateMachine {
       const append = { sequence, offset, count, timestampMs: this.#timestampMs };
       this.#producers.note(id, digest === undefined ? append : { ...append, digest }, position);
     }
+  }
+
+  /** Starts an erasure, in the log and in the events of its queues. */
+  #erase(log: number, offset: number, tombstone: Buffer): void {
+    const record = this.#queues.hasEvents(log) ? decodeRecord(tombstone, 0) : undefined;
+    this.#cleaning.begin(log, offset, this.#timestampMs, record?.key ?? record?.keyBytes);
+    this.#events.erased(log, tombstone);
   }
 }
 

@@ -463,6 +463,7 @@ export class ReplicaLoop {
     this.checkpointer.applied(entry.data.length);
     for (const { log } of applied.parts ?? []) this.#changedLogs.add(log);
     for (const log of applied.changed ?? []) this.#changedLogs.add(log);
+    for (const log of applied.eventLogs ?? []) this.#changedLogs.add(log);
   }
 
   #afterApply(): void {

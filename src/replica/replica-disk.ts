@@ -11,11 +11,15 @@ import { copies } from "./watch/disk-watch.js";
 
 /** Beside a new segment, its index and the checkpoint need room. */
 const rewriteMargin = 1.25;
+/** The share of the reserve that one leader may use for records that can't be refused. */
+const borrowedShare = 1 / 8;
 
 export class ReplicaDisk {
   readonly #parts: ReplicaParts;
   readonly #loop: ReplicaLoop;
   readonly #wiper: DiskWiper;
+  /** Since appends have been refused. */
+  #borrowedBytes = 0;
 
   constructor(parts: ReplicaParts, loop: ReplicaLoop, wiper: DiskWiper) {
     this.#parts = parts;
@@ -52,6 +56,15 @@ export class ReplicaDisk {
     if (fullVoters.length === 0) return undefined;
     const fact = `Too few voters have room. These disks are full: ${fullVoters.join(", ")}.`;
     return new ProglogError("disk-full", `${fact} ${remedy}`);
+  }
+
+  /** Counts records that follow from other entries. @returns False if they must be left out. */
+  borrow(bytes: number): boolean {
+    const total = this.refusal() === undefined ? 0 : this.#borrowedBytes + copies * bytes;
+    if (total > borrowedShare * this.#parts.options.diskFreeBytesMin) return false;
+    this.#borrowedBytes = total;
+    this.#loop.diskWatch.take(bytes);
+    return true;
   }
 
   get raftLogBytes(): number {

@@ -5,9 +5,10 @@
  * all, and its results are upper limits.
  */
 import type { CleaningChange } from "../machine/cleaning-table.js";
-import { decodeCommand, decodeParts } from "../machine/command.js";
+import { decodeCommand, decodeConditions, decodeParts } from "../machine/command.js";
 import { LogTable } from "../machine/log-table.js";
 import type { LogChanges } from "../machine/log-table.js";
+import type { QueueChange } from "../machine/queues/queue-table.js";
 import type { Entry } from "../raft/index.js";
 import type { Checkpoint, LogState } from "../storage/checkpoint/checkpoint.js";
 import { blockBytes } from "../storage/disk/disk-space.js";
@@ -31,6 +32,8 @@ export interface NamedReach extends Reach {
   readonly id: number;
 }
 
+/** The most bytes that an event has besides those in its entry. */
+const eventBytesMax = 1024;
 const newLog: LogState = { segments: [], startOffset: 0, endOffset: 0 };
 
 export class HeldLogs {
@@ -40,12 +43,15 @@ export class HeldLogs {
   /** Records after the checkpoint, by the number of their log. */
   readonly #added = new Map<number, number>();
   readonly #starts = new Map<number, number>();
+  /** The names of the logs of events, by their queue. A new queue has no number here. */
+  readonly #eventLogs = new Map<number | undefined, Set<string>>();
   #frameBytes = 0;
 
   constructor(checkpoint: Checkpoint) {
     this.#table = new LogTable(checkpoint.named);
     this.#states = new Map(checkpoint.named?.logs.map(({ row, state }) => [row.log, state]));
     this.#states.set(0, checkpoint);
+    for (const row of checkpoint.queues) this.#noteSettings(row.queue, row.settings.events);
   }
 
   /** Counts the next entry after the checkpoint. @throws EntryError */
@@ -67,8 +73,17 @@ export class HeldLogs {
     const header = readHeader(frame, 0);
     if (header === undefined) return;
     if (hasRecords(header)) {
-      for (const { log, count, records } of decodeParts(frame, header))
-        this.#add(log, count, records);
+      for (const { log, count, records, conditions } of decodeParts(frame, header)) {
+        this.#add(log, count, records.length);
+        if (this.#eventLogs.size + this.#table.eventLogsOf(log).length > 0)
+          this.#noteConditions(log, conditions);
+      }
+    } else if (header.kind === frameKinds.queues) {
+      for (const change of decodeCommand(frame, header) as readonly QueueChange[]) {
+        const queue = change.type === "create" ? undefined : change.queue;
+        if ("settings" in change) this.#noteSettings(queue, change.settings.events);
+        if ("facts" in change) this.#addEvents(queue, change.facts?.length ?? 0, change);
+      }
     } else if (header.kind === frameKinds.cleaning) {
       for (const change of decodeCommand(frame, header) as readonly CleaningChange[]) {
         // The rewrite of evicted segments writes no file.
@@ -80,9 +95,33 @@ export class HeldLogs {
     }
   }
 
-  #add(log: number, count: number, records: Buffer): void {
+  #noteSettings(queue: number | undefined, events: string | null | undefined): void {
+    if (typeof events !== "string") return;
+    this.#eventLogs.set(queue, (this.#eventLogs.get(queue) ?? new Set<string>()).add(events));
+  }
+
+  #noteConditions(log: number, conditions: Buffer): void {
+    for (const { job, erases, bytes } of decodeConditions(conditions)) {
+      if (job?.facts !== undefined) this.#addEvents(job.queue, 1, job);
+      if (erases !== true) continue;
+      const logs = [...this.#table.eventLogsOf(log), ...this.#logsOf([...this.#eventLogs.keys()])];
+      for (const other of new Set(logs)) this.#add(other, 1, bytes);
+    }
+  }
+
+  #addEvents(queue: number | undefined, count: number, source: object): void {
+    const bytes = Buffer.byteLength(JSON.stringify(source)) + count * eventBytesMax;
+    for (const log of new Set(this.#logsOf([queue, undefined]))) this.#add(log, count, bytes);
+  }
+
+  #logsOf(queues: readonly (number | undefined)[]): number[] {
+    const names = queues.flatMap((queue) => [...(this.#eventLogs.get(queue) ?? [])]);
+    return names.flatMap((name) => this.#table.find(name) ?? []);
+  }
+
+  #add(log: number, count: number, bytes: number): void {
     this.#added.set(log, (this.#added.get(log) ?? 0) + count);
-    this.#frameBytes += frameBytes(0, records.length);
+    this.#frameBytes += frameBytes(0, bytes);
   }
 
   get default(): Reach {

@@ -8,7 +8,7 @@
 import { logsOfAtomic } from "../common/api/atomic.js";
 import { requireAdded } from "../common/api/cluster-change.js";
 import { sendUnlessOlder } from "../common/api/older-servers.js";
-import { operations } from "../common/api/operations.js";
+import { eventsIn, operations } from "../common/api/operations.js";
 import type { Call, In, Listing, Name, Out } from "../common/api/operations.js";
 import { ProglogError } from "../common/errors.js";
 import type { LeaderHint } from "../common/errors.js";
@@ -188,7 +188,9 @@ const handlers: Handlers<NodeServices> = {
   findKeyedJob: async ({ queues }, request, { signal }) => queues.findKeyedJob(request, signal),
   listFinished: async ({ queues }, request) => queues.listFinished(request),
   findResult: async ({ queues }, request, context) => queues.findResult(request, context),
-  checkJobOptions: async ({ queues }) => queues.checkJobOptions(),
+  jobHistory: async ({ queues }, request, context) =>
+    queues.history(request, visibleTo(request, context.scope), context),
+  checkJobOptions: async ({ queues }) => queues.checkJobOptions().then(() => ({ hasEvents: true })),
   putSchedule: async ({ schedules }, request) => schedules.put(request),
   listSchedules: async ({ schedules }, request) => schedules.list(request),
   deleteSchedule: async ({ schedules }, request) => schedules.delete(request),
@@ -224,6 +226,8 @@ const handlers: Handlers<NodeServices> = {
  */
 export function checkScope(request: In<Name>, scope: LogScope): void {
   if ("log" in request && typeof request.log === "string") scope.check(request.log);
+  const events = eventsIn(request);
+  if (typeof events === "string") scope.check(events);
   if ("calls" in request) for (const call of request.calls) checkScope(call, scope);
   if ("parts" in request) for (const log of logsOfAtomic(request)) scope.check(log);
 }

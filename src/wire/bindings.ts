@@ -395,7 +395,12 @@ export const bindings: { readonly [N in Name]: Binding<In<N>, Out<N>> } = {
       }),
     ],
   ),
-  checkJobOptions: bind(log.checkJobOptions, [same, same], nothing),
+  jobHistory: bind(log.getJobHistory, queues.historyRequest, queues.historyPage),
+  checkJobOptions: bind(
+    log.checkJobOptions,
+    [same, same],
+    [(known) => ({ hasEvents: known?.hasEvents === true }), same],
+  ),
   putSchedule: bind(
     log.putSchedule,
     [schedules.putToWire, schedules.putFromWire],

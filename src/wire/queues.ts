@@ -6,6 +6,7 @@ import { progressText, uniqueOf } from "../common/api/job-options.js";
 import type { KeyCondition } from "../common/api/keys.js";
 import type { Listing } from "../common/api/operations.js";
 import type * as api from "../common/api/queues.js";
+import type { HistoryPage, HistoryRequest, JobEvent } from "../common/api/job-events.js";
 import { jobOutcomes, priorities } from "../common/api/queues.js";
 import { ProglogError } from "../common/errors.js";
 import { logRecordOf } from "../common/record.js";
@@ -59,12 +60,48 @@ export const listing = [
   (wire: gen.ListAllCursorsRequest): Listing => ({ ...wire, within: wire.within?.items }),
 ] as const;
 
+type AskedHistory = HistoryRequest & Pick<Listing, "within">;
+
+export const historyRequest = [
+  (asked: AskedHistory): gen.GetJobHistoryRequest => ({
+    queue: asked,
+    offset: BigInt(asked.offset),
+    from: longToWire(asked.from),
+    within: listToWire(asked.within),
+  }),
+  (wire: gen.GetJobHistoryRequest): AskedHistory => ({
+    ...present(wire.queue, "queue"),
+    offset: offsetFrom(wire.offset, "offset"),
+    from: longFromWire(wire.from, "from"),
+    within: wire.within?.items,
+  }),
+] as const;
+
+export const historyPage = [
+  ({ events, next }: HistoryPage): gen.GetJobHistoryResponse => ({
+    events: events.map((event) => JSON.stringify(event)),
+    next: longToWire(next),
+  }),
+  ({ events, next }: gen.GetJobHistoryResponse): HistoryPage => ({
+    events: events.map((text) => parseJson(text) as JobEvent),
+    next: longFromWire(next, "next") ?? null,
+  }),
+] as const;
+
+function eventsToWire(events: string | null | undefined): string | undefined {
+  return events === null ? "" : events;
+}
+
 export function putToWire(request: api.PutQueueRequest): gen.PutQueueRequest {
   // Released clients send the edge "earliest" if they have no option, so the option is offset 0.
   const value = request.from === "earliest" ? 0 : (request.from ?? "earliest");
   return {
     ...named(request),
-    settings: { ...request.settings, deadMs: longToWire(request.settings.deadMs) },
+    settings: {
+      ...request.settings,
+      deadMs: longToWire(request.settings.deadMs),
+      events: eventsToWire(request.settings.events),
+    },
     from:
       typeof value === "number"
         ? { $case: "offset", value: BigInt(value) }
@@ -80,6 +117,7 @@ export function putFromWire(wire: gen.PutQueueRequest): api.PutQueueRequest {
     settings: {
       ...settings,
       deadMs: longFromWire(deadMs, "dead_ms"),
+      events: settings.events === "" ? null : settings.events,
       order: order === undefined ? order : oneOf(order, "order", "key", "none"),
       only: only === undefined ? only : oneOf(only, "only", "all", "newest"),
     },
@@ -96,7 +134,7 @@ export function queueToWire(queue: api.QueueStatus): gen.Queue {
   const oldestMs = Math.round(queue.oldestMs);
   return {
     ...queue,
-    settings: { ...queue, deadMs: BigInt(queue.deadMs) },
+    settings: { ...queue, deadMs: BigInt(queue.deadMs), events: eventsToWire(queue.events) },
     oldestMs,
     counting: queue.counting === true,
     erased: queue.erased ?? 0,
@@ -115,6 +153,7 @@ export function queueFromWire(wire: gen.Queue | undefined): api.QueueStatus {
     name,
     id,
     ...all,
+    ...(all.events === "" && { events: null }),
     ...counts,
     ...(counting && { counting }),
     ...(provisional === true && { provisional }),

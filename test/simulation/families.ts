@@ -10,6 +10,7 @@ import { modelPlan } from "./model/plan.js";
 import {
   withControls,
   withCrashes,
+  withEvents,
   withJobOptions,
   withLongJobs,
   withQueues,
@@ -52,6 +53,7 @@ const families = {
   queues: ofModel(4_000_000, seldomDamaged(withQueues)),
   crashes: { salt: 4_500_000, steps: 7000, extend: crashPlan },
   jobs: ofModel(4_700_000, jobPlan),
+  events: ofModel(4_800_000, eventPlan),
   kafka: ofModel(5_000_000, seldomDamaged(withKafka)),
   "bad-day": ofModel(6_000_000, seldomDamaged(badQueues)),
   "bad-kafka": ofModel(7_000_000, seldomDamaged(badKafka)),
@@ -116,6 +118,16 @@ function withQuickWrites(plan: Plan): Plan {
 function jobPlan(usual: Plan, random: SeededRandom): Plan {
   const plan = withJobOptions(random.chance(0.3) ? badQueues(usual) : withQueues(usual));
   return random.chance(0.3) ? withControls(plan) : plan;
+}
+
+/** Events must last through elections, crashed workers, erasures and restores. */
+function eventPlan(usual: Plan, random: SeededRandom): Plan {
+  const plain = withQueues(usual);
+  const plans = [
+    ...[jobPlan(usual, random), withLongJobs(plain), withCrashes(withControls(plain))],
+    ...[withAtomic(plain), withRemoval(usual, true), withSuccessions(plain)],
+  ];
+  return withEvents(random.pick(plans));
 }
 
 /** Most of these clusters have one node, as a program with an embedded node has. */

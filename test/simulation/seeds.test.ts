@@ -68,6 +68,7 @@ test("seeds with all faults, features and tiny limits pass", async () => {
     ...first(15, "model"),
     ...first(10, "queues"),
     ...first(4, "crashes"),
+    ...first(6, "events"),
     ...first(8, "kafka"),
     ...first(8, "bad-day"),
     ...first(2, "bad-kafka"),

@@ -429,6 +429,8 @@ export class LogBase<
       lookup: this.#log,
       // The transport itself checks that `after` is a record of its own client.
       records: this.#transport,
+      lookupOf: (log) =>
+        log instanceof LogBase && log.#calls === this.#calls ? log.#log : undefined,
       encode: (data) => this.#encode(data),
       read: async (offset, options) => untyped.read(offset, options),
       consume: (options) => untyped.#loop(options),

@@ -117,7 +117,8 @@ export class LogLookup {
 
   /** Hears the error of a call. A log that was never found isn't missing: it may yet be created. */
   note(error: unknown): void {
-    if (this.#id !== undefined && hasCode(error, "unknown-log")) this.miss();
+    const isOwn = hasCode(error, "unknown-log") && (error.fields["log"] ?? this.name) === this.name;
+    if (this.#id !== undefined && isOwn) this.miss();
     if (hasCode(error, "tombstones-purged")) this.#purgeCount = Number(error.fields["purgeCount"]);
   }
 

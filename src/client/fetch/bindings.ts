@@ -196,6 +196,10 @@ export const bindings: { readonly [N in ClientName]: Binding<N> } = {
       return json as Out<"findResult">;
     },
   },
+  jobHistory: {
+    send: ({ offset, ...request }) => toQueue("GET", `/jobs/${offset}/history`, request),
+    take: (json) => ({ ...(json as Out<"jobHistory">), events: listIn(json, "events") }),
+  },
   checkJobOptions: { send: ({ log }) => ["GET", `${logPath(log)}/job-options`], take: nothing },
   putSchedule: {
     send: ({ log, name, value, json, ...fields }) => {

@@ -6,7 +6,7 @@
  * `unsafe-change`.
  */
 import { ProglogError } from "../errors.js";
-import { operations } from "./operations.js";
+import { eventsIn, operations } from "./operations.js";
 import type { In, Name, Out } from "./operations.js";
 
 /** True if release 0.3.0 lacks the call, or a state or setting in it. */
@@ -15,7 +15,7 @@ export function isNewer<N extends Name>(name: N, request: In<N>): boolean {
   return typeof rule === "function" ? rule(request) : rule;
 }
 
-export function olderServerError(cause: unknown): ProglogError {
+export function olderServerError(cause?: unknown): ProglogError {
   const detail = "A node or gateway runs an older release, which lacks this feature. Upgrade it.";
   return new ProglogError("unsafe-change", detail, { retryable: false, cause });
 }
@@ -43,7 +43,8 @@ export async function sendUnlessOlder<N extends Name>(
   const log = jobOptionsLog?.(request);
   try {
     if (rule !== true) await send("takeTicket", {}).catch(kind === "write" ? unsent : undefined);
-    if (log !== undefined) await send("checkJobOptions", { log }).catch(unsent);
+    const known = log === undefined ? log : await send("checkJobOptions", { log }).catch(unsent);
+    if (eventsIn(request) !== undefined && known?.hasEvents !== true) throw olderServerError();
     return await send(name, request);
   } catch (error) {
     throw isUnknown(error) ? olderServerError(error) : error;

@@ -23,6 +23,7 @@ import type {
   OutcomeRequest,
   PutLog,
 } from "./log-description.js";
+import type { HistoryPage, HistoryRequest } from "./job-events.js";
 import type { FoundResult, ResultRequest } from "./job-results.js";
 import type * as queue from "./queues.js";
 import { newerSettings } from "./log-settings.js";
@@ -134,7 +135,9 @@ interface Shapes {
   findKeyedJob: [queue.KeyedJobRequest, { readonly jobs: readonly queue.JobStatus[] }];
   listFinished: [queue.FinishedRequest, queue.FinishedPage];
   findResult: [ResultRequest, FoundResult];
-  checkJobOptions: [{ readonly log: string }, undefined];
+  jobHistory: [HistoryRequest & Pick<Listing, "within">, HistoryPage];
+  /** Over gRPC, it also says whether all servers on the way know the setting `events`. */
+  checkJobOptions: [{ readonly log: string }, { readonly hasEvents: boolean } | undefined];
   putSchedule: [schedule.PutScheduleRequest & Ticketed, schedule.PutSchedule];
   listSchedules: [schedule.SchedulesRequest, schedule.SchedulesPage];
   deleteSchedule: [schedule.InSchedule & Ticketed, undefined];
@@ -247,7 +250,8 @@ export const operations: { readonly [N in Name]: Operation<N> } = {
     isSlow: true,
     subject: theQueue,
     isNewer: hasNewerSetting,
-    jobOptionsLog: ({ log, settings }) => (settings.priorities === true ? log : undefined),
+    jobOptionsLog: ({ log, settings }) =>
+      settings.priorities === true || settings.events !== undefined ? log : undefined,
   },
   findQueue: leaderRead,
   listQueues: { ...leaderRead, isListing: true },
@@ -267,6 +271,7 @@ export const operations: { readonly [N in Name]: Operation<N> } = {
   findKeyedJob: { ...leaderRead, isFrequent: true, isNewer: true },
   listFinished: { ...leaderRead, isNewer: true },
   findResult: { ...leaderRead, isNewer: true },
+  jobHistory: { ...leaderRead, isListing: true, isNewer: true },
   checkJobOptions: { ...leaderRead, right: "write", isNewer: true },
   putSchedule: { ...write, repeat: "safe", isSlow: true, subject: theSchedule, isNewer: true },
   listSchedules: { ...read, isNewer: true },
@@ -360,6 +365,13 @@ export const operationNames = Object.keys(operations) as readonly Name[];
 /** How long the node may hold this call on purpose; 0 for most calls. */
 export function waitMsOf<N extends Name>(name: N, request: In<N>): number {
   return operations[name].waitMs?.(request) ?? 0;
+}
+
+/** The setting `events`, if the request changes that. */
+export function eventsIn(request: In<Name>): string | null | undefined {
+  return "settings" in request && "events" in request.settings
+    ? request.settings.events
+    : undefined;
 }
 
 /** What this call changes, if it takes a ticket. */

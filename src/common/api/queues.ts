@@ -48,19 +48,25 @@ export interface QueueSettings {
    * false.
    */
   readonly priorities?: boolean;
+  /**
+   * The name of a log with `keys`, which gets a `JobEvent` for the end of each attempt. Default
+   * null, which is off.
+   */
+  readonly events?: string | null;
 }
 
 /**
- * The defaults of the settings that need format 4 or 6. A queue stores them only if they're set.
+ * The defaults of the settings that came after format 3. A queue stores only those that are set.
  */
 export const newerQueueDefaults: Required<
-  Pick<QueueSettings, "activeMax" | "startsMax" | "startsPerMs" | "only" | "priorities">
+  Pick<QueueSettings, "activeMax" | "startsMax" | "startsPerMs" | "only" | "priorities" | "events">
 > = {
   activeMax: 0,
   startsMax: 0,
   startsPerMs: 1000,
   only: "all",
   priorities: false,
+  events: null,
 };
 
 export const queueDefaults: QueueSettings = {

@@ -4,6 +4,7 @@
  * Limits and lists of codes come from the modules that enforce them.
  */
 import { keyConditionsMax } from "../../common/api/keys.js";
+import { eventOutcomes } from "../../common/api/job-events.js";
 import { jobOutcomes, priorities, queueRanges } from "../../common/api/queues.js";
 import { errorTable } from "../../common/errors.js";
 import { membershipEventTable } from "../../service/api.js";
@@ -48,7 +49,10 @@ const requiredSettings = {
   startsPerMs: { type: "integer", ...queueRanges.startsPerMs },
   only: { type: "string", enum: ["all", "newest"] },
 } as const;
-const laterSettings = { priorities: { type: "boolean" } } as const;
+const laterSettings = {
+  priorities: { type: "boolean" },
+  events: { oneOf: [text, { type: "null" }] },
+} as const;
 
 export const queueSettings = { ...requiredSettings, ...laterSettings } as const;
 
@@ -386,6 +390,22 @@ export const schemas = {
       erased: { ...integer, description: "How many of the skipped jobs were erased, if any" },
       counting: { const: true, description: "Some delayed jobs still count as waiting" },
       provisional: { const: true, description: "It takes the first options, even with ifNew" },
+    },
+  ),
+  JobEvent: objectOf(
+    {
+      queue: text,
+      offset: integer,
+      attempt: integer,
+      outcome: { type: "string", enum: eventOutcomes },
+      addedAtMs: integer,
+      endedAtMs: integer,
+    },
+    {
+      startedAtMs: integer,
+      worker: text,
+      error: text,
+      result: objectOf({ log: text, offset: integer }),
     },
   ),
   Job: { allOf: [schema("Record"), objectOf({ attempt: integer, lease: text })] },

@@ -36,6 +36,7 @@ type Schema =
       readonly additionalProperties: Schema;
       readonly properties?: undefined;
     }
+  | { readonly type: "null" }
   /** Any JSON value. A route gets its text, so that large numbers keep their digits. */
   | { readonly type?: undefined; readonly description: string; readonly oneOf?: undefined }
   | { readonly type?: undefined; readonly oneOf: readonly [text: Schema, other: Schema] };
@@ -45,8 +46,8 @@ interface Schemas {
 
 type ValueOf<S> = S extends { enum: readonly (infer Word)[] }
   ? Word
-  : S extends { type: "integer" | "boolean" | "string" }
-    ? { integer: number; boolean: boolean; string: string }[S["type"]]
+  : S extends { type: "integer" | "boolean" | "string" | "null" }
+    ? { integer: number; boolean: boolean; string: string; null: null }[S["type"]]
     : S extends { items: infer Item }
       ? readonly ValueOf<Item>[]
       : S extends { properties: infer Fields; required: readonly (infer Required)[] }
@@ -233,6 +234,9 @@ function checkField(name: string, value: unknown, schema: Schema): void {
       if (!schema.required.every((field) => Object.hasOwn(Object(value) as object, field)))
         throw wrong(`given as objects with ${schema.required.join(" and ")}`);
       checkFields(value as Values, schema.properties);
+      return;
+    case "null":
+      if (value !== null) throw wrong("a string or null");
       return;
     case undefined:
       if (schema.oneOf === undefined) return;

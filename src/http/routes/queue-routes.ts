@@ -113,6 +113,7 @@ const put = jsonRoute({
   responses: { 200: queueAnswer, 201: { ...queueAnswer, description: "The new queue" } },
   problems,
   async answer(exchange, given, log = "", name = "") {
+    if (given.events === "") throw invalid("events must be the name of a log, or null.", "events");
     const { id, logId: ofLog, from, ifNew, ticket, ...settings } = given;
     const request = { log, name, id, logId: ofLog, from, ifNew, ticket, settings };
     const { queue, isNew } = await exchange.call("putQueue", request);
@@ -307,12 +308,16 @@ const showJob = jsonRoute({
   responses: { 200: answerOf("The job's state", schema("JobStatus")) },
   problems: [...problems, "offset-out-of-range", "offset-trimmed", "data-damaged", "unsafe-change"],
   async answer(exchange, given, log = "", name = "", digits = "") {
-    const offset = /^\d+$/.test(digits) ? Number(digits) : Number.NaN;
-    if (!Number.isSafeInteger(offset))
-      throw invalid("The offset must be an integer from 0 to 2^53-1.", "offset");
+    const offset = offsetOf(digits);
     return [200, await exchange.call("findJob", { ...given, log, name, offset })];
   },
 });
+
+function offsetOf(digits: string): number {
+  const offset = /^\d+$/.test(digits) ? Number(digits) : Number.NaN;
+  if (Number.isSafeInteger(offset)) return offset;
+  throw invalid("The offset must be an integer from 0 to 2^53-1.", "offset");
+}
 
 const showKeyedJob = jsonRoute({
   method: "GET",
@@ -380,6 +385,26 @@ const findResult = jsonRoute({
   },
 });
 
+const showHistory = jsonRoute({
+  method: "GET",
+  path: `${path}/jobs/{offset}/history`,
+  operation: "jobHistory",
+  operationId: "showJobHistory",
+  summary: "List the events of a job",
+  parameters: [...idParameters, query("from", "The `next` of the page before", integer)],
+  responses: {
+    200: answerOf(
+      "The events, oldest first; `next` is null on the last page",
+      objectOf({ events: { type: "array", items: schema("JobEvent") }, next: offsetOrNull }),
+    ),
+  },
+  problems: [...problems, "offset-out-of-range", "keys-not-kept", "data-damaged", "unsafe-change"],
+  async answer(exchange, given, log = "", name = "", digits = "") {
+    const offset = offsetOf(digits);
+    return [200, await exchange.call("jobHistory", { ...given, log, name, offset })];
+  },
+});
+
 const checkJobOptions = jsonRoute({
   method: "GET",
   path: "/logs/{name}/job-options",
@@ -401,7 +426,7 @@ export const queueRoutes: readonly Route[] = [
   ...[listRoute("waiting"), changeRoute("waiting", "drop")],
   ...[listRoute("active"), changeRoute("active", "drop")],
   ...[showJob, showKeyedJob, changeRoute("any", "drop"), listFinished, checkJobOptions],
-  findResult,
+  ...[findResult, showHistory],
 ];
 
 type Jobs = readonly { readonly record: JobRecord }[];

@@ -29,6 +29,31 @@ export const workerCountMax = 1000;
 const longErrorsMax = 50_000;
 const shortErrorLength = 100;
 
+/** What only the leader knows about an attempt, for its event (format 7). */
+export interface AttemptFacts {
+  /** The job's key, if it has one. null if it's unknown, or an event can't have it. */
+  readonly key?: string | null | undefined;
+  readonly addedAtMs?: number | undefined;
+  readonly startedAtMs?: number | undefined;
+  readonly worker?: string | undefined;
+  readonly isPostponed?: true;
+}
+
+interface WithFacts {
+  /** One for each job of the change. A job without them gets no event. */
+  readonly facts?: readonly (AttemptFacts | null)[] | undefined;
+}
+
+/** The end of an attempt that has taken effect. */
+export interface Ending {
+  readonly offset: number;
+  readonly attempt: number;
+  readonly facts: AttemptFacts;
+  /** What the job has become, unless it's done. */
+  readonly failed?: ParkedJob;
+  readonly result?: { readonly log: number; readonly offset: number } | undefined;
+}
+
 export type QueueChange =
   | (Pick<QueueRow, "log" | "name" | "settings"> & {
       readonly type: "create";
@@ -52,7 +77,7 @@ export type QueueChange =
       | { readonly type: "delete" }
       | { readonly type: "join"; readonly worker: string; readonly name: string }
       | { readonly type: "leave"; readonly worker: string }
-      | { readonly type: "done"; readonly offsets: readonly number[] }
+      | ({ readonly type: "done"; readonly offsets: readonly number[] } & WithFacts)
       /** Finishes jobs in any state, without counting them as done (format 4). */
       | {
           readonly type: "cancel";
@@ -71,7 +96,10 @@ export type QueueChange =
       /** Parks jobs that are open. */
       | { readonly type: "park"; readonly jobs: readonly ParkedJob[] }
       /** Parks each job whose attempt with this number is still to be settled. */
-      | { readonly type: "fail"; readonly jobs: readonly (readonly [number, ParkedJob])[] }
+      | ({
+          readonly type: "fail";
+          readonly jobs: readonly (readonly [number, ParkedJob])[];
+        } & WithFacts)
       | {
           readonly type: "run" | "drop";
           /** Only jobs that are parked, and dead or not as this says, are changed. */
@@ -92,6 +120,7 @@ export interface JobStep {
   readonly queue: number;
   readonly offset: number;
   readonly attempt: number;
+  readonly facts?: AttemptFacts | undefined;
 }
 
 /** Why an attempt can't be settled. */
@@ -129,6 +158,22 @@ export const inheritQueues: Inherit = (saved, skip) => ({
   floors: { ...saved.floors, queue: skip.number(saved.floors.queue) },
 });
 
+/** The state without what format 7 has added to queues. Their logs of events become plain logs. */
+export function withoutEvents(state: Checkpoint): Checkpoint {
+  const queues = state.queues.map((row) => {
+    const { events: _, ...settings } = row.settings;
+    return { ...row, settings };
+  });
+  const erasures = state.erasures.map(({ digest: _, ...row }) => row);
+  if (state.named === undefined) return { ...state, queues, erasures };
+  const { eventsOf: _source, ...defaultRetention } = state.named.defaultRetention;
+  const logs = state.named.logs.map(({ row: { eventsOf: _, ...row }, ...log }) => ({
+    row,
+    ...log,
+  }));
+  return { ...state, queues, erasures, named: { ...state.named, defaultRetention, logs } };
+}
+
 /** The state without what format 6 has added to queues. Their jobs then start by offset. */
 export function withoutPriorities(state: Checkpoint): Checkpoint {
   const queues = state.queues.map(({ levelFloors: _, ...row }) => {
@@ -156,6 +201,8 @@ export class QueueTable {
   /** In all queues. */
   parkedCount = 0;
   pageCount = 0;
+  /** Called for each end of an attempt whose entry has facts. */
+  onEnd: ((queue: Queue, ending: Ending) => void) | undefined;
   readonly #queues = new Map<number, Queue>();
   /** By log, then by name. */
   readonly #named = new Map<number, Map<string, Queue>>();
@@ -265,7 +312,7 @@ export class QueueTable {
 
   #change(queue: Queue, change: Exclude<QueueChange, { type: "create" }>, nowMs: number): number {
     const { jobs, workers, noted } = queue;
-    const each = <Item>(items: readonly Item[], act: (item: Item) => boolean): number =>
+    const each = <Item>(items: readonly Item[], act: (item: Item, at: number) => boolean): number =>
       items.filter(act).length;
     switch (change.type) {
       case "set":
@@ -294,7 +341,8 @@ export class QueueTable {
       case "done":
         return each(
           change.offsets,
-          (offset) => !isFinished(queue, offset) && this.#done(queue, offset),
+          (offset, at) =>
+            !isFinished(queue, offset) && this.#done(queue, offset, change.facts?.[at]),
         );
       case "cancel":
         return each(change.offsets, (offset) => {
@@ -314,9 +362,12 @@ export class QueueTable {
           (job) => jobs.isOpen(job.offset) && this.#set(queue, job.offset, job),
         );
       case "fail":
-        return each(change.jobs, ([attempt, job]) => {
+        return each(change.jobs, ([attempt, job], at) => {
           const step = { queue: queue.queue, offset: job.offset, attempt };
-          return this.faultOf(step) === undefined && this.#set(queue, job.offset, job);
+          if (this.faultOf(step) !== undefined) return false;
+          const facts = change.facts?.[at];
+          if (facts) this.onEnd?.(queue, { offset: job.offset, attempt, facts, failed: job });
+          return this.#set(queue, job.offset, job);
         });
       case "run":
       case "drop":
@@ -367,7 +418,16 @@ export class QueueTable {
     return true;
   }
 
-  #done(queue: Queue, offset: number): true {
+  #done(
+    queue: Queue,
+    offset: number,
+    facts?: AttemptFacts | null,
+    result?: Ending["result"],
+  ): true {
+    if (facts) {
+      const attempt = (queue.jobs.parked(offset)?.attempts ?? 0) + 1;
+      this.onEnd?.(queue, { offset, attempt, facts, result });
+    }
     queue.done += 1;
     return this.#set(queue, offset, undefined);
   }
@@ -393,9 +453,14 @@ export class QueueTable {
   }
 
   /** Finishes a job. Call this only if `faultOf` has returned undefined. */
-  step({ queue: number, offset }: JobStep): void {
+  step({ queue: number, offset, facts }: JobStep, result?: Ending["result"]): void {
     const queue = this.#queues.get(number);
-    if (queue !== undefined) this.#done(queue, offset);
+    if (queue !== undefined) this.#done(queue, offset, facts, result);
+  }
+
+  /** True if a queue of the log has events. */
+  hasEvents(log: number): boolean {
+    return this.#of(log).some(({ settings }) => typeof settings.events === "string");
   }
 
   countOf(log: number): number {

@@ -81,9 +81,16 @@ function nextStep(
   return { waitsFor: [error === undefined ? what : `${what}, which fails: ${error}`], sinceMs };
 }
 
+/** The other logs in which an erasure of this log's key begins too. */
+function erasedWith(logTable: Replica["state"]["logTable"], log: number): number[] {
+  const partitions = logTable.partitionsOf(log).slice(1);
+  return [...partitions, ...[log, ...partitions].flatMap((one) => logTable.eventLogsOf(one))];
+}
+
 /**
  * Returns a function that describes the erasures of a log. In the first partition of a topic, an
- * erasure has got only as far as the earlier ones in the other partitions.
+ * erasure has got only as far as the earlier ones in the other partitions. The same holds for the
+ * logs of events.
  */
 export function describeErasures(
   replica: Replica,
@@ -92,7 +99,7 @@ export function describeErasures(
 ): (row: ErasureRow) => Erasure {
   const { cleaning, logTable } = replica.state;
   const firsts = new Map<Erasure["state"], ErasureRow>();
-  for (const other of logTable.partitionsOf(log).slice(1)) {
+  for (const other of erasedWith(logTable, log)) {
     for (const row of cleaning.erasuresOf(other).values()) {
       const state = cleaning.stateOf(row);
       if (row.index < (firsts.get(state)?.index ?? Infinity)) firsts.set(state, row);
@@ -104,7 +111,10 @@ export function describeErasures(
   return (row) => {
     const slowest =
       oldest.find((other) => other.index <= row.index && rankOf(other) < rankOf(row)) ?? row;
-    const { waitsFor } = nextStep(replica, view, slowest, obstacles);
+    const { waitsFor: steps } = nextStep(replica, view, slowest, obstacles);
+    const isInEvents = slowest !== row && logTable.sourceOf(slowest.log) !== undefined;
+    const place = isInEvents ? ` (in the log ${logTable.nameOf(slowest.log) ?? ""})` : "";
+    const waitsFor = steps.map((step) => step + place);
     return {
       offset: row.offset,
       state: cleaning.stateOf(slowest),
@@ -122,7 +132,7 @@ export function cursorsBefore(
   { state: { cleaning, cursors, logTable } }: Replica,
   log: number,
 ): (row: ErasureRow) => Pick<Erasure, "unseenBy"> {
-  const logs = [log, ...logTable.partitionsOf(log).slice(1)];
+  const logs = [log, ...erasedWith(logTable, log)];
   const rows = new Map(logs.map((one) => [one, [...cleaning.erasuresOf(one).values()]]));
   const behind = cursors.rows().flatMap((cursor) => {
     const unseen = firstFrom(rows.get(cursor.log) ?? [], cursor.offset);

@@ -25,6 +25,7 @@ export function explainReaders(facts: ReaderFacts): Finding[] {
     ...explainWaiting(facts),
     ...explainPartial(facts),
     ...explainFailed(facts),
+    ...explainEvents(facts),
     ...explainHeld(facts),
     ...explainSchedules(facts),
     ...explainCursors(facts),
@@ -128,6 +129,23 @@ function explainFailed({ queues, troubles }: ReaderFacts): Finding[] {
         `${namesOf(skipping)}.`,
       "Let the log keep more bytes, or run more workers. Delete queues that nobody uses.",
     ]).map((finding): Finding => ({ ...finding, severity })),
+  ];
+}
+
+function explainEvents({ troubles }: ReaderFacts): Finding[] {
+  const faulty = troubles.filter(({ eventsFault }) => eventsFault !== undefined);
+  const full = troubles.flatMap(({ log, name, eventsDropped: count }) =>
+    count === undefined ? [] : { log, name, count },
+  );
+  return [
+    ...warning("events-lost", faulty, (first) => [
+      `Jobs go on without events in ${namesOf(faulty)}. For ${first.name}, ${first.eventsFault}.`,
+      `Create that log with keys, or name another one: ${command("set", first)} --events LOG`,
+    ]),
+    ...warning("events-lost", full, () => [
+      `Disks were full, so ${total(full, "count", "attempt")} of ${namesOf(full)} got no event.`,
+      "Free some space. Until then, pause the queues whose events you need.",
+    ]).map((finding): Finding => ({ ...finding, severity: "info" })),
   ];
 }
 

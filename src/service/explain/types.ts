@@ -55,6 +55,7 @@ export const findingTable = {
   "process-held": "a process gets no other jobs, because one job must run alone there",
   "queue-crowded": "old jobs start before urgent ones, because they keep a queue's table large",
   "queue-stalled": "a queue can't read on, because too many jobs are delayed or dead",
+  "events-lost": "attempts of a queue's jobs have got no events",
   "jobs-skipped": "retention has deleted jobs of a queue before they were done",
   "no-workers": "jobs are waiting in a queue that has no worker",
   "jobs-wait": "a job has been due for at least a minute, although its queue has workers",

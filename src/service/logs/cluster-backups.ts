@@ -12,7 +12,11 @@ import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import { formatFor } from "../../common/formats.js";
 import type { Random } from "../../common/random.js";
-import { withOlderQueues, withoutPriorities } from "../../machine/queues/queue-table.js";
+import {
+  withOlderQueues,
+  withoutEvents,
+  withoutPriorities,
+} from "../../machine/queues/queue-table.js";
 import type { Replica } from "../../replica/replica.js";
 import type { SnapshotSending } from "../../replica/snapshot/snapshot-sending.js";
 import { BackupWriter, backupHeaderBytes } from "../../storage/backup-file.js";
@@ -133,7 +137,9 @@ function tooFull(): ProglogError {
  */
 function inFormat(formatMax: number, checkpoint: Checkpoint): Checkpoint {
   if (formatOf(checkpoint) <= formatMax) return checkpoint;
-  const plain = withoutPriorities(checkpoint);
+  const quiet = withoutEvents(checkpoint);
+  if (formatMax === formatFor.jobOptions) return { ...quiet, format: formatMax };
+  const plain = withoutPriorities(quiet);
   if (formatMax === formatFor.jobOutcomes) return { ...plain, format: formatMax };
   const older = withOlderQueues(plain);
   if (formatMax === formatFor.statedFormat) return { ...older, format: formatMax };

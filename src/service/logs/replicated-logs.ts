@@ -220,9 +220,13 @@ export class ReplicatedLogs implements LogsService, LogChanges {
   /** @throws ProglogError `unsafe-change` if a queue needs the log's index by key. */
   #checkKeysUnused(log: number): void {
     const queues = this.#parts.replica.state.queues.all();
-    const user = queues.find((queue) => queue.log === log && queue.settings.only === "newest");
+    const name = this.#parts.replica.state.logTable.nameOf(log) ?? "";
+    const user = queues.find(({ settings: { only, events }, log: own }) =>
+      own === log ? only === "newest" : events === name,
+    );
     if (user === undefined) return;
-    const detail = `Queue ${user.name} needs keys. Change its setting only to all, or delete it.`;
+    const remedy = user.log === log ? "Change its setting only to all" : "Turn its events off";
+    const detail = `Queue ${user.name} needs keys. ${remedy}, or delete it.`;
     throw new ProglogError("unsafe-change", detail, { retryable: false });
   }
 

@@ -36,6 +36,8 @@ export function checkPut(request: api.PutQueueRequest): Partial<api.QueueSetting
       check(value === "all" || value === "newest", "only must be all or newest.");
     else if (name === "paused" || name === "priorities")
       check(typeof value === "boolean", `${name} must be true or false.`);
+    else if (name === "events")
+      check(value === null || typeof value === "string", "events must be a log's name or null.");
     else checkRange(name as api.RangeName, value as number);
   }
   return Object.fromEntries(given);

@@ -27,6 +27,7 @@ import { afterFailure, crash, expiry, mayGive, needsNewCall, risksOf } from "./a
 import type { BacklogParts } from "./backlog.js";
 import { Backlog } from "./backlog.js";
 import { Crashes } from "./crashes.js";
+import { EventFacts } from "./event-facts.js";
 import { Holders, idleMsMax } from "./holders.js";
 import { Isolation } from "./isolation.js";
 import { jobsOf, readRules } from "./leased-records.js";
@@ -70,6 +71,8 @@ const pumpJobsMax = 5000;
 const comparedMax = 32;
 /** If an answer has taken this share of its leases' time, they begin again. */
 const slowAnswerShare = 1 / 10;
+/** With events, a change has the jobs' keys, which can be long. Changes still share an entry. */
+const eventJobsMax = 16;
 /** The pause after an entry has failed. */
 const retryMs = 1000;
 /** The time may be corrected, so a due time is checked at least this often. */
@@ -80,6 +83,7 @@ export class Dispatcher {
   readonly backlog: Backlog;
   readonly holders: Holders;
   readonly isolation: Isolation;
+  readonly events: EventFacts;
   readonly parts: DispatcherParts;
   readonly #tasks: Tasks;
   readonly #throttle: Throttle;
@@ -123,6 +127,7 @@ export class Dispatcher {
     });
     this.#throttle = new Throttle({ ...shared, holders: this.holders });
     this.#crashes = new Crashes({ ...shared, holders: this.holders });
+    this.events = new EventFacts({ ...shared, holders: this.holders });
     this.isolation = new Isolation({ ...shared, backlog: this.backlog });
     this.#newest = new Newest({ ...shared, backlog: this.backlog });
     queue.onChange = (offset, isCancelled = false) =>
@@ -202,6 +207,7 @@ export class Dispatcher {
     this.backlog.follow(offset, lease?.key);
     this.isolation.putBack(offset);
     this.#singles.delete(offset);
+    this.events.jobChanged(offset);
     if (lease !== undefined && isCancelled) {
       lease.over = "cancelled";
       this.parts.progress.delete(lease);
@@ -436,8 +442,10 @@ export class Dispatcher {
       return { jobs, leaseMs: time.leaseMs, waitedMs, turn, ...news };
     } finally {
       const given = new Set(jobs.map(({ record }) => record.offset));
+      const startedAtMs = Math.floor(replica.nowMs());
       for (const lease of leases) {
         lease.isUnsent = false;
+        lease.startedAtMs = startedAtMs;
         if (!given.has(lease.offset)) this.holders.release(lease);
       }
       if (jobs.length < leases.length)
@@ -549,11 +557,7 @@ export class Dispatcher {
       return lease === undefined || lease.settling !== undefined ? [] : [lease];
     };
     const entries = [
-      this.#settle(done.flatMap(open), (leases) => ({
-        type: "done",
-        queue: this.queue.queue,
-        offsets: leases.map(({ offset }) => offset),
-      })),
+      this.#finish(done.flatMap(open)),
       this.#fail(
         failed.flatMap((failure) => open(failure.lease).map((lease) => [lease, failure] as const)),
       ),
@@ -578,16 +582,25 @@ export class Dispatcher {
     return { lost, leaseMs, ...(cancelled.length > 0 && { cancelled }) };
   }
 
-  /** Ends leases with entries. If an entry fails, its leases go on. */
+  /**
+   * Ends leases with entries. If an entry fails, its leases go on.
+   *
+   * @param needsRecords True if the change needs the records of leases from earlier terms.
+   */
   async #settle(
     leases: readonly Lease[],
     changeOf: (some: readonly Lease[]) => QueueChange,
-    reading?: Promise<void>,
+    needsRecords: boolean,
   ): Promise<void> {
+    const unread = needsRecords ? leases.filter(({ rules }) => rules === undefined) : [];
+    const reading =
+      unread.length > 0 ? readRules({ ...this.parts, queue: this.queue }, unread) : undefined;
     const entries: Promise<unknown>[] = [];
-    for (let at = 0; at < leases.length; at += changeJobsMax) {
-      const some = leases.slice(at, at + changeJobsMax);
-      const propose = async (): Promise<number> => this.#change(changeOf(some), some.length);
+    const jobsMax = this.events.isOn ? eventJobsMax : changeJobsMax;
+    for (let at = 0; at < leases.length; at += jobsMax) {
+      const some = leases.slice(at, at + jobsMax);
+      const propose = async (): Promise<number> =>
+        this.#change(changeOf(some), this.events.weightOf(some));
       const settling = (reading?.then(propose) ?? propose()).then(
         () => {
           for (const lease of some) this.holders.end(lease);
@@ -604,12 +617,18 @@ export class Dispatcher {
     await Promise.all(entries);
   }
 
+  async #finish(done: readonly Lease[]): Promise<void> {
+    const changeOf = (leases: readonly Lease[]): QueueChange => ({
+      type: "done",
+      queue: this.queue.queue,
+      offsets: leases.map(({ offset }) => offset),
+      facts: this.events.ofLeases(leases),
+    });
+    await this.#settle(done, changeOf, this.events.isOn);
+  }
+
   async #fail(failures: readonly (readonly [Lease, Failure])[]): Promise<void> {
     const byLease = new Map(failures);
-    const all = [...byLease.keys()];
-    const unread = this.#knowsRules ? all.filter(({ rules }) => rules === undefined) : [];
-    const reading =
-      unread.length > 0 ? readRules({ ...this.parts, queue: this.queue }, unread) : undefined;
     const changeOf = (leases: readonly Lease[]): QueueChange => ({
       type: "fail",
       queue: this.queue.queue,
@@ -624,8 +643,9 @@ export class Dispatcher {
           random: this.parts.random,
         }),
       ]),
+      facts: this.events.ofLeases(leases, byLease),
     });
-    return this.#settle(all, changeOf, reading);
+    return this.#settle([...byLease.keys()], changeOf, this.#knowsRules);
   }
 }
 

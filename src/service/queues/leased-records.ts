@@ -10,7 +10,7 @@ import { recordBytes } from "../../common/record.js";
 import { waitFor } from "../waiting.js";
 import type { BacklogParts } from "./backlog.js";
 import { answerBytesMax } from "./job-records.js";
-import type { Lease } from "./leases.js";
+import type { Lease, ReadJob } from "./leases.js";
 
 type Sources = Pick<BacklogParts, "reader" | "clock" | "queue">;
 
@@ -42,22 +42,22 @@ export async function jobsOf(
 }
 
 /** For leases of earlier terms. Never rejects. */
-export async function readRules(sources: Sources, leases: readonly Lease[]): Promise<void> {
+export async function readRules(sources: Sources, leases: readonly ReadJob[]): Promise<void> {
   const reading = read(sources, byOffset(leases), sources.queue.settings.leaseMs, () => true);
   // A record that can't be read must not stop its worker. The queue's settings count then.
   await reading.catch(() => undefined);
 }
 
-function byOffset(leases: readonly Lease[]): Lease[] {
+function byOffset<Job extends ReadJob>(leases: readonly Job[]): Job[] {
   return [...leases].sort((one, other) => one.offset - other.offset);
 }
 
 /** @param use Gets the records in the order of the leases, until it returns false. */
-async function read(
+async function read<Job extends ReadJob>(
   { reader, clock, queue }: Sources,
-  leases: readonly Lease[],
+  leases: readonly Job[],
   leaseMs: number,
-  use: (record: LogRecord, lease: Lease) => boolean,
+  use: (record: LogRecord, lease: Job) => boolean,
 ): Promise<void> {
   const known = new Map(leases.map((lease) => [lease.offset, lease]));
   const runs = risingRuns(known.keys());
@@ -67,6 +67,8 @@ async function read(
         for (const record of records) {
           const lease = present(known.get(record.offset), "a job has a lease");
           lease.rules = rulesOf(record.headers);
+          const key = record.key ?? (record.keyBytes && null);
+          lease.origin = { key, addedAtMs: record.timestampMs };
           if (!use(record, lease)) return;
         }
       }

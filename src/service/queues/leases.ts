@@ -5,7 +5,7 @@
  * it. Callers must treat the text as opaque.
  */
 import type { JobRules } from "../../common/api/job-options.js";
-import type { JobStep } from "../../machine/queues/queue-table.js";
+import type { AttemptFacts, JobStep } from "../../machine/queues/queue-table.js";
 import type { MachineState } from "../../machine/state-machine.js";
 import type { KeyId } from "./job-keys.js";
 
@@ -43,8 +43,16 @@ export function isNewer(one: LeaseName, other: LeaseName): boolean {
   return (one.term - other.term || one.serial - other.serial) > 0;
 }
 
+/** What a job's record says, once it has been read. */
+export interface ReadJob {
+  readonly offset: number;
+  /** The job's own options. */
+  rules?: JobRules;
+  origin?: Pick<AttemptFacts, "key" | "addedAtMs">;
+}
+
 /** A lease in force. */
-export interface Lease extends LeaseName {
+export interface Lease extends LeaseName, ReadJob {
   readonly text: string;
   readonly worker: Worker;
   /** undefined if an earlier leader gave the lease, because its text has only the hash. */
@@ -57,8 +65,8 @@ export interface Lease extends LeaseName {
   wasCallOld?: boolean;
   /** True until the answer with this lease is ready. Until then, its job can't have started. */
   isUnsent?: boolean;
-  /** The job's own options, once its record has been read. */
-  rules?: JobRules;
+  /** By the cluster's time. Missing if an earlier leader gave the lease. */
+  startedAtMs?: number;
   /** True if only a note tells of it, because its worker was lost together with the leader. */
   isLost?: boolean;
   /**

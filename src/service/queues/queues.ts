@@ -7,6 +7,7 @@
  * Asserted in `constructor`. Tested in `test/unit/service/queues/watching.test.ts`: "a new leader
  * starts many queues in several turns, and lists them all".
  */
+import type { HistoryPage, HistoryRequest } from "../../common/api/job-events.js";
 import type { FoundResult, ResultRequest } from "../../common/api/job-results.js";
 import type * as api from "../../common/api/queues.js";
 import {
@@ -19,6 +20,7 @@ import { assert } from "../../common/assert.js";
 import { nextTurn } from "../../common/callbacks.js";
 import { ProglogError } from "../../common/errors.js";
 import { formatFor } from "../../common/formats.js";
+import { Semaphore } from "../../common/semaphore.js";
 import type { JobStep, Queue, QueueChange } from "../../machine/queues/queue-table.js";
 import { queueCountMax } from "../../machine/queues/queue-table.js";
 import type { Logger } from "../../observability/logger.js";
@@ -34,6 +36,8 @@ import { checkChange, checkPut, checkSelection, checkSettle, checkTake } from ".
 import type { DispatcherParts } from "./dispatcher.js";
 import { Dispatcher } from "./dispatcher.js";
 import { countJobs } from "./counts.js";
+import { checkEventLog, eventLogError, eventsFaultText } from "./event-logs.js";
+import { historyOf } from "./history.js";
 import type { HeldProcess } from "./isolation.js";
 import { afterChange, changeJobs, findJob, listFinished, listJobs } from "./job-calls.js";
 import { idsIn, newestJobOf } from "./job-ids.js";
@@ -62,11 +66,24 @@ export interface QueueTrouble extends Pick<api.QueueStatus, "log" | "name" | "sk
   /** True if the log's oldest record is an open job, so the next trim would skip it. */
   readonly isAtStart: boolean;
   readonly held: readonly HeldProcess[];
+  /** Why attempts get no events, as a clause. */
+  readonly eventsFault?: string | undefined;
+  /** The number of events that this leader has left out because of full disks, if any. */
+  readonly eventsDropped?: number | undefined;
 }
 
 const queueLimits: QueueLimits = { aheadMax: 1_000_000, parkedMax: 2_000_000 };
 /** How long a status waits for delayed jobs to be found. Until then, they count as waiting. */
 const scanWaitMs = 1000;
+/** The disk format of each setting that came after queues did. */
+const settingFormats: Readonly<Record<keyof typeof newerQueueDefaults, number>> = {
+  activeMax: formatFor.newerQueues,
+  startsMax: formatFor.newerQueues,
+  startsPerMs: formatFor.newerQueues,
+  only: formatFor.newerQueues,
+  priorities: formatFor.jobOptions,
+  events: formatFor.queueEvents,
+};
 const startsPerTurn = 250;
 /** Well below the second after which a worker gives up on a silent node. */
 const electionWaitMs = 400;
@@ -82,6 +99,8 @@ export class Queues {
   #starting: Promise<void> | undefined;
   #isClosed = false;
   #results: ResultSearch | undefined;
+  /** The check of a log of events must see the settings of all earlier calls. */
+  readonly #eventChanges = new Semaphore({ placesMax: 1, waitingMax: queueCountMax });
   readonly #unsubscribe: () => void;
 
   constructor(parts: QueuesParts) {
@@ -159,6 +178,16 @@ export class Queues {
   }
 
   async put(request: api.PutQueueRequest): Promise<api.PutQueue> {
+    const put = async () => this.#put(request);
+    const hasEvents = typeof request.settings.events === "string";
+    const { dispatcher, isNew } = await (hasEvents
+      ? this.#eventChanges.run(undefined, put)
+      : put());
+    const counting = await this.#scan([dispatcher]);
+    return { queue: await this.#status(dispatcher, request.log, counting), isNew };
+  }
+
+  async #put(request: api.PutQueueRequest): Promise<{ dispatcher: Dispatcher; isNew: boolean }> {
     const { replica, logs } = this.#parts;
     const { name, from = "earliest" } = request;
     checkName(name, "queue");
@@ -202,8 +231,7 @@ export class Queues {
       if (isChange && !hasAdopted) await this.#change({ type: "set", queue, settings });
       if (given.paused === true) await dispatcher.whenStarted();
     }
-    const counting = await this.#scan([dispatcher]);
-    return { queue: await this.#status(dispatcher, request.log, counting), isNew };
+    return { dispatcher, isNew };
   }
 
   /** @returns False if the change had no effect. @throws ProglogError */
@@ -265,17 +293,24 @@ export class Queues {
     });
   }
 
-  /** The queues that are stalled, hold a process or have skipped jobs, if this node leads. */
+  /** The queues that stall, hold a process, or have lost jobs or events, if this node leads. */
   troubles(): QueueTrouble[] {
-    return this.#all().flatMap(({ dispatcher: { queue, backlog, isolation }, log }) => {
+    return this.#all().flatMap(({ dispatcher: { queue, backlog, isolation, events }, log }) => {
       const { name, erased = 0, jobs } = queue;
       const skipped = queue.skipped - erased;
       const { held } = isolation;
       const { isStalled, isCrowded } = backlog;
-      if (skipped === 0 && !isStalled && !isCrowded && held.length === 0) return [];
+      const { fault, droppedCount } = events;
+      const count = skipped + held.length + droppedCount;
+      if (count === 0 && !isStalled && !isCrowded && fault === undefined) return [];
+      const rare = {
+        ...(isCrowded && { isCrowded }),
+        ...(fault && { eventsFault: `the log ${queue.settings.events} ${eventsFaultText(fault)}` }),
+        ...(droppedCount > 0 && { eventsDropped: droppedCount }),
+      };
       const { startOffset, endOffset } = this.#parts.replica.logs.boundsOf(queue.log);
       const isAtStart = startOffset < endOffset && jobs.isOpen(startOffset);
-      return [{ log, name, skipped, isAtStart, held, isStalled, ...(isCrowded && { isCrowded }) }];
+      return [{ log, name, skipped, isAtStart, held, isStalled, ...rare }];
     });
   }
 
@@ -401,12 +436,46 @@ export class Queues {
 
   /** @throws ProglogError, as a read of the results' log does; the signal's reason. */
   async findResult(request: ResultRequest, searcher: Searcher): Promise<FoundResult> {
-    const { replica, logs, clock } = this.#parts;
+    const { logs } = this.#parts;
     await this.#lead();
     await logs.confirmLead();
     const { id: logId } = await logs.find(request.log, request.logId);
-    this.#results ??= new ResultSearch(clock, replica.budget.lane("reads"));
-    return this.#results.find(logs.records(logId), { ...request, logId }, searcher);
+    return this.#search.find(logs.records(logId), { ...request, logId }, searcher);
+  }
+
+  get #search(): ResultSearch {
+    const { clock, replica } = this.#parts;
+    return (this.#results ??= new ResultSearch(clock, replica.budget.lane("reads")));
+  }
+
+  /** @throws ProglogError, as a read of either log does; the signal's reason. */
+  async history(
+    request: HistoryRequest,
+    mayRead: (log: string) => boolean,
+    searcher: Searcher,
+  ): Promise<HistoryPage> {
+    const { replica, logs, clock } = this.#parts;
+    const { queue } = await this.#selecting({ ...request, state: "any" });
+    const { events: log } = queue.settings;
+    if (typeof log !== "string") {
+      const detail = `The queue ${queue.name} keeps no history. Its setting events turns that on.`;
+      throw new ProglogError("invalid-request", detail);
+    }
+    if (!mayRead(log))
+      throw new ProglogError("permission-denied", `A history needs read on the log ${log}.`);
+    const logId = replica.state.logTable.find(log);
+    if (logId === undefined) throw eventLogError(log, "unknown-log");
+    const [jobs, events] = [logs.records(queue.log), logs.records(logId)];
+    const job = { log, logId, queueId: queue.queue, job: request.offset, from: request.from };
+    return historyOf(
+      {
+        clock,
+        jobs,
+        events,
+        find: async (where) => this.#search.find(events, { ...job, ...where }, searcher),
+      },
+      job,
+    );
   }
 
   async listFinished(request: api.FinishedRequest): Promise<api.FinishedPage> {
@@ -456,15 +525,15 @@ export class Queues {
     given: Partial<api.QueueSettings>,
   ): Promise<Partial<api.QueueSettings>> {
     const { replica } = this.#parts;
-    if (given.priorities === true) await this.#parts.replica.formats.ensure(formatFor.jobOptions);
-    const hasPriorities = replica.formats.applied >= formatFor.jobOptions;
-    const all = Object.entries(given).filter(([name]) => hasPriorities || name !== "priorities");
-    const defaultOf = (name: string): unknown => Reflect.get(newerQueueDefaults, name);
     if (given.only === "newest") requireKeys(replica, log);
-    if (all.some(([name, value]) => value !== (defaultOf(name) ?? value)))
-      await this.#parts.replica.formats.ensure(formatFor.newerQueues);
-    if (replica.formats.applied >= formatFor.newerQueues) return Object.fromEntries(all);
-    return Object.fromEntries(all.filter(([name]) => defaultOf(name) === undefined));
+    if (typeof given.events === "string") checkEventLog(replica.state, log, given.events);
+    const formatOf = (name: string): number => Number(Reflect.get(settingFormats, name) ?? 0);
+    const all = Object.entries(given);
+    // A default needs no format: where it can't be stored, it holds anyway.
+    const changed = all.filter(([name, value]) => value !== Reflect.get(newerQueueDefaults, name));
+    const format = Math.max(0, ...changed.map(([name]) => formatOf(name)));
+    if (format > 0) await replica.formats.ensure(format);
+    return Object.fromEntries(all.filter(([name]) => formatOf(name) <= replica.formats.applied));
   }
 
   /** The queue, once it knows all of its delayed and dead jobs. */
@@ -484,9 +553,10 @@ export class Queues {
   }
 
   /** What an append's entry needs to finish a job, or why it can't. The answer may be outdated. */
-  stepOf({ log, queue: name, lease }: api.JobFinish): JobStep | ProglogError {
-    const { queues, logTable } = this.#parts.replica.state;
-    const dispatcher = this.#dispatcherOf(queues.find(logTable.find(log) ?? -1, name)?.queue);
+  stepOf(job: api.JobFinish): JobStep | ProglogError {
+    const { queues } = this.#parts.replica.state;
+    const { lease } = job;
+    const dispatcher = this.#dispatcherFor(job);
     if (dispatcher === undefined) return jobError("unknown-queue");
     const step = parseLease(lease);
     if (step?.queue !== dispatcher.queue.queue) return jobError("lease-lost");
@@ -494,7 +564,20 @@ export class Queues {
       return new ProglogError("job-finished", "The job was cancelled, so nothing was appended.");
     const fault =
       queues.faultOf(step) ?? (dispatcher.holders.isInForce(lease) ? undefined : "lease-lost");
-    return fault === undefined ? step : jobError(fault);
+    return fault === undefined ? dispatcher.events.ofStep(step, lease) : jobError(fault);
+  }
+
+  /** A read that must come before `stepOf`, because the event needs an earlier leader's job. */
+  readFor(job: api.JobFinish): (() => Promise<void>) | undefined {
+    const events = this.#dispatcherFor(job)?.events;
+    const offset = events?.isOn === true ? parseLease(job.lease)?.offset : undefined;
+    if (offset === undefined || events?.isUnread(offset) !== true) return undefined;
+    return async () => events.read(offset);
+  }
+
+  #dispatcherFor({ log, queue }: api.JobFinish): Dispatcher | undefined {
+    const { queues, logTable } = this.#parts.replica.state;
+    return this.#dispatcherOf(queues.find(logTable.find(log) ?? -1, queue)?.queue);
   }
 
   /**

@@ -63,7 +63,11 @@ export function logRefusalOf(
   { ifUnchanged }: Pick<Conditions, "ifUnchanged">,
 ): ProglogError | undefined {
   if (log.isGone) return unknownLog("The log was deleted, or never existed.");
-  return ifUnchanged !== undefined && !keepsKeys(replica, log.id) ? keysNotKept() : undefined;
+  if (ifUnchanged === undefined) return undefined;
+  // Events don't pass the guard of keys, so one could come between the check and the append.
+  if (replica.state.logTable.sourceOf(log.id) !== undefined)
+    return invalid("The log has the events of queues, so no append can depend on its keys.");
+  return keepsKeys(replica, log.id) ? undefined : keysNotKept();
 }
 
 /** The same for the job or the cursor of an append. */
@@ -83,6 +87,14 @@ export function jobStepOf(
   { job }: Conditions,
 ): JobStep | ProglogError | undefined {
   return job && (jobs?.().stepOf(job) ?? jobError("unknown-queue"));
+}
+
+/** A read that must come before `jobStepOf`, if there is one. */
+export function jobReadOf(
+  { jobs }: ReplicatedLogParts,
+  { job }: Conditions,
+): (() => Promise<void>) | undefined {
+  return job && jobs?.().readFor(job);
 }
 
 /** undefined if the append has no cursor, or this node doesn't know it. */

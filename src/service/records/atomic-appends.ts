@@ -23,6 +23,7 @@ import {
   checkBytes,
   checkTerms,
   cursorStepOf,
+  jobReadOf,
   jobStepOf,
   logRefusalOf,
   stepRefusalOf,
@@ -127,7 +128,8 @@ export class AtomicAppends {
     await replica.formats.ensure(formatFor.atomicAppends);
     let parts = this.#find(call);
     let known = this.#repeatOf(parts);
-    if (known === undefined && this.#refusalOf(call, parts) !== undefined) {
+    const isUnread = jobReadOf(this.#parts, call) !== undefined;
+    if (known === undefined && (isUnread || this.#refusalOf(call, parts) !== undefined)) {
       await this.#settle(call);
       parts = this.#find(call);
       known = this.#repeatOf(parts) ?? this.#refusalOf(call, parts);
@@ -191,6 +193,7 @@ export class AtomicAppends {
   /** Brings this leader up to date before it refuses an append without an entry. */
   async #settle(call: Call): Promise<void> {
     await this.#confirm(call);
+    await jobReadOf(this.#parts, call)?.();
     if (call.producer === undefined) return;
     // A first try may still wait for its commit. No append to any log overtakes an atomic one.
     await awaitEarlier(this.#parts.replica, this.#defaultLog, call.timeoutMs);

@@ -27,6 +27,7 @@ import {
   checkBytes,
   checkTerms,
   cursorStepOf,
+  jobReadOf,
   jobStepOf,
   logRefusalOf,
   stepRefusalOf,
@@ -146,6 +147,7 @@ export class LogAppends {
   }
 
   #isDoubtful(request: AppendRequest): boolean {
+    if (jobReadOf(this.#parts, request) !== undefined) return true;
     return this.#refusalOf(request) !== undefined || exceedsMembers(this.#replica, request);
   }
 
@@ -162,6 +164,7 @@ export class LogAppends {
   async #settle(request: AppendRequest, { signal }: ProduceOptions): Promise<void> {
     const replica = this.#replica;
     await confirmLead(replica, this.#log.confirm(signal));
+    await jobReadOf(this.#parts, request)?.();
     // A first try may have passed the checks, and still wait for its commit. That can't save it if
     // its log is gone.
     if (request.producer === undefined || this.#log.isGone) return;

@@ -39,6 +39,7 @@ export interface ReplicatedLogParts {
   /** The queues, whose jobs an append can finish. */
   readonly jobs?: () => {
     stepOf(job: JobFinish): JobStep | ProglogError;
+    readFor(job: JobFinish): (() => Promise<void>) | undefined;
     idsIn(log: number, queue: string): JobIds | undefined;
     keep(step: JobStep): (isOpen: boolean) => void;
   };

@@ -192,6 +192,7 @@ function areFloors({
 function areNamedLogs({ defaultRetention, logs, ...counts }: NamedLogs): boolean {
   const isLog = ({ row, state }: NamedLogs["logs"][number]): boolean =>
     [row.name, ...Object.values(row.config ?? {})].every(isText) &&
+    isCount(row.eventsOf ?? 0) &&
     [row.partitions ?? 1, ...numberSettings.map((name) => row[name] ?? 0)].every(isCount) &&
     [row.log, row.retentionBytes, row.retentionMs, state.startOffset, state.endOffset].every(
       isCount,

@@ -27,6 +27,8 @@ export interface LogRow extends GivenSettings {
   readonly partitions?: number;
   /** Format 3, only in the first partition of a topic: the settings from Kafka's clients. */
   readonly config?: Readonly<Record<string, string>>;
+  /** Format 7: the number of the log whose queues have appended events to this one. */
+  readonly eventsOf?: number;
 }
 
 /** Those settings of the default log that an entry has set. */

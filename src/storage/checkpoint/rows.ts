@@ -225,6 +225,8 @@ export interface ErasureRow {
   readonly offset: number;
   readonly index: number;
   readonly atMs: number;
+  /** Format 7, until `removed`, if a queue of the log has events: a digest of the key. */
+  readonly digest?: number;
   /** Set once the key's earlier records are out of the log. */
   readonly removed?: { readonly index: number; readonly atMs: number };
   /** Set once the tombstone is out of the log. */

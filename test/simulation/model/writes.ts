@@ -9,6 +9,7 @@ import type { Handle } from "./handle.js";
 import type { Ledger, TrueRecord } from "./ledger.js";
 import { Order } from "./order.js";
 import type { Program } from "./program.js";
+import { isEventLog } from "./queues/plan.js";
 import { markedValue } from "./removal/names.js";
 import type { World } from "../world.js";
 
@@ -108,7 +109,11 @@ export class Writes {
     for (const value of this.#otherValues) sent.add(value);
     const [stranger] =
       [...this.#ledger.byValue].find(
-        ([value, [first]]) => !sent.has(value) && first?.kind !== "erasure",
+        ([value, [first]]) =>
+          !sent.has(value) &&
+          first !== undefined &&
+          first.kind !== "erasure" &&
+          !isEventLog(first.log),
       ) ?? [];
     if (stranger !== undefined) this.#world.violate("stranger", `nobody sent ${stranger}`);
   }

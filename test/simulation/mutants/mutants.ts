@@ -18,7 +18,7 @@ import { livenessMutants } from "./liveness-mutants.js";
 import { modelMutants } from "./model-mutants.js";
 import type { Mutant } from "./mutant.js";
 import { pipelineMutants } from "./pipeline-mutants.js";
-import { crashMutants, jobMutants, queueMutants } from "./queue-mutants.js";
+import { crashMutants, eventMutants, jobMutants, queueMutants } from "./queue-mutants.js";
 import { removalMutants } from "./removal-mutants.js";
 import { restoreMutants } from "./restore-mutants.js";
 import { retentionMutants } from "./retention-mutants.js";
@@ -41,6 +41,7 @@ export const mutants: readonly Mutant[] = [
   ...inFamily("queues", queueMutants),
   ...inFamily("crashes", crashMutants),
   ...inFamily("jobs", jobMutants),
+  ...inFamily("events", eventMutants),
   ...inFamily("kafka", kafkaMutants),
   ...inFamily("bad-day", badDayMutants),
   ...inFamily("schedules", scheduleMutants),

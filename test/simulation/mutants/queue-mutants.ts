@@ -160,3 +160,30 @@ export const jobMutants: readonly Mutant[] = [
     replace: "{}",
   },
 ];
+
+export const eventMutants: readonly Mutant[] = [
+  {
+    name: "event-missing-after-expiry",
+    rule: "R-L6",
+    why: "an attempt whose worker has crashed leaves no event",
+    file: "src/service/queues/event-facts.ts",
+    find: 'if (state.queues.faultOf(lease) === "job-finished") return null;',
+    replace: "if (lease.untilMs <= this.#parts.clock.now()) return null;",
+  },
+  {
+    name: "event-without-key-after-election",
+    rule: "R-L6",
+    why: "the event of a job that an earlier leader gave out lacks its key",
+    file: "src/service/queues/dispatcher.ts",
+    find: "changeOf, this.events.isOn);",
+    replace: "changeOf, false);",
+  },
+  {
+    name: "event-repeated-with-next-entry",
+    rule: "R-L6",
+    why: "an attempt's end has a second event",
+    file: "src/machine/queues/events.ts",
+    find: "= [[], []];",
+    replace: "= [this.#endings.slice(1), []];",
+  },
+];

@@ -23,6 +23,8 @@ export interface PlainRecord {
 export interface JobLog {
   readonly lookup: LogLookup;
   readonly records: JobRecords & KeyAppends<unknown, JobTerms>;
+  /** The lookup of another log of the same client. Undefined for any other value. */
+  lookupOf(log: unknown): LogLookup | undefined;
   /** Checks a value as `schedule` does. @throws ProglogError */
   encode(data: unknown): RecordValue;
   read(offset: number, options: ReadOptions): Promise<PlainRecord & Markable>;

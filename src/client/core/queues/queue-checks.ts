@@ -15,7 +15,14 @@ import { checkInteger } from "../options/append-options.js";
 import { checkKey } from "../options/key-options.js";
 import { refuseUnknownOptions } from "../options/known-options.js";
 
-export type Settings = PutQueueRequest["settings"];
+/** The settings of a queue, as a program gives them. */
+export interface Settings extends Omit<PutQueueRequest["settings"], "events"> {
+  /**
+   * A log with `keys`, or its name. It gets a `JobEvent` for the end of each attempt. Default null,
+   * which is off.
+   */
+  readonly events?: string | { read(offset: number): Promise<unknown> } | null | undefined;
+}
 
 /** The settings and the first job of a queue that is new, or has only been looked at. */
 export interface QueueOptions extends Settings, Pick<PutQueueRequest, "from"> {
@@ -80,6 +87,7 @@ export function checkSettings(options: QueueOptions, more: readonly string[]): v
     create = true,
     only = "all",
     priorities = false,
+    events: _,
     ...numbers
   } = options;
   if (from !== "earliest" && from !== "latest" && !(Number.isSafeInteger(from) && from >= 0)) {

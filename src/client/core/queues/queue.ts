@@ -5,6 +5,7 @@
  * a deleted queue reaches a later one with the same name.
  */
 import { jobErrorOf } from "../../../common/api/job-error.js";
+import type { JobEvent } from "../../../common/api/job-events.js";
 import { ruleHeaders } from "../../../common/api/job-options.js";
 import type {
   InQueue,
@@ -12,6 +13,7 @@ import type {
   JobStatus,
   JobOutcome,
   JobRecord,
+  PutQueueRequest,
   QueuesPage,
   QueueStatus,
 } from "../../../common/api/queues.js";
@@ -128,6 +130,7 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
     this.#jobs = log;
     this.#options = { ...options };
     this.#results = results && new Results(results, () => this.#id);
+    this.#named(options);
     if (results !== undefined)
       queuesWithResults.set(
         this.#log,
@@ -139,6 +142,29 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
       isReady: (job) => this.#isReady(job),
       prepare: async (jobs, limits) => this.#prepare(jobs, limits),
     });
+  }
+
+  /** The settings, with the name of the log of events. @throws ProglogError `invalid-request` */
+  #named({ events, ...settings }: Settings): PutQueueRequest["settings"] {
+    if (events === undefined) return settings;
+    if (events === null) return { ...settings, events };
+    const name = typeof events === "string" ? events : this.#jobs.lookupOf(events)?.name;
+    if (name === undefined || name === "")
+      throw invalid("Option events must be a log from log(name) of this client, a name, or null.");
+    if (name === this.#results?.name)
+      throw invalid("The events and the results of a queue need different logs.");
+    return { ...settings, events: name };
+  }
+
+  /** Creates the log of events first, if it has the option `create`. */
+  async #storable(settings: Settings, limits: Deadline): Promise<PutQueueRequest["settings"]> {
+    const events = this.#jobs.lookupOf(settings.events);
+    const finding = events?.find(limits, "linearizable", "append").catch((error: unknown) => {
+      // The leader says which log is missing.
+      if (!hasCode(error, "unknown-log")) throw error;
+    });
+    if (finding !== undefined) await beforeChange(finding);
+    return this.#named(settings);
   }
 
   /**
@@ -193,6 +219,8 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
     const place = async (limits: Deadline): Promise<InQueue> => {
       const found = await this.#place(limits);
       if (options.backoff !== undefined) await this.#log.calls.requireJobOptions(found.log, limits);
+      // Somebody else may have given the queue the log of its results for its events.
+      this.#named({ events: this.#stored?.events });
       if (this.#results !== undefined) await this.#results.prepareWorker(limits);
       this.#tellUnusedOptions(options.onError);
       return found;
@@ -251,7 +279,7 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
   #unusedOptions(): string | undefined {
     // A queue is meant to be paused and resumed while its programs stay the same.
     const differences = settingNames.flatMap((name) => {
-      const [given, stored] = [this.#options[name], this.#stored?.[name]];
+      const [given, stored] = [this.#named(this.#options)[name], this.#stored?.[name]];
       const isUsed = name === "paused" || given === undefined || given === stored;
       return isUsed ? [] : `${name} is ${stored}, not ${given}`;
     });
@@ -292,8 +320,10 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
   /** Changes the settings that are given. */
   async set(settings: Settings, options: CallOptions = {}): Promise<QueueStatus> {
     checkSettings(settings, []);
+    this.#named(settings);
     return this.#change(options, [], async (place, limits) => {
-      const { queue } = await this.#log.calls.ask("putQueue", { ...place, settings }, limits);
+      const request = { ...place, settings: await this.#storable(settings, limits) };
+      const { queue } = await this.#log.calls.ask("putQueue", request, limits);
       return this.#noted(queue);
     });
   }
@@ -401,6 +431,31 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
     const record = mayBeDone ? await results.find(offset, job, limits) : undefined;
     if (clock.now() - startMs >= restoreMsMin) await checkSameJob(this.#jobs, job, limits);
     return record === undefined ? status : { ...status, record: record as Stored };
+  }
+
+  /**
+   * Returns the events of the job at an offset, oldest first: one for each attempt that has ended.
+   *
+   * @throws ProglogError `invalid-request` without the setting `events`; `offset-out-of-range`;
+   *   `unknown-log` if the log of events is deleted.
+   */
+  async history(offset: number, options: CallOptions = {}): Promise<JobEvent[]> {
+    checkOffset(offset);
+    const { calls } = this.#log;
+    const list = async (limits: Deadline): Promise<JobEvent[]> => {
+      const job = { ...(await this.#place(limits)), offset };
+      const all: JobEvent[] = [];
+      let from: number | undefined;
+      do {
+        const { events, next } = await calls.ask("jobHistory", { ...job, from }, limits);
+        all.push(...events);
+        if (next === null) return all;
+        from = next;
+      } while (calls.parts.clock.now() < limits.deadlineMs);
+      const detail = "The search for the job's events needs a longer timeoutMs.";
+      throw new ProglogError("unavailable", detail, { outcome: null });
+    };
+    return this.#log.watch(calls.run(options, [], list));
   }
 
   /** Lists the finished jobs that the log still has, the highest offset first. */
@@ -553,7 +608,8 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
     if (this.#isPlaced) return { ...named, id: this.#id };
     const { from, create = true, ...settings } = this.#options;
     const put = async (id?: number): Promise<void> => {
-      const request = { ...named, id, settings, from, ifNew: true };
+      const stored = await this.#storable(settings, limits);
+      const request = { ...named, id, settings: stored, from, ifNew: true };
       const { queue, isNew } = await this.#log.calls.ask("putQueue", request, limits);
       if (isNew && from === undefined && queue.waiting > 0) this.#tellRepeatedJobs();
       this.#noted(queue);

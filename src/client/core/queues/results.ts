@@ -43,6 +43,10 @@ export class Results {
     this.#queueId = queueId;
   }
 
+  get name(): string {
+    return this.#log.lookup.name;
+  }
+
   #namesOf({ offset, key }: PlainRecord): { readonly name: string; readonly key: string } {
     const name = `${this.#queueId()}/${offset}`;
     return { name, key: key ?? name };

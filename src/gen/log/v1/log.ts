@@ -1029,7 +1029,11 @@ export interface QueueSettings {
     | string
     | undefined;
   /** Releases before 0.6.0 ignore this. */
-  priorities?: boolean | undefined;
+  priorities?:
+    | boolean
+    | undefined;
+  /** The name of a log, or "" for none. Releases before 0.7.0 ignore this; see CheckJobOptions. */
+  events?: string | undefined;
 }
 
 export interface Queue {
@@ -1414,12 +1418,35 @@ export interface FindJobResultResponse {
   next?: bigint | undefined;
 }
 
+export interface GetJobHistoryRequest {
+  queue:
+    | QueueName
+    | undefined;
+  /** The job's offset. */
+  offset: bigint;
+  /** The `next` of the page before. */
+  from?:
+    | bigint
+    | undefined;
+  /** As in ListAllCursorsRequest. */
+  within: Texts | undefined;
+}
+
+export interface GetJobHistoryResponse {
+  /** Oldest first, each as the JSON text that its record has. */
+  events: string[];
+  /** Missing on the last page. */
+  next?: bigint | undefined;
+}
+
 export interface CheckJobOptionsRequest {
   /** A log to which the caller may append. */
   log: string;
 }
 
 export interface CheckJobOptionsResponse {
+  /** False if a server on the way to the leader would ignore the setting `events` of a queue. */
+  hasEvents: boolean;
 }
 
 /** docs/reference/http.md describes the fields. */
@@ -7668,6 +7695,7 @@ function createBaseQueueSettings(): QueueSettings {
     startsPerMs: undefined,
     only: undefined,
     priorities: undefined,
+    events: undefined,
   };
 }
 
@@ -7711,6 +7739,9 @@ export const QueueSettings: MessageFns<QueueSettings> = {
     }
     if (message.priorities !== undefined) {
       writer.uint32(96).bool(message.priorities);
+    }
+    if (message.events !== undefined) {
+      writer.uint32(106).string(message.events);
     }
     return writer;
   },
@@ -7822,6 +7853,14 @@ export const QueueSettings: MessageFns<QueueSettings> = {
             }
 
             message.priorities = reader.bool();
+            continue;
+          }
+          case 13: {
+            if (tag !== 106) {
+              break;
+            }
+
+            message.events = reader.string();
             continue;
           }
         }
@@ -10485,6 +10524,151 @@ export const FindJobResultResponse: MessageFns<FindJobResultResponse> = {
   },
 };
 
+function createBaseGetJobHistoryRequest(): GetJobHistoryRequest {
+  return { queue: undefined, offset: 0n, from: undefined, within: undefined };
+}
+
+export const GetJobHistoryRequest: MessageFns<GetJobHistoryRequest> = {
+  encode(message: GetJobHistoryRequest, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.queue !== undefined) {
+      QueueName.encode(message.queue, writer.uint32(10).fork()).join();
+    }
+    if (message.offset !== 0n) {
+      if (BigInt.asUintN(64, message.offset) !== message.offset) {
+        throw new globalThis.Error("value provided for field message.offset of type uint64 too large");
+      }
+      writer.uint32(16).uint64(message.offset);
+    }
+    if (message.from !== undefined) {
+      if (BigInt.asUintN(64, message.from) !== message.from) {
+        throw new globalThis.Error("value provided for field message.from of type uint64 too large");
+      }
+      writer.uint32(24).uint64(message.from);
+    }
+    if (message.within !== undefined) {
+      Texts.encode(message.within, writer.uint32(34).fork()).join();
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): GetJobHistoryRequest {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseGetJobHistoryRequest();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.queue = QueueName.decode(reader, reader.uint32());
+            continue;
+          }
+          case 2: {
+            if (tag !== 16) {
+              break;
+            }
+
+            message.offset = reader.uint64() as bigint;
+            continue;
+          }
+          case 3: {
+            if (tag !== 24) {
+              break;
+            }
+
+            message.from = reader.uint64() as bigint;
+            continue;
+          }
+          case 4: {
+            if (tag !== 34) {
+              break;
+            }
+
+            message.within = Texts.decode(reader, reader.uint32());
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseGetJobHistoryResponse(): GetJobHistoryResponse {
+  return { events: [], next: undefined };
+}
+
+export const GetJobHistoryResponse: MessageFns<GetJobHistoryResponse> = {
+  encode(message: GetJobHistoryResponse, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    for (const v of message.events) {
+      writer.uint32(10).string(v!);
+    }
+    if (message.next !== undefined) {
+      if (BigInt.asUintN(64, message.next) !== message.next) {
+        throw new globalThis.Error("value provided for field message.next of type uint64 too large");
+      }
+      writer.uint32(16).uint64(message.next);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): GetJobHistoryResponse {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseGetJobHistoryResponse();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.events.push(reader.string());
+            continue;
+          }
+          case 2: {
+            if (tag !== 16) {
+              break;
+            }
+
+            message.next = reader.uint64() as bigint;
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
 function createBaseCheckJobOptionsRequest(): CheckJobOptionsRequest {
   return { log: "" };
 }
@@ -10532,11 +10716,14 @@ export const CheckJobOptionsRequest: MessageFns<CheckJobOptionsRequest> = {
 };
 
 function createBaseCheckJobOptionsResponse(): CheckJobOptionsResponse {
-  return {};
+  return { hasEvents: false };
 }
 
 export const CheckJobOptionsResponse: MessageFns<CheckJobOptionsResponse> = {
-  encode(_: CheckJobOptionsResponse, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+  encode(message: CheckJobOptionsResponse, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.hasEvents !== false) {
+      writer.uint32(8).bool(message.hasEvents);
+    }
     return writer;
   },
 
@@ -10553,6 +10740,14 @@ export const CheckJobOptionsResponse: MessageFns<CheckJobOptionsResponse> = {
       while (reader.pos < end) {
         const tag = reader.uint32();
         switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 8) {
+              break;
+            }
+
+            message.hasEvents = reader.bool();
+            continue;
+          }
         }
         if ((tag & 7) === 4 || tag === 0) {
           break;
@@ -14409,6 +14604,17 @@ export const LogService = {
       Buffer.from(FindJobResultResponse.encode(value).finish()),
     responseDeserialize: (value: Buffer): FindJobResultResponse => FindJobResultResponse.decode(value),
   },
+  /** Lists the events of one job. It also needs the right to read the queue's log of events. */
+  getJobHistory: {
+    path: "/log.v1.Log/GetJobHistory" as const,
+    requestStream: false as const,
+    responseStream: false as const,
+    requestSerialize: (value: GetJobHistoryRequest): Buffer => Buffer.from(GetJobHistoryRequest.encode(value).finish()),
+    requestDeserialize: (value: Buffer): GetJobHistoryRequest => GetJobHistoryRequest.decode(value),
+    responseSerialize: (value: GetJobHistoryResponse): Buffer =>
+      Buffer.from(GetJobHistoryResponse.encode(value).finish()),
+    responseDeserialize: (value: Buffer): GetJobHistoryResponse => GetJobHistoryResponse.decode(value),
+  },
   /**
    * Fails if a server would ignore priorities, ids or the options of single jobs. Call it once
    * before you use them.
@@ -14666,6 +14872,8 @@ export interface LogServer extends UntypedServiceImplementation {
   listFinishedJobs: handleUnaryCall<ListFinishedJobsRequest, ListFinishedJobsResponse>;
   /** Searches a log of results for that of one job. New in release 0.7.0. */
   findJobResult: handleUnaryCall<FindJobResultRequest, FindJobResultResponse>;
+  /** Lists the events of one job. It also needs the right to read the queue's log of events. */
+  getJobHistory: handleUnaryCall<GetJobHistoryRequest, GetJobHistoryResponse>;
   /**
    * Fails if a server would ignore priorities, ids or the options of single jobs. Call it once
    * before you use them.
@@ -15212,6 +15420,22 @@ export interface LogClient extends Client {
     metadata: Metadata,
     options: Partial<CallOptions>,
     callback: (error: ServiceError | null, response: FindJobResultResponse) => void,
+  ): ClientUnaryCall;
+  /** Lists the events of one job. It also needs the right to read the queue's log of events. */
+  getJobHistory(
+    request: GetJobHistoryRequest,
+    callback: (error: ServiceError | null, response: GetJobHistoryResponse) => void,
+  ): ClientUnaryCall;
+  getJobHistory(
+    request: GetJobHistoryRequest,
+    metadata: Metadata,
+    callback: (error: ServiceError | null, response: GetJobHistoryResponse) => void,
+  ): ClientUnaryCall;
+  getJobHistory(
+    request: GetJobHistoryRequest,
+    metadata: Metadata,
+    options: Partial<CallOptions>,
+    callback: (error: ServiceError | null, response: GetJobHistoryResponse) => void,
   ): ClientUnaryCall;
   /**
    * Fails if a server would ignore priorities, ids or the options of single jobs. Call it once

@@ -24,6 +24,7 @@ export interface QueuePlan {
   readonly hasCrashes?: boolean;
   /** Whether jobs have ids, priorities, their own attempts, and results that handlers return. */
   readonly hasJobOptions?: boolean;
+  readonly hasEvents?: boolean;
 }
 
 /** Adds queues to a plan of the model. */
@@ -126,4 +127,23 @@ export function withJobOptions(plan: Plan): Plan {
     model: { ...model, queues: { ...model.queues, settings, hasJobOptions: true } },
     limits: { ...limits, queues: { ...limits.queues, pagesMax: random.pick([1, 3, 1000, 1000]) } },
   };
+}
+
+/** Adds events to a plan with queues. Each log has another one for them. */
+export function withEvents(plan: Plan): Plan {
+  const { model, options } = plan;
+  if (model?.queues === undefined) return plan;
+  return {
+    ...plan,
+    options: { ...options, logsMax: 2 * options.logsMax + 2 * model.logNames.length },
+    model: { ...model, queues: { ...model.queues, hasEvents: true } },
+  };
+}
+
+export function eventLogOf(jobsLog: string): string {
+  return `${jobsLog}-events`;
+}
+
+export function isEventLog({ name }: { readonly name: string }): boolean {
+  return name.endsWith(eventLogOf(""));
 }

@@ -144,8 +144,8 @@ export class QueueLedger {
       if (answer.queue !== undefined) noteChange(answer.queue, this.get(answer.queue), change);
       return answer;
     };
-    tables.step = function (job) {
-      step.call(use(this), job);
+    tables.step = function (job, result) {
+      step.call(use(this), job, result);
       noteJobs(this.get(job.queue), "result", [job.offset]);
     };
     tables.trimmed = function (log, startOffset) {

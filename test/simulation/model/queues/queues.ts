@@ -10,9 +10,11 @@ import type { Handle } from "../handle.js";
 import type { Program } from "../program.js";
 import { Settings } from "../settings.js";
 import { Answers } from "./answers.js";
+import { Events } from "./events.js";
 import { JobHistory } from "./job-history.js";
 import type { Order } from "./job-history.js";
 import { JobOptions } from "./job-options.js";
+import { eventLogOf } from "./plan.js";
 import type { QueuePlan } from "./plan.js";
 import { Progress } from "./progress.js";
 import type { TrueQueue } from "./queue-ledger.js";
@@ -65,11 +67,20 @@ export function queues(scene: Scene): Feature {
         work: { weight: 40, isLong: true, isEssential: true, run: work },
         toggle: { weight: 3, run: async (program) => office.togglePriorities(program) },
       }),
+      ...(plan.hasEvents === true && {
+        events: {
+          weight: 25,
+          isEssential: true,
+          run: async (program) => office.setEvents(program),
+        },
+        history: { weight: 12, run: async (program) => office.history(program) },
+      }),
       delete: {
         weight: 0.8,
         run: async (program) => office.order(program, office.any(program), "delete"),
       },
     },
+    watch: () => office.events.watch(),
     probe: async (program) => office.probe(program),
     judge: () => office.judge(),
   };
@@ -79,6 +90,7 @@ export function queues(scene: Scene): Feature {
 type Place = Pick<WorkerParts, "handle" | "queue">;
 
 class Office {
+  readonly events: Events;
   readonly #history: JobHistory;
   readonly #options: JobOptions;
   readonly #answers: Answers;
@@ -96,6 +108,7 @@ class Office {
     this.#scene = scene;
     this.#plan = plan;
     this.#runs = new Runs(scene);
+    this.events = new Events(scene, this.#runs);
     this.#history = new JobHistory(scene, this.#runs);
     this.#options = new JobOptions(scene, this.#runs, plan);
     this.#answers = new Answers(scene, this.#runs);
@@ -105,6 +118,7 @@ class Office {
   judge(): void {
     this.#history.judge();
     this.#options.judge();
+    if (this.#plan.hasEvents === true) this.events.judge();
     for (const queue of this.#scene.ledger.queues.all.values()) {
       this.#settings.judge(queue);
       if (queue.deletedAt === Infinity) continue;
@@ -171,6 +185,24 @@ class Office {
     await this.#change(program, place, { priorities: false });
     await program.pause(program.random.between(0, 600));
     await this.#change(program, place, { priorities: true });
+  }
+
+  /** Turns events on, and seldom off. */
+  async setEvents(program: Program): Promise<void> {
+    const place = this.any(program);
+    const { handle, queue } = place;
+    const events = program.random.chance(0.05) ? null : eventLogOf(handle.name);
+    const known = this.#scene.ledger.queues
+      .live()
+      .find(({ name, log }) => name === queue.name && log.name === handle.name);
+    if (known?.settings.at(-1)?.events === events) return;
+    await this.events.createLog(program, handle.name);
+    await this.#change(program, place, { events });
+  }
+
+  async history(program: Program): Promise<void> {
+    const place = this.any(program);
+    await this.events.history(program, place, this.#anyOffset(program, place.handle));
   }
 
   #start(program: Program, place: Place, isDiligent = false, slowKey?: string): Worker {

@@ -12,6 +12,7 @@ import type { Scene } from "../feature.js";
 import type { Handle } from "../handle.js";
 import type { TrueLog, TrueRecord } from "../ledger.js";
 import type { Program } from "../program.js";
+import { eventLogOf } from "../queues/plan.js";
 import type { Traces } from "./traces.js";
 
 type State = Erasure["state"];
@@ -171,7 +172,10 @@ export class Erasures {
     for (const tombstone of this.#tombstones()) {
       const { log, key, at } = tombstone;
       const isAsked = this.#calls.some(
-        (each) => each.key === key && each.handle.mayUse(log) && mayActAt(each.call, at),
+        (each) =>
+          each.key === key &&
+          (each.handle.mayUse(log) || log.name === eventLogOf(each.handle.name)) &&
+          mayActAt(each.call, at),
       );
       if (isAsked) continue;
       this.#scene.world.violate("unasked", `no call explains ${nameOf(tombstone)} at step ${at}`);

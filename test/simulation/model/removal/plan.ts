@@ -17,9 +17,9 @@ export interface RemovalPlan {
 }
 
 /** Adds compaction and erasure to a plan of the model. Some of these plans have queues too. */
-export function withRemoval(given: Plan): Plan {
+export function withRemoval(given: Plan, needsQueues = false): Plan {
   const random = new SeededRandom(given.seed, "removal");
-  const hasQueues = random.chance(0.25);
+  const hasQueues = random.chance(0.25) || needsQueues;
   const plan = hasQueues ? withQueues(given) : given;
   if (plan.model === undefined) return plan;
   const anyDelays = (): LogSettings => ({

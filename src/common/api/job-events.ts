@@ -1,0 +1,43 @@
+/**
+ * The events of a queue: one record in another log for the end of each attempt. An event has the
+ * key and the header that the job's result would have (job-results.ts).
+ */
+import type { InQueue } from "./queues.js";
+
+export const eventOutcomes = ["done", "retry", "dead", "postponed"] as const;
+
+/** How one attempt of a job has ended. Its times are the cluster's, in milliseconds since 1970. */
+export interface JobEvent {
+  /** The name of the queue. */
+  readonly queue: string;
+  /** Of the job. */
+  readonly offset: number;
+  /** From 1. A postponed attempt doesn't count, so the next one has the same number. */
+  readonly attempt: number;
+  /** `postponed` follows a `RetryAfter`. */
+  readonly outcome: (typeof eventOutcomes)[number];
+  readonly addedAtMs: number;
+  /** When the job was given to its worker. It may be missing after an election. */
+  readonly startedAtMs?: number;
+  readonly endedAtMs: number;
+  /** The name of the worker. It may be missing after an election. */
+  readonly worker?: string;
+  /** The message of the error, unless the job is done. */
+  readonly error?: string;
+  /** The first record of the append that has finished the job, if there was one. */
+  readonly result?: { readonly log: string; readonly offset: number };
+}
+
+/** Asks for the events of the job at an offset. */
+export interface HistoryRequest extends InQueue {
+  readonly offset: number;
+  /** The `next` of the page before. */
+  readonly from?: number | undefined;
+}
+
+export interface HistoryPage {
+  /** Oldest first. A page can be empty although another one follows. */
+  readonly events: readonly JobEvent[];
+  /** null on the last page. */
+  readonly next: number | null;
+}

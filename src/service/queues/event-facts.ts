@@ -1,0 +1,119 @@
+/**
+ * What the leader puts into an entry, so that the end of an attempt gets its event
+ * (machine/queues/events.ts).
+ *
+ * Invariant: no entry gets the key of a finished job, whose erasure may be past its wipe.
+ * Tested in `test/unit/service/queues/events.test.ts`: "an erased job leaves no key behind".
+ */
+import { jobErrorBytesMax } from "../../common/api/job-error.js";
+import { eventLogFor } from "../../machine/queues/events.js";
+import type { EventsFault } from "../../machine/queues/events.js";
+import type { AttemptFacts, JobStep } from "../../machine/queues/queue-table.js";
+import type { Failure } from "./attempts.js";
+import type { BacklogParts } from "./backlog.js";
+import type { Holders } from "./holders.js";
+import { readRules } from "./leased-records.js";
+import type { Lease, ReadJob } from "./leases.js";
+
+export interface EventFactsParts extends Pick<
+  BacklogParts,
+  "replica" | "reader" | "clock" | "queue"
+> {
+  readonly holders: Pick<Holders, "leases">;
+}
+
+/** The conditions of an append have 64 KiB in all. */
+const stepKeyBytesMax = 32 * 1024;
+/** About the size of an event without its key and its error. */
+const eventBytes = 256;
+const readJobsMax = 10_000;
+
+export class EventFacts {
+  /** The number of events that were left out in this term, because disks were full. */
+  droppedCount = 0;
+  readonly #parts: EventFactsParts;
+  /** Jobs with a lease of an earlier term, which an append is about to finish. */
+  readonly #read = new Map<number, ReadJob>();
+
+  constructor(parts: EventFactsParts) {
+    this.#parts = parts;
+  }
+
+  get isOn(): boolean {
+    return typeof this.#parts.queue.settings.events === "string";
+  }
+
+  /** Why the queue's log of events can't take them. */
+  get fault(): EventsFault | undefined {
+    const { replica, queue } = this.#parts;
+    const { events } = queue.settings;
+    if (typeof events !== "string") return undefined;
+    const log = eventLogFor(replica.state.logTable, queue.log, events);
+    return typeof log === "number" ? undefined : log;
+  }
+
+  /** How much of an entry the ends of these leases take, if one without an event takes 1. */
+  weightOf(leases: readonly Lease[]): number {
+    if (!this.isOn) return leases.length;
+    const keyBytes = leases.reduce((sum, { origin }) => sum + (origin?.key?.length ?? 0), 0);
+    return leases.length + Math.floor(keyBytes / eventBytes);
+  }
+
+  /** For a change that ends these leases. Undefined if they get no events. */
+  ofLeases(
+    leases: readonly Lease[],
+    failures?: ReadonlyMap<Lease, Failure>,
+  ): (AttemptFacts | null)[] | undefined {
+    if (!this.isOn) return undefined;
+    const { state, disk } = this.#parts.replica;
+    const errorBytes = failures === undefined ? 0 : leases.length * jobErrorBytesMax;
+    if (!disk.borrow(this.weightOf(leases) * eventBytes + errorBytes)) {
+      this.droppedCount += leases.length;
+      return undefined;
+    }
+    return leases.map((lease) => {
+      if (state.queues.faultOf(lease) === "job-finished") return null;
+      const facts = this.#factsOf(lease, lease);
+      const isPostponed = failures?.get(lease)?.retryMs !== undefined;
+      return isPostponed ? { ...facts, isPostponed } : facts;
+    });
+  }
+
+  /** The step of an append that finishes a job, with what its event needs. */
+  ofStep(step: JobStep, text: string): JobStep {
+    if (!this.isOn) return step;
+    const lease = this.#parts.holders.leases.get(step.offset);
+    const job = lease?.origin === undefined ? this.#read.get(step.offset) : lease;
+    const facts = this.#factsOf(job, lease?.text === text ? lease : undefined);
+    const fits = Buffer.byteLength(JSON.stringify(facts.key ?? "")) <= stepKeyBytesMax;
+    return { ...step, facts: fits ? facts : { ...facts, key: null } };
+  }
+
+  /** True if `ofStep` needs `read` first. */
+  isUnread(offset: number): boolean {
+    if (!this.isOn || this.#read.has(offset)) return false;
+    return this.#parts.holders.leases.get(offset)?.origin === undefined;
+  }
+
+  /** Never rejects. */
+  async read(offset: number): Promise<void> {
+    const job: ReadJob = { offset };
+    await readRules(this.#parts, [job]);
+    const [oldest = 0] = this.#read.keys();
+    if (this.#read.size >= readJobsMax) this.#read.delete(oldest);
+    this.#read.set(offset, job);
+  }
+
+  jobChanged(offset: number): void {
+    if (this.#read.size > 0) this.#read.delete(offset);
+  }
+
+  #factsOf(job: ReadJob | undefined, lease: Lease | undefined): AttemptFacts {
+    return {
+      key: job?.origin === undefined ? null : job.origin.key,
+      addedAtMs: job?.origin?.addedAtMs,
+      startedAtMs: lease?.startedAtMs,
+      worker: lease && this.#parts.queue.workers.get(lease.worker.id)?.name,
+    };
+  }
+}

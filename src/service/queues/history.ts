@@ -1,0 +1,89 @@
+/**
+ * Finds the events of one job, a page at a time.
+ * They have the key and the header of a result, so the search for results finds them too.
+ */
+import { eventOutcomes } from "../../common/api/job-events.js";
+import type { HistoryPage, JobEvent } from "../../common/api/job-events.js";
+import type { FoundResult, ResultRequest } from "../../common/api/job-results.js";
+import type { Clock } from "../../common/clock.js";
+import type { LogRecord } from "../../common/record.js";
+import { parseJson } from "../../common/text/parse-json.js";
+import { isTrimmedError } from "../../storage/commit-log/trimmed.js";
+import type { LogService } from "../api.js";
+import { isJob } from "./job-records.js";
+
+export interface HistorySources {
+  readonly clock: Pick<Clock, "now">;
+  readonly jobs: Pick<LogService, "read">;
+  readonly events: Pick<LogService, "read">;
+  /** Searches the log of events for the job's next one. */
+  readonly find: (where: Where) => Promise<FoundResult>;
+}
+
+type Where = Pick<ResultRequest, "key" | "from" | "fromMs">;
+
+interface Found {
+  /** Each with the offset of its record. */
+  readonly events: (readonly [number, JobEvent])[];
+  /** Infinity if there are no more. */
+  readonly next: number;
+}
+
+/** Limits for one search of a page. */
+const page = { eventsMax: 200, ms: 500 };
+
+/** @throws ProglogError, as a read of either log does. */
+export async function historyOf(
+  sources: HistorySources,
+  { queueId, job: offset, from }: Pick<ResultRequest, "queueId" | "job" | "from">,
+): Promise<HistoryPage> {
+  const job = await sources.jobs.read(offset).catch(unlessTrimmed);
+  const start = { from, fromMs: job?.timestampMs };
+  // An event has this key if its job has none, or if the leader couldn't use the job's.
+  const named = await collect(sources, { ...start, key: `${queueId}/${offset}` });
+  let all = [named];
+  if (job?.key !== undefined && isJob(job))
+    all = [named, await collect(sources, { ...start, key: job.key })];
+  // Without the job's record, its key is unknown.
+  else if (job === undefined && !isWhole(named)) all = [await collect(sources, start)];
+  const next = Math.min(...all.map((found) => found.next));
+  const events = [...new Map(all.flatMap((found) => found.events))]
+    .filter(([at]) => at < next)
+    .sort(([one], [other]) => one - other);
+  return { events: events.map(([, event]) => event), next: next === Infinity ? null : next };
+}
+
+function isWhole({ events }: Found): boolean {
+  const last = events.at(-1)?.[1];
+  return (last?.outcome === "done" || last?.outcome === "dead") && events.length >= last.attempt;
+}
+
+async function collect(sources: HistorySources, where: Where): Promise<Found> {
+  const untilMs = sources.clock.now() + page.ms;
+  const events: Found["events"] = [];
+  for (let { from } = where; ;) {
+    const { offset, next } = await sources.find({ ...where, from });
+    if (offset === null) return { events, next: next ?? Infinity };
+    const event = eventOf(await sources.events.read(offset).catch(unlessTrimmed));
+    if (event !== undefined) events.push([offset, event]);
+    if (event?.outcome === "done") return { events, next: Infinity };
+    from = offset + 1;
+    if (events.length === page.eventsMax || sources.clock.now() >= untilMs)
+      return { events, next: from };
+  }
+}
+
+/** Undefined for a record that has just been erased, or that a program has appended. */
+function eventOf(record: LogRecord | undefined): JobEvent | undefined {
+  try {
+    const event = parseJson(record?.value.toString() ?? "") as JobEvent;
+    const hasNumbers = [event.attempt, event.addedAtMs, event.endedAtMs].every(Number.isInteger);
+    return hasNumbers && eventOutcomes.includes(event.outcome) ? event : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+function unlessTrimmed(error: unknown): undefined {
+  if (!isTrimmedError(error)) throw error;
+}
