@@ -17,17 +17,24 @@ async function zoned(zones: string, wishes: string) {
   return { cluster, client, findings, leader };
 }
 
+const optionsDiffer: unknown = expect.stringMatching(/^options-differ: .*leader-zone/);
+
 test.each(["ccc", "c"])("moves into the zone once, with the options %s", async (wishes) => {
   const { cluster, findings, leader } = await zoned("abc", wishes);
+  const differing = wishes === "c" ? [optionsDiffer] : [];
   await cluster.advance(40_000);
-  expect([leader(), await findings()]).toEqual(["n3 in term 3", []]);
+  expect([leader(), await findings()]).toEqual(["n3 in term 3", differing]);
 });
 
 test("stays, and says why, if the options differ", async () => {
   const { cluster, findings, leader } = await zoned("abc", "bca");
   await cluster.advance(40_000);
   expect(leader()).toBe("n1 in term 2");
-  expect(await findings()).toEqual([expect.stringMatching(/^leader-outside-zone: .* agrees/)]);
+  expect((await findings()).sort()).toEqual([
+    expect.stringMatching(/^leader-outside-zone: .* agrees/),
+    optionsDiffer,
+    optionsDiffer,
+  ]);
 });
 
 test("doesn't move to a disk that hangs, even in an idle cluster", async () => {

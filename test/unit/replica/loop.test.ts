@@ -76,7 +76,7 @@ class Bench {
   /** How each request has ended. */
   readonly ends: Record<string, string> = {};
   /** The state of the logs, and how often the remains of snapshot transfers were deleted. */
-  readonly raftLog = { isFull: false, bytes: 0 };
+  readonly raftLog = { isFull: false, bytes: 0, bytesAfter: () => 0 };
   readonly commitLog = {
     startOffset: 0,
     endOffset: 0,
