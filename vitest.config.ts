@@ -1,11 +1,7 @@
 /**
  * How the tests run. Their folder says what they test, and a suite says when and how they run.
  *
- * `npm test` runs `unit` and `simulation`. `npm run test:all` goes on with `lengthy` (their
- * slowest files), `core` (real processes under load and kills), `e2e` (each feature on real
- * processes), `timed` (files that measure, one at a time), `soak` (a minute of faults), `seeds`
- * (more runs of the simulator), `random` (random calls to real processes) and, as root, `hosts`,
- * `compose`, `k8s` and `windows` (under Wine).
+ * docs/internals/testing.md says what each suite has, and which command runs it.
  */
 import { join } from "node:path";
 
@@ -13,6 +9,7 @@ import { defineConfig } from "vitest/config";
 import { BaseSequencer } from "vitest/node";
 import type { TestSpecification } from "vitest/node";
 
+import { lengthyTests } from "./scripts/lengthy-tests.js";
 import { memoryDirectory } from "./test/support/memory-directory.js";
 import { nodeVersions } from "./test/support/node-releases.js";
 
@@ -46,52 +43,6 @@ const longTests = [
   "hosts/disk-faults",
   "hosts/power-cut",
   "hosts/partitions",
-];
-
-/**
- * Files that need no cluster of processes, but take more than ten seconds each in CI. It runs them
- * on Node.js 24, which is also why `parse-json` is here.
- */
-const lengthyTests = [
-  "deploy/monitoring/alerts",
-  "simulation/history/check",
-  "unit/agent/disk-burst",
-  "unit/agent/formation",
-  "unit/agent/place-in-cluster",
-  "unit/agent/tls",
-  "unit/cli/proglog/import",
-  "unit/cli/proglog/queues",
-  "unit/cli/proglog/search",
-  "unit/cli/proglog/topics",
-  "unit/cli/proglog/typed-input",
-  "unit/client/core/features-combined",
-  "unit/client/core/replaced-log",
-  "unit/client/core/schedules",
-  "unit/client/core/table-memory",
-  "unit/client/grpc/consume",
-  "unit/client/grpc/produce",
-  "unit/common/parse-json",
-  "unit/http/dashboard",
-  "unit/http/jobs-and-schedules",
-  "unit/http/logs",
-  "unit/http/server/robustness",
-  "unit/replica/founding",
-  "unit/replica/long-logs",
-  "unit/replica/snapshot/snapshot-install",
-  "unit/rpc/server/server",
-  "unit/service/cleaning/bad-days",
-  "unit/service/cleaning/compaction",
-  "unit/service/cleaning/erasure",
-  "unit/storage/raft-log/raft-log-recovery",
-  "unit/storage/raft-log/raft-log-schedule",
-  "unit/testing/cursors",
-  "unit/testing/docs",
-  "unit/testing/pipe",
-  "unit/testing/queues",
-  "unit/testing/removal",
-  "unit/testing/rest",
-  "unit/testing/same-run",
-  "unit/testing/test-cluster",
 ];
 
 class LongestFirst extends BaseSequencer {
@@ -137,11 +88,23 @@ const allVersions = {
 /** Nodes and clients use TLS (test/support/cluster/secrets.ts). */
 const clusterVariables = { ...allVersions, PROGLOG_TEST_TLS: "yes" };
 
-/** `core`, `soak` and `hosts` write to a real disk. The other suites keep their files in memory. */
+/** `kills`, `core`, `soak` and `hosts` write to a real disk. The others keep files in memory. */
 const memory = memoryDirectory();
 const inMemory = memory === undefined ? {} : { TMPDIR: memory };
 
+function e2e(...files: string[]): Suite {
+  return {
+    group: 2,
+    files,
+    timeoutMs: 180_000,
+    workers: 3,
+    sharesProcesses: true,
+    env: { ...inMemory, ...allVersions, PROGLOG_TEST_THRIFTY: "yes" },
+  };
+}
+
 const suites: Readonly<Record<string, Suite>> = {
+  failover: { group: 3, files: ["e2e/core/failover.timed"], timeoutMs: 180_000, workers: 1 },
   timed: { group: 3, files: ["**/*.timed"], timeoutMs: 180_000, workers: 1 },
   // It needs one processor and no clock, so it runs while containers wait.
   seeds: { group: 5, files: ["simulation/seeds"], timeoutMs: 1_200_000, workers: 3 },
@@ -153,18 +116,22 @@ const suites: Readonly<Record<string, Suite>> = {
     workers: 3,
     env: { ...inMemory, ...allVersions },
   },
-  lengthy: { group: 0, files: lengthyTests, timeoutMs: 900_000, workers: 3, sharesProcesses: true },
-  simulation: { group: 0, files: ["simulation/*"], timeoutMs: 900_000, workers: 3 },
-  soak: { group: 4, files: ["e2e/core/soak"], timeoutMs: 180_000, env: clusterVariables },
-  core: { group: 1, files: ["e2e/core/**/*"], timeoutMs: 180_000, env: clusterVariables },
-  e2e: {
-    group: 2,
-    files: ["e2e/**/*"],
-    timeoutMs: 180_000,
+  lengthy: {
+    group: 0,
+    files: lengthyTests(),
+    timeoutMs: 900_000,
     workers: 3,
     sharesProcesses: true,
-    env: { ...inMemory, ...allVersions, PROGLOG_TEST_THRIFTY: "yes" },
   },
+  simulation: { group: 0, files: ["simulation/*"], timeoutMs: 900_000, workers: 3 },
+  soak: { group: 4, files: ["e2e/core/soak"], timeoutMs: 180_000, env: clusterVariables },
+  kills: { group: 1, files: ["e2e/core/sigkill"], timeoutMs: 180_000, env: clusterVariables },
+  core: { group: 1, files: ["e2e/core/**/*"], timeoutMs: 180_000, env: clusterVariables },
+  package: e2e("e2e/package/*"),
+  browser: e2e("e2e/dashboard/*"),
+  bucket: e2e("e2e/bucket/*"),
+  members: e2e("e2e/membership/member-*"),
+  e2e: e2e("e2e/**/*"),
   hosts: { group: 4, files: ["deploy/hosts/*"], timeoutMs: 180_000, env: {} },
   // Each file has its own Docker engine.
   compose: { group: 5, files: ["deploy/compose/*"], timeoutMs: 300_000, workers: 3 },
@@ -192,6 +159,7 @@ export default defineConfig({
     alias: { "string-width": join(import.meta.dirname, "src/cli/text-width.ts") },
     server: { deps: { inline: [/node_modules\/(yargs|cliui|wrap-ansi)\//] } },
     maxWorkers: processorCount,
+    setupFiles: ["test/support/processor-time.ts"],
     sequence: { sequencer: LongestFirst },
     reporters: [
       "default",

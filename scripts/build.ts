@@ -1,6 +1,6 @@
 /**
  * Builds dist. With `--bundles`, it only makes the bundles and their licences. `--no-types` leaves
- * out the type declarations, which take three quarters of the time.
+ * out the type declarations, which take three quarters of the time. `--only-types` adds them.
  *
  *   dist/**.js                     the library, as ES modules; most code is in dist/chunks
  *   dist/**.d.ts, *.d.cts          its types, for `import` and for `require`
@@ -214,6 +214,7 @@ function writeLicences(directories: readonly string[]): void {
 }
 
 if (process.argv.includes("--bundles")) await writeBundles();
+else if (process.argv.includes("--only-types")) await writeTypes();
 else {
   rmSync(join(root, "dist"), { recursive: true, force: true });
   const types = process.argv.includes("--no-types") ? [] : [writeTypes()];

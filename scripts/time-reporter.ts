@@ -3,12 +3,20 @@
  *
  * Each suite also gets the share of the processors that nothing used, except for programs with a
  * lowered priority. If that share is small, only less work makes the suite quicker.
+ *
+ * With PROGLOG_SORT_TESTS set, it lists every file, and writes test/lengthy.txt.
  */
 import { cpus } from "node:os";
 
 import type { Reporter, TestModule } from "vitest/node";
 
-const slowFileCount = 20;
+import { writeLengthyTests } from "./lengthy-tests.js";
+
+const isSorting = process.env["PROGLOG_SORT_TESTS"] !== undefined;
+const slowFileCount = isSorting ? Infinity : 20;
+/** The suites whose files are sorted by their cost. */
+const sortedSuites = new Set(["unit", "simulation", "lengthy"]);
+const restHint = "These were the quick tests. `npm run test:all` runs the rest too.";
 
 interface Moment {
   readonly atMs: number;
@@ -26,8 +34,12 @@ function now(): Moment {
   return { atMs: performance.now(), allMs, spareMs };
 }
 
-function row(ms: number, text: string): string {
-  return `${(ms / 1000).toFixed(0).padStart(6)} s  ${text}`;
+function row(ms: number, text: string, digits = 0): string {
+  return `${(ms / 1000).toFixed(digits).padStart(6)} s  ${text}`;
+}
+
+function processorMsOf(file: TestModule): number {
+  return file.meta().processorMs ?? 0;
 }
 
 export default class TimeReporter implements Reporter {
@@ -46,9 +58,18 @@ export default class TimeReporter implements Reporter {
   }
 
   onTestRunEnd(testModules: readonly TestModule[]): void {
+    if (isSorting) {
+      const sorted = testModules.filter((file) => sortedSuites.has(file.project.name) && file.ok());
+      writeLengthyTests(
+        new Map(sorted.map((file) => [file.relativeModuleId, processorMsOf(file)])),
+      );
+    }
     if (testModules.length < 2) return;
     const files = testModules
-      .map((file) => ({ name: file.relativeModuleId, ms: file.diagnostic().duration }))
+      .map((file) => ({
+        text: row(processorMsOf(file), file.relativeModuleId, 1),
+        ms: file.diagnostic().duration,
+      }))
       .sort((one, other) => other.ms - one.ms)
       .slice(0, slowFileCount);
     const suites = Array.from(this.#suites, ([name, { start, end }]) => {
@@ -57,10 +78,11 @@ export default class TimeReporter implements Reporter {
       return row(end.atMs - start.atMs, text);
     });
     const lines = [
-      "The slowest files:",
-      ...files.map(({ name, ms }) => row(ms, name)),
+      "The slowest files, and their processor time:",
+      ...files.map(({ text, ms }) => row(ms, text)),
       "The suites, some of which run at the same time:",
       ...suites,
+      ...(process.env["npm_lifecycle_event"] === "test" ? [restHint] : []),
     ];
     process.stdout.write(`${lines.join("\n")}\n`);
   }

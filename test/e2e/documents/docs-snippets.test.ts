@@ -189,7 +189,11 @@ class ReadmeCluster {
 function startCommand(): string {
   const [first] = blocksOf("README.md");
   const [install, build, start] = first?.text.trim().split(" && ") ?? [];
-  expect([first?.language, install, build]).toEqual(["sh", "npm ci", "npm run build"]);
+  expect([first?.language, install, build]).toEqual([
+    "sh",
+    "npm ci",
+    "npm run build -- --no-types",
+  ]);
   expect(start).toBe(`node bin/proglog-node.js cluster --nodes ${nodeCount}`);
   return start ?? "";
 }

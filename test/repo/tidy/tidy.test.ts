@@ -8,6 +8,7 @@ import { dirname, join } from "node:path";
 
 import { describe, expect, test } from "vitest";
 
+import config from "../../../vitest.config.js";
 import { filesUnder, read, root, sourceFiles } from "./tree.js";
 
 const columnsMax = 100;
@@ -221,5 +222,14 @@ describe("the workflow", () => {
     // It installs once, and gets the tools between the two halves of the command.
     expect(read(".ci/run")).toMatch(/^ *npm ci$[^]*^tested "npm test"$/m);
     if (existsSync(join(root, "README.md"))) expect(read("README.md")).toContain(command);
+  });
+
+  test("runs each suite once with --all", () => {
+    const named = (path: string, pattern: RegExp): string[] =>
+      Array.from(read(path).matchAll(pattern), ([, names = ""]) => names.split(",")).flat();
+    const quick = named("package.json", /(?<="test": .*)--project (\w+)/g);
+    const later = named(".ci/run", /^(?:usual|slow)=(.*)$/gm);
+    const suites = config.test?.projects?.map((one) => (one as typeof config).test?.name);
+    expect([...quick, ...later].sort()).toEqual(suites?.sort());
   });
 });

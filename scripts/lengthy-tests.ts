@@ -1,0 +1,37 @@
+/**
+ * Reads and writes test/lengthy.txt: the files of unit tests that cost too much for `npm test`.
+ * The suite `lengthy` runs them.
+ */
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+
+const folder = join(import.meta.dirname, "..", "test");
+const path = join(folder, "lengthy.txt");
+const heading = "# Written by `npm run test:sort`. Don't edit it by hand.";
+
+/** A file with more processor time than this is lengthy. */
+const quickMsMax = 1000;
+/** `npm test` has these, whatever they cost. */
+const alwaysQuick = /^(unit\/raft\/|simulation\/families$|formats\/priorities$)/;
+/** It tests what only newer versions of Node.js do, and CI runs `lengthy` on 24. */
+const alwaysLengthy = "unit/common/parse-json";
+
+/** Their paths under test/, without `.test.ts`. */
+export function lengthyTests(): string[] {
+  return readFileSync(path, "utf8")
+    .split(/\r?\n/)
+    .filter((line) => line !== "" && !line.startsWith("#"));
+}
+
+/** Sorts the measured files anew. The others stay where they are. */
+export function writeLengthyTests(processorMs: ReadonlyMap<string, number>): void {
+  const names = new Set(lengthyTests());
+  for (const [file, ms] of processorMs) {
+    const name = file.replace(/^test\/(.*)\.test\.ts$/, "$1");
+    if (ms > quickMsMax && !alwaysQuick.test(name)) names.add(name);
+    else names.delete(name);
+  }
+  names.add(alwaysLengthy);
+  const kept = [...names].filter((name) => existsSync(join(folder, `${name}.test.ts`)));
+  writeFileSync(path, `${[heading, ...kept.sort()].join("\n")}\n`);
+}
