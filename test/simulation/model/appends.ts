@@ -7,6 +7,7 @@ import type { Feature, Scene } from "./feature.js";
 import type { Handle } from "./handle.js";
 import { anyKeys, conditionOn } from "./keys.js";
 import type { Program } from "./program.js";
+import { isEventLog } from "./queues/plan.js";
 import { nameOf } from "./writes.js";
 import type { Write } from "./writes.js";
 
@@ -47,7 +48,7 @@ export function appends(scene: Scene): Feature {
       }),
     },
     probe: async (program) => {
-      const name = ledger.liveLogs().at(-1)?.name ?? "default";
+      const name = ledger.liveLogs().findLast((log) => !isEventLog(log))?.name ?? "default";
       return append(program, program.handle(name));
     },
     judge: () => checkOrder(scene, ordered),

@@ -58,6 +58,12 @@ test("a server that would ignore `error` refuses the state that comes with it", 
   await expect(sendUnlessOlder("changeJobs", request, send)).rejects.toMatchObject(refused);
 });
 
+test.each(["log", null])("`events: %s` isn't sent to a server that ignores it", async (events) => {
+  const send = async (): Promise<never> => ({ hasEvents: false }) as never;
+  const sending = sendUnlessOlder("putQueue", { ...queue, settings: { events } }, send);
+  await expect(sending).rejects.toMatchObject(refused);
+});
+
 test("over HTTP, an older server's own refusals become unsafe-change", async () => {
   const { client, next } = openDesk();
   const listing = client.schedules().catch((error: unknown) => error);

@@ -81,6 +81,7 @@ class Bench {
     startOffset: 0,
     endOffset: 0,
     isBehind: false,
+    unwrittenBytes: 0,
     isFull: false,
     hasTrimmed: false,
   };

@@ -544,18 +544,18 @@ describe("a backup of a cluster", () => {
     expect(await logsOf(await startOn(disk))).toEqual(await logsOf(started));
   });
 
-  test("has format 4 for the command of release 0.4.0", async () => {
+  test.each([4, 5, 6])("has format %i for the command of that release", async (format) => {
     const started = await source();
     const pieces: Buffer[] = [];
     await settled(
       started,
-      backupsOf(started).send(async (bytes) => void pieces.push(bytes), 4),
+      backupsOf(started).send(async (bytes) => void pieces.push(bytes), format),
     );
     const backup = Buffer.concat(pieces);
-    expect([backup.readUInt16BE(backupHeaderBytes + 2), backup.includes('"format":4')]).toEqual([
-      4,
-      true,
-    ]);
+    expect([
+      backup.readUInt16BE(backupHeaderBytes + 2),
+      backup.includes(`"format":${format}`),
+    ]).toEqual([format, true]);
   });
 
   test("is refused while the node sends two others", async () => {

@@ -79,10 +79,19 @@ export class Erasures {
   noteWipe({ erasures, wipes, bucket }: Checkpoint): void {
     const isWiped = (step?: { index: number }): boolean =>
       step !== undefined && step.index < (wipes?.doneIndex ?? 0);
-    for (const { log, offset, removed, purged } of erasures) {
-      const tombstone = this.#scene.ledger.logs.get(log)?.records[offset];
-      const isDone = isWiped(purged) && (purged?.index ?? 0) <= (bucket?.cleanIndex ?? Infinity);
-      const state = isDone ? "done" : isWiped(removed) ? "values-removed" : "pending";
+    const { logs } = this.#scene.ledger;
+    for (const row of erasures) {
+      const tombstone = logs.get(row.log)?.records[row.offset];
+      // An erasure waits for those in the events of its log's queues.
+      const events = eventLogOf(tombstone?.log.name ?? "");
+      const rows = erasures.filter(
+        (one) => one === row || (logs.get(one.log)?.name === events && one.index <= row.index),
+      );
+      const isDone = rows.every(
+        ({ purged }) => isWiped(purged) && (purged?.index ?? 0) <= (bucket?.cleanIndex ?? Infinity),
+      );
+      const isRemoved = rows.every(({ removed }) => isWiped(removed));
+      const state = isDone ? "done" : isRemoved ? "values-removed" : "pending";
       if (tombstone !== undefined && isAfter(state, this.#stateOf(tombstone)))
         this.#reach(tombstone, state);
     }

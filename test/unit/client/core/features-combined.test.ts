@@ -308,3 +308,22 @@ test("a JSON record that was read and is appended again stays JSON", async () =>
   await log.produceBatch([await log.read(0)]);
   expect(await log.read(1)).toMatchObject({ isJson: true });
 });
+
+test.each(clientKinds)("a loop follows the events of a queue over %s", async (kind) => {
+  const client = clientOf(kind);
+  const name = await logWith("ada");
+  const events = client.log(`${name}-events`, { create: { keys: true } });
+  const queue = client.log(name).queue("q");
+  expect(await queue.set({ events })).toMatchObject({ events: `${name}-events` });
+  const loop = events.consume({ follow: true })[Symbol.asyncIterator]();
+  const first = loop.next();
+  const worker = queue.work(() => undefined);
+  const { value: record } = await first;
+  expect(await queue.history(0)).toEqual([record?.json()]);
+  expect(record?.key).toBe("ada");
+  await Promise.all([worker.close(), loop.return()]);
+  await expect(queue.set({ events: "missing" })).rejects.toMatchObject({
+    fields: { log: "missing" },
+  });
+  expect(await queue.set({ events: null })).toMatchObject({ events: null });
+});
