@@ -13,6 +13,7 @@ import { shownValue } from "../../../common/shown-value.js";
 import { parseDuration } from "../../../common/text/duration.js";
 import { parseSize } from "../../../common/text/size.js";
 import { invalid } from "../errors.js";
+import { LogBase, partsOf } from "../log-base.js";
 import { checkRecord } from "../options/record-input.js";
 import { checkSettings, settingNames as queueNames } from "../queues/queue-checks.js";
 import { messageOf } from "./schedule-fields.js";
@@ -30,6 +31,7 @@ export interface WantedLog {
 
 type Fields = Record<string, unknown>;
 
+const namePattern = /^(?!\.\.?$)[\w.-]{1,249}$/;
 const scheduleNames = [
   "cron",
   "timeZone",
@@ -82,8 +84,12 @@ function readLog(given: unknown, place: string): WantedLog {
 
 function readQueue(given: unknown, place: string): WantedQueue {
   const fields = fieldsOf(given, place, [...queueNames, "from"]);
-  const { name } = Object(fields["events"]) as Fields;
-  if (name !== undefined) fields["events"] = name;
+  const { events } = fields;
+  if (events != null) {
+    const name = events instanceof LogBase ? partsOf(events).log.name : events;
+    if (!isLogName(name)) throw invalid(`${place}.events must be a log, its name, or null.`);
+    fields["events"] = name;
+  }
   checkAt(place, () => checkSettings(fields, ["from"]));
   return fields;
 }
@@ -104,13 +110,17 @@ function readSchedule(given: unknown, place: string): WantedSchedule {
   });
 }
 
+function isLogName(name: unknown): boolean {
+  return typeof name === "string" && namePattern.test(topicOf(name));
+}
+
 function byName<T>(
   given: unknown,
   place: string,
   read: (one: unknown, place: string) => T,
 ): Map<string, T> {
   const entries = entriesOf(given, place).map(([name, one]) => {
-    if (/^(?!\.\.?$)[\w.-]{1,249}$/.test(place === "logs" ? topicOf(name) : name))
+    if (place === "logs" ? isLogName(name) : namePattern.test(name))
       return [name, read(one, `${place}.${name}`)] as const;
     const rule = "A name has 1 to 249 letters, digits, dots, hyphens and _.";
     throw invalid(`${place} can't have the name ${shownValue(name)}. ${rule}`);

@@ -44,10 +44,18 @@ export class Stored {
   }
 
   async schedule(log: string, name: string): Promise<WholeSchedule | undefined> {
-    const [found] = (await this.ask("listSchedules", { log, name })).schedules;
+    const page = await this.ask("listSchedules", { log, name }).catch((error: unknown) => {
+      // Over HTTP, release 0.4.0 refuses the name. Over gRPC, it ignores it.
+      throw hasCode(error, "invalid-request") ? tooOld(error) : error;
+    });
+    const [found] = page.schedules;
     if (found === undefined) return undefined;
     if (found.content !== undefined) return { ...found, ...found.content };
-    const detail = "A server is too old to show the value of a schedule. Upgrade it first.";
-    throw new ProglogError("unsafe-change", detail, { retryable: false });
+    throw tooOld();
   }
+}
+
+function tooOld(cause?: unknown): ProglogError {
+  const detail = "A server is too old to show the value of a schedule. Upgrade it first.";
+  return new ProglogError("unsafe-change", detail, { retryable: false, cause });
 }

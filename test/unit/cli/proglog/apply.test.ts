@@ -28,7 +28,7 @@ test.each(["describe", "describe --json"])(
     const log = client.log("__proto__", { create: { keys: true } });
     await log.produce("old");
     await log.queue("constructor", { paused: true, only: "newest", priorities: true }).status();
-    await client.queue("null").status();
+    await client.queue("null", { events: log }).status();
     const texts = ["", "7d", "null", " a\r\n\n", "\ufeff\0\u001b\u0085é", "# a: b"];
     const others = [
       Uint8Array.of(255),

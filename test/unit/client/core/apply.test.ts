@@ -89,6 +89,10 @@ describe.each(clientKinds)("a client (%s)", (kind) => {
     [{ queues: { q: { attempts: 0 } } }, "logs.x.queues.q: attempts"],
     [{ queues: { q: { from: 7 } } }, "logs.x.queues.q: from"],
     [{ queues: { q: { only: "newest" } } }, "needs keys"],
+    [{ queues: { q: { events: true } } }, "logs.x.queues.q.events must be"],
+    [{ queues: { q: { events: "nowhere" } } }, "neither exists nor"],
+    [{ queues: { q: { events: "default" } } }, "needs keys"],
+    [{ keys: true, queues: { q: { events: "x" } } }, "can't have events"],
     [{ compact: true, queues: { q: {} } }, "can't have compact"],
     [{ schedules: { s: { cron: "@daily" } } }, "needs a value"],
     [{ schedules: { s: { ...daily, cron: "61 * * * *" } } }, "logs.x.schedules.s: cron"],
@@ -120,6 +124,18 @@ describe.each(clientKinds)("a client (%s)", (kind) => {
     await apply({ retentionMs: 0, queues: { late: { from: "latest" } } });
     await apply({ queues: { q: {} } }, { force: true });
     expect(await client.log(log).queues()).toMatchObject([{ waiting: 0 }, { waiting: 1 }]);
+  });
+
+  test("makes the log of events first, and lets it serve only one log", async () => {
+    const { client, log, apply } = open("jobs");
+    const events = `${log}-events`;
+    const queues = { q: { events } };
+    await client.apply({ logs: { [log]: { queues }, [events]: { keys: true } } });
+    for (const handle of [client.log(events), client.log(events, { json: true })])
+      expect(await apply({ queues: { q: { events: handle } } })).toEqual([]);
+    await expect(open("rival").apply({ queues })).rejects.toThrow("already serves");
+    expect(await apply({ queues: { q: { events: null } } })).toHaveLength(1);
+    expect(await apply({ queues: { q: { events: null } } })).toEqual([]);
   });
 
   test("takes keys away only after the queue has stopped needing them", async () => {
