@@ -2,9 +2,13 @@
  * Formats work queues and their jobs for people.
  * Keys and errors come from users, so they are written as plain text.
  */
+import { isUtf8 } from "node:buffer";
+
 import { formatDuration } from "../../agent/options/duration.js";
+import { timesOf } from "../../common/api/attempt-times.js";
 import type { JobError } from "../../common/api/job-error.js";
 import { errorSummary } from "../../common/api/job-error.js";
+import type { JobEvent } from "../../common/api/job-events.js";
 import type { JobStateName, JobStatus, ListedJob, QueueStatus } from "../../common/api/queues.js";
 import { jobStates, newerQueueDefaults } from "../../common/api/queues.js";
 import { recordJson, timestampText } from "../../http/response/representation.js";
@@ -53,13 +57,14 @@ export function statusLines(queue: QueueStatus): string[] {
     ["starts-max", startsMax === 0 ? "no limit" : String(startsMax)],
     ["starts-per", formatDuration(startsPerMs)],
     ["priorities", queue.priorities === true ? "yes" : "no"],
+    ["events", queue.events ?? "off"],
     ...(queue.workers.length === 0 ? [["workers", "none"]] : []),
     ...queue.workers.map(({ name, active }) => ["worker", `${name}, ${active} active`]),
   ]);
 }
 
 /** What `queues job` prints. */
-export function jobStatusLines(job: JobStatus & JobError): string[] {
+export function jobStatusLines(job: JobStatus & JobError, result?: string): string[] {
   const { offset, state, attempt, atMs, worker, error } = job;
   return tableLines([
     ["job", String(offset)],
@@ -70,7 +75,47 @@ export function jobStatusLines(job: JobStatus & JobError): string[] {
     ...(worker === undefined ? [] : [["worker", worker]]),
     ...detailsOf(job),
     ...(error === null ? [] : [["error", errorSummary(job)]]),
+    ...(result === undefined ? [] : [["result", result]]),
   ]);
+}
+
+/** What `queues history` prints. */
+export function historyLines(events: readonly JobEvent[]): string[] {
+  const rows = events.map((event, at) => {
+    const { attempt, outcome, endedAtMs, worker = "-", error = null, result } = event;
+    const { waitMs, runMs } = timesOf(event, events[at - 1]);
+    const end = result
+      ? `offset ${result.offset} of the log ${result.log}`
+      : errorSummary({ error });
+    return [
+      `${attempt}`,
+      outcome,
+      timestampText(endedAtMs),
+      spanText(waitMs),
+      spanText(runMs),
+      worker,
+      end,
+    ];
+  });
+  return tableLines([
+    ["ATTEMPT", "OUTCOME", "ENDED", "WAITED", "RAN", "WORKER", "ERROR OR RESULT"],
+    ...rows,
+  ]);
+}
+
+function spanText(spanMs: number | null): string {
+  if (spanMs === null) return "-";
+  const units = [
+    ["h", 3_600_000],
+    ["m", 60_000],
+    ["s", 1000],
+  ] as const;
+  const [unit, unitMs] = units.find(([, ms]) => spanMs >= ms) ?? ["ms", 1];
+  return `${Number((spanMs / unitMs).toFixed(1))}${unit}`;
+}
+
+export function valueText(value: Buffer): string {
+  return isUtf8(value) ? value.toString() : `(base64) ${value.toString("base64")}`;
 }
 
 function detailsOf({ priority, progress }: Pick<JobStatus, "priority" | "progress">): string[][] {
@@ -116,7 +161,10 @@ export function jobJson(job: Listed & Partial<Job>): string {
     progress,
     outcome,
   });
-  // A line break in a JSON value is only white space, and mustn't become an escape.
-  const record = recordJson(logRecordOf(job)).replace(/[\t\n\r]/g, " ");
-  return `${record.slice(0, -1)},${fields.slice(1)}`;
+  return `${recordLine(job).slice(0, -1)},${fields.slice(1)}`;
+}
+
+/** A line break in a JSON value is only white space, and mustn't become an escape. */
+export function recordLine(record: Listed): string {
+  return recordJson(logRecordOf(record)).replace(/[\t\n\r]/g, " ");
 }

@@ -7,7 +7,7 @@ import type { Argv, Options } from "yargs";
 
 import { UsageError } from "../../common/usage-error.js";
 import type { ClientLog } from "../../client/grpc/client-log.js";
-import type { QueueSettings, RangeName } from "../../common/api/queues.js";
+import type { QueueSettings, QueueStatus, RangeName } from "../../common/api/queues.js";
 import { newerQueueDefaults, queueRanges } from "../../common/api/queues.js";
 import { ProglogError } from "../../common/errors.js";
 import { counted } from "../../service/explain/types.js";
@@ -24,13 +24,14 @@ import {
   textOf,
   textsOf,
 } from "./flags.js";
+import { showHistory, showJob } from "./one-job.js";
+import type { Print } from "./one-job.js";
 import { notePartition, noteQueues } from "./topics/partition-notes.js";
 import {
   finishedLine,
   harmless,
   jobJson,
   jobLine,
-  jobStatusLines,
   queueLines,
   statusLines,
 } from "./queue-lines.js";
@@ -47,18 +48,21 @@ const settingFlags = {
   "active-max": { ...textFlag, describe: "set: jobs at once; 0 is no limit" },
   "starts-max": { ...textFlag, describe: "set: starts in a period; 0 is no limit" },
   "starts-per": { ...textFlag, describe: "set: the period of --starts-max: 1s" },
+  events: { ...textFlag, describe: "set: log for events; --no-events: none" },
   from: { ...textFlag, describe: "set, if new: earliest, latest or an offset" },
 } as const;
 
 const jobFlags = {
   offset: { ...textFlag, describe: "Select jobs by offset, comma-separated" },
   key: { ...textFlag, describe: "Select the jobs of this key" },
+  error: { ...textFlag, describe: "Select dead jobs whose error has this text" },
   all: { boolean: true, describe: "retry, drop: all jobs; list: all logs" },
   delayed: { boolean: true, describe: "retry, drop: delayed jobs, not dead ones" },
   state: { ...textFlag, describe: "drop: dead, delayed, waiting, active or any" },
   wait: { ...textFlag, describe: "job: wait this long for its end: 30s" },
+  results: { ...textFlag, describe: "job: the log that has its result" },
   before: { ...textFlag, describe: "finished: only jobs below this offset" },
-  limit: { ...textFlag, describe: "finished: how many jobs; default 100" },
+  limit: { ...textFlag, describe: "How many to list; finished: 100, else all" },
 } as const;
 
 const anyCount = { min: 0, max: Number.MAX_SAFE_INTEGER };
@@ -66,20 +70,21 @@ const listedStates = ["waiting", "active", "delayed", "dead"] as const;
 
 /** Each action with the flags that it takes. */
 const actions = {
-  list: ["all"],
+  list: ["all", "limit"],
   show: [],
   set: Object.keys(settingFlags),
   delete: [],
   pause: [],
   resume: [],
-  job: ["wait", "key"],
+  job: ["wait", "key", "results"],
+  history: ["key"],
   finished: ["before", "limit"],
-  waiting: ["offset", "key"],
-  active: ["offset", "key"],
-  dead: ["offset", "key"],
-  delayed: ["offset", "key"],
-  retry: ["offset", "key", "all", "delayed"],
-  drop: ["offset", "key", "all", "delayed", "state"],
+  waiting: ["offset", "key", "limit"],
+  active: ["offset", "key", "limit"],
+  dead: ["offset", "key", "error", "limit"],
+  delayed: ["offset", "key", "limit"],
+  retry: ["offset", "key", "error", "all", "delayed"],
+  drop: ["offset", "key", "error", "all", "delayed", "state"],
 };
 type Action = keyof typeof actions;
 
@@ -90,6 +95,7 @@ export const queuesCommand: ProglogCommand = {
     ["proglog queues", "the queues of all logs"],
     ["proglog queues set senders --attempts 8", "create or change a queue"],
     ["proglog queues job senders 7 --wait 30s", "wait for the job at offset 7"],
+    ["proglog queues history senders 7", "each attempt of that job"],
     ["proglog queues dead senders --log mails", "dead jobs, with their errors"],
     ["proglog queues retry senders --key ann", "try her dead jobs again"],
     ["proglog queues drop senders --delayed --all", "cancel all delayed jobs"],
@@ -100,7 +106,7 @@ export const queuesCommand: ProglogCommand = {
     yargs
       .positional("action", { type: "string", describe: Object.keys(actions).join(", ") })
       .positional("name", { type: "string", describe: "Name of the queue" })
-      .positional("job", { type: "string", describe: "job: its offset" })
+      .positional("job", { type: "string", describe: "job, history: its offset" })
       .options({ log: logFlag, ...flagsFor(next) })
       .option("json", { boolean: true, describe: "Print JSON; for jobs, a line for each" }),
   plan: (split) => {
@@ -113,7 +119,7 @@ export const queuesCommand: ProglogCommand = {
       };
       const hasLog = plan.hasLog || (session.surroundings.env["PROGLOG_LOG"] ?? "") !== "";
       if (plan.action === "list" && (plan.isAll || !hasLog)) {
-        await listAll(session, print);
+        await listAll(plan, session, print);
       } else {
         await run(plan, session, print);
         await notePartition(session);
@@ -148,18 +154,13 @@ function planOf(split: SplitArguments) {
   if ((action === "list") !== (name === undefined)) {
     throw new UsageError(`queues ${action} takes ${action === "list" ? "no" : "a queue's"} name.`);
   }
-  const offsets = textsOf(split, "offset").flatMap((list) => list.split(","));
-  const key = textOf(split, "key");
-  const selection = {
-    ...(offsets.length > 0 && { offsets: offsets.map((one) => offsetOf("offset", one.trim())) }),
-    ...(key !== undefined && { key }),
-  };
+  const selection = selectionOf(split);
   const isSelected = Object.keys(selection).length > 0;
   if (action === "list" && isOn(split, "all") && "log" in split) {
     throw new UsageError("Use either --all or --log.");
   }
   if (taken.includes("delayed") && isSelected === isOn(split, "all")) {
-    throw new UsageError(`queues ${action} needs either --all, or --offset or --key.`);
+    throw new UsageError(`queues ${action} needs either --all, or --offset, --key or --error.`);
   }
   if ("state" in split && "delayed" in split) {
     throw new UsageError("Use either --state or --delayed.");
@@ -177,7 +178,8 @@ function planOf(split: SplitArguments) {
     job: jobOf(split, action),
     waitMs: durationOf(split, "wait", queueRanges.delayMs),
     before: integerOf(split, "before", anyCount),
-    limit: integerOf(split, "limit", anyCount) ?? 100,
+    limit: integerOf(split, "limit", anyCount),
+    results: textOf(split, "results"),
     state:
       listedStates.find((state) => state === action) ??
       choiceOf(split, "state", [...listedStates, "any"]) ??
@@ -187,9 +189,24 @@ function planOf(split: SplitArguments) {
   } as const;
 }
 
+/** @throws UsageError */
+function selectionOf(split: SplitArguments) {
+  const offsets = textsOf(split, "offset").flatMap((list) => list.split(","));
+  const [key, error] = [textOf(split, "key"), textOf(split, "error")];
+  if (error === "")
+    throw new UsageError("--error needs a text. An empty one would select all jobs.");
+  const isDead = !isOn(split, "delayed") && (textOf(split, "state") ?? "dead") === "dead";
+  if (error !== undefined && !isDead) throw new UsageError("--error selects only dead jobs.");
+  return {
+    ...(offsets.length > 0 && { offsets: offsets.map((one) => offsetOf("offset", one.trim())) }),
+    ...(key !== undefined && { key }),
+    ...(error !== undefined && { error }),
+  };
+}
+
 /** The offset of the job to look up. @throws UsageError */
 function jobOf({ job, key }: SplitArguments, action: Action): number | undefined {
-  if (action !== "job") {
+  if (action !== "job" && action !== "history") {
     if (job === undefined) return undefined;
     throw new UsageError(`queues ${action} takes nothing after the queue's name.`);
   }
@@ -197,7 +214,9 @@ function jobOf({ job, key }: SplitArguments, action: Action): number | undefined
   if (key !== undefined) throw new UsageError("Use either the offset of the job or --key.");
   const offset = typeof job === "string" && /^\d{1,16}$/.test(job) ? Number(job) : NaN;
   if (Number.isSafeInteger(offset)) return offset;
-  throw new UsageError("queues job needs a queue's name, and then the offset of the job or --key.");
+  throw new UsageError(
+    `queues ${action} needs a queue's name, and then the offset of the job or --key.`,
+  );
 }
 
 function offsetOf(flag: string, text: string): number {
@@ -212,6 +231,7 @@ function settingsOf(split: SplitArguments): Partial<QueueSettings> {
     order: choiceOf(split, "order", ["key", "none"]),
     only: choiceOf(split, "only", ["all", "newest"]),
     priorities: "priorities" in split ? isOn(split, "priorities") : undefined,
+    events: split["events"] === false ? null : textOf(split, "events"),
     attempts: countOf("attempts", "attempts"),
     activeMax: countOf("active-max", "activeMax"),
     startsMax: countOf("starts-max", "startsMax"),
@@ -226,13 +246,16 @@ function settingsOf(split: SplitArguments): Partial<QueueSettings> {
 
 type Plan = ReturnType<typeof planOf>;
 type Queue = ReturnType<ClientLog["queue"]>;
-type Print = (json: string, lines: readonly string[]) => Promise<void>;
 
-async function listAll(session: Session, print: Print): Promise<void> {
+async function listAll({ limit }: Plan, session: Session, print: Print): Promise<void> {
   const { client, timeoutMs, stopping: signal } = session;
   const queues = await client.allQueues({ timeoutMs, signal });
-  await print(JSON.stringify(queues), queueLines(queues));
+  await printQueues(queues.slice(0, limit), print);
   await noteQueues(session, queues);
+}
+
+async function printQueues(queues: readonly QueueStatus[], print: Print): Promise<void> {
+  await print(JSON.stringify(queues), queueLines(queues));
 }
 
 async function run(plan: Plan, session: Session, print: Print): Promise<void> {
@@ -241,7 +264,7 @@ async function run(plan: Plan, session: Session, print: Print): Promise<void> {
   const limits = { timeoutMs, signal };
   const log = client.log(logName);
   const queues = await log.queues(limits);
-  if (action === "list") return print(JSON.stringify(queues), queueLines(queues));
+  if (action === "list") return printQueues(queues.slice(0, plan.limit), print);
   const before = queues.find((known) => known.name === name);
   if (before === undefined && action !== "set") {
     const detail = `The log ${logName} has no queue ${JSON.stringify(name)}.`;
@@ -250,12 +273,15 @@ async function run(plan: Plan, session: Session, print: Print): Promise<void> {
   if (action === "show" && before !== undefined) {
     return print(JSON.stringify(before), statusLines(before));
   }
+  if ((action === "job" || action === "history") && before !== undefined) {
+    const asked = { ...plan, queue: before, job: plan.job ?? { key: plan.selection.key ?? "" } };
+    return (action === "job" ? showJob : showHistory)(asked, session, print);
+  }
   const queue = log.queue(name, { ...settings, from, create: action === "set" });
   if (action === "delete") {
     await queue.delete(limits);
     return print(JSON.stringify({ deleted: name }), [`deleted ${name}`]);
   }
-  if (action === "job") return showJob(plan, queue, session, print);
   if (action === "finished") return listFinished(plan, queue, session, print);
   if (actions[action].length > 0 && action !== "set") return runOnJobs(plan, queue, session, print);
   const wanted = action === "set" ? settings : { paused: action === "pause" };
@@ -272,25 +298,17 @@ async function run(plan: Plan, session: Session, print: Print): Promise<void> {
   await print(JSON.stringify(after), statusLines(after));
   if (from !== undefined) surroundings.complain(`--from is ignored, because ${name} exists.`);
   const old = { ...newerQueueDefaults, ...before };
-  if (Object.entries(wanted).every(([setting, value]) => Reflect.get(old, setting) === value)) {
+  if (
+    Object.entries(wanted).every(
+      ([setting, value]) => (Reflect.get(old, setting) ?? null) === value,
+    )
+  ) {
     surroundings.complain(`Nothing changed: ${name} was already so.`);
   }
 }
 
-async function showJob(
-  { job, selection: { key = "" }, waitMs }: Plan,
-  queue: Queue,
-  { timeoutMs, stopping: signal }: Session,
-  print: Print,
-): Promise<void> {
-  const options = { timeoutMs, signal, waitMs };
-  const status = await (job === undefined ? queue.job({ key }, options) : queue.job(job, options));
-  if (status !== undefined) return print(JSON.stringify(status), jobStatusLines(status));
-  throw new ProglogError("not-found", `The queue has no job with the key ${JSON.stringify(key)}.`);
-}
-
 async function listFinished(
-  { before, limit }: Plan,
+  { before, limit = 100 }: Plan,
   queue: Queue,
   { timeoutMs, stopping: signal, output, surroundings }: Session,
   print: Print,
@@ -305,7 +323,7 @@ async function listFinished(
 }
 
 async function runOnJobs(
-  { action, selection, state }: Plan,
+  { action, selection, state, limit }: Plan,
   queue: Queue,
   { timeoutMs, stopping: signal, output, surroundings }: Session,
   print: Print,
@@ -320,13 +338,13 @@ async function runOnJobs(
     const what = `${action === "drop" ? "dropped" : "requeued"} ${counted(count, noun)}`;
     await print(JSON.stringify({ count }), [what]);
     const other = action === "drop" ? "other jobs, add --state" : "delayed jobs, add --delayed";
-    const hint = state === "dead" ? ` For ${other}.` : "";
+    const hint = state === "dead" && !("error" in selection) ? ` For ${other}.` : "";
     if (count === 0) surroundings.complain(`Nothing changed: no ${noun} matches.${hint}`);
     return;
   }
   let count = 0;
   for await (const job of queue[state](filter)) {
-    if (output.gone.aborted) return;
+    if (output.gone.aborted || count === limit) return;
     count += 1;
     await print(jobJson(job), [jobLine(job, state)]);
   }

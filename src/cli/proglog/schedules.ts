@@ -1,5 +1,5 @@
 /**
- * `proglog schedules`: lists, sets and deletes schedules.
+ * `proglog schedules`: shows, sets, runs and deletes schedules.
  *
  * `set` replaces the whole schedule. So it needs the rule and the value each time.
  */
@@ -9,7 +9,7 @@ import { formatDuration } from "../../agent/options/duration.js";
 import { UsageError } from "../../common/usage-error.js";
 import { hasCode } from "../../client/core/errors.js";
 import { JsonValue } from "../../client/grpc/record.js";
-import type { Schedule, ScheduleRule } from "../../common/api/schedules.js";
+import type { ListedSchedule, Schedule, ScheduleRule } from "../../common/api/schedules.js";
 import { everyMsRange } from "../../common/api/schedules.js";
 import { ProglogError } from "../../common/errors.js";
 import { timestampText } from "../../http/response/representation.js";
@@ -17,10 +17,10 @@ import type { SplitArguments } from "../proglog-node/node-flags.js";
 import type { ProglogCommand, Session } from "./command.js";
 import { noneIfForbidden } from "./command.js";
 import { exitCodes } from "./exit-codes.js";
-import { durationOf, isOn, logFlag, pairsOf, textFlag, textOf } from "./flags.js";
+import { durationOf, integerOf, isOn, logFlag, pairsOf, textFlag, textOf } from "./flags.js";
 import { isJson } from "./json-lines.js";
 import { notePartition } from "./topics/partition-notes.js";
-import { harmless } from "./queue-lines.js";
+import { harmless, valueText } from "./queue-lines.js";
 import { fewAtOnce } from "./records/partitions.js";
 import { tableLines } from "./table.js";
 
@@ -33,27 +33,34 @@ const setFlags = {
   "value-json": { boolean: true, describe: "set: store the value as JSON" },
 } as const;
 
+const actions = ["list", "show", "set", "run", "delete"];
+const titles = ["LOG", "NAME", "RULE", "KEY", "NEXT", "LAST", "OFFSET", "VALUE"];
+/** Each value takes a request, so a longer list has none. A list shows only the start of each. */
+const listedValues = { countMax: 1000, lengthMax: 60 };
+
 /** Does an action. Returns its result for `--json`, and the lines for people. */
 type Step = (session: Session) => Promise<readonly [result: object, lines: readonly string[]]>;
 
 export const schedulesCommand: ProglogCommand = {
   usage: "schedules [action] [name] [value]",
-  summary: "List, set or delete schedules of a log",
+  summary: "List, set, run or delete schedules",
   examples: [
     ["proglog schedules", "those of all logs"],
     ["proglog schedules --log reports", "their next and last runs"],
     ['proglog schedules set daily go --cron "0 6 * * *"', "append go at 06:00 UTC"],
     ["proglog schedules set poll tick --every 5s", "append tick every 5 s"],
+    ["proglog schedules run daily", "append one run now"],
     ["proglog schedules delete poll", "its records stay"],
   ],
-  actions: ["list", "set", "delete"],
+  actions,
   addFlags: (yargs: Argv) =>
     yargs
-      .positional("action", { type: "string", describe: "list, set or delete" })
+      .positional("action", { type: "string", describe: actions.join(", ") })
       .positional("name", { type: "string", describe: "Name of the schedule" })
       .positional("value", { type: "string", describe: "set: the value of its records" })
       .options({ log: logFlag, ...setFlags })
       .option("all", { boolean: true, describe: "list: all logs, despite $PROGLOG_LOG" })
+      .option("limit", { ...textFlag, describe: "list: how many; by default all" })
       .option("json", { boolean: true, describe: "Print JSON" }),
   plan: (split) => {
     const step = stepOf(split);
@@ -71,8 +78,8 @@ export const schedulesCommand: ProglogCommand = {
 /** @throws UsageError */
 function stepOf(split: SplitArguments): Step {
   const { action = "list", name, value } = split;
-  if (action !== "list" && action !== "set" && action !== "delete") {
-    const range = "list, set or delete";
+  if (typeof action !== "string" || !actions.includes(action)) {
+    const range = actions.join(", ");
     throw new UsageError(`Unknown action ${JSON.stringify(action)} for schedules; use ${range}.`);
   }
   const stray = Object.keys(setFlags).find((flag) => flag in split && action !== "set");
@@ -81,32 +88,78 @@ function stepOf(split: SplitArguments): Step {
     throw new UsageError("--all only lists schedules, and takes no --log.");
   }
   if (action === "list") {
-    if (name === undefined) return async (session) => list(split, session);
+    const limit = integerOf(split, "limit", { min: 0, max: Number.MAX_SAFE_INTEGER });
+    if (name === undefined) return async (session) => list(split, limit, session);
     throw new UsageError("schedules list shows all schedules of the log; it takes no name.");
   }
+  if ("limit" in split) throw new UsageError(`schedules ${action} doesn't take --limit.`);
   if (typeof name !== "string") {
     throw new UsageError(`schedules ${action} needs the name of a schedule.`);
   }
   if (action === "set") return setStep(split, name);
-  if (value !== undefined) throw new UsageError("schedules delete takes no value.");
+  if (value !== undefined) throw new UsageError(`schedules ${action} takes no value.`);
+  if (action === "show") return async (session) => show(name, session);
+  if (action === "run") return async (session) => run(name, session);
   return async ({ client, logName, timeoutMs, stopping: signal }) => {
     if (await client.log(logName).unschedule(name, { timeoutMs, signal })) {
       return [{ deleted: name }, [`deleted ${name}`]];
     }
-    const detail = `The log ${logName} has no schedule ${JSON.stringify(name)}.`;
-    throw new ProglogError("unknown-schedule", detail);
+    throw unknownSchedule({ log: logName, name });
   };
 }
 
-async function list(split: SplitArguments, session: Session): ReturnType<Step> {
+type Named = Pick<Schedule, "log" | "name">;
+
+function unknownSchedule({ log, name }: Named): ProglogError {
+  const detail = `The log ${log} has no schedule ${JSON.stringify(name)}.`;
+  return new ProglogError("unknown-schedule", detail);
+}
+
+async function run(name: string, session: Session): ReturnType<Step> {
+  const { client, logName, timeoutMs, stopping: signal } = session;
+  const { offset } = await client.log(logName).runSchedule(name, { timeoutMs, signal });
+  return [{ offset }, [`appended a run of ${name} at offset ${offset}`]];
+}
+
+async function show(name: string, session: Session): ReturnType<Step> {
+  const named = { log: session.logName, name };
+  const schedule = await withContent(named, session);
+  if (schedule === undefined) throw unknownSchedule(named);
+  const rows = rowOf(schedule).map((cell, at) => [titles[at]?.toLowerCase() ?? "", cell]);
+  const headers = Object.entries(schedule.content?.headers ?? {});
+  return [schedule, tableLines([...rows, ...headers.map((pair) => ["header", pair.join("=")])])];
+}
+
+async function withContent(
+  { log, name }: Named,
+  { client, timeoutMs, stopping: signal }: Session,
+): Promise<ListedSchedule | undefined> {
+  // Loading the client's code at the start would slow down the help.
+  const { calls } = (await import("../../client/core/log-base.js")).partsOf(client);
+  const { schedules } = await calls.run({ timeoutMs, signal }, [], async (limits) =>
+    calls.ask("listSchedules", { log, name }, limits),
+  );
+  // Release 0.4.0 ignores the name.
+  return schedules.find((schedule) => schedule.name === name);
+}
+
+async function list(
+  split: SplitArguments,
+  limit: number | undefined,
+  session: Session,
+): ReturnType<Step> {
   const { client, logName, timeoutMs, stopping: signal, surroundings } = session;
   const hasLog = "log" in split || (surroundings.env["PROGLOG_LOG"] ?? "") !== "";
-  const schedules =
+  const all =
     hasLog && !isOn(split, "all")
       ? await client.log(logName).schedules({ timeoutMs, signal })
       : await allSchedules(session);
-  const titles = ["LOG", "NAME", "RULE", "KEY", "NEXT", "LAST", "OFFSET"];
-  const rows = [titles, ...schedules.map((schedule) => [schedule.log, ...rowOf(schedule)])];
+  const some = all.slice(0, limit);
+  const schedules =
+    some.length > listedValues.countMax
+      ? some
+      : await fewAtOnce(some, async (one) => (await withContent(one, session)) ?? one);
+  const rows = [titles, ...schedules.map((schedule) => rowOf(schedule, listedValues.lengthMax))];
   const hasOthers = schedules.some(({ log }) => log !== logName);
   return [schedules, tableLines(hasOthers ? rows : rows.map((row) => row.slice(1)))];
 }
@@ -125,11 +178,14 @@ async function allSchedules({ client, timeoutMs, stopping: signal }: Session): P
   return lists.flat();
 }
 
-function rowOf(schedule: Schedule): string[] {
+function rowOf(schedule: ListedSchedule, lengthMax = Infinity): string[] {
   const { name, cron, timeZone = "UTC", everyMs = 0, key, nextMs, lastMs, lastOffset } = schedule;
   const rule = cron === undefined ? `every ${formatDuration(everyMs)}` : `${cron} in ${timeZone}`;
   const last = lastMs === null ? "-" : timestampText(lastMs);
-  return [name, rule, key, timestampText(nextMs), last, String(lastOffset ?? "-")];
+  const { log, content } = schedule;
+  const value = content ? valueText(Buffer.from(content.message, "base64")) : "-";
+  const start = value.length > lengthMax ? `${value.slice(0, lengthMax)}…` : value;
+  return [log, name, rule, key, timestampText(nextMs), last, String(lastOffset ?? "-"), start];
 }
 
 /** @throws UsageError */

@@ -197,6 +197,18 @@ describe.each([
     return client;
   }
 
+  test("runs a schedule now, if it may write to the log", async () => {
+    const name = await newLog();
+    const log = clientOf(scoped).log<string>(name, { json: true });
+    const schedule = await log.schedule("s", hourly, "go");
+    await expect(clientOf(tokenOf("read")).log(name).runSchedule("s")).rejects.toMatchObject({
+      code: "permission-denied",
+    });
+    for (const offset of [0, 1]) expect(await log.runSchedule("s")).toEqual({ offset });
+    expect(await log.read(1)).toMatchObject({ data: "go", key: "s" });
+    expect(await log.schedules()).toEqual([schedule]);
+  });
+
   test("selects dead jobs by the message of their error", async () => {
     const queue = clientOf(scoped)
       .log<string>(await newLog(), { json: true })

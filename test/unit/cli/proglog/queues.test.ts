@@ -137,6 +137,67 @@ test("a new queue says that it repeats the jobs of another one", async () => {
   expect((await run("queues set meant --from earliest")).complaints).toEqual([]);
 });
 
+test("a job shows its attempts and its result, which can't control the terminal", async () => {
+  for (const log of ["events", "results"]) await run(`logs create ${log} --keys`);
+  expect((await run("queues history q 0")).complaints.join()).toContain("--events LOG");
+  expect((await run("queues set q --events events --backoff 0")).printed).toMatch(
+    /^events +events$/m,
+  );
+  const client = cluster.client();
+  const queue = client.queue("q", { results: client.log("results") });
+  await queue.add("a");
+  const worker = queue.work(
+    async ({ attempt }) =>
+      attempt > 1 ? "sent\u001b[2J" : Promise.reject(new Error("no\u001b[2J")),
+    { name: "mailer", onError: () => {} },
+  );
+  const result = /^result +sent\\u001b\[2J$/m;
+  expect((await run("queues job q 0 --wait 30s")).printed).toMatch(result);
+  await worker.close();
+  const { printed } = await run("queues history q 0");
+  expect(printed).toMatch(/^1 +retry +\S+Z +\S+s +\S+s +mailer +no\\u001b\[2J$/m);
+  expect(printed).toMatch(/^2 +done .* offset 0 of the log results$/m);
+  expect(await json("queues history q 0")).toMatchObject([{ attempt: 1 }, { attempt: 2 }]);
+  expect((await run("queues set q --no-events")).printed).toMatch(/^events +off$/m);
+  expect((await run("queues job q 0 --results results")).printed).toMatch(result);
+  expect(await json("queues job q 0 --results results")).toMatchObject({ record: { offset: 0 } });
+  await run("queues set q --events events");
+  await client.deleteLog("results");
+  await cluster.advance(1000);
+  await run("logs create results");
+  await run("produce --log results another");
+  expect((await run("queues job q 0")).complaints.join()).toContain("deleted with its log");
+});
+
+test("dead jobs are selected by their error, and lists take a limit", async () => {
+  await run("produce full gone full");
+  const queue = cluster.client().queue("q");
+  const worker = queue.work(async (job) => Promise.reject(new GiveUp(job.text())), {
+    onError: () => {},
+  });
+  await queue.job(2, { waitMs: 30_000 });
+  await worker.close();
+  expect(await json("queues dead q --error gone")).toMatchObject({ offset: 1 });
+  expect(await json("queues dead q --limit 1")).toMatchObject({ offset: 0 });
+  expect(await json("queues retry q --error full")).toEqual({ count: 2 });
+  expect(await json("queues drop q --error gone")).toEqual({ count: 1 });
+  expect(await json("queues --limit 0")).toEqual([]);
+});
+
+test("a schedule shows its value, and runs now without a change of its plan", async () => {
+  for (const name of ["a", "b"])
+    await run(`schedules set ${name} go\u0007 --every 1h --header h=1`);
+  const { printed } = await run("schedules show a");
+  expect(printed).toMatch(/^value +go\\u0007\nheader +h=1$/m);
+  expect(await json("schedules run a")).toEqual({ offset: 0 });
+  const headers = { h: "1", "proglog-scheduled-at": expect.any(String) };
+  expect(await json("consume")).toMatchObject({ message: "go\u0007", key: "a", headers });
+  expect((await run("schedules show a")).printed).toBe(printed);
+  expect(await json("schedules --limit 1")).toMatchObject([{ name: "a" }]);
+  for (const action of ["run", "show"])
+    expect((await run(`schedules ${action} c`)).complaints.join()).toContain("(unknown-schedule)");
+});
+
 test("the schedules of all logs are listed, unless a log is named", async () => {
   await run("logs create reports");
   await run("schedules set nightly x --every 1h --log reports");
@@ -155,8 +216,8 @@ test("schedules are set, listed and deleted", async () => {
   await cluster.advance(90_000);
   expect(await json("consume")).toMatchObject({ message: { n: 1 }, key: "k", headers: { a: "1" } });
   const { printed } = await run("schedules");
-  expect(printed).toMatch(/^daily +@daily in Europe\/Berlin +daily +\S+Z +- +-$/m);
-  expect(printed).toMatch(/^poll +every 1m +k +\S+Z +\S+Z +0$/m);
+  expect(printed).toMatch(/^daily +@daily in Europe\/Berlin +daily +\S+Z +- +- +y$/m);
+  expect(printed).toMatch(/^poll +every 1m +k +\S+Z +\S+Z +0 +{"n":1}$/m);
   expect(await json("schedules delete poll")).toEqual({ deleted: "poll" });
   expect((await run("schedules delete poll")).complaints.join()).toContain("(unknown-schedule)");
   expect(await json("schedules")).toMatchObject([{ name: "daily" }]);
@@ -173,6 +234,12 @@ test.each([
   ["schedules set s --every 1s", "value"],
   ["schedules set s x --every 1s --value-json", "--value-json"],
   ["schedules delete", "name"],
+  ["schedules run s x", "value"],
+  ["schedules run s --limit 1", "--limit"],
+  ["queues drop q --error ", "--error"],
+  ["queues drop q --error x --state any", "--error"],
+  ["queues retry q --error x --delayed", "--error"],
+  ["queues history q", "offset"],
   ["schedules delete s --all", "--all"],
   ["schedules delete s --key k", "--key"],
   ["queues drop q --all --state ", "--state"],
