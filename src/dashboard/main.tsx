@@ -12,7 +12,7 @@ import type { ClusterStatus } from "../common/api/cluster-status.js";
 import { topicOf } from "../common/api/log-description.js";
 import type { LogDescription } from "../common/api/log-description.js";
 import { address, linkTo } from "./data/address.js";
-import { zonedTime, zoneName } from "./data/format.js";
+import { offsetOf, zonedTime, zoneName } from "./data/format.js";
 import { rated } from "./data/logs.js";
 import type { RatedLogs } from "./data/logs.js";
 import { refresh, usePoll } from "./data/poll.js";
@@ -22,9 +22,11 @@ import { access, followWithToken, serverName, signOut } from "./data/requests.js
 import { useSignal } from "./data/signal.js";
 import { verdictOf } from "./data/verdict.js";
 import type { Verdict } from "./data/verdict.js";
+import { AllSchedules } from "./pages/all-schedules.js";
 import { ClusterPage } from "./pages/cluster.js";
 import { GroupPage } from "./pages/group.js";
 import { GroupsPage } from "./pages/groups.js";
+import { JobPage } from "./pages/job.js";
 import { LogPage } from "./pages/log.js";
 import { Overview } from "./pages/overview.js";
 import { QueuePage } from "./pages/queue.js";
@@ -38,6 +40,7 @@ import { SignIn } from "./parts/sign-in.js";
 const sections = [
   ["Logs", [], "M4 6h16M4 12h16M4 18h10"],
   ["Queues", ["queues"], "M3 8l9-4 9 4-9 4zM3 12.5l9 4 9-4M3 17l9 4 9-4"],
+  ["Schedules", ["schedules"], "M12 3a9 9 0 100 18 9 9 0 000-18M12 7v5l3 2"],
   [
     "Groups",
     ["groups"],
@@ -102,12 +105,15 @@ function Frame(props: { readonly server: string; readonly hasToken: boolean }): 
 
 function Page({ status }: { readonly status: ClusterStatus | undefined }): VNode {
   const { path } = address.value;
-  const [section, name, part, queue] = path;
+  const [section, name, part, queue, jobs, job = ""] = path;
   // Several pages need the rates of all logs, and share their history.
   const logs = usePoll<RatedLogs>(
     "logs",
     async (round, before) => rated(await round.list<LogDescription>(["logs"]), before),
-    { hasRates: true, isPaused: name !== undefined && section !== "groups" },
+    {
+      hasRates: true,
+      isPaused: name === undefined ? section === "schedules" : section !== "groups",
+    },
   );
   const all = logs.value?.logs ?? [];
   const key = path.join("/");
@@ -115,6 +121,7 @@ function Page({ status }: { readonly status: ClusterStatus | undefined }): VNode
     if (section === undefined || section === "logs" || section === "topics")
       return <Overview logs={logs} />;
     if (section === "queues") return <QueuesPage logs={all} />;
+    if (section === "schedules") return <AllSchedules />;
     if (section === "groups") return <GroupsPage logs={all} />;
     if (section === "cluster") return <ClusterPage status={status} logs={logs} />;
   } else if (part === undefined) {
@@ -122,7 +129,9 @@ function Page({ status }: { readonly status: ClusterStatus | undefined }): VNode
     if (section === "topics") return <TopicPage key={key} name={topicOf(name)} />;
     if (section === "groups") return <GroupPage key={key} name={name} logs={all} />;
   } else if (section === "logs" && part === "queues" && queue) {
-    return <QueuePage key={key} log={name} name={queue} />;
+    if (jobs === undefined) return <QueuePage key={key} log={name} name={queue} />;
+    const offset = jobs === "jobs" ? offsetOf(job) : undefined;
+    if (offset !== undefined) return <JobPage key={key} log={name} name={queue} offset={offset} />;
   }
   return <Heading title="There is no such page" above={[["Logs", linkTo([])]]} />;
 }

@@ -17,7 +17,8 @@ export interface Address {
 
 type ParameterName =
   | ("tab" | "search" | "sort" | "page" | "from" | "key" | "record" | "as" | "append")
-  | ("retriesFrom" | "contains" | "since" | "until" | "all" | "partition");
+  | ("retriesFrom" | "contains" | "since" | "until" | "all" | "partition")
+  | ("error" | "period" | "results");
 
 /** The current address. */
 export const address = new Signal(currentAddress());

@@ -25,6 +25,13 @@ export const access = new Signal<Access>({
 /** The name of the node or gateway that serves the page. */
 export const serverName = new Signal("");
 
+let serverAheadMs = 0;
+
+/** The server's time, to about a second. The browser's own clock may be wrong. */
+export function serverNow(): number {
+  return webClock.wallNow() + serverAheadMs;
+}
+
 /** An error that the node has sent, or the lack of an answer. */
 export class Problem extends Error {
   /** One of docs/reference/errors.md, or `no-answer`. */
@@ -143,6 +150,8 @@ async function withTicket(path: string): Promise<string> {
 }
 
 function note({ status, ok, headers }: Response, token: string): void {
+  const dateMs = Date.parse(headers.get("Date") ?? "");
+  if (!Number.isNaN(dateMs)) serverAheadMs = dateMs - webClock.wallNow();
   const name = headers.get("X-Proglog-Node");
   if (name !== null && name !== serverName.value) serverName.set(name);
   if (ok && token !== "") inStorage((storage) => storage.setItem(storedName, token));

@@ -12,6 +12,7 @@ import type { LogDescription } from "../../common/api/log-description.js";
 import { parseJson } from "../../common/text/parse-json.js";
 import { linkWith, pathOf } from "../data/address.js";
 import { count, duration } from "../data/format.js";
+import type { Draft } from "../data/job-copy.js";
 import { refresh } from "../data/poll.js";
 import { visible } from "../data/record-text.js";
 import { problemOf, request } from "../data/requests.js";
@@ -27,7 +28,7 @@ const outcomes: Readonly<Record<string, string>> = {
 const replaced = "The log was deleted and created again. To append to it, open this form again.";
 
 /** A body with its Idempotency-Key. */
-interface Attempt {
+export interface Attempt {
   readonly body: string;
   readonly key: string;
   /** True once a try may have appended the record. */
@@ -57,9 +58,7 @@ export function AppendForm(props: {
       return;
     }
     setResult("busy");
-    if (attempt.current?.body !== body) {
-      attempt.current = { body, key: `dashboard-${webRandom.uuid()}` };
-    }
+    attempt.current = attemptOf(body, attempt.current);
     const { said, isAppended } = await append(log, attempt.current);
     if (isAppended) attempt.current = undefined;
     setResult(said);
@@ -109,34 +108,42 @@ function onEnter(event: KeyboardEvent, send: () => Promise<void>): void {
   if (isShortcut && !event.repeat) void send();
 }
 
-function Fields(): VNode {
+/** The fields of a record. */
+export function Fields({ draft }: { readonly draft?: Partial<Draft> }): VNode {
+  const [form, setForm] = useState(draft?.form ?? "Text");
   return (
     <div class="fields">
       <label class="whole">
         Value
-        <textarea name="message" rows={4} spellcheck={false} />
+        <textarea name="message" rows={4} spellcheck={false} defaultValue={draft?.message} />
       </label>
       <label>
         Store as
-        <select name="form">
+        <select name="form" value={form} onChange={(event) => setForm(event.currentTarget.value)}>
           <option>Text</option>
           <option>JSON</option>
         </select>
       </label>
       <label>
         Key (optional)
-        <input name="key" type="text" spellcheck={false} />
+        <input name="key" type="text" spellcheck={false} defaultValue={draft?.key} />
       </label>
       <label>
         Headers (optional)
-        <textarea name="headers" rows={1} spellcheck={false} placeholder="name: value" />
+        <textarea
+          name="headers"
+          rows={draft ? 2 : 1}
+          defaultValue={draft?.headers}
+          spellcheck={false}
+          placeholder="name: value"
+        />
       </label>
     </div>
   );
 }
 
 /** Returns the append's body, or what is wrong with the form. */
-function bodyOf(form: HTMLFormElement): string | { field: string; fault: string } {
+export function bodyOf(form: HTMLFormElement): string | { field: string; fault: string } {
   const text = fieldOf(form, "message");
   const isJson = fieldOf(form, "form") === "JSON";
   try {
@@ -160,17 +167,33 @@ function bodyOf(form: HTMLFormElement): string | { field: string; fault: string 
   return `{"message":${isJson ? text : JSON.stringify(text)},${others.slice(1)}`;
 }
 
-async function append(
+/** The same body keeps its key, so that sending it again appends nothing twice. */
+export function attemptOf(body: string, last: Attempt | undefined): Attempt {
+  return last?.body === body ? last : { body, key: `dashboard-${webRandom.uuid()}` };
+}
+
+interface Receipt {
+  readonly offset: number;
+  readonly duplicate?: true;
+}
+
+/** @throws Problem */
+export async function sendAppend(
   { name, id }: LogDescription,
+  { body, key }: Attempt,
+): Promise<Receipt> {
+  const path = id === 0 ? "dashboard/append" : pathOf(["logs", name, "data"], { id });
+  const answer = await request(path, { method: "POST", headers: { "Idempotency-Key": key }, body });
+  return parseJson(await answer.text()) as Receipt;
+}
+
+async function append(
+  log: LogDescription,
   attempt: Attempt,
 ): Promise<{ said: VNode; isAppended: boolean }> {
-  const path = id === 0 ? "dashboard/append" : pathOf(["logs", name, "data"], { id });
-  const { body, key } = attempt;
   const startMs = webClock.now();
   try {
-    const headers = { "Idempotency-Key": key };
-    const text = await (await request(path, { method: "POST", headers, body })).text();
-    const { offset, duplicate } = parseJson(text) as { offset: number; duplicate?: true };
+    const { offset, duplicate } = await sendAppend(log, attempt);
     const took = ` in ${duration(webClock.now() - startMs)}, on the disks of a majority`;
     const said = (
       <p class="notice good">

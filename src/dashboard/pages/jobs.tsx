@@ -8,14 +8,14 @@ import { useEffect, useState } from "preact/hooks";
 import { errorSummary, jobErrorOf } from "../../common/api/job-error.js";
 import type { QueueStatus } from "../../common/api/queues.js";
 import { parseJson } from "../../common/text/parse-json.js";
-import { address, go, linkTo, linkWith, pathOf } from "../data/address.js";
+import { address, linkTo, linkWith, pathOf } from "../data/address.js";
 import { count, counted } from "../data/format.js";
 import { usePoll } from "../data/poll.js";
 import { pageOf, visible } from "../data/record-text.js";
 import type { ShownRecord } from "../data/record-text.js";
 import { requestChange } from "../data/requests.js";
 import { Action } from "../parts/actions.js";
-import { Card, fieldOf, Step, Time, Trouble } from "../parts/basics.js";
+import { Card, Step, Time, Trouble } from "../parts/basics.js";
 import { Key, Preview } from "../parts/record.js";
 import { Table } from "../parts/table.js";
 import type { Column } from "../parts/table.js";
@@ -57,7 +57,8 @@ const workerColumn: Column<ShownRecord> = {
   cell: ({ worker = "–" }) => visible(worker),
 };
 
-interface InQueue {
+/** The queue of a page, and why the user can't change it. */
+export interface InQueue {
   readonly queue: QueueStatus;
   readonly refusal: string | undefined;
 }
@@ -78,40 +79,25 @@ export function DelayedJobs(props: InQueue): VNode {
   );
 }
 
-/** Limits the lists, and their buttons for all jobs, to one key. */
-export function KeyFilter(): VNode {
-  const { key = "" } = address.value.query;
-  const linkOf = (wanted: string): string => linkWith({ key: wanted, from: "", retriesFrom: "" });
-  return (
-    <form
-      class="row"
-      role="search"
-      autocomplete="off"
-      onSubmit={(event) => {
-        event.preventDefault();
-        go(linkOf(fieldOf(event.currentTarget, "key")));
-      }}
-    >
-      <input
-        key={key}
-        name="key"
-        type="text"
-        aria-label="Only jobs with this key"
-        placeholder="Key"
-        defaultValue={key}
-        spellcheck={false}
-        autocapitalize="off"
-      />
-      <button type="submit">Filter</button>
-      {key !== "" && <Step to={linkOf("")}>All keys</Step>}
-    </form>
-  );
+/** The filter in the address. Only dead jobs can be selected by their error. */
+function filterOf(state: JobList["state"]): Readonly<Record<"key" | "error", string>> {
+  const { key = "", error = "" } = address.value.query;
+  return { key, error: state === "dead" ? error : "" };
 }
 
 /** Names the jobs of a list, with the filter. */
-function selected(title: string): string {
-  const { key } = address.value.query;
-  return title.toLowerCase() + (key ? ` with the key ${visible(key, 80)}` : "");
+function selected({ title, state }: JobList): string {
+  const { key, error } = filterOf(state);
+  const withKey = key && ` with the key ${visible(key, 80)}`;
+  return title.toLowerCase() + withKey + (error && ` whose error contains "${visible(error)}"`);
+}
+
+/** The segments of a job's page, and of its route. */
+export function jobPath(
+  { log, name }: Pick<QueueStatus, "log" | "name">,
+  offset: number,
+): string[] {
+  return ["logs", log, "queues", name, "jobs", `${offset}`];
 }
 
 /** The table of jobs. */
@@ -121,15 +107,24 @@ export function Jobs(props: JobsProps & { readonly onOlder?: () => void }): VNod
   // The retries share their page with the planned jobs.
   const [id, place] =
     list === "retries" ? [list, "retriesFrom" as const] : ["jobs", "from" as const];
-  const { [place]: from, key } = address.value.query;
-  const parameters = { id: queue.id, from, key, hasFailed: part?.hasFailed, limit: pageJobs };
+  const { [place]: from } = address.value.query;
+  const { key, error } = filterOf(state);
+  const parameters = {
+    id: queue.id,
+    from,
+    key,
+    error,
+    hasFailed: part?.hasFailed,
+    limit: pageJobs,
+  };
   const path = pathOf(["logs", queue.log, "queues", queue.name, state], parameters);
   const polled = usePoll(path, async (round) => pageOf(await round.text(path)));
   useEffect(() => {
     if (polled.problem?.code === "unsafe-change") props.onOlder?.();
   });
   const next = polled.value?.next ?? undefined;
-  const hasJobs = part || key ? from !== undefined || polled.value?.records[0] : queue[state] > 0;
+  const hasJobs =
+    part || key || error ? from !== undefined || polled.value?.records[0] : queue[state] > 0;
   return (
     <Card id={id} title={title} tools={hasJobs && <Buttons {...props} />}>
       <Trouble of={polled} what="the jobs" />
@@ -139,7 +134,7 @@ export function Jobs(props: JobsProps & { readonly onOlder?: () => void }): VNod
         rows={polled.value?.records}
         hasFailed={polled.problem !== undefined}
         idOf={({ offset }) => offset}
-        empty={`There are no ${from === undefined ? "" : "more "}${selected(title)}.`}
+        empty={`There are no ${from === undefined ? "" : "more "}${selected(lists[list])}.`}
       />
       {(from !== undefined || next !== undefined) && (
         <div class="card-foot">
@@ -193,9 +188,7 @@ function namingColumns(queue: QueueStatus): Column<ShownRecord>[] {
     {
       title: "Offset",
       kind: "tight",
-      cell: ({ offset }) => (
-        <a href={linkTo(["logs", queue.log], { from: offset, record: offset })}>{count(offset)}</a>
-      ),
+      cell: ({ offset }) => <a href={linkTo(jobPath(queue, offset))}>{count(offset)}</a>,
     },
     { title: "Key", cell: (job) => <Key record={job} /> },
   ];
@@ -232,13 +225,13 @@ function columnsOf(props: JobsProps): Column<ShownRecord>[] {
 }
 
 /** The buttons for the job with this offset, or for all jobs. */
-function Buttons(props: JobsProps & { readonly offset?: number }): VNode {
+export function Buttons(props: JobsProps & { readonly offset?: number }): VNode {
   const { queue, refusal, offset } = props;
-  const { state, title, part, run: [run, route] = [] } = lists[props.list];
+  const { state, part, run: [run, route] = [] } = lists[props.list];
   const isAll = offset === undefined;
-  const which = isAll ? `all ${selected(title)}` : `job ${offset}`;
-  const { key } = address.value.query;
-  const selection = { id: queue.id, key, offsets: offset, hasFailed: part?.hasFailed };
+  const which = isAll ? `all ${selected(lists[props.list])}` : `job ${offset}`;
+  const { key, error } = filterOf(state);
+  const selection = { id: queue.id, key, error, offsets: offset, hasFailed: part?.hasFailed };
   const path = ["logs", queue.log, "queues", queue.name, state];
   const send = async (method: "POST" | "DELETE", segments: string[]): Promise<string> => {
     const answer = await requestChange(pathOf(segments, selection), {
@@ -247,7 +240,9 @@ function Buttons(props: JobsProps & { readonly offset?: number }): VNode {
     return counted((parseJson(await answer.text()) as { count: number }).count, "job");
   };
   const total = `The queue has ${counted(queue[state], `${state} job`)}.`;
-  const covered = part?.others ?? (key ? "Jobs with other keys stay as they are." : total);
+  const others = error ? "The other dead jobs" : key && "Jobs with other keys";
+  const covered = part?.others ?? (others ? `${others} stay as they are.` : total);
+  const all = error ? "all matches" : "all";
   const there = isAll ? `${covered} ` : "";
   const runs = <p>{there}Workers get them as soon as they are free.</p>;
   const stops = state === "active" && "The worker is told to stop, but may have done the work. ";
@@ -266,7 +261,7 @@ function Buttons(props: JobsProps & { readonly offset?: number }): VNode {
           label={`${run} ${which}`}
           {...(isAll && { question: { title: `${run} ${which}?`, body: runs, verb: run } })}
         >
-          {isAll ? `${run} all` : run}
+          {isAll ? `${run} ${all}` : run}
         </Action>
       )}
       <Action
@@ -276,14 +271,14 @@ function Buttons(props: JobsProps & { readonly offset?: number }): VNode {
         question={{ title: `Drop ${which}?`, body: drops, verb: "Drop" }}
         isDangerous
       >
-        {isAll ? "Drop all" : "Drop"}
+        {isAll ? `Drop ${all}` : "Drop"}
       </Action>
     </>
   );
 }
 
 /** An error on one line. Its other lines are folded, so that they don't fill the table. */
-function LastError({ text }: { readonly text: string }): VNode {
+export function LastError({ text }: { readonly text: string }): VNode {
   const summary = errorSummary(jobErrorOf(text));
   return (
     <>

@@ -17,9 +17,10 @@ import { queueFields } from "../data/settings.js";
 import { Action, useRefusal } from "../parts/actions.js";
 import { Card, Facts, fieldOf } from "../parts/basics.js";
 import { changesIn, NameField, nameIn, SettingFields } from "../parts/setting-fields.js";
+import { TurnOffEvents } from "./queue-events.js";
 
 const suggestionsMax = 20;
-const defaults = { ...queueDefaults, ...newerQueueDefaults };
+const { events: _, ...defaults } = { ...queueDefaults, ...newerQueueDefaults };
 
 interface InLogs {
   /** The log of the page. Without it, the user names one. */
@@ -130,6 +131,7 @@ export function QueueSettings(props: OfQueue): VNode {
   const tools = (
     <>
       <Change {...props} />
+      {queue.events != null && <TurnOffEvents {...props} />}
       <Delete {...props} />
     </>
   );
@@ -149,6 +151,14 @@ export function QueueSettings(props: OfQueue): VNode {
             ["Most active jobs", activeMax === 0 ? "no limit" : count(activeMax)],
             ["Most starts", startsMax === 0 ? "no limit" : starts],
             ["Priorities", queue.priorities === true ? "on" : "off"],
+            [
+              "Events",
+              queue.events == null ? (
+                "off"
+              ) : (
+                <a href={linkTo(["logs", queue.events])}>{visible(queue.events)}</a>
+              ),
+            ],
             ["Id", queue.id],
           ]}
         />
@@ -158,7 +168,7 @@ export function QueueSettings(props: OfQueue): VNode {
 }
 
 function Change({ queue, refusal }: OfQueue): VNode {
-  const { log, name, id, workers: _workers, ...own } = queue;
+  const { log, name, id, workers: _workers, events: _events, ...own } = queue;
   const settings = { fields: queueFields, values: { ...defaults, ...own } };
   const submit = async (form: HTMLFormElement): Promise<string> => {
     const changes = changesIn(form, settings);

@@ -21,7 +21,10 @@ import { Card, Concerns, Facts, Heading, Tabs, Trouble } from "../parts/basics.j
 import { PartitionNotice } from "../parts/partition.js";
 import { Plot } from "../parts/plot.js";
 import { Table } from "../parts/table.js";
-import { DelayedJobs, FinishedJobs, Jobs, KeyFilter, listedStates } from "./jobs.js";
+import { AddJob } from "./job-form.js";
+import { FrequentErrors, JobFilter, OpenJob } from "./job-search.js";
+import { DelayedJobs, FinishedJobs, Jobs, listedStates } from "./jobs.js";
+import { EventsOffer, Trends } from "./queue-events.js";
 import { QueueSettings } from "./queue-settings.js";
 import { countsOf } from "./queues.js";
 import { Schedules } from "./schedules.js";
@@ -80,11 +83,13 @@ export function QueuePage({ log, name }: { readonly log: string; readonly name: 
   return (
     <>
       <Heading title={name} above={above} beside={queue && <Concerns of={queueConcerns(queue)} />}>
+        {queue && <OpenJob queue={queue} />}
         {queue && (
           <Action change={toggle} refusal={refusal}>
             {queue.paused ? "Resume" : "Pause"}
           </Action>
         )}
+        {queue && ofLog && <AddJob queue={queue} log={ofLog} refusal={refusal} />}
       </Heading>
       <Trouble of={isGone ? { problem: polled.problem } : polled} what="this queue" />
       {queue && ofLog && (
@@ -109,7 +114,7 @@ function Parts(
   },
 ): VNode {
   const { queue, log, refusal } = props;
-  const named = address.value.query.tab;
+  const { tab: named, key, period } = address.value.query;
   const tab =
     [...listedStates, "finished", "workers", "schedules", "settings"].find(
       (one) => one === named,
@@ -119,13 +124,14 @@ function Parts(
   return (
     <>
       <Facts as="tiles" facts={[...countsOf([queue]).slice(0, -1), ["Oldest waiting", oldest]]} />
-      <div class="pair">
-        <Plot title="Jobs" lines={jobLines} points={props.jobs} format={short} />
-        <Plot title="Done" lines={[["Jobs/s", "green"]]} points={props.rates} format={short} />
-      </div>
+      {queue.events == null ? (
+        <EventsOffer {...props} />
+      ) : (
+        <Trends queue={queue} log={queue.events} />
+      )}
       <Tabs
         current={tab}
-        kept={{ key: address.value.query.key }}
+        kept={{ key, period }}
         tabs={[
           ["dead", "Dead", count(queue.dead)],
           ["delayed", "Delayed", count(queue.delayed)],
@@ -137,7 +143,8 @@ function Parts(
           ["settings", "Settings"],
         ]}
       />
-      {state && <KeyFilter />}
+      {state && <JobFilter hasError={state === "dead"} />}
+      {state === "dead" && queue.dead > 0 && <FrequentErrors queue={queue} />}
       {state === "delayed" && <DelayedJobs queue={queue} refusal={refusal} />}
       {state && state !== "delayed" && <Jobs queue={queue} list={state} refusal={refusal} />}
       {tab === "finished" && <FinishedJobs queue={queue} />}
@@ -157,6 +164,10 @@ function Parts(
       )}
       {tab === "schedules" && log && <Schedules log={log} refusal={refusal} />}
       {tab === "settings" && <QueueSettings queue={queue} refusal={refusal} />}
+      <div class="pair">
+        <Plot title="Jobs" lines={jobLines} points={props.jobs} format={short} />
+        <Plot title="Done" lines={[["Jobs/s", "green"]]} points={props.rates} format={short} />
+      </div>
     </>
   );
 }

@@ -3,13 +3,16 @@
  * A log may have 100 000 of them, so the page fetches only those that it shows.
  */
 import type { VNode } from "preact";
+import { useRef } from "preact/hooks";
 
+import { webRandom } from "../../client/core/web-system.js";
 import type { Schedule, SchedulesPage } from "../../common/api/schedules.js";
+import { parseJson } from "../../common/text/parse-json.js";
 import { address, linkTo, linkWith, pathOf } from "../data/address.js";
 import { count } from "../data/format.js";
 import { usePoll } from "../data/poll.js";
 import { visible } from "../data/record-text.js";
-import { requestChange } from "../data/requests.js";
+import { request, requestChange } from "../data/requests.js";
 import { exactDuration } from "../data/settings.js";
 import { Action } from "../parts/actions.js";
 import { Card, Step, Time, Trouble } from "../parts/basics.js";
@@ -21,6 +24,24 @@ import type { InLog } from "./schedule-form.js";
 const pageSchedules = 50;
 const keyLengthMax = 30;
 
+/** When a schedule runs, and when it last did. */
+export const planColumns: readonly Column<Schedule>[] = [
+  { title: "Rule", kind: "wide", cell: (schedule) => <Rule {...schedule} /> },
+  {
+    title: "Next run",
+    kind: "long",
+    cell: ({ nextMs }) => timeOf(nextMs),
+    rank: ({ nextMs }) => -nextMs,
+  },
+  { title: "Last run", kind: "long", cell: ({ lastMs }) => timeOf(lastMs) },
+  {
+    title: "Last record",
+    kind: "number",
+    cell: ({ log, lastOffset: at }) =>
+      at === null ? "–" : <a href={linkTo(["logs", log], { from: at, record: at })}>{count(at)}</a>,
+  },
+];
+
 /** The table of schedules. */
 export function Schedules(props: InLog): VNode {
   const { log } = props;
@@ -30,24 +51,13 @@ export function Schedules(props: InLog): VNode {
   const polled = usePoll(path, async (round) => round.json<SchedulesPage>(path));
   const columns: Column<Schedule>[] = [
     { title: "Name", cell: (schedule) => <Name {...schedule} /> },
-    { title: "Rule", kind: "wide", cell: (schedule) => <Rule {...schedule} /> },
-    { title: "Next run", kind: "tight", cell: ({ nextMs }) => timeOf(nextMs) },
-    { title: "Last run", kind: "tight", cell: ({ lastMs }) => timeOf(lastMs) },
-    {
-      title: "Last record",
-      kind: "number",
-      cell: ({ lastOffset: at }) =>
-        at === null ? (
-          "–"
-        ) : (
-          <a href={linkTo(["logs", log.name], { from: at, record: at })}>{count(at)}</a>
-        ),
-    },
+    ...planColumns,
     {
       title: "Actions",
       kind: "actions",
       cell: (schedule) => (
         <>
+          <RunNow {...props} name={schedule.name} />
           <ChangeSchedule {...props} schedule={schedule} />
           <Delete {...props} name={schedule.name} />
         </>
@@ -95,6 +105,27 @@ function Rule({ cron, timeZone = "UTC", everyMs = 0 }: Schedule): VNode {
     <>
       <code>{visible(cron, 200)}</code> <span class="sub">{visible(timeZone)}</span>
     </>
+  );
+}
+
+/** After a lost answer, the next press has the same key, so it can't append a second run. */
+export function RunNow({ log, refusal, name }: InLog & { readonly name: string }): VNode {
+  const key = useRef<string | undefined>(undefined);
+  const change = async (): Promise<string> => {
+    const body = JSON.stringify({
+      logId: log.id,
+      idempotencyKey: (key.current ??= webRandom.uuid()),
+    });
+    const path = pathOf(["logs", log.name, "schedules", name, "run"]);
+    const answer = await request(path, { method: "POST", body });
+    const { offset } = parseJson(await answer.text()) as { offset: number };
+    key.current = undefined;
+    return `Appended a run of ${name} at offset ${count(offset)}. Its plan stays as it is.`;
+  };
+  return (
+    <Action change={change} refusal={refusal} label={`Run now: ${visible(name)}`}>
+      Run now
+    </Action>
   );
 }
 

@@ -1,6 +1,6 @@
 /**
- * A plot of the last five minutes, drawn by uPlot. The legend shows the values at the pointer, or
- * else the newest ones. For people who can't see the plot, the values are also there as a table.
+ * A plot over time, drawn by uPlot. The legend shows the values at the pointer, or else the newest
+ * ones. For people who can't see the plot, the values are also there as a table.
  */
 import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
@@ -24,11 +24,15 @@ interface PlotProps extends Parent {
   readonly lines: readonly (readonly [name: string, colour: "blue" | "green" | "amber" | "red"])[];
   readonly points: readonly Point[] | undefined;
   readonly format: (value: number) => string;
+  /** Only if the points are steps of a longer time than five minutes, such as "the last hour". */
+  readonly period?: string;
+  /** What the legend shows instead of the newest values. */
+  readonly total?: Point["values"];
 }
 
 /** A card with a plot. Its children are a note below the plot. */
 export function Plot(props: PlotProps): VNode {
-  const { title, lines, points = [], format } = props;
+  const { title, lines, points = [], format, period = "the last five minutes" } = props;
   const place = useRef<HTMLDivElement>(null);
   const plot = useRef<uPlot | undefined>(undefined);
   const [pointed, point] = useState<number | undefined>(undefined);
@@ -52,16 +56,17 @@ export function Plot(props: PlotProps): VNode {
     plot.current?.setData([points.map(({ atMs }) => atMs), ...values]);
   }, [points]);
   const shown = points[pointed ?? points.length - 1];
+  const values = (pointed === undefined ? props.total : undefined) ?? shown?.values;
   const legend = lines.map(([name, colour], line) => (
     <span class={`key ${colour}`}>
-      {name} <b>{known(shown?.values[line], format)}</b>
+      {name} <b>{known(values?.[line], format)}</b>
     </span>
   ));
   const time = pointed !== undefined && shown && <span class="note">{zonedTime(shown.atMs)}</span>;
   const isEmpty = points.every(({ values }) => values.every((value) => value === null));
   return (
     <Card title={title} tools={[time, ...legend]}>
-      <div class="plot" role="img" aria-label={`${title} in the last five minutes`}>
+      <div class="plot" role="img" aria-label={`${title} in ${period}`}>
         <div ref={place} />
         {isEmpty && <p class="note">Nothing measured yet</p>}
       </div>
@@ -71,7 +76,7 @@ export function Plot(props: PlotProps): VNode {
   );
 }
 
-function Values({ title, lines, points = [], format }: PlotProps): VNode {
+function Values({ title, lines, points = [], format, period }: PlotProps): VNode {
   const [isOpen, setOpen] = useState(false);
   const columns: Column<Point>[] = [
     { title: `Time (${zoneName})`, cell: ({ atMs }) => clockTime(atMs) },
@@ -87,7 +92,7 @@ function Values({ title, lines, points = [], format }: PlotProps): VNode {
       <summary>Show as a table</summary>
       {isOpen && (
         <Table
-          title={`${title}: the means of ten seconds, newest first`}
+          title={`${title}: ${period ?? "the means of ten seconds"}, newest first`}
           columns={columns}
           rows={stepsOf(points, 10_000)}
           idOf={({ atMs }) => atMs}
@@ -98,9 +103,13 @@ function Values({ title, lines, points = [], format }: PlotProps): VNode {
   );
 }
 
-function optionsOf({ lines, format }: PlotProps, point: (at?: number) => void): uPlot.Options {
+function optionsOf(
+  { lines, format, period }: PlotProps,
+  point: (at?: number) => void,
+): uPlot.Options {
   const style = (name: string): string =>
     getComputedStyle(document.body).getPropertyValue(`--${name}`);
+  const label = (atMs: number): string => clockTime(atMs).slice(0, period ? 5 : 8);
   const axis = {
     stroke: () => style("muted"),
     font: `11px ${style("sans")}`,
@@ -124,7 +133,13 @@ function optionsOf({ lines, format }: PlotProps, point: (at?: number) => void): 
       y: { range: (_, __, highest) => [0, niceAbove(Math.max(2, highest))] },
     },
     axes: [
-      { ...axis, size: 26, space: 90, grid: { show: false }, values: (_, at) => at.map(clockTime) },
+      {
+        ...axis,
+        size: 26,
+        space: period ? 50 : 90,
+        grid: { show: false },
+        values: (_, at) => at.map(label),
+      },
       {
         ...axis,
         size: 62,
@@ -138,7 +153,8 @@ function optionsOf({ lines, format }: PlotProps, point: (at?: number) => void): 
       ...lines.map(([, colour]) => ({
         stroke: () => style(colour),
         width: 2,
-        points: { show: false },
+        // A step between two empty ones has no line.
+        points: { show: period !== undefined, size: 4, fill: () => style(colour) },
         ...(lines.length === 1 && { fill: () => `${style(colour)}22` }),
       })),
     ],

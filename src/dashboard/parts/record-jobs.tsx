@@ -16,7 +16,12 @@ import { Chip, Facts, Trouble } from "./basics.js";
 import type { Fact } from "./basics.js";
 
 const queuesMax = 10;
-const tones: Readonly<Record<string, Tone>> = { done: "good", dead: "bad", failed: "bad" };
+const tones: Readonly<Record<string, Tone>> = {
+  done: "good",
+  retry: "warn",
+  dead: "bad",
+  failed: "bad",
+};
 
 /** Shows nothing if the log has no queues. */
 export function RecordJobs(props: {
@@ -35,9 +40,7 @@ export function RecordJobs(props: {
     return { jobs: await Promise.all(asking), hasMore: next !== null };
   });
   const facts = (polled.value?.jobs ?? []).map(({ name, job }): Fact => {
-    const place =
-      job.state === "finished" ? {} : { tab: job.state, from: offset, retriesFrom: offset };
-    return [visible(name), <State job={job} link={linkTo([...path, name], place)} />];
+    return [visible(name), <State job={job} link={linkTo([...path, name, "jobs", `${offset}`])} />];
   });
   return (
     <>
@@ -53,6 +56,11 @@ export function RecordJobs(props: {
   );
 }
 
+/** The state or the outcome of a job, or of an attempt. */
+export function StateChip({ word }: { readonly word: string }): VNode {
+  return <Chip tone={tones[word] ?? "plain"}>{visible(word, 20)}</Chip>;
+}
+
 function State({ job, link }: { readonly job: JobStatus; readonly link: string }): VNode {
   const { state, outcome = "unknown", attempt, atMs = 0, worker, error } = job;
   const word = outcome === "unknown" ? state : outcome;
@@ -65,7 +73,7 @@ function State({ job, link }: { readonly job: JobStatus; readonly link: string }
   return (
     <>
       <a href={link}>
-        <Chip tone={tones[word] ?? "plain"}>{word}</Chip>
+        <StateChip word={word} />
       </a>{" "}
       <span class="note">{notes.filter(Boolean).join(", ")}</span>
       {error !== null && (

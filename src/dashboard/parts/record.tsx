@@ -109,7 +109,8 @@ export function RecordCard(props: {
   );
 }
 
-function Whole({ record, path }: OfRecord & { readonly path: string }): VNode {
+/** The body of a card with the record at this path. */
+export function Whole({ record, path }: OfRecord & { readonly path: string }): VNode {
   if (record.isRemoved) {
     return (
       <div class="card-body">

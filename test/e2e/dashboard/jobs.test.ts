@@ -137,3 +137,51 @@ test("a queue shows priorities, progress and finished jobs", async () => {
   await stage.shows("#jobs", /quick\s+done/);
   await expectSound();
 });
+
+test("tells what happened to a job, and retries dead ones by their error", async () => {
+  const client = new HttpClient({ servers: [cluster.node(0).httpUrl] });
+  onTestFinished(async () => client.close());
+  const log = client.log<string>("told", { create: true, json: true });
+  const results = client.log<string>("answers", { create: { keys: true }, json: true });
+  const queue = log.queue("q", { attempts: 2, backoffMs: 0, results });
+  await queue.addBatch([hostile, "disk full"].map((data) => ({ data })));
+  await log.schedule("digest", { cron: "@yearly" }, "planned");
+  await stage.open("logs/told/queues/q");
+  await stage.agree("Turn on events");
+  await stage.shows("#trends", /No events in the last hour/);
+  let isFixed = false;
+  queue.work(
+    async ({ data }): Promise<string> =>
+      isFixed ? `sent ${data}` : Promise.reject(new Error(data)),
+    {
+      name: "mailer",
+      onError: () => {},
+    },
+  );
+  for (const offset of [0, 1]) await queue.job(offset, { waitMs: 30_000 });
+  isFixed = true;
+  await stage.open("logs/told/queues/q?period=day");
+  await stage.shows("#trends", /Done 0\s+Failed 4/);
+  await stage.press(stage.link("disk full 1"));
+  await expectSound();
+  await stage.agree('Retry all dead jobs whose error contains "disk full"');
+  await stage.shows("#result", /^1 job will run/);
+
+  await field("job").fill("1");
+  await stage.press(stage.button("Open job"));
+  await stage.shows("#attempts", /1 retry.*s\s+mailer\s+disk full\s+2 dead.*1 done/s);
+  await stage.shows("#job-result pre", /sent disk full/);
+  await stage.press(stage.button("Copy and edit"));
+  expect(await field("message").inputValue()).toBe('"disk full"');
+  await expectSound();
+  await field("message").fill('"edited"');
+  await submit();
+  await stage.shows("#job-result pre", /sent edited/);
+  await stage.visit("logs/told/queues/q/jobs/0");
+  await stage.shows("#attempts", hostileShown);
+
+  await stage.visit("schedules");
+  await stage.press(stage.button("Run now: digest"));
+  await stage.shows("#result", /at offset 3/);
+  await expectSound();
+});
