@@ -153,7 +153,12 @@ function Side(props: {
       </a>
       <nav aria-label="Sections">
         {sections.map(([title, segments, picture]) => (
-          <a href={linkTo(segments)} aria-current={segments[0] === current ? "page" : undefined}>
+          <a
+            href={linkTo(segments)}
+            // Logs and queues have a tab with the same title.
+            aria-label={title === "Schedules" ? "Schedules of all logs" : undefined}
+            aria-current={segments[0] === current ? "page" : undefined}
+          >
             <svg viewBox="0 0 24 24" aria-hidden="true">
               <path d={picture} />
             </svg>

@@ -93,8 +93,8 @@ async function resultOf(
     const record = await client
       .log(last.result.log)
       .read(last.result.offset, { timeoutMs, signal });
-    if (!isTooNew(record.timestampMs, last)) return record;
-    throw new ProglogError("unknown-log", "It was deleted with its log.");
+    if (!isTooNew(record, last, asked.queue.id)) return record;
+    throw new ProglogError("unknown-log", "It was probably deleted with its log.");
   } catch (error) {
     if (!(error instanceof ProglogError)) throw error;
     surroundings.complain(`Can't show the job's result. ${error.message}`);

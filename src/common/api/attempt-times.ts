@@ -1,8 +1,10 @@
 /**
- * How long an attempt has waited and run, as the command and the dashboard show it.
+ * What the command and the dashboard conclude from the times in a job's events.
  * Browsers load this file, so it must never import a module of Node.
  */
 import type { JobEvent } from "./job-events.js";
+import { resultHeader } from "./job-results.js";
+import type { JobRecord } from "./queues.js";
 
 /** A time is null if the events don't tell it. */
 export interface AttemptTimes {
@@ -31,8 +33,12 @@ export function timesOf(
 
 /**
  * An event names its result's log, and a new log may have that name now. A real result has the
- * time of its event, because one commit appends both.
+ * time of its event, unless a clock was once ahead. So a record that names the job always passes.
  */
-export function isTooNew(resultMs: number, { endedAtMs }: Pick<JobEvent, "endedAtMs">): boolean {
-  return resultMs > endedAtMs;
+export function isTooNew(
+  { timestampMs, headers }: Pick<JobRecord, "timestampMs" | "headers">,
+  { offset, endedAtMs }: JobEvent,
+  queueId: number,
+): boolean {
+  return timestampMs > endedAtMs && headers?.[resultHeader] !== `${queueId}/${offset}`;
 }

@@ -23,7 +23,7 @@ export function JobResult(props: {
   readonly last: JobEvent | undefined;
 }): VNode | null {
   const { queue, job, last } = props;
-  if (last?.result) return <Stored {...last.result} event={last} />;
+  if (last?.result) return <Stored {...last.result} event={last} queueId={queue.id} />;
   if (last?.outcome !== "done") return job ? <Search queueId={queue.id} job={job} /> : null;
   return (
     <Card id="job-result" title="Result">
@@ -36,21 +36,32 @@ function Stored({
   log,
   offset,
   event,
-}: NonNullable<JobEvent["result"]> & { readonly event?: JobEvent }): VNode {
+  queueId,
+}: NonNullable<JobEvent["result"]> & {
+  readonly event?: JobEvent;
+  readonly queueId: number;
+}): VNode {
   const path = pathOf(["logs", log, "data"], { offset });
   const read = usePoll(path, async (round) => recordOf(await round.text(path)), {
     everyMs: 30_000,
   });
-  const isGone = event && read.value && isTooNew(Date.parse(read.value.timestamp), event);
+  const isGone =
+    event &&
+    read.value &&
+    isTooNew({ ...read.value, timestampMs: Date.parse(read.value.timestamp) }, event, queueId);
   const link = (
     <a href={linkTo(["logs", log], { from: offset, record: offset })}>
       Record {count(offset)} of {visible(log)}
     </a>
   );
   return (
-    <Card id="job-result" title="Result" tools={!isGone && link}>
+    <Card id="job-result" title="Result" tools={link}>
       <Trouble of={read} what="the result" />
-      {isGone && <p class="empty">The result was deleted with its log.</p>}
+      {isGone && (
+        <p class="empty">
+          That record is newer than the job's end. The result was probably deleted with its log.
+        </p>
+      )}
       {read.value && !isGone && <Whole record={read.value} path={path} />}
     </Card>
   );
@@ -69,7 +80,8 @@ function Search({ queueId, job }: { readonly queueId: number; readonly job: Show
         : round.json(pathOf(["logs", log, "job-result"], { ...search, from: before?.next })),
     { everyMs: 1000, isPaused: log === "" },
   );
-  if (polled.value?.offset != null) return <Stored log={log} offset={polled.value.offset} />;
+  if (polled.value?.offset != null)
+    return <Stored log={log} offset={polled.value.offset} queueId={queueId} />;
   return (
     <Card id="job-result" title="Result">
       <Trouble of={polled} what="the result" />
