@@ -35,6 +35,7 @@ import {
   queueLines,
   statusLines,
 } from "./queue-lines.js";
+import { planWork, workFlags } from "./work/work.js";
 
 const settingFlags = {
   attempts: { ...textFlag, describe: "set: how often a job is tried" },
@@ -60,7 +61,6 @@ const jobFlags = {
   delayed: { boolean: true, describe: "retry, drop: delayed jobs, not dead ones" },
   state: { ...textFlag, describe: "drop: dead, delayed, waiting, active or any" },
   wait: { ...textFlag, describe: "job: wait this long for its end: 30s" },
-  results: { ...textFlag, describe: "job: the log that has its result" },
   before: { ...textFlag, describe: "finished: only jobs below this offset" },
   limit: { ...textFlag, describe: "How many to list; finished: 100, else all" },
 } as const;
@@ -76,6 +76,7 @@ const actions = {
   delete: [],
   pause: [],
   resume: [],
+  work: Object.keys(workFlags),
   job: ["wait", "key", "results"],
   history: ["key"],
   finished: ["before", "limit"],
@@ -94,6 +95,7 @@ export const queuesCommand: ProglogCommand = {
   examples: [
     ["proglog queues", "the queues of all logs"],
     ["proglog queues set senders --attempts 8", "create or change a queue"],
+    ["proglog queues work senders -- ./send.sh", "run a program for each job"],
     ["proglog queues job senders 7 --wait 30s", "wait for the job at offset 7"],
     ["proglog queues history senders 7", "each attempt of that job"],
     ["proglog queues dead senders --log mails", "dead jobs, with their errors"],
@@ -111,6 +113,7 @@ export const queuesCommand: ProglogCommand = {
       .option("json", { boolean: true, describe: "Print JSON; for jobs, a line for each" }),
   plan: (split) => {
     const plan = planOf(split);
+    if (plan.action === "work") return planWork(plan.name, split);
     return async (session) => {
       const print: Print = async (json, lines) => {
         for (const line of isOn(split, "json") ? [json] : lines) {
@@ -132,7 +135,7 @@ export const queuesCommand: ProglogCommand = {
 /** All flags of actions. If the word is an action, the help shows only its own. */
 function flagsFor(word: string | undefined): Record<string, Options> {
   const taken = Object.entries<readonly string[]>(actions).find(([action]) => action === word)?.[1];
-  const flags = Object.entries({ ...settingFlags, ...jobFlags });
+  const flags = Object.entries({ ...settingFlags, ...jobFlags, ...workFlags });
   return Object.fromEntries(
     flags.map(([name, flag]) => [name, { ...flag, hidden: taken?.includes(name) === false }]),
   );
@@ -147,7 +150,7 @@ function planOf(split: SplitArguments) {
     throw new UsageError(`Unknown action ${JSON.stringify(word)} for queues; use ${range}.`);
   }
   const taken: readonly string[] = actions[action];
-  const stray = Object.keys({ ...settingFlags, ...jobFlags }).find(
+  const stray = Object.keys({ ...settingFlags, ...jobFlags, ...workFlags }).find(
     (one) => one in split && !taken.includes(one),
   );
   if (stray !== undefined) throw new UsageError(`queues ${action} doesn't take --${stray}.`);
