@@ -131,7 +131,8 @@ export function isRefusal(error: unknown): error is Refusal {
  * refusal. The error may go away by itself, for example while the nodes get a new access file.
  */
 export function withoutRefusal(error: ProglogError): ProglogError {
-  if (!isRefusal(error)) return error;
+  // The field `log` names a log that the client may not use, which only the leader could know.
+  if (!isRefusal(error) || "log" in error.fields) return error;
   const remedy = "Use the same access file and authority on all nodes.";
   const detail = `Another node refuses this one. ${error.message} ${remedy}`;
   return new ProglogError("unavailable", detail, { cause: error });

@@ -461,8 +461,10 @@ export class Queues {
       const detail = `The queue ${queue.name} keeps no history. Its setting events turns that on.`;
       throw new ProglogError("invalid-request", detail);
     }
-    if (!mayRead(log))
-      throw new ProglogError("permission-denied", `A history needs read on the log ${log}.`);
+    if (!mayRead(log)) {
+      const detail = `A history needs read on the log ${log}.`;
+      throw new ProglogError("permission-denied", detail, { fields: { log } });
+    }
     const logId = replica.state.logTable.find(log);
     if (logId === undefined) throw eventLogError(log, "unknown-log");
     const [jobs, events] = [logs.records(queue.log), logs.records(logId)];
