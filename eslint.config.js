@@ -172,7 +172,8 @@ export default tseslint.config(
     rules: { "no-restricted-syntax": "off" },
   },
   {
-    files: ["**/*.{js,mjs}"],
+    // Only a copy of the starter has the types of its packages.
+    files: ["**/*.{js,mjs}", "docs/examples/starter/**/*.ts"],
     extends: [tseslint.configs.disableTypeChecked],
     rules: { "@typescript-eslint/switch-exhaustiveness-check": "off" },
   },

@@ -526,7 +526,10 @@ test("erasing-data.mjs erases a person, even if a backup brings the key back", a
 });
 
 test("all programs are run, and a recipe or the index links to each", () => {
-  const programs = filesUnder("docs/examples").map((path) => path.split("/").at(-1) ?? "");
+  // test/e2e/package/starter.test.ts runs the starter.
+  const programs = filesUnder("docs/examples")
+    .filter((path) => !path.includes("/starter/"))
+    .map((path) => path.split("/").at(-1) ?? "");
   expect([...ran].sort()).toEqual(programs.sort());
   const pages = ["docs/README.md", ...filesUnder("docs/recipes")].map(read).join("\n");
   expect(programs.filter((name) => !pages.includes(`examples/${name})`))).toEqual([]);

@@ -1,0 +1,104 @@
+/** What the shop does. It takes its client as an argument, so a test can pass a simulated one. */
+import { ProglogError } from "proglog";
+import type { ApplyOptions, Client } from "proglog";
+import { z } from "zod";
+
+import { settings } from "./settings.js";
+
+// Old records stay as they are, so give each new field a default.
+export const Order = z.object({ item: z.string().min(1), cents: z.int().positive() });
+const OrderEvent = z.discriminatedUnion("type", [
+  z.object({ type: z.literal("placed"), order: Order }),
+  z.object({ type: z.literal("paid") }),
+]);
+const InvoiceJob = z.object({ id: z.string(), order: Order });
+const Invoice = z.object({ text: z.string() });
+
+/** The work that reaches the outside world. A job can run twice, so it must be safe to repeat. */
+export interface Effects {
+  writeInvoice(job: z.output<typeof InvoiceJob>, signal: AbortSignal): Promise<string>;
+  report(line: string): void;
+}
+
+export type Shop = Awaited<ReturnType<typeof openShop>>;
+
+export async function openShop(client: Client, effects: Effects, options?: ApplyOptions) {
+  const changes = await client.apply(settings, options);
+  const orders = client.log("orders", { schema: OrderEvent });
+  const invoices = client.log("invoices", { schema: Invoice });
+  const jobs = client.log("invoice-jobs", { schema: InvoiceJob });
+  const writers = jobs.queue("writers", { results: invoices });
+  const reporters = client.log("reports").queue("reporters");
+  // Without this, one record that doesn't fit would make its order unreadable.
+  const lenient = { onInvalid: (error: Error) => effects.report(error.message) };
+
+  const workers = [
+    writers.work(async ({ data, signal }) => ({ text: await effects.writeInvoice(data, signal) }), {
+      concurrency: 4,
+    }),
+    reporters.work(async () => {
+      const { done, dead } = await writers.status();
+      effects.report(`${done} invoices are written, and ${dead} have failed.`);
+    }),
+  ];
+
+  /** Returns false if the id is taken. Of two racing calls, only one appends. */
+  async function place(id: string, order: z.input<typeof Order>): Promise<boolean> {
+    const receipt = await orders
+      .stream(id)
+      .update(
+        ({ records }) => (records.length > 0 ? undefined : { type: "placed", order }),
+        lenient,
+      );
+    return receipt !== undefined;
+  }
+
+  /** Returns false unless the order was waiting for its payment. */
+  async function pay(id: string): Promise<boolean> {
+    const { records, lastOffset } = await orders.stream(id).read(lenient);
+    const last = records.at(-1)?.data;
+    if (last?.type !== "placed") return false;
+    try {
+      // One commit has the event and the job, so a crash can't lose an invoice.
+      await client.produceAtomic([
+        {
+          log: orders,
+          records: [{ key: id, data: { type: "paid" } }],
+          ifUnchanged: { [id]: lastOffset },
+        },
+        { log: jobs, records: [{ key: id, data: { id, order: last.order } }] },
+      ]);
+      return true;
+    } catch (error) {
+      if (error instanceof ProglogError && error.code === "key-changed") return false;
+      throw error;
+    }
+  }
+
+  /** Writes a paid order's invoice again. Its id keeps a double click from making two jobs. */
+  async function rewrite(id: string): Promise<boolean> {
+    const [placed, paid] = (await orders.stream(id).read(lenient)).records.map(({ data }) => data);
+    if (placed?.type !== "placed" || paid === undefined) return false;
+    return !(await writers.add({ id, order: placed.order }, { key: id, unique: true })).duplicate;
+  }
+
+  async function find(id: string, waitMs = 0) {
+    const { records } = await orders.stream(id).read(lenient);
+    if (records.length === 0) return undefined;
+    const job = await writers.job({ key: id }, { waitMs });
+    return {
+      events: records.map(({ data }) => data),
+      job: job && { state: job.state, attempts: await writers.history(job.offset) },
+      // A result has the key of its job, and outlasts it.
+      invoice: (await invoices.stream(id).last(lenient))?.data,
+    };
+  }
+
+  /** Jobs that need longer than `graceMs` are given back, which costs them no attempt. */
+  async function close(graceMs: number): Promise<void> {
+    await Promise.all(workers.map((worker) => worker.close({ graceMs })));
+  }
+
+  const closed = Promise.all(workers.map((worker) => worker.closed));
+  return { changes, place, pay, rewrite, find, close, closed };
+}

@@ -1,0 +1,68 @@
+/** The shop on three simulated nodes: no ports, no files and no real waiting. */
+import { once } from "node:events";
+
+import { TestCluster } from "proglog/testing";
+import { expect, onTestFinished, test, vi } from "vitest";
+
+import { openShop } from "../src/shop.js";
+import type { Effects } from "../src/shop.js";
+
+const order = { item: "tea", cents: 450 };
+const waitMs = 60_000;
+
+async function start() {
+  const startTime = new Date("2026-01-01T05:59:00Z");
+  const cluster = await TestCluster.start({ nodes: 3, seed: 1, startTime });
+  const effects = {
+    writeInvoice: vi.fn<Effects["writeInvoice"]>(async ({ id }) => {
+      await cluster.clock.sleep(2000);
+      return `Invoice ${id}`;
+    }),
+    report: vi.fn(),
+  };
+  onTestFinished(() => cluster.close());
+  const shop = await openShop(cluster.client(), effects);
+  await shop.place("a", order);
+  const untilWriting = () => cluster.until(() => effects.writeInvoice.mock.calls.length > 0);
+  return { cluster, shop, effects, untilWriting };
+}
+
+test("an order is placed once, paid once, and has one job at a time", async () => {
+  const { shop } = await start();
+  expect(await shop.place("a", order)).toBe(false);
+  expect((await Promise.all([shop.pay("a"), shop.pay("a")])).sort()).toEqual([false, true]);
+  expect(await shop.rewrite("a")).toBe(false);
+  expect(await shop.find("a", waitMs)).toMatchObject({
+    events: [{ type: "placed", order }, { type: "paid" }],
+    invoice: { text: "Invoice a" },
+  });
+  expect(await shop.rewrite("a")).toBe(true);
+});
+
+test("a crash of the leader neither loses nor doubles an invoice", async () => {
+  const { cluster, shop, untilWriting } = await start();
+  await shop.pay("a");
+  await untilWriting();
+  cluster.leader()?.crash({ loseUnsynced: true });
+  expect((await shop.find("a", waitMs))?.invoice).toEqual({ text: "Invoice a" });
+  expect(await cluster.client().log("invoices").endOffset()).toBe(1);
+});
+
+test("a restart during a job costs it no attempt", async () => {
+  const { cluster, shop, effects, untilWriting } = await start();
+  effects.writeInvoice.mockImplementationOnce((_, signal) => once(signal, "abort").then(String));
+  await shop.pay("a");
+  await untilWriting();
+  await shop.close(0);
+  const next = await openShop(cluster.client(), effects);
+  expect(next.changes).toEqual([]);
+  const { job } = (await next.find("a", waitMs)) ?? {};
+  expect(job?.attempts).toMatchObject([{ attempt: 1, outcome: "done" }]);
+});
+
+test("the report comes at six", async () => {
+  const { cluster, shop, effects } = await start();
+  await shop.pay("a");
+  await cluster.advance(65_000);
+  expect(effects.report.mock.calls).toEqual([["1 invoices are written, and 0 have failed."]]);
+});
