@@ -165,13 +165,18 @@ export function withoutEvents(state: Checkpoint): Checkpoint {
     return { ...row, settings };
   });
   const erasures = state.erasures.map(({ digest: _, ...row }) => row);
-  if (state.named === undefined) return { ...state, queues, erasures };
+  const jobPages = state.jobPages.map((page) => ({
+    ...page,
+    parked: page.parked.map(({ lease: _, ...job }) => job),
+  }));
+  const plain = { ...state, queues, erasures, jobPages };
+  if (state.named === undefined) return plain;
   const { eventsOf: _source, ...defaultRetention } = state.named.defaultRetention;
   const logs = state.named.logs.map(({ row: { eventsOf: _, ...row }, ...log }) => ({
     row,
     ...log,
   }));
-  return { ...state, queues, erasures, named: { ...state.named, defaultRetention, logs } };
+  return { ...plain, named: { ...state.named, defaultRetention, logs } };
 }
 
 /** The state without what format 6 has added to queues. Their jobs then start by offset. */
@@ -362,13 +367,9 @@ export class QueueTable {
           (job) => jobs.isOpen(job.offset) && this.#set(queue, job.offset, job),
         );
       case "fail":
-        return each(change.jobs, ([attempt, job], at) => {
-          const step = { queue: queue.queue, offset: job.offset, attempt };
-          if (this.faultOf(step) !== undefined) return false;
-          const facts = change.facts?.[at];
-          if (facts) this.onEnd?.(queue, { offset: job.offset, attempt, facts, failed: job });
-          return this.#set(queue, job.offset, job);
-        });
+        return each(change.jobs, ([attempt, job], at) =>
+          this.#fail(queue, attempt, job, change.facts?.[at]),
+        );
       case "run":
       case "drop":
         return each(change.offsets, (offset) => {
@@ -416,6 +417,14 @@ export class QueueTable {
     this.#count(queue, 1);
     queue.onChange?.(offset, isCancelled);
     return true;
+  }
+
+  #fail(queue: Queue, attempt: number, job: ParkedJob, facts?: AttemptFacts | null): boolean {
+    const { offset, lease } = job;
+    if (this.faultOf({ queue: queue.queue, offset, attempt }) !== undefined) return false;
+    if (lease !== undefined && lease === queue.jobs.parked(offset)?.lease) return false;
+    if (facts) this.onEnd?.(queue, { offset, attempt, facts, failed: job });
+    return this.#set(queue, offset, job);
   }
 
   #done(
@@ -580,7 +589,7 @@ function join({ queue, workers, settings }: Queue, worker: string, name: string)
 
 function dueAt(job: ParkedJob, atMs: number): ParkedJob {
   if (job.state === "retry") return { ...job, atMs };
-  const { offset, hash, level } = job;
+  const { offset, hash, level, lease } = job;
   return {
     offset,
     state: "waiting",
@@ -588,5 +597,6 @@ function dueAt(job: ParkedJob, atMs: number): ParkedJob {
     attempts: 0,
     hash,
     ...(level !== undefined && { level }),
+    ...(lease !== undefined && { lease }),
   };
 }

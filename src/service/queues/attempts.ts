@@ -75,6 +75,8 @@ interface Circumstances {
   readonly parked: ParkedJob | undefined;
   /** As in `Crashes`. */
   readonly isSuspect: boolean;
+  /** The text of the lease, if the job's row must have it. */
+  readonly keptLease?: string | undefined;
   /** The cluster's time. */
   readonly nowMs: number;
   readonly random: Pick<Random, "next">;
@@ -84,7 +86,7 @@ interface Circumstances {
 export function afterFailure(
   lease: Pick<Lease, "offset" | "attempt" | "hash" | "wasBehindOthers">,
   failure: Failure,
-  { settings, rules = {}, parked, isSuspect, nowMs, random }: Circumstances,
+  { settings, rules = {}, parked, isSuspect, keptLease, nowMs, random }: Circumstances,
 ): ParkedJob {
   const { offset, attempt, hash, wasBehindOthers = false } = lease;
   const level = parked === undefined ? levelOf(rules.priority) : (parked.level ?? 0);
@@ -98,6 +100,7 @@ export function afterFailure(
     error: cutToBytes(failure.error ?? "The attempt has failed.", jobErrorBytesMax),
     ...(level !== 0 && { level }),
     ...(attemptsMax !== undefined && { attemptsMax }),
+    ...(keptLease !== undefined && { lease: keptLease }),
   };
   if (failure.giveUp === true) return { ...job, state: "dead" };
   if (failure.retryMs !== undefined)

@@ -639,6 +639,7 @@ export class Dispatcher {
           rules: this.#knowsRules ? lease.rules : undefined,
           parked: this.queue.jobs.parked(lease.offset),
           isSuspect: this.#crashes.isSuspect(lease.offset),
+          keptLease: this.events.isOn ? lease.text : undefined,
           nowMs: this.parts.replica.nowMs(),
           random: this.parts.random,
         }),

@@ -227,6 +227,8 @@ export class Holders {
     if (name.term < leaseTermFloor(replica.state)) return false;
     if (known !== undefined && (known.settling !== undefined || !isNewer(name, known)))
       return false;
+    const ended = parseLease(queue.jobs.parked(name.offset)?.lease ?? "");
+    if (ended !== undefined && !isNewer(name, ended)) return false;
     const { startOffset, endOffset } = replica.logs.boundsOf(queue.log);
     // A job that was skipped or cancelled while it ran holds up its key until it ends.
     if (name.offset < startOffset || this.#isFinished(name.offset)) return true;

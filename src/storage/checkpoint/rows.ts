@@ -143,6 +143,11 @@ export interface ParkedJob {
   readonly level?: number;
   /** Format 6, after a failed attempt: its own limit of attempts, if it has one. */
   readonly attemptsMax?: number;
+  /**
+   * Format 7, in a queue with events: the lease of its last attempt. An attempt's number doesn't
+   * show a repeat, because it's used again after a postponement or a retry of a dead job.
+   */
+  readonly lease?: string;
 }
 
 /** The state of 256 consecutive jobs of a queue (machine/queues/job-pages.ts). */

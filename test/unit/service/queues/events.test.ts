@@ -78,6 +78,25 @@ test("a repeated end has no second event", async () => {
   expect(await world.stored()).toMatchObject([{ key: "a" }, { key: "1/1", outcome: "retry" }]);
 });
 
+test.each([{ retryMs: 0 }, { giveUp: true }])(
+  "a failure with %o has one event, although its number is used again",
+  async (failure) => {
+    const world = await withEvents({}, 3);
+    await world.add("a");
+    await world.take();
+    await world.fail(0, failure);
+    const { replica } = world.core();
+    const parked = replica.state.queues.get(1)?.jobs.parked(0) ?? expect.unreachable();
+    await world.change("run", "dead");
+    const repeat = { type: "fail", queue: 1, jobs: [[1, parked]], facts: [{}] } as const;
+    await world.run(replica.change("queues", repeat));
+    await world.newLeader();
+    expect(await world.fail(0, failure)).toEqual([world.lease(0)]);
+    expect(await world.stored()).toHaveLength(1);
+    expect(await world.take("a", { holding: [], waitMs: 100 })).toEqual(["0/1"]);
+  },
+);
+
 test("an expired lease has an event, but a job that is given back or cancelled has none", async () => {
   const world = await withEvents({ attempts: 1 });
   await world.add("a", "b", "c");
