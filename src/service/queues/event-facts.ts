@@ -3,7 +3,8 @@
  * (machine/queues/events.ts).
  *
  * Invariant: no entry gets the key of a finished job, whose erasure may be past its wipe.
- * Tested in `test/unit/service/queues/events.test.ts`: "an erased job leaves no key behind".
+ * Tested in `test/unit/service/queues/events.test.ts`: "an erased job leaves no key behind
+ * (events on: %s)".
  */
 import { jobErrorBytesMax } from "../../common/api/job-error.js";
 import { eventLogFor } from "../../machine/queues/events.js";

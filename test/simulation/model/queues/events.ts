@@ -100,6 +100,13 @@ export class Events {
   /** Takes the events that belong to the ends of the job's attempts out of the list. */
   #faultOf(queue: TrueQueue, job: TrueRecord, records: TrueRecord[]): string | undefined {
     const changes = queue.eventsOf(job.offset);
+    // The table can't tell these from their repeats by the attempt's number, but the handlers can.
+    const postponed = records.filter(({ value }) => value.includes('"outcome":"postponed"'));
+    const asked = this.#runs.all.filter(
+      (run) => run.queue === queue && run.record === job && run.ending?.type === "retry",
+    );
+    if (postponed.length > asked.length)
+      return "has more postponements than its handlers asked for";
     for (const [nth, end] of changes.entries()) {
       if (!["done", "result", "fail"].includes(end.cause)) continue;
       const record = records[0]?.index === end.index ? records.shift() : undefined;
