@@ -135,13 +135,13 @@ export class Logs<K extends Kinds, Log extends PlainLog<K>> {
       checkName(name);
       const settings = settingsOf(options);
       const { log } = await this.#calls.ask("putLog", { log: name, settings }, limits);
-      this.note(log);
+      this.note({ name, id: log.id });
       return log;
     });
   }
 
   /** The leader has named this log, so an earlier one with its name is deleted. */
-  note({ name, id }: LogDescription): void {
+  note({ name, id }: Pick<LogDescription, "name" | "id">): void {
     const known = this.#open.get(name)?.lookup;
     if (known?.isOther(id) === true) known.miss();
   }
