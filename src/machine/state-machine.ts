@@ -691,9 +691,10 @@ export class StateMachine {
 
   /** Starts an erasure, in the log and in the events of its queues. */
   #erase(log: number, offset: number, tombstone: Buffer): void {
-    const record = this.#queues.hasEvents(log) ? decodeRecord(tombstone, 0) : undefined;
+    const names = this.#queues.eventsOf(log);
+    const record = names.length > 0 ? decodeRecord(tombstone, 0) : undefined;
     this.#cleaning.begin(log, offset, this.#timestampMs, record?.key ?? record?.keyBytes);
-    this.#events.erased(log, tombstone);
+    this.#events.erased(log, tombstone, names);
   }
 }
 

@@ -65,8 +65,13 @@ export class Events {
     if (typeof events === "string") this.#endings.push([queue, events, ending]);
   }
 
-  /** Call this when an erasure begins. */
-  erased(jobsLog: number, records: Buffer): void {
+  /** Call this when an erasure begins. @param names The settings `events` of the log's queues. */
+  erased(jobsLog: number, records: Buffer, names: readonly string[]): void {
+    // A log can have events without a bond, for example if it was restored on its own.
+    for (const name of names) {
+      const log = eventLogFor(this.#table, jobsLog, name);
+      if (typeof log === "number") this.#table.bind(log, jobsLog);
+    }
     for (const log of this.#table.eventLogsOf(jobsLog))
       this.#tombstones.push({ log, records, count: 1, erases: true });
   }

@@ -467,9 +467,9 @@ export class QueueTable {
     if (queue !== undefined) this.#done(queue, offset, facts, result);
   }
 
-  /** True if a queue of the log has events. */
-  hasEvents(log: number): boolean {
-    return this.#of(log).some(({ settings }) => typeof settings.events === "string");
+  /** The names of the logs that the queues of a log have in their setting `events`. */
+  eventsOf(log: number): string[] {
+    return this.#of(log).flatMap(({ settings }) => settings.events ?? []);
   }
 
   countOf(log: number): number {

@@ -206,6 +206,14 @@ test("an erasure covers the events, even if they're off by now, and waits for th
   expect(await after(15)).toMatchObject({ state: "done" });
 });
 
+test("an erasure covers restored events before the queue has appended one", async () => {
+  const world = await withEvents();
+  await world.client.log("events").produce("{}", { key: "ada" });
+  await world.mails.erase("ada");
+  await world.cluster.advance(10_000);
+  expect(await world.stored()).toEqual([]);
+});
+
 test.each([true, false])("an erased job leaves no key behind (events on: %s)", async (isOn) => {
   const world = await withEvents({ order: "none" });
   const { replica } = world.core();
