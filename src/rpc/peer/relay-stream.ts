@@ -14,7 +14,7 @@
  * - A producer's id is sent as it is in the log, with its prefix. The call's metadata marks the
  *   call as relayed, so that the leader doesn't add the prefix again.
  */
-import { BatchStream } from "../../client/grpc/consume/batch-stream.js";
+import { BatchStream } from "../../client/grpc/produce/batch-stream.js";
 import type { NodeCalls } from "../../client/grpc/node-calls.js";
 import { canJoin, conditionsIn, textBytesOf, togetherMax } from "../../common/api/append-terms.js";
 import type { Clock, Timer } from "../../common/clock.js";

@@ -23,8 +23,8 @@ export const pipelineMutants: readonly Mutant[] = [
     rule: "R-C6",
     why: "a call is told not_applied, or is appended again, although its series was applied",
     file: "src/client/grpc/produce/producer-link.ts",
-    find: "frame.delivery.ended(result.outcome);",
-    replace: 'frame.delivery.ended("not_applied");',
+    find: "batch.delivery.ended(result.outcome);",
+    replace: 'batch.delivery.ended("not_applied");',
   },
   {
     name: "pipeline-after-overtakes-its-rows",

@@ -11,6 +11,7 @@ import type { AtomicAnswer, AtomicReceipt, AtomicRequest } from "../../../common
 import { Features } from "../../../common/api/features.js";
 import { sendUnlessOlder } from "../../../common/api/older-servers.js";
 import type { In, Name, Out } from "../../../common/api/operations.js";
+import { nextTurn } from "../../../common/callbacks.js";
 import type { Clock } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
 import { isKeptOut, mayBeKeptOut } from "../../../wire/call-errors.js";
@@ -68,7 +69,7 @@ export class AtomicRequests {
 
   #start({ server, name }: Readonly<Record<"server" | "name", string>>): Group {
     const sendAll = async (): Promise<readonly AtomicAnswer[]> => {
-      await new Promise<void>((resolve) => this.#clock.defer(resolve));
+      await nextTurn(this.#clock);
       this.#open.delete(name);
       const { calls, timeoutMs } = group;
       return this.#call(server, "produceAtomics", { calls }, { timeoutMs }, calls);

@@ -1,8 +1,8 @@
 /**
- * The entries and frames of a producer. Here, an entry is one call of `produce`. A frame is one
- * append that is sent to a node, and carries one or more entries.
+ * The calls and batches of a producer. A batch is one append that is sent to a node, and carries
+ * one or more calls of `produce`.
  *
- * Once a frame may have been applied, every further try has the same records and the same sequence.
+ * Once a batch may have been applied, every further try has the same records and the same sequence.
  * So the log applies it at most once.
  */
 import type { KeyCondition } from "../../../common/api/keys.js";
@@ -38,7 +38,7 @@ export interface BatchReceipt {
 }
 
 /** The options of one call of `produce`, resolved. */
-export interface EntryTerms {
+export interface CallTerms {
   readonly expectedOffset: number | undefined;
   readonly ifUnchanged?: readonly KeyCondition[] | undefined;
   readonly w: WriteConcern | undefined;
@@ -54,8 +54,8 @@ export interface EntryTerms {
 const noContents: readonly NewContent[] = [];
 
 /**
- * An entry: one call of `produce`. Thousands of entries wait at a time, and garbage-collecting them
- * can take longer than all other work. So an entry refers to as few other objects as possible.
+ * One call of `produce`. Thousands of calls wait at a time, and garbage-collecting them
+ * can take longer than all other work. So a call refers to as few other objects as possible.
  */
 export class ProduceCall implements Encoded {
   /** The records, until they are encoded. */
@@ -80,14 +80,14 @@ export class ProduceCall implements Encoded {
    * they join the move of an earlier call.
    */
   isHeld = false;
-  /** True while the call is in the buffer, but not yet in a frame. */
+  /** True while the call is in the buffer, but not yet in a batch. */
   isQueued = false;
   readonly idempotencyKey: string | undefined;
   readonly sequence: number | undefined;
   readonly sinceMs: number;
   readonly deadlineMs: number;
   isAlone: boolean;
-  frame: ProduceBatch | undefined = undefined;
+  batch: ProduceBatch | undefined = undefined;
   place: Place | undefined = undefined;
   /** True if the program has given the call a `timeoutMs`. */
   hasOwnTimeout = false;
@@ -99,7 +99,7 @@ export class ProduceCall implements Encoded {
   /** Called when the call has succeeded or failed. */
   onSettled: (() => void)[] | undefined = undefined;
 
-  constructor(contents: readonly NewContent[], bytes: number, terms: EntryTerms) {
+  constructor(contents: readonly NewContent[], bytes: number, terms: CallTerms) {
     this.contents = contents;
     this.count = contents.length;
     this.bytes = bytes;
@@ -115,7 +115,7 @@ export class ProduceCall implements Encoded {
   }
 
   get delivery(): typeof unsent {
-    return this.frame?.delivery ?? unsent;
+    return this.batch?.delivery ?? unsent;
   }
 
   /** True if the call can travel in a series (core/series-line.ts). */
@@ -148,12 +148,12 @@ export class ProduceCall implements Encoded {
   }
 }
 
-/** Resolves or rejects an entry, unless that has already happened. */
-export type Settle = (entry: ProduceCall, result: BatchReceipt | ProglogError) => void;
+/** Resolves or rejects a call, unless that has already happened. */
+export type Settle = (call: ProduceCall, result: BatchReceipt | ProglogError) => void;
 
-/** A frame: one append. */
+/** One append. */
 export interface ProduceBatch {
-  readonly entries: readonly ProduceCall[];
+  readonly calls: readonly ProduceCall[];
   readonly records: Buffer;
   readonly count: number;
   /**
@@ -167,16 +167,16 @@ export interface ProduceBatch {
   readonly delivery: Delivery;
 }
 
-/** Makes one frame from entries. */
-export function frameOf(
-  entries: readonly ProduceCall[],
+/** Makes one batch from calls. */
+export function batchOf(
+  calls: readonly ProduceCall[],
   place: Pick<ProduceBatch, "ordinal" | "sequence">,
 ): ProduceBatch {
-  const records = joinRecords(entries);
+  const records = joinRecords(calls);
   let count = 0;
-  for (const entry of entries) count += entry.count;
-  const frame: ProduceBatch = {
-    entries,
+  for (const call of calls) count += call.count;
+  const batch: ProduceBatch = {
+    calls,
     records,
     count,
     ordinal: place.ordinal,
@@ -184,28 +184,28 @@ export function frameOf(
     isWithdrawn: false,
     tries: 0,
     delivery: new Delivery({
-      isNamed: entries[0]?.sequence !== undefined,
-      parts: entries.slice(0, 1),
+      isNamed: calls[0]?.sequence !== undefined,
+      parts: calls.slice(0, 1),
     }),
   };
-  for (const entry of entries) entry.frame = frame;
-  return frame;
+  for (const call of calls) call.batch = batch;
+  return batch;
 }
 
-/** Makes the message for a frame. */
+/** Makes the message for a batch. */
 export function requestOf(
-  frame: ProduceBatch,
+  batch: ProduceBatch,
   { id, producerId, timeoutMs }: { id: number; producerId: string; timeoutMs: number },
   log: WhichLog,
 ): BatchRequest {
-  const { records, count, sequence, delivery, entries } = frame;
-  const { expectedOffset, w, step, ifUnchanged, idempotencyKey } = entries[0] ?? {};
+  const { records, count, sequence, delivery, calls } = batch;
+  const { expectedOffset, w, step, ifUnchanged, idempotencyKey } = calls[0] ?? {};
   return {
     id,
     records,
     count,
     timeoutMs,
-    ...(entries.some((entry) => entry.hasDetails) ? { hasDetails: true } : {}),
+    ...(calls.some((call) => call.hasDetails) ? { hasDetails: true } : {}),
     // Release 0.2.0 would ignore the key, but it refuses a sequence without a producer.
     ...(idempotencyKey === undefined ? { producerId } : { idempotencyKey }),
     sequence,
@@ -215,26 +215,26 @@ export function requestOf(
     ...(expectedOffset === undefined ? {} : { expectedOffset }),
     ...(typeof w === "number" ? { copies: w } : {}),
     ...(w === "all" ? { allCopies: true } : {}),
-    ...fieldOf(joinedStep(step, entries.at(-1)?.move)),
+    ...fieldOf(joinedStep(step, calls.at(-1)?.move)),
     ...(ifUnchanged === undefined ? {} : { ifUnchanged }),
-    traceparents: tracesOfCalls(entries),
+    traceparents: tracesOfCalls(calls),
   };
 }
 
-/** Makes the message that tells a node to stop waiting for copies of a frame. */
+/** Makes the message that tells a node to stop waiting for copies of a batch. */
 export function withdrawalOf(id: number): BatchRequest {
   const nothing = { records: Buffer.alloc(0), count: 0, timeoutMs: 0 };
   return { id, ...nothing, isWithdrawn: true };
 }
 
-/** Resolves each entry of a frame with the place of its records. */
-export function settleApplied(frame: ProduceBatch, receipt: BatchReceipt, settle: Settle): void {
+/** Resolves each call of a batch with the place of its records. */
+export function settleApplied(batch: ProduceBatch, receipt: BatchReceipt, settle: Settle): void {
   const { timestampMs, duplicate } = receipt;
   let { offset } = receipt;
-  for (const entry of frame.entries) {
+  for (const call of batch.calls) {
     // The answer to a duplicate describes the original append, which may have another count.
-    const count = frame.entries.length === 1 ? receipt.count : entry.count;
-    settle(entry, { offset, count, timestampMs, duplicate });
+    const count = batch.calls.length === 1 ? receipt.count : call.count;
+    settle(call, { offset, count, timestampMs, duplicate });
     offset += count;
   }
 }

@@ -1,16 +1,16 @@
 /**
- * Sends a producer's records to the leader: makes frames from the backlog, and sends each frame
- * until it is answered. A frame is one append, and its entries are calls of `produce`
- * (produce-call.ts). Frames with an `idempotencyKey` go together as a series (core/series-line.ts).
+ * Sends a producer's records to the leader: makes batches from the backlog, and sends each batch
+ * until it is answered. A batch is one append, which carries calls of `produce`
+ * (produce-call.ts). Batches with an `idempotencyKey` go together as a series (core/series-line.ts).
  *
  * Invariants:
- * - The oldest frame without an answer is among the newest five frames, because the log remembers
+ * - The oldest batch without an answer is among the newest five batches, because the log remembers
  *   only the last five appends of a producer.
- * - A frame that is sent again keeps its sequence, unless the log has said that this sequence was
+ * - A batch that is sent again keeps its sequence, unless the log has said that this sequence was
  *   never applied.
- * - While a frame may be applied, the others get no newer `since` unless the cluster asks for one.
- *   So the client can tell a frame that was overtaken from one that was forgotten.
- * - No new frame is sent while another one has to be sent again.
+ * - While a batch may be applied, the others get no newer `since` unless the cluster asks for one.
+ *   So the client can tell a batch that was overtaken from one that was forgotten.
+ * - No new batch is sent while another one has to be sent again.
  */
 import { seriesCountMax } from "../../../common/api/series.js";
 import type { SeriesResult } from "../../../common/api/series.js";
@@ -30,7 +30,7 @@ import { notApplied } from "../../core/errors.js";
 import type { LogLookup } from "../../core/log-lookup.js";
 import { copiesMs } from "../../core/producer-pool.js";
 import { SeriesLine } from "../../core/series-line.js";
-import { BatchStream } from "../consume/batch-stream.js";
+import { BatchStream } from "./batch-stream.js";
 import { whichLog } from "../log-channels.js";
 import type { RecordChannels } from "../log-channels.js";
 import type { ClientChannels } from "../node-calls.js";
@@ -39,7 +39,7 @@ import type { ResolvedOptions } from "../options.js";
 import type { Servers } from "../servers.js";
 import type { Backlog } from "./backlog.js";
 import type { LeaderWatch, Waiter } from "./leader-watch.js";
-import { frameOf, requestOf, settleApplied, withdrawalOf } from "./produce-call.js";
+import { batchOf, requestOf, settleApplied, withdrawalOf } from "./produce-call.js";
 import type { ProduceBatch, ProduceCall, Settle } from "./produce-call.js";
 
 export interface LinkParts {
@@ -78,20 +78,20 @@ export class ProducerLink {
   readonly #parts: LinkParts;
   readonly #backlog: Backlog;
   readonly #settle: Settle;
-  /** Frames without an answer, by ordinal. */
-  #frames: ProduceBatch[] = [];
-  /** Frames that come after `#frames`, and before the backlog. */
+  /** Batches without an answer, by ordinal. */
+  #batches: ProduceBatch[] = [];
+  /** Batches that come after `#batches`, and before the backlog. */
   readonly #series: SeriesLine<ProduceBatch>;
   /** Ends the wait for the answer to a series. Undefined unless one is under way. */
   #seriesWait: AbortController | undefined;
-  /** Frames that were denied once. They get another try, on a stream with a new token. */
+  /** Batches that were denied once. They get another try, on a stream with a new token. */
   readonly #denied = new WeakSet<ProduceBatch>();
   /** Streams in a row that no node has accepted. */
   #unacceptedCount = 0;
   #tokenEpoch: number | undefined;
-  /** Refused frames whose earlier tries are being ruled out. */
+  /** Refused batches whose earlier tries are being ruled out. */
   readonly #ruling = new Set<ProduceBatch>();
-  /** Frames that wait for an answer on the stream, by the id of their message. */
+  /** Batches that wait for an answer on the stream, by the id of their message. */
   readonly #sent = new Map<number, ProduceBatch>();
   #stream: BatchStream | undefined;
   /** The cluster that the stream has named. */
@@ -100,7 +100,7 @@ export class ProducerLink {
   /** Aborts when the link is closed. */
   readonly #closing = new AbortController();
   #isWoken = false;
-  /** True if the last new frame had a single entry. */
+  /** True if the last new batch had a single call. */
   #isSingle = false;
   #isClosed = false;
   /** The hold on the log's appends whose end wakes this link. */
@@ -118,13 +118,13 @@ export class ProducerLink {
   #nextId = 1;
   #nextOrdinal = 0;
   #nextSequence = 0;
-  /** The `since` of the frame with the highest sequence. */
+  /** The `since` of the batch with the highest sequence. */
   #since = 0;
   /** The `since` of the newest appends with an unknown outcome, by the program's name for them. */
   readonly #unsure = new Map<string | number | undefined, number>();
   #lastError: ProglogError | undefined;
 
-  /** @param settle Resolves or rejects an entry. */
+  /** @param settle Resolves or rejects a call. */
   constructor(parts: LinkParts, backlog: Backlog, settle: Settle) {
     this.#parts = parts;
     this.#backlog = backlog;
@@ -137,11 +137,9 @@ export class ProducerLink {
     return this.#lastError;
   }
 
-  /** All entries in frames that have no answer yet. */
-  get entries(): readonly ProduceCall[] {
-    return [...this.#frames, ...this.#series.items, ...this.#ruling].flatMap(
-      ({ entries }) => entries,
-    );
+  /** All calls in batches that have no answer yet. */
+  get calls(): readonly ProduceCall[] {
+    return [...this.#batches, ...this.#series.items, ...this.#ruling].flatMap(({ calls }) => calls);
   }
 
   /**
@@ -156,7 +154,7 @@ export class ProducerLink {
       this.#isWoken = false;
       this.#pump();
     };
-    if (this.#frames.length === 0 && this.#isSingle) process.nextTick(go);
+    if (this.#batches.length === 0 && this.#isSingle) process.nextTick(go);
     else this.#parts.clock.defer(go);
   }
 
@@ -192,9 +190,9 @@ export class ProducerLink {
       if (hasMoved || this.#streamEpoch !== watch.streamEpoch) this.#drop();
     }
     if (this.#stream !== undefined && this.#tokenEpoch !== this.#parts.nodes.tokens?.epoch) {
-      // Leaving earlier would make the outcome of the other frames unknown.
+      // Leaving earlier would make the outcome of the other batches unknown.
       if (this.#sent.size === 0) this.#drop();
-      else if (this.#frames.some((frame) => this.#denied.has(frame))) return;
+      else if (this.#batches.some((batch) => this.#denied.has(batch))) return;
     }
     if (this.#stream !== undefined && this.#clusterId !== servers.choice.id) this.#drop();
     if (this.#stream === undefined || !servers.choice.mayCall()) {
@@ -207,7 +205,7 @@ export class ProducerLink {
   }
 
   get #isIdle(): boolean {
-    return this.#frames.length + this.#series.items.length === 0 && this.#backlog.isEmpty;
+    return this.#batches.length + this.#series.items.length === 0 && this.#backlog.isEmpty;
   }
 
   #leaveLater(): void {
@@ -306,44 +304,44 @@ export class ProducerLink {
   }
 
   #sendAll(stream: BatchStream): void {
-    for (const frame of this.#frames) {
-      if (frame.delivery.isUnderWay) continue;
-      if (hasLostMove(frame)) this.#putBack(frame);
-      else this.#send(stream, this.#withoutSettled(frame));
+    for (const batch of this.#batches) {
+      if (batch.delivery.isUnderWay) continue;
+      if (hasLostMove(batch)) this.#putBack(batch);
+      else this.#send(stream, this.#withoutSettled(batch));
     }
     while (this.#series.items.length === 0 && this.#mayForm()) {
       if (this.#startSeries()) break;
-      const frame = this.#form();
-      if (frame === undefined) return;
-      this.#isSingle = frame.entries.length === 1;
-      this.#sendFirst(stream, frame);
+      const batch = this.#form();
+      if (batch === undefined) return;
+      this.#isSingle = batch.calls.length === 1;
+      this.#sendFirst(stream, batch);
     }
-    if (this.#frames.length > 0 || this.#series.items.length === 0) return;
+    if (this.#batches.length > 0 || this.#series.items.length === 0) return;
     const alone = this.#series.takeAlone();
     if (alone === undefined) void this.#sendSeries(stream.address);
     else this.#sendFirst(stream, alone);
   }
 
-  /** Makes the next frame from the backlog; undefined if its first entry must wait. */
+  /** Makes the next batch from the backlog; undefined if its first call must wait. */
   #form(): ProduceBatch | undefined {
-    const entries = this.#backlog.take(this.#parts.limits);
-    if (entries.length === 0) return undefined;
+    const calls = this.#backlog.take(this.#parts.limits);
+    if (calls.length === 0) return undefined;
     const ordinal = this.#nextOrdinal++;
-    const sequence = entries[0]?.sequence ?? this.#nextSequence++;
-    return frameOf(entries, { ordinal, sequence });
+    const sequence = calls[0]?.sequence ?? this.#nextSequence++;
+    return batchOf(calls, { ordinal, sequence });
   }
 
-  #sendFirst(stream: BatchStream, frame: ProduceBatch): void {
-    this.#frames.push(frame);
-    this.#send(stream, frame);
+  #sendFirst(stream: BatchStream, batch: ProduceBatch): void {
+    this.#batches.push(batch);
+    this.#send(stream, batch);
   }
 
-  /** Moves the first entries of the backlog into a series. @returns False if there aren't two. */
+  /** Moves the first calls of the backlog into a series. @returns False if there aren't two. */
   #startSeries(): boolean {
     const count = this.#backlog.seriesCount(this.#parts.limits);
     if (count < 2 || this.#series.isPaused) return false;
     for (let nth = 0; nth < count; nth += 1) {
-      this.#series.add(present(this.#form(), "an entry of a series is never held"));
+      this.#series.add(present(this.#form(), "a call of a series is never held"));
     }
     this.#isSingle = false;
     return true;
@@ -352,69 +350,69 @@ export class ProducerLink {
   async #sendSeries(address: string): Promise<void> {
     const { nodes, log, limits } = this.#parts;
     const { signal } = (this.#seriesWait = new AbortController());
-    const ask = async (frames: readonly ProduceBatch[]): Promise<readonly SeriesResult[]> => {
-      const appends = frames.map((frame) => {
-        const { records, entries, delivery } = frame;
-        delivery.begin(this.#sinceFor(frame));
-        return { records, since: delivery.since, idempotencyKey: entries[0]?.idempotencyKey };
+    const ask = async (batches: readonly ProduceBatch[]): Promise<readonly SeriesResult[]> => {
+      const appends = batches.map((batch) => {
+        const { records, calls, delivery } = batch;
+        delivery.begin(this.#sinceFor(batch));
+        return { records, since: delivery.since, idempotencyKey: calls[0]?.idempotencyKey };
       });
       const request = { log: log.name, logId: log.id ?? 0, appends };
-      const [traceparent] = tracesOfCalls(frames.flatMap(({ entries }) => entries)) ?? [];
+      const [traceparent] = tracesOfCalls(batches.flatMap(({ calls }) => calls)) ?? [];
       const terms = { timeoutMs: limits.requestTimeoutMs, signal, traceparent };
       return nodes.to(address).call("produceSeries", request, terms);
     };
     this.#beginToWait();
-    await this.#series.send(ask, (frame, result) => {
-      frame.delivery.ended(result.outcome);
+    await this.#series.send(ask, (batch, result) => {
+      batch.delivery.ended(result.outcome);
       if (result.outcome !== "applied") return;
       this.#failures = 0;
       this.#lastError = undefined;
-      this.#unsure.delete(nameOf(frame.entries[0]));
-      this.#backlog.release(frame.entries);
-      settleApplied(frame, result, this.#settle);
+      this.#unsure.delete(nameOf(batch.calls[0]));
+      this.#backlog.release(batch.calls);
+      settleApplied(batch, result, this.#settle);
     });
     this.#seriesWait = undefined;
     this.#endWait();
     this.wake();
   }
 
-  /** The `since` for a frame of which no try can have been applied. */
-  #sinceFor({ entries, delivery }: ProduceBatch): number {
+  /** The `since` for a batch of which no try can have been applied. */
+  #sinceFor({ calls, delivery }: ProduceBatch): number {
     const { value } = this.#parts.servers.position;
-    if (delivery.isNamed) return this.#unsure.get(nameOf(entries[0])) ?? value;
-    const isHeld = this.#frames.some((frame) => frame.delivery.mayBeApplied);
+    if (delivery.isNamed) return this.#unsure.get(nameOf(calls[0])) ?? value;
+    const isHeld = this.#batches.some((batch) => batch.delivery.mayBeApplied);
     if (!isHeld) this.#since = value;
     // The position is lower after a change of the cluster.
     return Math.min(this.#since, value);
   }
 
   /**
-   * If a frame can't have been applied, returns it without the entries that have ended. Their
-   * callers were told `not_applied`, so these entries must not be sent again.
+   * If a batch can't have been applied, returns it without the calls that have ended. Their
+   * callers were told `not_applied`, so these calls must not be sent again.
    */
-  #withoutSettled(frame: ProduceBatch): ProduceBatch {
-    const open = frame.entries.filter((entry) => !entry.isSettled);
-    if (frame.delivery.mayBeApplied || open.length === frame.entries.length) return frame;
-    const left = frameOf(open, frame);
-    left.tries = frame.tries;
-    this.#frames = this.#frames.map((other) => (other === frame ? left : other));
-    this.#backlog.release(frame.entries.filter((entry) => entry.isSettled));
+  #withoutSettled(batch: ProduceBatch): ProduceBatch {
+    const open = batch.calls.filter((call) => !call.isSettled);
+    if (batch.delivery.mayBeApplied || open.length === batch.calls.length) return batch;
+    const left = batchOf(open, batch);
+    left.tries = batch.tries;
+    this.#batches = this.#batches.map((other) => (other === batch ? left : other));
+    this.#backlog.release(batch.calls.filter((call) => call.isSettled));
     return left;
   }
 
-  /** True if a new frame may be sent now. */
+  /** True if a new batch may be sent now. */
   #mayForm(): boolean {
     const { limits } = this.#parts;
-    const [oldest] = this.#frames;
-    if (this.#backlog.isEmpty || this.#frames.length >= limits.appendsInFlightMax) return false;
+    const [oldest] = this.#batches;
+    if (this.#backlog.isEmpty || this.#batches.length >= limits.appendsInFlightMax) return false;
     if (oldest !== undefined && this.#nextOrdinal - oldest.ordinal >= rememberedAppends) {
       return false;
     }
-    if (this.#frames.some((frame) => frame.tries > 1)) return false;
+    if (this.#batches.some((batch) => batch.tries > 1)) return false;
     return !this.#lingers() && !this.#renewsPosition();
   }
 
-  /** True if the first entry must wait for a newer position. Asks for one. */
+  /** True if the first call must wait for a newer position. Asks for one. */
   #renewsPosition(): boolean {
     const { position } = this.#parts.servers;
     if (this.#backlog.first?.idempotencyKey === undefined || !position.isStale) return false;
@@ -427,10 +425,10 @@ export class ProducerLink {
     return true;
   }
 
-  /** True if the first entry should wait for others. Sets a timer that ends the wait. */
+  /** True if the first call should wait for others. Sets a timer that ends the wait. */
   #lingers(): boolean {
     const { limits, clock } = this.#parts;
-    if (limits.lingerMs === 0 || this.#frames.length > 0) return false;
+    if (limits.lingerMs === 0 || this.#batches.length > 0) return false;
     if (this.#backlog.isFull || this.#backlog.fills(limits)) return false;
     const sinceMs = this.#backlog.first?.sinceMs ?? 0;
     const leftMs = sinceMs + limits.lingerMs - clock.now();
@@ -442,163 +440,163 @@ export class ProducerLink {
     return true;
   }
 
-  #send(stream: BatchStream, frame: ProduceBatch): void {
+  #send(stream: BatchStream, batch: ProduceBatch): void {
     const { clock, limits, id: producerId, log } = this.#parts;
     const nowMs = clock.now();
     let deadlineMs = 0;
-    for (const entry of frame.entries) deadlineMs = Math.max(deadlineMs, entry.deadlineMs);
+    for (const call of batch.calls) deadlineMs = Math.max(deadlineMs, call.deadlineMs);
     // A node waits up to `requestTimeoutMs` for the commit. With a `w`, it waits for the copies
     // until shortly before the deadline.
     const leftMs = deadlineMs - nowMs;
-    const isPlain = frame.entries[0]?.w === undefined;
+    const isPlain = batch.calls[0]?.w === undefined;
     const timeoutMs = isPlain
       ? Math.max(1, Math.ceil(Math.min(limits.requestTimeoutMs, leftMs)))
       : copiesMs(leftMs);
     const id = this.#nextId++;
     if (this.#sent.size === 0) this.#beginToWait();
-    frame.delivery.begin(this.#sinceFor(frame));
-    frame.tries += 1;
-    this.#sent.set(id, frame);
-    stream.send(requestOf(frame, { id, producerId, timeoutMs }, whichLog(log)));
+    batch.delivery.begin(this.#sinceFor(batch));
+    batch.tries += 1;
+    this.#sent.set(id, batch);
+    stream.send(requestOf(batch, { id, producerId, timeoutMs }, whichLog(log)));
   }
 
   #receive(response: BatchResponse): void {
     const id = Number(response.id);
-    const frame = this.#sent.get(id);
-    if (frame === undefined) return;
+    const batch = this.#sent.get(id);
+    if (batch === undefined) return;
     this.#sent.delete(id);
     this.#heardMs = this.#parts.clock.now();
     if (this.#sent.size === 0) this.#endWait();
     else if (this.#waiter !== undefined) this.#parts.watch.hear(this.#waiter);
-    if ("error" in response) this.#failed(frame, fromProduceError(response.error));
+    if ("error" in response) this.#failed(batch, fromProduceError(response.error));
     // An answer with `isCommitted: false` is sent before the commit. The client never asks for such
     // an answer.
-    else if ("isCommitted" in response) frame.delivery.ended("unknown");
-    else this.#applied(frame, response);
+    else if ("isCommitted" in response) batch.delivery.ended("unknown");
+    else this.#applied(batch, response);
   }
 
-  #applied(frame: ProduceBatch, response: BatchApplied): void {
-    frame.delivery.ended("applied");
+  #applied(batch: ProduceBatch, response: BatchApplied): void {
+    batch.delivery.ended("applied");
     this.#failures = 0;
     this.#lastError = undefined;
     if (this.#stream !== undefined) this.#parts.servers.succeeded(this.#stream.address);
     const wasFull = this.#backlog.isFull || this.#parts.lane.readiness.isFull;
-    this.#remove(frame);
+    this.#remove(batch);
     const { offset, count, timestampMs, isDuplicate: duplicate = false } = response;
-    const { isNamed } = frame.delivery;
-    if (isNamed) this.#unsure.delete(nameOf(frame.entries[0]));
-    if (!isNamed && count !== frame.count) {
+    const { isNamed } = batch.delivery;
+    if (isNamed) this.#unsure.delete(nameOf(batch.calls[0]));
+    if (!isNamed && count !== batch.count) {
       const detail = "The log has another append with this producer's sequence.";
-      this.#fail(frame, new ProglogError("internal", detail));
+      this.#fail(batch, new ProglogError("internal", detail));
     } else {
       const receipt = { offset, count, timestampMs, duplicate: isNamed && duplicate };
-      settleApplied(frame, receipt, this.#settle);
+      settleApplied(batch, receipt, this.#settle);
     }
-    // If the buffer was full, the next frame has nothing to wait for.
+    // If the buffer was full, the next batch has nothing to wait for.
     if (wasFull) this.#pump();
     else this.wake();
   }
 
-  #failed(frame: ProduceBatch, error: ProglogError): void {
+  #failed(batch: ProduceBatch, error: ProglogError): void {
     const { log, nodes } = this.#parts;
     const epoch = this.#tokenEpoch;
-    if (error.code === "permission-denied" && epoch !== undefined && !this.#denied.has(frame)) {
-      this.#denied.add(frame);
-      frame.delivery.ended(error.outcome);
+    if (error.code === "permission-denied" && epoch !== undefined && !this.#denied.has(batch)) {
+      this.#denied.add(batch);
+      batch.delivery.ended(error.outcome);
       nodes.tokens?.denied(epoch);
       this.wake();
       return;
     }
     if (error.code !== "unknown-log" || log.id === 0) {
-      this.#refused(frame, error);
+      this.#refused(batch, error);
       return;
     }
     // A new leader may not know the log yet. So ask again before the next try.
     log.doubt();
-    frame.delivery.ended(error.outcome);
+    batch.delivery.ended(error.outcome);
     this.#retry(error);
   }
 
-  #refused(frame: ProduceBatch, error: ProglogError): void {
+  #refused(batch: ProduceBatch, error: ProglogError): void {
     const { servers } = this.#parts;
-    const { entries, delivery } = frame;
+    const { calls, delivery } = batch;
     if (error.leader !== undefined) servers.learnLeader(error.leader);
     servers.position.hearRefusal(this.#clusterId, error);
-    const isRepeat = this.#unsure.has(nameOf(entries[0]));
+    const isRepeat = this.#unsure.has(nameOf(calls[0]));
     const verdict = delivery.failed(error, { newestSince: this.#since, isRepeat });
-    if (entries.every((entry) => entry.isSettled)) {
-      this.#remove(frame);
+    if (calls.every((call) => call.isSettled)) {
+      this.#remove(batch);
     } else if (verdict === "renumber") {
-      if (!delivery.isNamed) this.#renumber(frame, positionIn(error));
+      if (!delivery.isNamed) this.#renumber(batch, positionIn(error));
     } else if (verdict === "retry") {
       this.#retry(error);
       return;
-    } else if (entries.length > 1 && delivery.maySplit(error)) {
-      this.#split(frame);
+    } else if (calls.length > 1 && delivery.maySplit(error)) {
+      this.#split(batch);
     } else {
       // The error is about this append alone, so it says nothing about the others.
       this.#lastError = undefined;
-      this.#remove(frame);
-      if (verdict === "rule-out") void this.#ruleOut(frame, error);
-      else this.#fail(frame, verdict);
+      this.#remove(batch);
+      if (verdict === "rule-out") void this.#ruleOut(batch, error);
+      else this.#fail(batch, verdict);
     }
     this.wake();
   }
 
   /** Never rejects. */
-  async #ruleOut(frame: ProduceBatch, error: ProglogError): Promise<void> {
+  async #ruleOut(batch: ProduceBatch, error: ProglogError): Promise<void> {
     const { log, id } = this.#parts;
-    this.#ruling.add(frame);
-    const isUsedUp = await ruleOut(log, { id, sequence: frame.sequence });
-    this.#ruling.delete(frame);
-    this.#fail(frame, frame.delivery.ruledOut(error, isUsedUp));
+    this.#ruling.add(batch);
+    const isUsedUp = await ruleOut(log, { id, sequence: batch.sequence });
+    this.#ruling.delete(batch);
+    this.#fail(batch, batch.delivery.ruledOut(error, isUsedUp));
   }
 
-  /** Gives a frame a new sequence. The log has never applied the old sequence, and never will. */
-  #renumber(frame: ProduceBatch, since = this.#since): void {
+  /** Gives a batch a new sequence. The log has never applied the old sequence, and never will. */
+  #renumber(batch: ProduceBatch, since = this.#since): void {
     this.#since = since;
-    frame.sequence = this.#nextSequence++;
-    frame.ordinal = this.#nextOrdinal++;
-    this.#frames = [...this.#frames.filter((other) => other !== frame), frame];
+    batch.sequence = this.#nextSequence++;
+    batch.ordinal = this.#nextOrdinal++;
+    this.#batches = [...this.#batches.filter((other) => other !== batch), batch];
   }
 
-  /** Sends each entry of a frame alone, so that only the one at fault fails. */
-  #split(frame: ProduceBatch): void {
-    for (const entry of frame.entries) entry.isAlone = true;
-    this.#putBack(frame);
+  /** Sends each call of a batch alone, so that only the one at fault fails. */
+  #split(batch: ProduceBatch): void {
+    for (const call of batch.calls) call.isAlone = true;
+    this.#putBack(batch);
   }
 
-  /** Returns the entries of a frame that wasn't applied to the backlog. */
-  #putBack(frame: ProduceBatch): void {
-    this.#frames = this.#frames.filter((other) => other !== frame);
-    const open = frame.entries.filter((entry) => !entry.isSettled);
-    this.#backlog.release(frame.entries.filter((entry) => entry.isSettled));
-    for (const entry of open) entry.frame = undefined;
+  /** Returns the calls of a batch that wasn't applied to the backlog. */
+  #putBack(batch: ProduceBatch): void {
+    this.#batches = this.#batches.filter((other) => other !== batch);
+    const open = batch.calls.filter((call) => !call.isSettled);
+    this.#backlog.release(batch.calls.filter((call) => call.isSettled));
+    for (const call of open) call.batch = undefined;
     this.#backlog.putBack(open);
   }
 
-  #remove(frame: ProduceBatch): void {
-    // The end of its stream may have removed the frame already.
-    if (!this.#frames.includes(frame)) return;
-    this.#frames = this.#frames.filter((other) => other !== frame);
-    this.#release(frame);
+  #remove(batch: ProduceBatch): void {
+    // The end of its stream may have removed the batch already.
+    if (!this.#batches.includes(batch)) return;
+    this.#batches = this.#batches.filter((other) => other !== batch);
+    this.#release(batch);
   }
 
-  #release(frame: ProduceBatch): void {
-    if (frame.delivery.mayBeApplied && frame.delivery.isNamed) {
-      this.#unsure.set(nameOf(frame.entries[0]), frame.delivery.since);
+  #release(batch: ProduceBatch): void {
+    if (batch.delivery.mayBeApplied && batch.delivery.isNamed) {
+      this.#unsure.set(nameOf(batch.calls[0]), batch.delivery.since);
       const [oldest] = this.#unsure.keys();
       if (this.#unsure.size > seriesCountMax) this.#unsure.delete(oldest);
     }
-    this.#backlog.release(frame.entries);
+    this.#backlog.release(batch.calls);
   }
 
-  #fail(frame: ProduceBatch, error: ProglogError): void {
-    for (const entry of frame.entries) this.#settle(entry, error);
+  #fail(batch: ProduceBatch, error: ProglogError): void {
+    for (const call of batch.calls) this.#settle(call, error);
   }
 
   /**
-   * Called if a node has refused a frame that can be sent again. Chooses the node and the time for
+   * Called if a node has refused a batch that can be sent again. Chooses the node and the time for
    * the next try.
    */
   #retry(error: ProglogError): void {
@@ -634,7 +632,7 @@ export class ProducerLink {
   /**
    * Handles the end of the stream.
    *
-   * @param isUntaken True if it is certain that the frames without an answer were not applied.
+   * @param isUntaken True if it is certain that the batches without an answer were not applied.
    */
   #end(error: ProglogError, isUntaken: boolean): void {
     const { servers } = this.#parts;
@@ -652,7 +650,7 @@ export class ProducerLink {
     const sent = [...this.#sent.values()];
     this.#forget(isUntaken);
     if (error.code === "record-too-large") {
-      for (const frame of sent) this.#refused(frame, error);
+      for (const batch of sent) this.#refused(batch, error);
       return;
     }
     // After the first failure, another node probably leads now, so look for it at once.
@@ -662,14 +660,14 @@ export class ProducerLink {
 
   /**
    * Called if no append can succeed now, for example because this client may not append, or because
-   * the log doesn't exist. Rejects all waiting entries. Later calls try again.
+   * the log doesn't exist. Rejects all waiting calls. Later calls try again.
    */
   #refuseAll(error: ProglogError): void {
     // The refusal says nothing about later calls.
     this.#lastError = undefined;
     // A series that is under way has yet to learn its outcome.
-    if (this.#seriesWait === undefined) this.#frames.push(...this.#series.take(() => true));
-    for (const frame of this.#frames) this.#refused(frame, error);
+    if (this.#seriesWait === undefined) this.#batches.push(...this.#series.take(() => true));
+    for (const batch of this.#batches) this.#refused(batch, error);
     for (let { first } = this.#backlog; first !== undefined; { first } = this.#backlog) {
       this.#settle(first, error);
     }
@@ -684,7 +682,7 @@ export class ProducerLink {
     });
   }
 
-  /** Gives up the stream. Frames without an answer may have been applied, and are sent again. */
+  /** Gives up the stream. Batches without an answer may have been applied, and are sent again. */
   #drop(): void {
     this.#stream?.drop();
     this.#forget(false);
@@ -700,30 +698,30 @@ export class ProducerLink {
     this.#dropSettled();
   }
 
-  /** Drops frames that would be sent again although no caller waits for them. */
+  /** Drops batches that would be sent again although no caller waits for them. */
   #dropSettled(): void {
-    for (const frame of [...this.#frames]) {
-      if (isUnwanted(frame)) this.#remove(frame);
+    for (const batch of [...this.#batches]) {
+      if (isUnwanted(batch)) this.#remove(batch);
     }
     if (this.#series.items.length === 0) return;
-    for (const frame of this.#series.take(isUnwanted)) this.#release(frame);
+    for (const batch of this.#series.take(isUnwanted)) this.#release(batch);
   }
 
   /**
-   * Withdraws frames that still wait for copies after all their callers have given up. Such frames
+   * Withdraws batches that still wait for copies after all their callers have given up. Such batches
    * would otherwise block the producer until their timeout.
    */
   #withdrawSettled(): void {
-    for (const [id, frame] of this.#sent) {
-      const { entries, isWithdrawn } = frame;
-      if (isWithdrawn || entries[0]?.w === undefined) continue;
-      if (!entries.every((entry) => entry.isSettled)) continue;
-      frame.isWithdrawn = true;
+    for (const [id, batch] of this.#sent) {
+      const { calls, isWithdrawn } = batch;
+      if (isWithdrawn || calls[0]?.w === undefined) continue;
+      if (!calls.every((call) => call.isSettled)) continue;
+      batch.isWithdrawn = true;
       this.#stream?.send(withdrawalOf(id));
     }
   }
 
-  /** Called when the node begins to owe an answer: to a new stream, or to a frame. */
+  /** Called when the node begins to owe an answer: to a new stream, or to a batch. */
   #beginToWait(): void {
     this.#heardMs = this.#parts.clock.now();
     if (this.#waiter !== undefined) this.#parts.watch.begin(this.#waiter);
@@ -735,24 +733,24 @@ export class ProducerLink {
 
   #unansweredBytes(): number {
     let bytes = 0;
-    for (const { delivery, entries, records } of [...this.#frames, ...this.#series.items]) {
-      if (delivery.isUnderWay) bytes += entries[0]?.w === undefined ? records.length : Infinity;
+    for (const { delivery, calls, records } of [...this.#batches, ...this.#series.items]) {
+      if (delivery.isUnderWay) bytes += calls[0]?.w === undefined ? records.length : Infinity;
     }
     return bytes;
   }
 }
 
-/** True if a frame would move its cursor past the record of a call that has ended unapplied. */
-function hasLostMove({ entries, delivery }: ProduceBatch): boolean {
+/** True if a batch would move its cursor past the record of a call that has ended unapplied. */
+function hasLostMove({ calls, delivery }: ProduceBatch): boolean {
   return (
-    !delivery.mayBeApplied && entries.some(({ move, isSettled }) => isSettled && move !== undefined)
+    !delivery.mayBeApplied && calls.some(({ move, isSettled }) => isSettled && move !== undefined)
   );
 }
 
-function nameOf(entry: ProduceCall | undefined): string | number | undefined {
-  return entry?.idempotencyKey ?? entry?.sequence;
+function nameOf(call: ProduceCall | undefined): string | number | undefined {
+  return call?.idempotencyKey ?? call?.sequence;
 }
 
-function isUnwanted({ delivery, entries }: ProduceBatch): boolean {
-  return !delivery.isUnderWay && entries.every((entry) => entry.isSettled);
+function isUnwanted({ delivery, calls }: ProduceBatch): boolean {
+  return !delivery.isUnderWay && calls.every((call) => call.isSettled);
 }

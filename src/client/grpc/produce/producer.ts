@@ -40,7 +40,7 @@ import { ConsumedRecord, contentOf, WholeRecord } from "../record.js";
 import type { RecordInput, RecordValue } from "../record.js";
 import { Backlog } from "./backlog.js";
 import { ProduceCall } from "./produce-call.js";
-import type { BatchReceipt, EntryTerms } from "./produce-call.js";
+import type { BatchReceipt, CallTerms } from "./produce-call.js";
 import { ProducerLink } from "./producer-link.js";
 import type { LinkParts } from "./producer-link.js";
 import { warnOfUndefined } from "../../core/options/undefined-options.js";
@@ -173,8 +173,8 @@ export class Producer implements AsyncDisposable {
       onAdmit: () => this.#link.wake(),
     });
     const link = { ...parts, limits: this.#limits, id: this.id };
-    this.#link = new ProducerLink(link, this.#backlog, (entry, result) =>
-      this.#settle(entry, result),
+    this.#link = new ProducerLink(link, this.#backlog, (call, result) =>
+      this.#settle(call, result),
     );
   }
 
@@ -230,14 +230,14 @@ export class Producer implements AsyncDisposable {
         left -= 1;
         if (left === 0) resolve();
       };
-      for (const entry of open) (entry.onSettled ??= []).push(end);
+      for (const call of open) (call.onSettled ??= []).push(end);
     });
     await this.#calls.attend(ended);
   }
 
   /** The calls without an answer. */
   get #open(): readonly ProduceCall[] {
-    const all = [...this.#link.entries, ...this.#backlog.all];
+    const all = [...this.#link.calls, ...this.#backlog.all];
     return all.filter(({ isSettled }) => !isSettled);
   }
 
@@ -247,8 +247,8 @@ export class Producer implements AsyncDisposable {
     this.#closing.abort();
     this.#link.close();
     this.#sweep?.cancel();
-    for (const entry of this.#open) {
-      this.#settle(entry, entry.delivery.givenUp({ type: "closed", what: "producer" }));
+    for (const call of this.#open) {
+      this.#settle(call, call.delivery.givenUp({ type: "closed", what: "producer" }));
     }
     this.#backlog.close();
     this.#onClose();
@@ -289,23 +289,23 @@ export class Producer implements AsyncDisposable {
     if (options !== noOptions) checkAppend(options, this.#isNamed);
     const signal = signalOf(options.signal);
     if (signal?.aborted === true) throw unsent.givenUp({ type: "aborted", reason: signal.reason });
-    const entry = new ProduceCall(contents, bytes, this.#terms(options, bytes));
-    entry.move = move;
-    const check = this.#checkOf(entry, options);
-    entry.isAlone ||= check !== undefined;
-    entry.isHeld = move !== undefined || check !== undefined;
-    entry.traceparent = this.#traceparent();
-    this.#backlog.add(entry);
+    const call = new ProduceCall(contents, bytes, this.#terms(options, bytes));
+    call.move = move;
+    const check = this.#checkOf(call, options);
+    call.isAlone ||= check !== undefined;
+    call.isHeld = move !== undefined || check !== undefined;
+    call.traceparent = this.#traceparent();
+    this.#backlog.add(call);
     const { batchBytesMax, batchRecordsMax } = this.#limits;
-    const share = Math.max(bytes / batchBytesMax, entry.count / batchRecordsMax);
-    entry.place = this.#lane.enter(entry, { share, amount: bytes });
-    entry.hasOwnTimeout = options.timeoutMs !== undefined;
-    const settled = entry.promise(toResult);
-    this.#listen(entry, signal);
+    const share = Math.max(bytes / batchBytesMax, call.count / batchRecordsMax);
+    call.place = this.#lane.enter(call, { share, amount: bytes });
+    call.hasOwnTimeout = options.timeoutMs !== undefined;
+    const settled = call.promise(toResult);
+    this.#listen(call, signal);
     this.#hold.take();
-    this.#armSweep(entry.deadlineMs);
+    this.#armSweep(call.deadlineMs);
     this.#link.wake();
-    if (entry.isHeld) void this.#sendAfter(entry, move, check);
+    if (call.isHeld) void this.#sendAfter(call, move, check);
     return this.#calls.attend(settled);
   }
 
@@ -316,31 +316,31 @@ export class Producer implements AsyncDisposable {
     return ifUnchanged === undefined || this.#keys?.isPassed === true ? undefined : this.#keys;
   }
 
-  /** Lets a held entry be sent once its `step` is known, and its check has passed. */
+  /** Lets a held call be sent once its `step` is known, and its check has passed. */
   async #sendAfter(
-    entry: ProduceCall,
+    call: ProduceCall,
     move: Promise<AfterStep> | undefined,
     check: Check | undefined,
   ): Promise<void> {
-    const limits = { signal: this.#closing.signal, deadlineMs: entry.deadlineMs };
+    const limits = { signal: this.#closing.signal, deadlineMs: call.deadlineMs };
     try {
       if (check !== undefined) {
         await this.#calls.lookups.run(undefined, async () => {
-          if (!entry.isSettled) await passBeforeAppend(check, limits);
+          if (!call.isSettled) await passBeforeAppend(check, limits);
         });
       }
-      entry.step = await move;
-      entry.isHeld = false;
-      if (!entry.isQueued) this.#backlog.review();
+      call.step = await move;
+      call.isHeld = false;
+      if (!call.isQueued) this.#backlog.review();
       this.#link.wake();
     } catch (error) {
-      // The entry may be under way already, joined to an earlier one.
+      // The call may be under way already, joined to an earlier one.
       const refusal = ProglogError.from(error);
-      this.#settle(entry, entry.delivery.mayBeApplied ? unsure(refusal) : refusal);
+      this.#settle(call, call.delivery.mayBeApplied ? unsure(refusal) : refusal);
     }
   }
 
-  #terms(options: AppendOptions, bytes: number): EntryTerms {
+  #terms(options: AppendOptions, bytes: number): CallTerms {
     const {
       expectedOffset,
       w,
@@ -382,25 +382,25 @@ export class Producer implements AsyncDisposable {
     return sequence;
   }
 
-  #listen(entry: ProduceCall, signal: AbortSignal | undefined): void {
+  #listen(call: ProduceCall, signal: AbortSignal | undefined): void {
     if (signal === undefined) return;
     const abort = (): void => {
-      const error = entry.delivery.givenUp({ type: "aborted", reason: signal.reason });
-      this.#settle(entry, error, true);
-      if (entry.w !== undefined) this.#link.wake();
+      const error = call.delivery.givenUp({ type: "aborted", reason: signal.reason });
+      this.#settle(call, error, true);
+      if (call.w !== undefined) this.#link.wake();
     };
-    (entry.onSettled ??= []).push(onAbort(signal, abort));
+    (call.onSettled ??= []).push(onAbort(signal, abort));
   }
 
   /** @param isOwnChoice True if the program has aborted the call, or has limited its time. */
-  #settle(entry: ProduceCall, result: BatchReceipt | ProglogError, isOwnChoice = false): void {
-    if (entry.isSettled) return;
-    if (entry.place !== undefined) this.#lane.leave(entry.place, isOwnChoice ? undefined : result);
-    if (entry.frame === undefined) this.#backlog.remove(entry);
+  #settle(call: ProduceCall, result: BatchReceipt | ProglogError, isOwnChoice = false): void {
+    if (call.isSettled) return;
+    if (call.place !== undefined) this.#lane.leave(call.place, isOwnChoice ? undefined : result);
+    if (call.batch === undefined) this.#backlog.remove(call);
     this.#hold.give();
-    // Later entries have waited for this one.
-    if (entry.isHeld) this.#link.wake();
-    entry.settle(result);
+    // Later calls have waited for this one.
+    if (call.isHeld) this.#link.wake();
+    call.settle(result);
   }
 
   /** Makes sure that the deadlines of all calls are checked no later than `deadlineMs`. */
@@ -418,16 +418,16 @@ export class Producer implements AsyncDisposable {
   #expire(): void {
     const nowMs = this.#clock.now();
     let next = Infinity;
-    for (const entry of this.#open) {
-      if (entry.deadlineMs > nowMs) {
-        next = Math.min(next, entry.deadlineMs);
+    for (const call of this.#open) {
+      if (call.deadlineMs > nowMs) {
+        next = Math.min(next, call.deadlineMs);
         continue;
       }
-      const waitedMs = nowMs - entry.sinceMs;
+      const waitedMs = nowMs - call.sinceMs;
       this.#settle(
-        entry,
-        entry.delivery.givenUp({ type: "late", waitedMs, last: this.#link.lastError }),
-        entry.hasOwnTimeout,
+        call,
+        call.delivery.givenUp({ type: "late", waitedMs, last: this.#link.lastError }),
+        call.hasOwnTimeout,
       );
     }
     if (next < Infinity) this.#armSweep(next);
