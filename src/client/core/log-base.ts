@@ -28,13 +28,20 @@ import type { Keyed, TableOptions } from "./keys/table.js";
 import type { LogLookup } from "./log-lookup.js";
 import { matchOf } from "./options/key-options.js";
 import {
+  checkBatches,
   checkConsume,
   checkCursorName,
   checkOffset,
   checkRead,
   startOf,
 } from "./options/read-options.js";
-import type { Consistency, ConsumeOptions, From, ReadOptions } from "./options/read-options.js";
+import type {
+  BatchesOptions,
+  Consistency,
+  ConsumeOptions,
+  From,
+  ReadOptions,
+} from "./options/read-options.js";
 import type { RecordValue } from "./options/record-input.js";
 import type { JobLog } from "./queues/job-log.js";
 import { Queue, queuesOf } from "./queues/queue.js";
@@ -42,6 +49,7 @@ import type { QueueOptions } from "./queues/queue.js";
 import type { ResultLog } from "./queues/results.js";
 import type { JobRecords } from "./queues/worker.js";
 import { RangeEnd } from "./loops/range-end.js";
+import { RecordLists } from "./loops/record-lists.js";
 import type { Deadline } from "./retries.js";
 import {
   deleteSchedule,
@@ -129,7 +137,9 @@ interface Delivery<Item> extends OwnTerms {
   /** Aborts when the program leaves the loop. */
   readonly left: AbortSignal;
   readonly ready: Ready<Item>;
-  readonly loop?: CursorLoop;
+  readonly loop?: CursorLoop | undefined;
+  /** For a loop that reads ahead of the program: takes over its progress, and its time limit. */
+  readonly ahead?: { readonly pass: (offset: number) => void; readonly limit: WaitLimit };
 }
 
 /** The options of a loop that programs can't give. */
@@ -231,20 +241,87 @@ export class LogBase<
     return this.#loop(options);
   }
 
+  /**
+   * Like `consume`, but yields lists of the records that have arrived. No list is empty. With
+   * `cursor`, commit the last record of each list, or use it in `after`.
+   *
+   * @throws the errors of `consume`.
+   */
+  batches(
+    options: BatchesOptions & InvalidOptions<CursorItem> & { readonly cursor: string },
+  ): Loop<CursorItem[]>;
+  batches(
+    options: BatchesOptions & { readonly cursor: string },
+  ): AsyncGenerator<CursorItem[], void, undefined>;
+  batches(options: BatchesOptions & InvalidOptions<Item>): Loop<Item[]>;
+  batches(options?: BatchesOptions): AsyncGenerator<Item[], void, undefined>;
+  batches(options: BatchesOptions = {}): Loop<Item[]> {
+    warnOfUndefined(this.#calls, "loop", options);
+    const loop = cancellableLoop((left) => this.#batches(options, left));
+    return this.#transport.attendLoop?.(loop, options) ?? loop;
+  }
+
+  async *#batches(given: BatchesOptions, left: AbortSignal): Loop<Item[]> {
+    checkBatches(given);
+    const { max = 1000, waitMs = given.follow === true ? 0 : 100, ...options } = given;
+    const read = (range: ConsumeOptions, loop?: CursorLoop): Loop<Item[]> =>
+      this.#lists(range, { max, waitMs, left }, loop);
+    const { cursor } = options;
+    yield* cursor === undefined ? read(options) : this.#recordsFrom(cursor, options, left, read);
+  }
+
+  async *#lists(
+    options: ConsumeOptions & InvalidOptions<object>,
+    { left, ...size }: { max: number; waitMs: number; left: AbortSignal },
+    loop: CursorLoop | undefined,
+  ): Loop<Item[]> {
+    const open = this.#calls.begin(options.signal, left, loop?.lost);
+    const { signal } = open;
+    const { clock } = this.#calls.parts;
+    const onProgress = progressOf(loop, options.onProgress);
+    const lists = new RecordLists<Item>({ clock, signal, onProgress, ...size });
+    const onInvalid: typeof options.onInvalid = async (...found) => {
+      await lists.until("handled");
+      return options.onInvalid?.(...found);
+    };
+    const range = { ...options, ...(options.onInvalid && { onInvalid }) };
+    const limit = this.#limitOf(options);
+    const ahead = { pass: (offset: number) => lists.pass(offset), limit };
+    const records = this.#records(range, { left: signal, ready: {}, loop, ahead });
+    void lists.fill(options.limit === undefined ? records : firstOf(records, options.limit));
+    try {
+      for (let list = await lists.take(); list !== undefined; list = await lists.take()) {
+        limit.pause();
+        yield list;
+        limit.resume();
+      }
+    } finally {
+      open.abort(new Error("The loop has ended."));
+      open.end();
+    }
+  }
+
   #loop(options: ConsumeOptions, own: OwnTerms = {}): Loop<Item> {
     const { cursor, limit } = Object(options) as ConsumeOptions;
     const loop = cancellableLoop<Item>((left, ready) => {
       const records =
         cursor === undefined
           ? this.#records(options, { ...own, left, ready: limit === undefined ? ready : {} })
-          : this.#recordsFrom(cursor, options, left);
+          : this.#recordsFrom(cursor, options, left, (range, loop) =>
+              this.#records(range, { left, ready: {}, loop }),
+            );
       return limit === undefined ? records : firstOf(records, limit);
     });
     return this.#transport.attendLoop?.(loop, options) ?? loop;
   }
 
   /** Reads from where a cursor stands. */
-  async *#recordsFrom(name: string, options: ConsumeOptions, left: AbortSignal): Loop<Item> {
+  async *#recordsFrom<Given extends Item | Item[]>(
+    name: string,
+    options: ConsumeOptions,
+    left: AbortSignal,
+    read: (range: ConsumeOptions, loop: CursorLoop) => Loop<Given>,
+  ): Loop<Given> {
     checkConsume(options);
     const { cursor: _, exclusive = false, start, holder, leaseMs, ...rest } = options;
     const { clock, readTimeoutMs } = this.#calls.parts;
@@ -264,7 +341,7 @@ export class LogBase<
           (this.#transport.untyped ?? this.#transport).read(offset, "linearizable", one),
       });
       yield* loop.records({ exclusive, signal, patienceMs }, (from) =>
-        this.#records({ ...rest, from }, { left, ready: {}, loop }),
+        read({ ...rest, from }, loop),
       );
     } catch (error) {
       this.#log.note(error);
@@ -274,26 +351,27 @@ export class LogBase<
     }
   }
 
+  #limitOf({ follow = false, ...options }: ConsumeOptions): WaitLimit {
+    const { clock, readTimeoutMs } = this.#calls.parts;
+    const timeoutMs = follow ? undefined : (options.timeoutMs ?? readTimeoutMs);
+    return new WaitLimit(clock, timeoutMs, ({ message }) => {
+      this.#log.warn(`A loop that follows the log ${this.#log.name} has to wait. ${message}`);
+    });
+  }
+
   async *#records(
     options: ConsumeOptions,
-    { left, ready, loop, last, onProgress, ...own }: Delivery<Item>,
+    { left, ready, loop, last, onProgress, ahead, ...own }: Delivery<Item>,
   ): Loop<Item> {
     checkConsume(options);
     const { follow = false, consistency = "linearizable" } = options;
-    const pass = (offset: number): void => {
-      loop?.leaveOut(offset);
-      (onProgress ?? options.onProgress)?.(offset);
-    };
+    const pass = ahead?.pass ?? progressOf(loop, onProgress ?? options.onProgress);
     const { source, sift } = siftingOf(this.#transport, options, pass);
     const [from, match] = [startOf(options), matchOf(options, last)];
-    const { clock, readTimeoutMs } = this.#calls.parts;
-    const timeoutMs = follow ? undefined : (options.timeoutMs ?? readTimeoutMs);
-    const limit = new WaitLimit(clock, timeoutMs, ({ message }) => {
-      this.#log.warn(`A loop that follows the log ${this.#log.name} has to wait. ${message}`);
-    });
+    const limit = ahead?.limit ?? this.#limitOf(options);
     const open = this.#calls.begin(options.signal, limit.signal, left, loop?.lost);
     const { signal } = open;
-    const deadlineMs = clock.now() + (timeoutMs ?? Infinity);
+    const deadlineMs = this.#calls.parts.clock.now() + (limit.timeoutMs ?? Infinity);
     const range = { from, follow, match, consistency, signal, deadlineMs, limit, ...own };
     try {
       await this.#log.find(range, consistency, "loop");
@@ -562,6 +640,16 @@ export class LogBase<
     };
     await this.#log.watch(this.#calls.change(options, [], remove));
   }
+}
+
+function progressOf(
+  loop: CursorLoop | undefined,
+  tell: OwnTerms["onProgress"],
+): (offset: number) => void {
+  return (offset) => {
+    loop?.leaveOut(offset);
+    tell?.(offset);
+  };
 }
 
 async function* firstOf<Item>(loop: Loop<Item>, count: number): Loop<Item> {

@@ -19,6 +19,9 @@ export class WaitLimit {
   readonly timeoutMs: number | undefined;
   readonly #late = new AbortController();
   #timer: Timer | undefined;
+  /** The offset that the loop waits for, if it waits. */
+  #next: number | undefined;
+  #isPaused = false;
   /** Why the log couldn't be read since the last record. */
   #reason: ProglogError | undefined;
   readonly #onFull: ((error: ProglogError) => void) | undefined;
@@ -47,10 +50,23 @@ export class WaitLimit {
    */
   start(next: number): void {
     const { timeoutMs } = this;
-    if (timeoutMs === undefined) return;
+    this.#next = next;
+    if (timeoutMs === undefined || this.#isPaused) return;
     this.#timer ??= this.#clock.setTimer(timeoutMs, () => {
       this.#late.abort(this.#error(next, timeoutMs));
     });
+  }
+
+  /** For a loop that reads ahead: the time until `resume` is the program's, and doesn't count. */
+  pause(): void {
+    this.#isPaused = true;
+    this.#timer?.cancel();
+    this.#timer = undefined;
+  }
+
+  resume(): void {
+    this.#isPaused = false;
+    if (this.#next !== undefined) this.start(this.#next);
   }
 
   /**
@@ -67,6 +83,7 @@ export class WaitLimit {
   stop(): void {
     this.#timer?.cancel();
     this.#timer = undefined;
+    this.#next = undefined;
     this.#reason = undefined;
     this.#refusals = 0;
   }

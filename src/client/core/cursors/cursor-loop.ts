@@ -122,8 +122,8 @@ export class CursorLoop {
     return this.#losing.signal;
   }
 
-  /** Yields the records from the cursor on, and closes the loop. */
-  async *records<Item extends Mark>(
+  /** Yields the records from the cursor on, or lists of them, and closes the loop. */
+  async *records<Item extends Mark | Mark[]>(
     { exclusive, signal, patienceMs }: LoopTerms,
     read: (from: number) => AsyncIterable<Item>,
   ): AsyncGenerator<Item, void, undefined> {
@@ -136,7 +136,7 @@ export class CursorLoop {
       await (exclusive ? this.claim(signal, patienceMs) : this.open(limits()));
       for (;;) {
         try {
-          for await (const record of read(this.#given)) {
+          for await (const item of read(this.#given)) {
             // A program that blocks for each record of a batch would keep renewals from being sent.
             const pause = exclusive ? breaks.take() : undefined;
             if (pause !== undefined) {
@@ -144,10 +144,8 @@ export class CursorLoop {
               for (const ending of [signal, this.lost]) ending.throwIfAborted();
             }
             if (!this.isHeld) await this.hold(signal, patienceMs);
-            this.leaveOut(record.offset);
-            this.#given = record.offset + 1;
-            this.#newest = { offset: record.offset, timestampMs: record.timestampMs };
-            yield record;
+            this.#give(item);
+            yield item;
           }
           return;
         } catch (error) {
@@ -160,6 +158,16 @@ export class CursorLoop {
     } finally {
       await this.close();
     }
+  }
+
+  #give(item: Mark | Mark[]): void {
+    if (Array.isArray(item)) {
+      for (const record of item) this.#give(record);
+      return;
+    }
+    this.leaveOut(item.offset);
+    this.#given = item.offset + 1;
+    this.#newest = { offset: item.offset, timestampMs: item.timestampMs };
   }
 
   /** Moves a new cursor to the start of the log, unless somebody else has moved it. */

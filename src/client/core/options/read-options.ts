@@ -85,6 +85,17 @@ export interface ConsumeOptions extends KeyOptions, SearchOptions {
   readonly leaseMs?: number | undefined;
 }
 
+/** Options of `batches`. */
+export interface BatchesOptions extends ConsumeOptions {
+  /** Maximum number of records in a list; default 1000. A list also ends at about 4 MiB. */
+  readonly max?: number | undefined;
+  /**
+   * How long a list waits for more records after its first one, in milliseconds. Default: 0 with
+   * `follow`. Otherwise 100, because the next records are already on their way.
+   */
+  readonly waitMs?: number | undefined;
+}
+
 const readNames = ["consistency", "signal", "timeoutMs"];
 /** Options that need another one. */
 const needs = { start: "cursor", exclusive: "cursor", holder: "exclusive", leaseMs: "exclusive" };
@@ -120,8 +131,17 @@ export function checkTimeout(options: object): void {
 }
 
 /** @throws ProglogError `invalid-request` */
-export function checkConsume(options: object): void {
-  checkRead(options, consumeNames);
+export function checkBatches(options: BatchesOptions): void {
+  checkConsume(options, [...consumeNames, "max", "waitMs"]);
+  const { max = 1, waitMs = 0 } = options;
+  if (!isWithin(max, 1, Infinity)) throw invalid("Option max must be an integer from 1 up.");
+  if (!isWithin(waitMs, 0, 2 ** 31 - 1))
+    throw invalid("Option waitMs must be an integer from 0 to 2^31-1.");
+}
+
+/** @throws ProglogError `invalid-request` */
+export function checkConsume(options: object, names: readonly string[] = consumeNames): void {
+  checkRead(options, names);
   const given = options as Readonly<Record<string, unknown>>;
   const { from, start, follow, timeoutMs, cursor, limit = 1, leaseMs = 1000 } = given;
   if (cursor !== undefined) checkCursorName(cursor);

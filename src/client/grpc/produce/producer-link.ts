@@ -1,7 +1,7 @@
 /**
  * Sends a producer's records to the leader: makes batches from the backlog, and sends each batch
  * until it is answered. A batch is one append, which carries calls of `produce`
- * (produce-call.ts). Batches with an `idempotencyKey` go together as a series (core/series-line.ts).
+ * (produce-call.ts). Batches with an `idempotencyKey` go as a series (core/series-line.ts).
  *
  * Invariants:
  * - The oldest batch without an answer is among the newest five batches, because the log remembers
@@ -708,7 +708,7 @@ export class ProducerLink {
   }
 
   /**
-   * Withdraws batches that still wait for copies after all their callers have given up. Such batches
+   * Withdraws batches that still wait for copies after all their callers have given up. They
    * would otherwise block the producer until their timeout.
    */
   #withdrawSettled(): void {
