@@ -8,6 +8,7 @@
  * client closes.
  */
 import { forwardAbort, signalOf } from "../../common/abort.js";
+import type { AtomicReceipt } from "../../common/api/atomic.js";
 import { Features } from "../../common/api/features.js";
 import type { LogSettings } from "../../common/api/log-description.js";
 import { operations, subjectOf, waitMsOf } from "../../common/api/operations.js";
@@ -15,6 +16,7 @@ import type { In, Name, Out } from "../../common/api/operations.js";
 import type { Clock } from "../../common/clock.js";
 import type { Random } from "../../common/random.js";
 import { Semaphore } from "../../common/semaphore.js";
+import type { SharedAppend } from "./cursors/shared-moves.js";
 import { beforeChange, closedError } from "./errors.js";
 import type { Hold } from "./open-calls.js";
 import { refuseUnknownOptions } from "./options/known-options.js";
@@ -112,6 +114,8 @@ export class Calls {
   readonly atomics = new Map<Promise<unknown>, readonly { readonly log: string }[]>();
   /** The same for the calls of queues that may still have to append jobs. */
   readonly adds = new Map<Promise<unknown>, readonly { readonly log: string }[]>();
+  /** Set by the client's `AtomicProducer`. */
+  sendShared: ((append: SharedAppend) => Promise<AtomicReceipt>) | undefined;
   /** True once the cluster has said that it knows the options of single jobs. */
   hasJobOptions = false;
   readonly #controllers = new Set<AbortController>();

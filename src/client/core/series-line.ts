@@ -2,14 +2,19 @@
  * Holds the appends of a producer that travel as a series (common/api/series.ts), until each is
  * applied or must be sent alone.
  *
- * A series is only a shortcut, and never makes a call fail. If it leaves appends over, the first of
+ * A series is only a shortcut, so if it leaves appends over, the first of
  * them is sent alone, with the usual retries and errors. The others wait, and then go together
  * again. A server of release 0.4.0 refuses a series, so it gets every append alone.
+ *
+ * Plain calls between those with a key are parts too (ADR-0096). The cluster remembers only five
+ * appends of a producer, so each such part but the first has a producer's id of its own.
  *
  * Invariant: appends leave the line in their order. The producer must send nothing else meanwhile.
  */
 import type { SeriesResult } from "../../common/api/series.js";
 import { ProglogError } from "../../common/errors.js";
+import { unsure } from "./appends/delivery.js";
+import type { Delivery } from "./appends/delivery.js";
 import type { LogLookup } from "./log-lookup.js";
 
 /** This many failures in a row count as a lasting refusal. */
@@ -17,13 +22,17 @@ const failuresMax = 3;
 /** Refusals that another series would only repeat. */
 const verdicts: ReadonlySet<string> = new Set(["key-changed", "sequence-reused", "keys-not-kept"]);
 
-export class SeriesLine<Item> {
+export class SeriesLine<Item extends { readonly delivery: Delivery }> {
   readonly #log: LogLookup;
   #items: Item[] = [];
   readonly #alone = new Set<Item>();
   #failures = 0;
 
-  constructor(log: LogLookup) {
+  readonly #fail: ((item: Item, error: ProglogError) => void) | undefined;
+
+  /** @param fail Only if the order matters: ends an append that a later one may have overtaken. */
+  constructor(log: LogLookup, fail?: (item: Item, error: ProglogError) => void) {
+    this.#fail = fail;
     this.#log = log;
   }
 
@@ -38,6 +47,11 @@ export class SeriesLine<Item> {
 
   add(item: Item): void {
     this.#items.push(item);
+  }
+
+  /** Lets the producer leave out the calls that have ended. */
+  renew(renewed: (item: Item) => Item): void {
+    this.#items = this.#items.map(renewed);
   }
 
   /** Takes some appends out of the line. */
@@ -82,13 +96,26 @@ export class SeriesLine<Item> {
     }
     this.#items = [];
     this.#alone.clear();
+    const isMixed = items.some(({ delivery }) => !delivery.isNamed);
+    const lastTaken = results.findLastIndex(({ outcome }) => outcome !== "not_applied");
     for (const [nth, item] of items.entries()) {
       const result = results[nth] ?? missing;
-      if (result.outcome !== "applied") {
-        if (this.#items.length === 0 || verdicts.has(result.code)) this.#alone.add(item);
-        this.#items.push(item);
-      }
       hear(item, result);
+      if (result.outcome === "applied") continue;
+      // Keys and producers are forgotten separately, which the leader can't always foresee.
+      const isOvertaken = isMixed && result.code === "sequence-too-old" && nth < lastTaken;
+      if (isOvertaken && this.#fail !== undefined) {
+        this.#fail(item, overtakenError(item.delivery));
+        continue;
+      }
+      if (this.#items.length === 0 || verdicts.has(result.code)) this.#alone.add(item);
+      this.#items.push(item);
     }
   }
+}
+
+function overtakenError({ mayBeApplied }: Delivery): ProglogError {
+  const detail = "The cluster forgets appends too quickly to keep this one in order.";
+  const error = new ProglogError("overloaded", detail);
+  return mayBeApplied ? unsure(error) : error;
 }

@@ -40,9 +40,10 @@ export function copyOf(record: RecordInput): RecordInput {
   return { value: value instanceof Uint8Array ? new Uint8Array(value) : value, key, headers };
 }
 
-/** True if the record can share a request with those of other calls. */
-export function isBare({ value, key, headers }: RecordInput): boolean {
-  return key === undefined && headers === undefined && !(value instanceof Uint8Array);
+/** Roughly how many characters a record adds to a request. */
+export function charsOf({ value, key = "", headers }: RecordInput): number {
+  const { length } = value instanceof JsonValue ? value.text : value;
+  return length + key.length + (headers === undefined ? 0 : JSON.stringify(headers).length);
 }
 
 interface AppendRequest {

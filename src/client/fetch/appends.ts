@@ -24,8 +24,10 @@ import { tracesOfCalls } from "../core/active-trace.js";
 import { Delivery, unsent } from "../core/appends/delivery.js";
 import type { Conditions, Ending } from "../core/appends/delivery.js";
 import { Lane } from "../core/appends/lane.js";
-import type { LaneRole } from "../core/appends/lane.js";
+import type { LaneRole, OwnOffer } from "../core/appends/lane.js";
 import { ruleOut } from "../core/appends/rule-out.js";
+import { endsWith, firstDeadlineOf, ownError } from "../core/appends/shared-copies.js";
+import { Strays } from "../core/appends/strays.js";
 import type { Workload } from "../core/appends/workload.js";
 import type { SharedBuffer } from "../core/shared-buffer.js";
 import { joinedStep, joinMove } from "../core/cursors/joined-moves.js";
@@ -35,14 +37,13 @@ import type { LogLookup } from "../core/log-lookup.js";
 import { checkTerms } from "../core/options/append-options.js";
 import type { AfterStep, AppendTerms } from "../core/options/append-options.js";
 import { conditionsOf } from "../core/options/key-options.js";
-import { JsonValue } from "../core/options/record-input.js";
-import type { RecordInput } from "../core/options/record-input.js";
+import type { JsonValue, RecordInput } from "../core/options/record-input.js";
 import { copiesMs } from "../core/producer-pool.js";
 import { withDelay } from "../core/queues/delay.js";
 import type { Try } from "../core/retries.js";
 import { SeriesLine } from "../core/series-line.js";
 import { pauseBeforeTry } from "../core/try-pause.js";
-import { copyOf, isBare, newerNames, requestOf } from "./append-request.js";
+import { charsOf, copyOf, newerNames, requestOf } from "./append-request.js";
 import { asError } from "./errors.js";
 import { overdueMs } from "./lookout.js";
 import type { HttpCursorRecord } from "./record.js";
@@ -118,6 +119,8 @@ class Append {
   readonly timeoutMs: number;
   readonly deadlineMs: number;
   readonly promise: Promise<HttpReceipt>;
+  readonly w: Terms["w"];
+  readonly chars: number;
   isAlone: boolean;
   /** True if it has options of jobs, and the cluster may not know those. */
   needsCheck = false;
@@ -126,6 +129,8 @@ class Append {
   traceparent: string | undefined;
   /** The request that contains this append. Undefined before the first try. */
   sending: Sending | undefined;
+  /** As in `Offer`. */
+  shared: Delivery | undefined;
   /** Stops listening to the caller's signal. */
   unlisten: (() => void) | undefined;
   /** Ends the call at its deadline. */
@@ -160,9 +165,9 @@ class Append {
     this.#hasOwnTimeout = options.timeoutMs !== undefined;
     this.deadlineMs = deadlineMs;
     this.move = move;
-    const hasTerms = Object.values(this.terms).some((term) => term !== undefined);
-    const isPlain = records.length === 1 && records.every(isBare);
-    this.isAlone = hasTerms || (move === undefined && !isPlain);
+    this.w = w;
+    this.chars = records.reduce((sum, record) => sum + charsOf(record), 0);
+    this.isAlone = (expectedOffset ?? ifUnchanged ?? idempotencyKey ?? (move && w)) !== undefined;
     let ends: { resolve: (receipt: HttpReceipt) => void; reject: (error: Error) => void };
     this.promise = new Promise((resolve, reject) => {
       ends = { resolve, reject };
@@ -171,11 +176,9 @@ class Append {
     this.#reject = (error) => ends.reject(error);
   }
 
-  get chars(): number {
-    return this.records.reduce(
-      (sum, { value }) => sum + (value instanceof JsonValue ? value.text : value).length,
-      0,
-    );
+  /** True if the call has no option that a series would have to carry. */
+  get isPlain(): boolean {
+    return !this.isAlone && (this.w ?? this.move) === undefined;
   }
 
   get fitsSeries(): boolean {
@@ -189,7 +192,7 @@ class Append {
     const { sending } = this;
     const isOwnChoice =
       ending.type === "aborted" || (ending.type === "late" && this.#hasOwnTimeout);
-    this.settle((sending?.delivery ?? unsent).givenUp(ending), isOwnChoice);
+    this.settle((sending?.delivery ?? this.shared ?? unsent).givenUp(ending), isOwnChoice);
     if (sending?.isWanted === false) sending.givenUp.abort();
   }
 
@@ -264,7 +267,8 @@ class Sending {
 
   /** The request as a part of a series. */
   get part(): SeriesPart {
-    const { records, terms } = present(this.appends[0], "a request has an append");
+    const { terms } = present(this.appends[0], "a request has an append");
+    const records = this.appends.flatMap((append) => append.records);
     const { producerId, sequence, delivery } = this;
     const name = terms.idempotencyKey === undefined && { producerId, sequence };
     return { records, terms: { ...terms, ...name, since: delivery.since } };
@@ -280,6 +284,15 @@ class Sending {
     }
   }
 
+  fail(error: ProglogError): void {
+    let before = 0;
+    for (const append of this.appends) {
+      const count = append.records.length;
+      append.settle(this.appends.length > 1 ? ownError(error, { before, count }) : error);
+      before += count;
+    }
+  }
+
   get isWanted(): boolean {
     return this.appends.some(({ isSettled }) => !isSettled);
   }
@@ -289,6 +302,7 @@ export class HttpAppends {
   readonly #parts: HttpAppendsParts;
   readonly #series: SeriesLine<Sending>;
   readonly #lane: Lane;
+  readonly #strays: Strays;
   /** Chosen at the first append, because edge runtimes refuse random numbers outside a request. */
   #uuid: string | undefined;
   #sequence = 0;
@@ -302,7 +316,9 @@ export class HttpAppends {
     const { order, readiness } = parts.log;
     this.#lane = new Lane({ role, order, readiness, shared: parts.workload });
     this.#parts = parts;
-    this.#series = new SeriesLine(parts.log);
+    this.#strays = new Strays(parts.log);
+    const fail = (sending: Sending, error: ProglogError): void => sending.fail(error);
+    this.#series = new SeriesLine(parts.log, role === "ordered" ? fail : undefined);
   }
 
   /** The cluster keeps ids that start with ~ apart from those that programs have chosen. */
@@ -343,8 +359,11 @@ export class HttpAppends {
     append.isAlone ||= append.needsCheck;
     append.traceparent = this.#parts.servers.traceparent();
     const share = Math.max(append.chars / messageCharsMax, records.length / messagesMax);
-    const place = this.#lane.enter(append, { share, amount: 1 });
-    append.onEnd = (result) => this.#lane.leave(place, result);
+    const place = this.#lane.enter(append, { share, amount: 1 }, step && this.#offerOf(append));
+    append.onEnd = (result) => {
+      this.#lane.leave(place, result);
+      if (result === undefined || result instanceof ProglogError) this.#noteStray(append);
+    };
     this.#queue.add(append);
     buffer.take(1);
     append.timer = clock.setTimer(timeoutMs, () => {
@@ -354,6 +373,36 @@ export class HttpAppends {
     if (signal !== undefined) this.#listen(append, signal);
     if (!this.#isSending) void this.#sendAll();
     return append.promise;
+  }
+
+  #noteStray({ shared, sending }: Append): void {
+    this.#strays.addShared(shared);
+    if (sending === undefined || !this.#lane.isOrdered) return;
+    const { producerId: id, sequence, delivery } = sending;
+    const isStray = delivery.mayBeApplied && !delivery.isNamed && !sending.isWanted;
+    if (isStray) this.#strays.add({ id, sequence });
+  }
+
+  #isBlocked({ producerId, delivery }: Sending): boolean {
+    return !delivery.isNamed && this.#strays.blocks(producerId);
+  }
+
+  #offerOf(call: Append): OwnOffer {
+    return {
+      call,
+      parts: [{ lookup: this.#parts.log, count: call.records.length }],
+      isReady: () => this.#queue.has(call) && this.#strays.isEmpty,
+      recordsOf: () => call.records,
+      settle: (result) => {
+        this.#leave(call);
+        if (result instanceof ProglogError) call.settle(result);
+        else
+          call.settle({
+            offset: Number(result.results[0]?.offset),
+            timestampMs: result.timestampMs,
+          });
+      },
+    };
   }
 
   #leave(append: Append): void {
@@ -397,18 +446,25 @@ export class HttpAppends {
 
   /** Moves the first appends of the queue into a series. @returns False if there aren't two. */
   #startSeries(): boolean {
-    const taken: Append[] = [];
-    let chars = 0;
-    for (const append of this.#queue) {
+    let [left, chars, count] = [0, 0, 0];
+    let isNeeded = false;
+    for (const append of this.#series.isPaused ? [] : this.#queue) {
       chars += append.chars;
-      if (!append.fitsSeries || taken.length === seriesCountMax || chars > messageCharsMax) break;
-      taken.push(append);
+      if (append.isPlain) count += append.records.length;
+      else if (!append.fitsSeries) break;
+      if (chars > messageCharsMax || count > messagesMax || left === messagesMax) break;
+      isNeeded ||= append.fitsSeries;
+      left += 1;
     }
-    if (taken.length < 2 || this.#series.isPaused) return false;
-    for (const [nth, append] of taken.entries()) {
-      this.#leave(append);
-      // Appends with conditions overtake each other, so each needs a producer of its own.
-      this.#series.add(new Sending([append], `${this.#producerId}-${nth}`, this.#sequence++));
+    if (left < 2 || !isNeeded) return false;
+    // Appends with conditions overtake each other, so each needs a producer of its own, too.
+    let nth = this.#lane.isOrdered ? -1 : 0;
+    while (left > 0 && this.#series.items.length < seriesCountMax) {
+      const id = nth < 0 ? this.#producerId : `${this.#producerId}-${nth}`;
+      const sending = new Sending(this.#take(left), id, this.#sequence++);
+      this.#series.add(sending);
+      left -= sending.appends.length;
+      if (!sending.delivery.isNamed) nth += 1;
     }
     return true;
   }
@@ -421,23 +477,29 @@ export class HttpAppends {
       if (result.outcome === "applied") sending.applied(result);
     };
     const { log, servers } = this.#parts;
+    if (this.#lane.isOrdered && servers.position.isStale) await servers.position.renew();
     while (!log.calls.isClosed) {
       series.take(({ isWanted }) => !isWanted);
       const [first] = series.items;
       if (first === undefined) return;
-      // An append that goes alone also finds the cluster and the log.
-      const isReady = log.isSure && log.hold === undefined && servers.cluster.choice.mayCall();
+      // An append that goes alone also finds the cluster and the log, and shuts out strays.
+      const isReady =
+        !series.items.some((one) => this.#isBlocked(one)) &&
+        log.isSure &&
+        log.hold === undefined &&
+        servers.cluster.choice.mayCall();
       const alone = isReady ? series.takeAlone() : series.take((one) => one === first)[0];
       if (alone === undefined) await series.send(async (all) => this.#askSeries(all), hear);
       else await this.#send(alone);
     }
-    for (const { appends } of series.take(() => true)) appends[0]?.giveUp(closed);
+    for (const append of series.take(() => true).flatMap(({ appends }) => appends))
+      append.giveUp(closed);
   }
 
   async #askSeries(all: readonly Sending[]): Promise<SeriesResult[]> {
     const { log, servers } = this.#parts;
+    const appends = all.flatMap((sending) => sending.next());
     for (const { delivery } of all) delivery.begin(servers.position.value);
-    const appends = all.flatMap((sending) => sending.appends);
     const patienceMs = appends.reduce((ms, { chars }) => ms + chars / charsPerMs, overdueMs);
     const [traceparent = null] = tracesOfCalls(appends) ?? [];
     const parts = all.map(({ part }) => part);
@@ -446,7 +508,7 @@ export class HttpAppends {
     );
   }
 
-  #take(): Append[] {
+  #take(countMax = Infinity): Append[] {
     const taken: Append[] = [];
     let chars = 0;
     let count = 0;
@@ -455,9 +517,10 @@ export class HttpAppends {
       count += append.records.length;
       chars += append.chars;
       const isOver = count > messagesMax || chars > messageCharsMax;
-      if (before !== undefined && (isOver || !join(append, { before }))) break;
+      if (before !== undefined && (isOver || !join(append, { before, first: taken[0] ?? before })))
+        break;
       taken.push(append);
-      if (append.isAlone) break;
+      if (append.isAlone || taken.length === countMax) break;
     }
     for (const append of taken) this.#leave(append);
     return taken;
@@ -479,13 +542,18 @@ export class HttpAppends {
     const open = appends.filter(({ isSettled }) => !isSettled);
     const isSplit = refusal !== undefined && appends.length > 1 && delivery.maySplit(refusal);
     if (isSplit || hasLostMove) {
-      this.#putBack(open, isSplit);
+      for (const append of open) append.isAlone ||= isSplit;
+      // The rest of its series comes after it, so that can't have been applied either.
+      const later = this.#series.take(() => true).flatMap((one) => one.appends);
+      this.#putBack([...open, ...later.filter(({ isSettled }) => !isSettled)]);
+      return;
+    }
+    if (refusal !== undefined) {
+      sending.fail(refusal);
       return;
     }
     for (const append of open) {
-      if (refusal !== undefined) append.settle(refusal);
-      else
-        append.giveUp(calls.isClosed ? closed : { type: "late", waitedMs: append.timeoutMs, last });
+      append.giveUp(calls.isClosed ? closed : { type: "late", waitedMs: append.timeoutMs, last });
     }
   }
 
@@ -537,6 +605,10 @@ export class HttpAppends {
       const { log, servers } = this.#parts;
       if (!servers.cluster.choice.mayCall()) await servers.cluster.choice.confirm(limits);
       await log.findForAppend({ ...limits, onFailure });
+      if (this.#isBlocked(sending)) {
+        const error = await unlessAborted(this.#strays.shutOut(), limits.signal);
+        if (error !== undefined) throw error;
+      }
       if (sending.appends[0]?.needsCheck === true)
         await log.calls.requireJobOptions(log.name, limits);
       while (log.hold !== undefined) await unlessAborted(log.hold, limits.signal);
@@ -555,7 +627,7 @@ export class HttpAppends {
   ): Promise<void> {
     const { log, servers, clock } = this.#parts;
     const open = sending.next();
-    const timeoutMs = Math.min(tryMsMax, sending.deadlineMs - clock.now());
+    const timeoutMs = Math.min(tryMsMax, firstDeadlineOf(open) - clock.now());
     const { sequence, delivery, patienceMs } = sending;
     const terms = {
       producerId: sending.producerId,
@@ -571,23 +643,23 @@ export class HttpAppends {
     });
     this.#lastError = undefined;
     sending.applied(receiptOf(answer));
+    if (!delivery.isNamed) this.#strays.passed({ id: sending.producerId, sequence });
   }
 
   /** Returns the calls of a request that wasn't applied to the front of the queue. */
-  #putBack(open: readonly Append[], isAlone: boolean): void {
+  #putBack(open: readonly Append[]): void {
     if (open.length === 0) return;
-    for (const append of open) {
-      append.isAlone = isAlone;
-      append.sending = undefined;
-    }
+    for (const append of open) append.sending = undefined;
     this.#queue = new Set([...open, ...this.#queue]);
     this.#parts.buffer.take(open.length);
   }
 }
 
 /** Lets a call share the request of the one before it. @returns False if it can't. */
-function join(append: Append, { before }: { readonly before: Append }): boolean {
-  if (append.isAlone) return false;
+function join(append: Append, { before, first }: Record<"before" | "first", Append>): boolean {
+  if (append.isAlone || append.w !== first.w) return false;
+  if (append.w !== undefined && !endsWith(append, { first, timeoutMs: append.timeoutMs }))
+    return false;
   if (append.move === undefined && before.move === undefined) return true;
   return joinMove({ before: before.move, next: append.move });
 }

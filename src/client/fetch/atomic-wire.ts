@@ -7,6 +7,7 @@ import { olderServerError } from "../../common/api/older-servers.js";
 import { ProglogError } from "../../common/errors.js";
 import type { AtomicWire } from "../core/atomic/atomic-producer.js";
 import { beforeChange, hasCode } from "../core/errors.js";
+import type { RecordInput } from "../core/options/record-input.js";
 import { withDelay } from "../core/queues/delay.js";
 import { copyOf, jsonBodyOf, latin1Of } from "./append-request.js";
 import { asError } from "./errors.js";
@@ -24,7 +25,11 @@ export function atomicOverFetch(
   callsMax: number,
 ): AtomicWire<string> {
   return {
-    encode: (records, delay) => jsonBodyOf(withDelay(records.map(copyOf), delay, clock), {}, false),
+    encode(records, delay) {
+      const piece = withDelay(records.map(copyOf), delay, clock);
+      return { records: jsonBodyOf(piece, {}, false), piece };
+    },
+    join: (pieces) => jsonBodyOf(pieces.flat() as RecordInput[], {}, false),
     position: servers.position,
     async prepare(one) {
       const { choice } = servers.cluster;

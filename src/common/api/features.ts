@@ -14,6 +14,8 @@ const pausesMs = {
   series: 10_000,
   /** Atomic appends that share a request. */
   sharedAtomics: 10_000,
+  /** The calls of a loop with a cursor share an atomic append. */
+  sharedMoves: 10_000,
   /** The records of a key in one call. */
   readKey: 10_000,
   /** The stream that frequent calls share. */

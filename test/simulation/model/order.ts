@@ -17,6 +17,13 @@ export class Order {
   /** For each log's object, the ordered calls without `after` that may still be open. */
   readonly #open = new Map<Handle, readonly Made[]>();
   readonly #followers: (Made & { readonly earlier: readonly Made[] })[] = [];
+  /** The calls that keep their order even if they have failed, in the order of the calls. */
+  readonly #line = new Set<Write>();
+
+  /** Notes that a call has become an atomic append, which later calls may pass. */
+  setApart(write: Write): void {
+    this.#line.delete(write);
+  }
 
   /** Notes a call just before the program makes it. */
   note({ keepsOrder }: Program, write: Write, options: AppendOptions): void {
@@ -24,6 +31,10 @@ export class Order {
     const known = this.#open.get(write.handle) ?? [];
     const earlier = known.filter((made) => made.write.calls[0]?.endedAt === Infinity);
     const isOrdered = (after ?? write.ifUnchanged) === undefined && w === "majority";
+    const isPlain = (options.idempotencyKey ?? write.ifUnchanged) === undefined && w === "majority";
+    const hasCursor = after instanceof Object && "commit" in after;
+    const isInLine = isPlain && (after === undefined || hasCursor);
+    if (isInLine && keepsOrder) this.#line.add(write);
     if (isOrdered) this.#open.set(write.handle, [...earlier, { write, options }]);
     const follows = after !== undefined || (isOrdered && keepsOrder);
     if (follows && earlier.length > 0) this.#followers.push({ write, options, earlier });
@@ -41,6 +52,14 @@ export class Order {
         return offset > copy.offset && !writes.mayBeForgotten(made.write);
       });
       if (passed !== undefined) return [write, passed.write];
+    }
+    const newest = new Map<Handle, { write: Write; offset: number }>();
+    for (const write of this.#line) {
+      const offset = writes.copiesOf(write)[0]?.offset;
+      if (offset === undefined || writes.mayBeForgotten(write)) continue;
+      const before = newest.get(write.handle);
+      if (before !== undefined && before.offset > offset) return [write, before.write];
+      newest.set(write.handle, { write, offset });
     }
     return undefined;
   }

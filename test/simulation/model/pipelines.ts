@@ -1,5 +1,5 @@
 /**
- * Calls that aren't awaited, and so share commits: appends with idempotency keys here, and appends
+ * Calls that aren't awaited, and so share commits: appends with and without keys here, and those
  * with `after` in results.ts. Some calls give up early, so that the others must go on without them.
  */
 import { SeededRandom } from "../../../src/testing/seeded-random.js";
@@ -42,11 +42,47 @@ export function pipelines({ world, writes }: Scene): Feature {
     const made = Array.from({ length: random.integer(2, 16) }, () =>
       writes.make(handle, random.chance(0.15) ? large : anyKeys(program)),
     );
+    const keyRate = random.pick([0.93, 0.93, 0.5]);
     const send = async (write: Write): Promise<unknown> => {
-      const idempotencyKey = random.chance(0.93) ? write.records[0]?.value : undefined;
+      const idempotencyKey = random.chance(keyRate) ? write.records[0]?.value : undefined;
       return writes.send(program, write, { idempotencyKey, ...anyPatience(program) });
     };
     await Promise.all(made.map(send));
   };
-  return { actions: { series: { weight: 20, isEssential: true, run: series } } };
+  /** Each call comes while earlier ones are under way. */
+  const trickle = async (program: Program): Promise<void> => {
+    const { random } = program;
+    const handle = program.anyHandle();
+    const calls: Promise<unknown>[] = [];
+    for (let left = random.integer(3, 12); left > 0 && !program.isStopped; left -= 1) {
+      const write = writes.make(handle, random.chance(0.25) ? large : anyKeys(program));
+      calls.push(writes.send(program, write, anyPatience(program)));
+      await program.pause(random.exponential(2));
+    }
+    await Promise.all(calls);
+  };
+  const copies = async (program: Program): Promise<void> => {
+    const handle = program.anyHandle();
+    const made = Array.from({ length: 20 }, () => writes.make(handle, anyKeys(program)));
+    await Promise.all(made.map(async (write) => writes.send(program, write, { w: "all" })));
+  };
+  writes.reroute = (program, write, options) => {
+    if (options.after === undefined || !program.random.chance(0.2)) return undefined;
+    const work = program.client.produceAtomic(
+      [{ log: write.handle.api, records: write.records }],
+      options,
+    );
+    return writes.follow(
+      program,
+      write,
+      work.then(({ results }) => ({ offset: results[0]?.offset ?? -1 })),
+    );
+  };
+  return {
+    actions: {
+      series: { weight: 20, isEssential: true, run: series },
+      trickle: { weight: 15, isEssential: true, run: trickle },
+      copies: { weight: 1, run: copies },
+    },
+  };
 }

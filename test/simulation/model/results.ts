@@ -27,7 +27,11 @@ export function results(scene: Scene): Feature {
     const { random } = program;
     const reader = new CursorReader(scene, program);
     const { handle, name } = reader;
-    const targets = [program.anyHandle(), ...(random.chance(0.3) ? [program.anyHandle()] : [])];
+    const routeRate = program.plan.hasPipelines === true ? 0.7 : 0.3;
+    const targets = [
+      program.anyHandle(),
+      ...(random.chance(routeRate) ? [program.anyHandle()] : []),
+    ];
     const append = async (after: CursorRecord): Promise<Call> => {
       const write = writes.make(random.pick(targets), anyKeys(program).slice(0, 2));
       made.push({ write, reader, source: after.offset });

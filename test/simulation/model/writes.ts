@@ -76,9 +76,9 @@ export class Writes {
       this.send(program, this.make(handle, [undefined])),
     );
     this.#order.note(program, write, options);
-    const sent =
-      this.reroute?.(program, write, options) ??
-      this.follow(program, write, handle.api.produceBatch(records, terms));
+    const rerouted = this.reroute?.(program, write, options);
+    if (rerouted !== undefined) this.#order.setApart(write);
+    const sent = rerouted ?? this.follow(program, write, handle.api.produceBatch(records, terms));
     const [call] = await Promise.all([sent, ...rows]);
     // With `after`, the missing log may be the cursor's.
     if (options.after === undefined) handle.checkError(call);

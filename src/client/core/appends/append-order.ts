@@ -84,6 +84,19 @@ export class AppendOrder {
   /** Those that move a cursor. They share commits, so they must not wait for each other here. */
   readonly moving = new OpenAppends();
   readonly all = [this.plain, this.moving];
+  /** The loop of the newest call in `moving`, and the gate behind the calls of other loops. */
+  #newest: { readonly loop: object; readonly gate: Gate | undefined } | undefined;
+
+  /** Call this before a call of the loop enters `moving`. */
+  turnTo(loop: object): void {
+    if (this.#newest?.loop !== loop) this.#newest = { loop, gate: this.moving.gate() };
+  }
+
+  /** What a call with `after` must wait for, apart from the earlier calls of its own loop. */
+  gatesFor(loop: object): Gate[] {
+    const others = this.#newest?.loop === loop ? this.#newest.gate : this.moving.gate();
+    return [this.plain.gate(), others].filter((gate): gate is Gate => gate?.isOpen === false);
+  }
 }
 
 /** Makes the step of a call wait for the appends that are open now. */

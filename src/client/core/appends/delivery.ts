@@ -10,6 +10,7 @@ import type { KeyCondition } from "../../../common/api/keys.js";
 import { ProglogError } from "../../../common/errors.js";
 import type { Outcome } from "../../../common/errors.js";
 import { notApplied, withOutcome } from "../errors.js";
+import type { AppendName } from "./rule-out.js";
 
 /** What an append expects of one log. */
 export interface Conditions {
@@ -60,6 +61,8 @@ const keptCodes: ReadonlySet<string> = new Set([
 ]);
 
 export class Delivery {
+  /** Only for an atomic append: what its newest try is called. */
+  name: AppendName | undefined;
   readonly #terms: DeliveryTerms;
   #since = 0;
   #unsureCount = 0;
@@ -141,6 +144,12 @@ export class Delivery {
   /** The call's error after the verdict `rule-out`. */
   ruledOut(error: ProglogError, isUsedUp: boolean): ProglogError {
     return isUsedUp ? error : unsure(error);
+  }
+
+  /** Notes that the cluster has promised that no try was applied, and none ever will be. */
+  usedUp(): void {
+    this.#unsureCount = 0;
+    this.#isUnderWay = false;
   }
 
   /** True if the calls that share this append should go one by one, to find the one at fault. */

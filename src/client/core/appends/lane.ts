@@ -7,6 +7,7 @@
 import { ProglogError } from "../../../common/errors.js";
 import type { Turn } from "../cursors/cursor-moves.js";
 import type { PendingStep } from "../cursors/joined-moves.js";
+import type { Offer } from "../cursors/shared-moves.js";
 import { behind } from "./append-order.js";
 import type { AppendOrder, Group } from "./append-order.js";
 import { commitWeight, Workload } from "./workload.js";
@@ -30,8 +31,12 @@ export interface LaneParts {
 interface LaneCall {
   readonly isAlone: boolean;
   readonly fitsSeries: boolean;
+  readonly w?: number | string | undefined;
   readonly move: PendingStep | undefined;
 }
+
+/** What only the producer knows about an `Offer`. */
+export type OwnOffer = Omit<Offer, "producer" | "share" | "gates">;
 
 /** Where a call is counted. Equal calls in a row share this object. */
 export interface Place {
@@ -46,12 +51,17 @@ export class Lane {
   readonly #parts: LaneParts;
   readonly #workload = new Workload();
   /** Decides whether the next call can share the commit of the last one. */
-  #lastKind: "plain" | "series" | Turn | undefined;
+  #lastKind: string | Turn | undefined;
   #lastPlace: Place | undefined;
 
   constructor(parts: LaneParts) {
     this.#parts = parts;
     this.readiness = parts.readiness;
+  }
+
+  /** True if the calls must reach the log in their order. */
+  get isOrdered(): boolean {
+    return this.#parts.role === "ordered";
   }
 
   /** Makes the step of a call with `after` wait for the earlier appends to the log. */
@@ -61,11 +71,26 @@ export class Lane {
     return behind(step, role === "ordered" && step.turn !== undefined ? [order.plain] : order.all);
   }
 
-  /** @param size `share` is how much of a full request the call takes. */
-  enter(call: LaneCall, size: { readonly share: number; readonly amount: number }): Place {
+  /**
+   * @param size `share` is how much of a full request the call takes.
+   * @param offer Lets the call travel with other calls of its loop.
+   */
+  enter(
+    call: LaneCall,
+    size: { readonly share: number; readonly amount: number },
+    offer?: OwnOffer,
+  ): Place {
     const { role, order, shared } = this.#parts;
     const { move } = call;
-    const share = this.#sharesCommit(call) ? Math.min(1, size.share) : 1;
+    const turn = role === "ordered" ? move?.turn : undefined;
+    let share = 1;
+    if (turn !== undefined) {
+      order.turnTo(turn.moves);
+      const gates = order.gatesFor(turn.moves);
+      if (offer !== undefined && !call.isAlone)
+        share = turn.moves.offer(turn, { producer: this, share: size.share, gates, ...offer });
+    }
+    if (this.#sharesCommit(call)) share = Math.min(1, size.share);
     const weight = Math.ceil(share * commitWeight);
     const amount = shared === undefined ? 0 : size.amount;
     const loop = role === "update" ? undefined : move?.turn?.moves.workload;
@@ -81,10 +106,10 @@ export class Lane {
       : (this.#lastPlace = { weight, amount, group, loop });
   }
 
-  #sharesCommit({ isAlone, fitsSeries, move }: LaneCall): boolean {
+  #sharesCommit({ isAlone, fitsSeries, move, w = "majority" }: LaneCall): boolean {
     const before = this.#lastKind;
-    const joining = move === undefined ? "plain" : move.turn;
-    const kind = (this.#lastKind = fitsSeries ? "series" : isAlone ? undefined : joining);
+    const joining = move === undefined ? String(w) : move.turn;
+    const kind = (this.#lastKind = fitsSeries ? "majority" : isAlone ? undefined : joining);
     if (kind === undefined) return false;
     if (typeof kind === "string") return kind === before || this.#workload.isEmpty;
     return typeof before === "object" && before.moves === kind.moves && before.nth + 1 === kind.nth;

@@ -5,15 +5,24 @@
 import type { CallOptions } from "../calls.js";
 import type { LogLookup } from "../log-lookup.js";
 
-/**
- * Uses up the sequence of an append. @returns True if no try was applied, and none ever will be.
- */
-export async function ruleOut(
+/** A producer's id, and the sequence of one of its appends. */
+export interface AppendName {
+  readonly id: string;
+  readonly sequence: number;
+}
+
+/** Uses up the sequence of an append, unless it's applied. @throws ProglogError */
+export async function outcomeOf(
   { calls, id, name }: LogLookup,
-  producer: { readonly id: string; readonly sequence: number },
+  producer: AppendName,
   options: CallOptions = {},
-): Promise<boolean> {
+): Promise<string> {
   const request = { log: id ?? 0, logName: name, producer };
-  const asking = calls.within(options, async (limits) => calls.ask("outcome", request, limits));
-  return (await asking.catch(() => undefined))?.type === "never";
+  return (await calls.within(options, async (limits) => calls.ask("outcome", request, limits)))
+    .type;
+}
+
+/** Like `outcomeOf`. @returns True if no try was applied, and none ever will be. */
+export async function ruleOut(...asked: Parameters<typeof outcomeOf>): Promise<boolean> {
+  return (await outcomeOf(...asked).catch(() => undefined)) === "never";
 }

@@ -16,13 +16,14 @@ import { Semaphore } from "../../../common/semaphore.js";
 import type { TraceSource } from "../active-trace.js";
 import { behind } from "../appends/append-order.js";
 import { Delivery } from "../appends/delivery.js";
-import type { Verdict } from "../appends/delivery.js";
+import type { Ending, Verdict } from "../appends/delivery.js";
 import type { KnownPosition } from "../appends/known-position.js";
 import { ruleOut } from "../appends/rule-out.js";
 import { commitWeight, fullWeight, Workload } from "../appends/workload.js";
 import type { Readiness } from "../appends/workload.js";
 import type { Calls, OpenCall } from "../calls.js";
 import type { PendingStep } from "../cursors/joined-moves.js";
+import type { Offer, SharedAppend } from "../cursors/shared-moves.js";
 import { notApplied } from "../errors.js";
 import type { LogLookup } from "../log-lookup.js";
 import { checkTerms, fieldOf } from "../options/append-options.js";
@@ -45,6 +46,8 @@ type Options = AtomicTerms<{ readonly offset: number }>;
 /** What differs between the two clients. */
 export interface AtomicWire<Records> {
   readonly encode: Encode<Records>;
+  /** Puts the records of several calls into one part. */
+  join(pieces: readonly unknown[]): Records;
   readonly position: KnownPosition;
   /** Waits until a try may be sent. @throws ProglogError; the signal's reason. */
   prepare?(one: Try): Promise<void>;
@@ -66,6 +69,9 @@ const bytesPerMs = 250;
 /** `ready()` waits once this many calls or bytes are open, or half of what the client allows. */
 const plenty = { calls: 8 * producersMax, bytes: 4 * 1024 * 1024 };
 
+/** The limits of a shared append. */
+const sharedMax = { records: 1000, bytes: 256 * 1024 };
+
 interface Producer {
   readonly id: string;
   sequence: number;
@@ -74,6 +80,8 @@ interface Producer {
 /** One call, with all its tries. */
 interface Sending<Records> {
   readonly parts: readonly CheckedPart<Records>[];
+  /** The calls of a shared append. Undefined for a single call. */
+  readonly calls?: SharedAppend["calls"];
   readonly bytes: number;
   readonly delivery: Delivery;
   /** What follows the last try. Undefined until the first one. */
@@ -95,6 +103,7 @@ export class AtomicProducer<Records extends { readonly length: number }> {
     this.#calls = calls;
     this.#wire = wire;
     this.#readiness = readiness;
+    calls.sendShared = async (append) => this.#sendShared(append);
   }
 
   /** @throws ProglogError whose `outcome` says what happened to all parts. */
@@ -131,45 +140,92 @@ export class AtomicProducer<Records extends { readonly length: number }> {
     const { idempotencyKey, signal, timeoutMs = deliveryTimeoutMs } = options;
     const delivery = new Delivery({ isNamed: idempotencyKey !== undefined, parts });
     const sending: Sending<Records> = { parts, bytes: bytesOfAtomic({ parts }), delivery };
-    const leave = this.#admit(sending, move);
+    this.#checkRoom(sending);
+    const deadlineMs = clock.now() + timeoutMs;
+    const traceparent = this.#wire.traceparent();
+    const call: Offer["call"] & { isSettled: boolean } = {
+      deadlineMs,
+      traceparent,
+      shared: undefined,
+      isSettled: false,
+    };
+    const { share, result } = offer(sending, call, move);
+    const leave = this.#admit(sending, move, share);
+    const givenUp = (ending: Ending): ProglogError => {
+      call.isSettled = true;
+      return (call.shared ?? delivery).givenUp(ending);
+    };
     let last: ProglogError | undefined;
     let open: OpenCall | undefined;
-    const late = (): ProglogError => delivery.givenUp({ type: "late", waitedMs: timeoutMs, last });
+    const late = (): ProglogError => givenUp({ type: "late", waitedMs: timeoutMs, last });
     const timer = clock.setTimer(timeoutMs, () => open?.abort(late()));
     try {
       open = this.#calls.begin(signal);
       const limits = {
         signal: open.signal,
-        deadlineMs: clock.now() + timeoutMs,
-        traceparent: this.#wire.traceparent(),
+        deadlineMs,
+        traceparent,
         onFailure: (error: ProglogError) => void (last = notApplied(error)),
       };
       const found = await Promise.all(parts.map((part, at) => findLog(part, at, limits)));
       // This comes before the turn. Otherwise, later moves could take all producers.
-      const step = move && (await unlessAborted(move, limits.signal));
+      const step = move && (await unlessAborted(Promise.race([result, move]), limits.signal));
+      if (step instanceof ProglogError) throw (sending.verdict = step);
+      if (step !== undefined && "results" in step) return step;
       const request = { parts: found, idempotencyKey, ...fieldOf(step) };
       const receipt = await this.#inTurn(sending, request, limits);
       // Without a key, a repeat is only a later try of this call, whose job is finished.
       return { ...receipt, duplicate: receipt.duplicate && idempotencyKey !== undefined };
     } catch (error) {
       if (sending.verdict instanceof ProglogError) throw sending.verdict;
-      if (signal?.aborted === true)
-        throw delivery.givenUp({ type: "aborted", reason: signal.reason });
-      if (this.#calls.isClosed) throw delivery.givenUp({ type: "closed", what: "client" });
-      throw sending.verdict === undefined ? notApplied(error) : late();
+      if (signal?.aborted === true) throw givenUp({ type: "aborted", reason: signal.reason });
+      if (this.#calls.isClosed) throw givenUp({ type: "closed", what: "client" });
+      throw (sending.verdict ?? call.shared) === undefined ? notApplied(error) : late();
     } finally {
+      call.isSettled = true;
       leave();
       timer.cancel();
       open?.end();
     }
   }
 
-  /**
-   * Counts a call until the returned function is called.
-   *
-   * @throws ProglogError `record-too-large`, `overloaded`
-   */
-  #admit({ parts, bytes }: Sending<Records>, move: PendingStep | undefined): () => void {
+  /** Tries only for as long as the append may have been applied. @throws ProglogError */
+  async #sendShared({
+    cursor,
+    delivery,
+    calls,
+    ended,
+    ...given
+  }: SharedAppend): Promise<AtomicReceipt> {
+    const { clock } = this.#calls.parts;
+    const parts = given.parts.map(({ lookup, count, ...part }) => {
+      const records = this.#wire.join(part.records);
+      return { lookup, log: lookup.name, logId: lookup.id, records, count, hasJobOptions: false };
+    });
+    const sending: Sending<Records> = { parts, calls, bytes: bytesOfAtomic({ parts }), delivery };
+    const startMs = clock.now();
+    const open = this.#calls.begin();
+    void ended.then(() => open.abort(endedError()));
+    const limits = {
+      signal: open.signal,
+      deadlineMs: calls.reduce((ms, { deadlineMs }) => Math.max(ms, deadlineMs), 0),
+      traceparent: calls.find(({ traceparent }) => traceparent !== undefined)?.traceparent,
+    };
+    try {
+      const sent = parts.map(({ log, logId, records, count }) => ({ log, logId, records, count }));
+      return await this.#inTurn(sending, { parts: sent, cursor }, limits);
+    } catch (error) {
+      if (sending.verdict instanceof ProglogError) throw sending.verdict;
+      if (this.#calls.isClosed) throw delivery.givenUp({ type: "closed", what: "client" });
+      const last = ProglogError.from(error);
+      throw delivery.givenUp({ type: "late", waitedMs: clock.now() - startMs, last });
+    } finally {
+      open.end();
+    }
+  }
+
+  /** @throws ProglogError `record-too-large`, `overloaded` */
+  #checkRoom({ bytes }: Sending<Records>): void {
     if (bytes > requestBytesMax) {
       const detail = "The append is over 16 MiB, so no node accepts it.";
       throw new ProglogError("record-too-large", detail, { fields: { bytesMax: requestBytesMax } });
@@ -178,6 +234,15 @@ export class AtomicProducer<Records extends { readonly length: number }> {
     if (isFull || this.#calls.atomics.size >= this.#wire.callsMax) {
       throw new ProglogError("overloaded", "Too many atomic appends are waiting in this client.");
     }
+  }
+
+  /** Counts a call until the returned function is called. */
+  #admit(
+    { parts, bytes }: Sending<Records>,
+    move: PendingStep | undefined,
+    commitShare: number,
+  ): () => void {
+    const loopWeight = Math.ceil(commitShare * commitWeight);
     this.#bytes += bytes;
     const share = Math.max(
       1 / Math.min(plenty.calls, this.#wire.callsMax / 2),
@@ -186,7 +251,7 @@ export class AtomicProducer<Records extends { readonly length: number }> {
     const weight = Math.ceil(share * fullWeight);
     const loop = move?.turn?.moves.workload;
     this.#workload.add(weight, this.#readiness);
-    loop?.add(commitWeight, this.#readiness);
+    loop?.add(loopWeight, this.#readiness);
     for (const { lookup } of parts) {
       this.#workload.slow(lookup.readiness);
       loop?.slow(lookup.readiness);
@@ -194,7 +259,7 @@ export class AtomicProducer<Records extends { readonly length: number }> {
     return () => {
       this.#bytes -= bytes;
       this.#workload.remove(weight);
-      loop?.remove(commitWeight);
+      loop?.remove(loopWeight);
     };
   }
 
@@ -209,6 +274,7 @@ export class AtomicProducer<Records extends { readonly length: number }> {
       const own = this.#idle.pop() ?? { id: `~${this.#calls.parts.random.uuid()}`, sequence: 0 };
       try {
         for (;;) {
+          sending.delivery.name = { ...own };
           const named = { producerId: own.id, sequence: own.sequence++ };
           const producer = request.idempotencyKey === undefined && named;
           const receipt = await this.#send(sending, { ...producer, ...request }, limits);
@@ -230,7 +296,7 @@ export class AtomicProducer<Records extends { readonly length: number }> {
     const row: Omit<Rules, "waitMs"> = operations.produceAtomic;
     const rules = { waitMs: Math.floor(sending.bytes / bytesPerMs), ...row };
     const { position } = this.#wire;
-    const { delivery, parts } = sending;
+    const { delivery, parts, calls } = sending;
     let { clusterId } = position;
     const check = async (error: ProglogError): Promise<void> => {
       position.hearRefusal(clusterId, error);
@@ -239,6 +305,12 @@ export class AtomicProducer<Records extends { readonly length: number }> {
       if (sending.verdict === "rule-out") {
         sending.verdict = delivery.ruledOut(error, await useUp(parts, request, limits));
       }
+      if (calls !== undefined && sending.verdict !== "renumber") {
+        // A proxy may keep this method out without saying so.
+        const isStuck = delivery.unsureCount >= (sending.verdict === "retry" ? 2 : 1);
+        if (isStuck && (await useUp(parts, request, limits))) delivery.usedUp();
+        if (!delivery.mayBeApplied) sending.verdict = error;
+      }
       if (sending.verdict !== "retry") throw error;
     };
     const tryAt = async (server: string, one: Try): Promise<AtomicReceipt> => {
@@ -246,6 +318,9 @@ export class AtomicProducer<Records extends { readonly length: number }> {
       const isFirst = delivery.isNamed && sending.verdict === undefined;
       if (isFirst && position.isStale) await unlessAborted(position.renew(), one.signal);
       one.signal.throwIfAborted();
+      // A call that has ended was told that it isn't applied.
+      if (!delivery.mayBeApplied && calls?.some(({ isSettled }) => isSettled) === true)
+        throw endedError();
       clusterId = position.clusterId;
       sending.verdict = "retry";
       delivery.begin(position.value);
@@ -264,6 +339,43 @@ export class AtomicProducer<Records extends { readonly length: number }> {
       return undefined;
     }
   }
+}
+
+function endedError(): ProglogError {
+  return new ProglogError("unavailable", "A call of the shared append has ended.");
+}
+
+/**
+ * Offers a call to its loop, unless it has conditions.
+ *
+ * @returns Its share of a commit, and its result if a shared append decides it.
+ */
+function offer(
+  { parts, bytes, delivery }: Sending<unknown>,
+  call: Offer["call"],
+  move: PendingStep | undefined,
+): { share: number; result: Promise<AtomicReceipt | ProglogError> } {
+  let share = 1;
+  const result = new Promise<AtomicReceipt | ProglogError>((settle) => {
+    const turn = move?.turn;
+    if (turn === undefined || delivery.isNamed || !parts.every(isPlain)) return;
+    const count = parts.reduce((sum, part) => sum + part.count, 0);
+    share = turn.moves.offer(turn, {
+      call,
+      producer: call,
+      parts,
+      share: Math.max(bytes / sharedMax.bytes, count / sharedMax.records),
+      gates: parts.flatMap(({ lookup }) => lookup.order.gatesFor(turn.moves)),
+      isReady: () => parts.every((part) => !part.hasJobOptions || part.lookup.calls.hasJobOptions),
+      recordsOf: (nth) => parts[nth]?.piece,
+      settle,
+    });
+  });
+  return { share, result };
+}
+
+function isPlain({ count, expectedOffset, ifUnchanged }: CheckedPart<unknown>): boolean {
+  return count > 0 && (expectedOffset ?? ifUnchanged) === undefined;
 }
 
 /** Looks up the log of a part, or creates it, and waits while its appends are held. */

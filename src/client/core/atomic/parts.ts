@@ -58,12 +58,17 @@ export type AtomicParts<Logs extends readonly BatchLog[]> = {
 };
 
 /** Checks records, and encodes them for a transport. @throws ProglogError */
-export type Encode<Records> = (records: readonly RecordInput[], delay: Delay) => Records;
+export type Encode<Records> = (
+  records: readonly RecordInput[],
+  delay: Delay,
+) => Pick<CheckedPart<Records>, "records" | "piece">;
 
 /** A checked part, whose log may not be looked up yet. */
 export interface CheckedPart<Records> extends RequestPart<Records> {
   readonly lookup: LogLookup;
   readonly hasJobOptions: boolean;
+  /** The records in the form that `AtomicWire.join` takes. */
+  readonly piece?: unknown;
 }
 
 const partNames = [
@@ -124,8 +129,8 @@ function checkPart<Records>(
     expectedOffset,
     hasJobOptions: hasRules(terms) || unique !== undefined,
     ifUnchanged: check("unique", () => withUnique(conditions ?? (unique && idsOf(inputs)), unique)),
-    records: check("records", () => encode(inputs, terms)),
     count: records.length,
+    ...check("records", () => encode(inputs, terms)),
   };
 }
 

@@ -22,6 +22,7 @@ import type { AfterLoop } from "../options/append-options.js";
 import type { Deadline } from "../retries.js";
 import { CursorMoves } from "./cursor-moves.js";
 import type { Stretch } from "./cursor-moves.js";
+import { SharedMoves } from "./shared-moves.js";
 
 export interface CursorParts {
   readonly name: string;
@@ -79,7 +80,7 @@ export class CursorLoop {
    * was sent.
    */
   #heldUntilMs = Infinity;
-  readonly #moves = new CursorMoves(async (move) => this.#commit(move));
+  readonly #moves: CursorMoves;
   /** The offset after the last record that the program got, or where the loop started. */
   #given = 0;
   /**
@@ -109,6 +110,8 @@ export class CursorLoop {
     this.#log = log;
     this.#calls = log.calls;
     this.#parts = parts;
+    const shared = new SharedMoves(log.calls, async (stretch) => this.#moveOf(stretch));
+    this.#moves = new CursorMoves(async (move) => this.#commit(move), shared);
     this.#leaseMs = parts.leaseMs ?? claimMs;
     this.#place = { log: log.name, name: parts.name };
   }
@@ -436,13 +439,9 @@ export class CursorLoop {
     }
     let isSent = false;
     const moveOf = async (stretch: Promise<Stretch>): Promise<CursorMove> => {
-      const { from, to } = await stretch;
-      const epoch = await this.#calls.within({}, async (limits) => {
-        await this.#checkLog(limits);
-        return this.#epochNow(limits);
-      });
+      const move = await this.#moveOf(await stretch);
       isSent = true;
-      return { ...this.#place, id: this.#id, from, to, epoch };
+      return move;
     };
     return this.#moves.append(offset, (stretch, turn) => {
       const move = moveOf(stretch).catch((error: unknown) => Promise.reject(notApplied(error)));
@@ -454,6 +453,14 @@ export class CursorLoop {
       });
       return call;
     });
+  }
+
+  async #moveOf({ from, to }: Stretch): Promise<CursorMove> {
+    const epoch = await this.#calls.within({}, async (limits) => {
+      await this.#checkLog(limits);
+      return this.#epochNow(limits);
+    });
+    return { ...this.#place, id: this.#id, from, to, epoch };
   }
 
   /** Ends the loop if an error says that the cursor is lost. @returns The error for the caller. */

@@ -7,13 +7,15 @@
  *   the appends use. So the cursor never passes a record whose append is under way or has just
  *   failed.
  * - Commits that wait next to each other are sent together. So are appends of the same producer
- *   (joined-moves.ts). Each of them still gets its turn, in which its result is noted.
+ *   (joined-moves.ts), and mixed calls (shared-moves.ts). Each of them still gets its turn, in
+ *   which its result is noted.
  * - Without a call of the program, the cursor only passes records that the program never gets.
  */
-import { secondAfterAdvice } from "../../../common/api/atomic.js";
+import { atomicPartsMax, secondAfterAdvice } from "../../../common/api/atomic.js";
 import { ProglogError } from "../../../common/errors.js";
 import { Workload } from "../appends/workload.js";
 import { notApplied } from "../errors.js";
+import type { Offer, Run, SharedMoves } from "./shared-moves.js";
 
 /** The offsets from `from` up to, but without, `to`. */
 export interface Stretch {
@@ -28,6 +30,8 @@ export type Put = (move: Stretch) => Promise<void>;
 interface Commit {
   offset: number;
   readonly done: Promise<void>;
+  /** How many appends had failed when the program made the call. */
+  readonly knownCount: number;
 }
 
 /** The error of an append, and how many appends had failed before it. */
@@ -45,7 +49,7 @@ export interface Turn {
   readonly offset: number;
   /** Set when the turn starts, or when the append joins the one before it. It never changes. */
   move: Stretch | undefined;
-  /** True once the append has joined the one before it. */
+  /** True if the append has joined the one before it, or is part of a shared one. */
   isJoined: boolean;
   hasEnded: boolean;
 }
@@ -57,6 +61,7 @@ interface Step {
   readonly ended: Promise<boolean | Failure>;
   readonly start: (move: Stretch) => void;
   readonly refuse: (error: ProglogError) => void;
+  offer?: Offer;
 }
 
 export class CursorMoves {
@@ -89,7 +94,14 @@ export class CursorMoves {
    */
   readonly #failed = new Map<number, Stretch>();
 
-  constructor(put: Put) {
+  readonly #shared: SharedMoves | undefined;
+  /** The appends and commits whose turns aren't over, by the number of the turn. */
+  readonly #open = new Map<number, Step | Commit>();
+  /** The turns before this one need to do nothing, because a shared append has done their work. */
+  #sharedUntil = 0;
+
+  constructor(put: Put, shared?: SharedMoves) {
+    this.#shared = shared;
     this.#put = put;
   }
 
@@ -119,10 +131,11 @@ export class CursorMoves {
   /** Runs a function when all earlier turns are over. Later turns wait for it. */
   async inTurn<T>(run: () => Promise<T>): Promise<T> {
     this.#next = undefined;
-    this.#turnCount += 1;
+    const nth = this.#turnCount++;
     const done = this.#last.then(run);
     // The caller gets the error.
-    this.#last = done.catch(() => undefined);
+    const end = (): boolean => this.#open.delete(nth);
+    this.#last = done.then(end, end);
     return done;
   }
 
@@ -140,13 +153,16 @@ export class CursorMoves {
 
   #newCommit(offset: number): Commit {
     const knownCount = this.#failureCount;
+    const nth = this.#turnCount;
     const send = async (): Promise<void> => {
       if (this.#next === commit) this.#next = undefined;
+      if (nth < this.#sharedUntil) return;
       // The program couldn't know of this failure, so the cursor must not pass the append's record.
       if (this.#failure !== undefined && this.#failure.nth >= knownCount) throw this.#failure.error;
       await this.#send(this.#targetOf(commit.offset), this.#put);
     };
-    const commit: Commit = { offset, done: this.inTurn(send) };
+    const commit: Commit = { offset, knownCount, done: this.inTurn(send) };
+    this.#open.set(nth, commit);
     this.#next = commit;
     return commit;
   }
@@ -190,7 +206,9 @@ export class CursorMoves {
       };
     });
     const move = new Promise<Stretch>((start, refuse) => {
-      void this.inTurn(async () => this.#step({ turn, ended, start, refuse }));
+      const step = { turn, ended, start, refuse };
+      this.#open.set(nth, step);
+      void this.inTurn(async () => this.#step(step));
     });
     const call = produce(move, turn);
     call.then(
@@ -217,8 +235,66 @@ export class CursorMoves {
     return true;
   }
 
+  /**
+   * Lets an append travel with the calls next to it.
+   *
+   * @returns The share of a commit that it will probably take.
+   */
+  offer({ nth }: Turn, offer: Offer): number {
+    const step = this.#open.get(nth);
+    if (step !== undefined && "turn" in step) step.offer = offer;
+    const before = this.#open.get(nth - 1);
+    const isFirst = before === undefined || ("turn" in before && before.offer === undefined);
+    if (isFirst || offer.gates.length > 0 || this.#shared?.hasWorked !== true) return 1;
+    return Math.min(1, Math.max(offer.share, offer.parts.length / atomicPartsMax));
+  }
+
+  /** Sends the calls from this turn on as one atomic append. Undefined if that's no use. */
+  #share({ nth, isJoined }: Turn, from: number): Promise<void> | undefined {
+    const isSure = this.#failed.size === 0 && this.#unsure <= this.#confirmed;
+    const run = isSure && !isJoined ? this.#shared?.newRun() : undefined;
+    if (run === undefined) return undefined;
+    const { steps, count, to } = this.#gather(run, { nth, from });
+    const producers = new Set(run.offers.map(({ producer }) => producer));
+    if (count === steps.length && producers.size <= 1) return undefined;
+    const ended = Promise.all(steps.map(async (step) => step.ended));
+    for (const { turn } of steps) turn.isJoined = true;
+    return this.#shared?.send(run, { from, to }, ended).then((outcome) => {
+      if (outcome === "not_applied") for (const { turn } of steps) turn.isJoined = false;
+      if (outcome !== "applied") return;
+      this.#sharedUntil = nth + count;
+      this.reach(to);
+    });
+  }
+
+  /** Fills a run. @returns Its appends, its number of turns, and where it takes the cursor. */
+  #gather(
+    run: Run,
+    { nth, from }: { nth: number; from: number },
+  ): { steps: Step[]; count: number; to: number } {
+    const steps: Step[] = [];
+    let [count, to] = [0, from];
+    for (let next = this.#open.get(nth); next !== undefined; next = this.#open.get(nth + count)) {
+      if ("turn" in next) {
+        const { turn, offer } = next;
+        if (turn.move !== undefined || turn.offset <= to) break;
+        if (offer === undefined || !run.add(offer)) break;
+        steps.push(next);
+        to = this.#targetOf(turn.offset);
+      } else {
+        if ((this.#failure?.nth ?? -1) >= next.knownCount) break;
+        // A later commit must not count as done with this one.
+        if (this.#next === next) this.#next = undefined;
+        to = Math.max(to, this.#targetOf(next.offset));
+      }
+      count += 1;
+    }
+    return { steps, count, to };
+  }
+
   async #step({ turn, ended, start, refuse }: Step): Promise<void> {
-    const { offset } = turn;
+    const { offset, nth } = turn;
+    if (nth < this.#sharedUntil) return;
     // An append must say exactly where the cursor stands. Making the put again settles that.
     if (this.#unsure > this.#confirmed) {
       await this.#send(this.#unsure, this.#put).catch((error: unknown) => {
@@ -232,6 +308,9 @@ export class CursorMoves {
       refuse(new ProglogError("cursor-moved", detail, { fields: { offset: from } }));
       return;
     }
+    const sharing = this.#share(turn, from);
+    if (sharing !== undefined) await sharing;
+    if (nth < this.#sharedUntil) return;
     const move = (turn.move ??= {
       from,
       to: this.#failed.get(offset)?.to ?? this.#targetOf(offset),

@@ -17,7 +17,11 @@ export function atomicOverGrpc(
 ): AtomicWire<Uint8Array> {
   const requests = new AtomicRequests(nodes, watch, clock);
   return {
-    encode: (records, delay) => encodeRecords(withDelay(records.map(contentOfInput), delay, clock)),
+    encode(inputs, delay) {
+      const records = encodeRecords(withDelay(inputs.map(contentOfInput), delay, clock));
+      return { records, piece: records };
+    },
+    join: (pieces) => Buffer.concat(pieces as Uint8Array[]),
     send: async (...asked) => requests.send(...asked),
     loopOf: (after) => CursorRecord.loopOf(after),
     position: servers.position,

@@ -7,10 +7,10 @@
  * without an answer, count towards the `SharedBuffer`. At most `waitingMax` calls of all its
  * producers wait for room.
  */
-import { seriesCountMax } from "../../../common/api/series.js";
 import type { Clock } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
 import { checkEncodable } from "../../../common/record.js";
+import { endsWith } from "../../core/appends/shared-copies.js";
 import { SharedBuffer } from "../../core/shared-buffer.js";
 import { joinMove } from "../../core/cursors/joined-moves.js";
 import { EncodedRecords } from "./encoded-records.js";
@@ -242,26 +242,28 @@ export class Backlog {
       bytes += call.bytes;
       records += call.count;
       const isFull = bytes >= limits.batchBytesMax || records >= limits.batchRecordsMax;
-      if (call.isAlone || call.move !== undefined || isFull) return true;
+      if (call.isAlone || (call.move ?? call.w) !== undefined || isFull) return true;
     }
     return false;
   }
 
-  /** How many of the first calls in the buffer can travel in one series. */
+  /** How many of the first calls in the buffer fit into one series; 0 if none of them needs one. */
   seriesCount(limits: BatchLimits): number {
     let count = 0;
+    let hasKey = false;
     let bytes = 0;
     let records = 0;
-    for (let at = this.#next; count < seriesCountMax; at += 1) {
+    for (let at = this.#next; ; at += 1) {
       const call = this.#queue[at];
       if (call?.isQueued === false) continue;
-      if (call?.fitsSeries !== true) break;
+      if (call === undefined || call.isHeld || !(call.fitsSeries || call.isPlain)) break;
       bytes += call.bytes;
       records += call.count;
       if (bytes > limits.batchBytesMax || records > limits.batchRecordsMax) break;
       count += 1;
+      hasKey ||= call.fitsSeries;
     }
-    return count;
+    return hasKey ? count : 0;
   }
 
   /**
@@ -269,7 +271,7 @@ export class Backlog {
    * buffer's limit until `release`. Returns no calls if the first call can't be sent yet
    * (`isHeld`).
    */
-  take(limits: BatchLimits): ProduceCall[] {
+  take(limits: BatchLimits, countMax = Infinity): ProduceCall[] {
     const taken: ProduceCall[] = [];
     let [bytes, records] = [0, 0];
     for (let call = this.first; call !== undefined; call = this.first) {
@@ -282,10 +284,15 @@ export class Backlog {
       bytes += call.bytes;
       records += call.count;
       const isOver = bytes > limits.batchBytesMax || records > limits.batchRecordsMax;
-      if (before === undefined ? call.isHeld : isOver || isApart || !join(call, { before })) break;
+      if (
+        before === undefined
+          ? call.isHeld
+          : isOver || isApart || !join(call, { before, first: taken[0] ?? before })
+      )
+        break;
       taken.push(call);
       this.#leave(call);
-      if (call.isAlone) break;
+      if (call.isAlone || taken.length === countMax) break;
     }
     this.#tidy();
     return taken;
@@ -313,8 +320,13 @@ export class Backlog {
 }
 
 /** Lets a call share the batch of the one before it. @returns False if it can't. */
-function join(call: ProduceCall, { before }: { readonly before: ProduceCall }): boolean {
-  if (call.isAlone) return false;
+function join(
+  call: ProduceCall,
+  { before, first }: Record<"before" | "first", ProduceCall>,
+): boolean {
+  if (call.isAlone || call.w !== first.w) return false;
+  const timeoutMs = call.deadlineMs - call.sinceMs;
+  if (call.w !== undefined && !endsWith(call, { first, timeoutMs })) return false;
   if (call.move === undefined && before.move === undefined) return !call.isHeld;
   return joinMove({ before: before.move, next: call.move });
 }

@@ -88,6 +88,8 @@ export class ProduceCall implements Encoded {
   readonly deadlineMs: number;
   isAlone: boolean;
   batch: ProduceBatch | undefined = undefined;
+  /** As in `Offer`. */
+  shared: Delivery | undefined = undefined;
   place: Place | undefined = undefined;
   /** True if the program has given the call a `timeoutMs`. */
   hasOwnTimeout = false;
@@ -115,13 +117,18 @@ export class ProduceCall implements Encoded {
   }
 
   get delivery(): typeof unsent {
-    return this.batch?.delivery ?? unsent;
+    return this.batch?.delivery ?? this.shared ?? unsent;
   }
 
   /** True if the call can travel in a series (core/series-line.ts). */
   get fitsSeries(): boolean {
     if (this.idempotencyKey === undefined || this.hasDetails) return false;
-    return (this.expectedOffset ?? this.ifUnchanged ?? this.w) === undefined;
+    return (this.expectedOffset ?? this.ifUnchanged ?? this.w ?? this.move) === undefined;
+  }
+
+  /** True if the call has no option that a series would have to carry. */
+  get isPlain(): boolean {
+    return !this.isAlone && !this.hasDetails && (this.w ?? this.move) === undefined;
   }
 
   /** Makes the promise of this call. @param toResult Makes its result from the receipt. */
@@ -160,6 +167,7 @@ export interface ProduceBatch {
    * The number of this append among those of the producer. Unlike `sequence`, it never leaves gaps.
    */
   ordinal: number;
+  readonly producerId: string;
   sequence: number;
   /** True once the node was told to stop waiting for copies. */
   isWithdrawn: boolean;
@@ -170,7 +178,7 @@ export interface ProduceBatch {
 /** Makes one batch from calls. */
 export function batchOf(
   calls: readonly ProduceCall[],
-  place: Pick<ProduceBatch, "ordinal" | "sequence">,
+  place: Pick<ProduceBatch, "ordinal" | "producerId" | "sequence">,
 ): ProduceBatch {
   const records = joinRecords(calls);
   let count = 0;
@@ -180,6 +188,7 @@ export function batchOf(
     records,
     count,
     ordinal: place.ordinal,
+    producerId: place.producerId,
     sequence: place.sequence,
     isWithdrawn: false,
     tries: 0,
@@ -195,10 +204,10 @@ export function batchOf(
 /** Makes the message for a batch. */
 export function requestOf(
   batch: ProduceBatch,
-  { id, producerId, timeoutMs }: { id: number; producerId: string; timeoutMs: number },
+  { id, timeoutMs }: { id: number; timeoutMs: number },
   log: WhichLog,
 ): BatchRequest {
-  const { records, count, sequence, delivery, calls } = batch;
+  const { records, count, producerId, sequence, delivery, calls } = batch;
   const { expectedOffset, w, step, ifUnchanged, idempotencyKey } = calls[0] ?? {};
   return {
     id,

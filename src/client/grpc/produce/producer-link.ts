@@ -23,9 +23,11 @@ import { isRefusal } from "../../../wire/call-errors.js";
 import { fromProduceError } from "../../../wire/described-error.js";
 import type { BatchApplied, BatchResponse } from "../../../wire/log-codec.js";
 import { tracesOfCalls } from "../../core/active-trace.js";
-import { positionIn } from "../../core/appends/delivery.js";
+import { positionIn, unsure } from "../../core/appends/delivery.js";
 import type { Lane } from "../../core/appends/lane.js";
 import { ruleOut } from "../../core/appends/rule-out.js";
+import { firstDeadlineOf, ownError } from "../../core/appends/shared-copies.js";
+import { Strays } from "../../core/appends/strays.js";
 import { notApplied } from "../../core/errors.js";
 import type { LogLookup } from "../../core/log-lookup.js";
 import { copiesMs } from "../../core/producer-pool.js";
@@ -75,6 +77,8 @@ const idleMs = 10_000;
 const pressure: ReadonlySet<string> = new Set(["overloaded", "disk-full"]);
 
 export class ProducerLink {
+  readonly strays: Strays;
+  #isShuttingOut = false;
   readonly #parts: LinkParts;
   readonly #backlog: Backlog;
   readonly #settle: Settle;
@@ -129,7 +133,11 @@ export class ProducerLink {
     this.#parts = parts;
     this.#backlog = backlog;
     this.#settle = settle;
-    this.#series = new SeriesLine(parts.log);
+    this.strays = new Strays(parts.log);
+    this.#series = new SeriesLine(parts.log, (batch, error) => {
+      this.#release(batch);
+      this.#fail(batch, error);
+    });
   }
 
   /** The error of the last try, if nothing has succeeded since. */
@@ -303,7 +311,23 @@ export class ProducerLink {
     }
   }
 
+  /** True if nothing may be sent until the strays are shut out. Starts that. */
+  #awaitsStrays(): boolean {
+    if (this.strays.isEmpty || this.#isShuttingOut) return this.#isShuttingOut;
+    const plain = [...this.#batches, ...this.#series.items].filter((one) => !one.delivery.isNamed);
+    const ids = [this.#parts.id, ...plain.map(({ producerId }) => producerId)];
+    if (!ids.some((id) => this.strays.blocks(id))) return false;
+    this.#isShuttingOut = true;
+    void this.strays.shutOut().then((error) => {
+      this.#isShuttingOut = false;
+      if (error === undefined) this.wake();
+      else this.#retry(notApplied(error));
+    });
+    return true;
+  }
+
   #sendAll(stream: BatchStream): void {
+    if (this.#awaitsStrays()) return;
     for (const batch of this.#batches) {
       if (batch.delivery.isUnderWay) continue;
       if (hasLostMove(batch)) this.#putBack(batch);
@@ -316,19 +340,20 @@ export class ProducerLink {
       this.#isSingle = batch.calls.length === 1;
       this.#sendFirst(stream, batch);
     }
-    if (this.#batches.length > 0 || this.#series.items.length === 0) return;
+    if (this.#batches.length > 0 || this.#series.items.length === 0 || this.#awaitsStrays()) return;
+    this.#series.renew((batch) => this.#withoutSettled(batch));
     const alone = this.#series.takeAlone();
     if (alone === undefined) void this.#sendSeries(stream.address);
     else this.#sendFirst(stream, alone);
   }
 
   /** Makes the next batch from the backlog; undefined if its first call must wait. */
-  #form(): ProduceBatch | undefined {
-    const calls = this.#backlog.take(this.#parts.limits);
+  #form(producerId = this.#parts.id, countMax?: number): ProduceBatch | undefined {
+    const calls = this.#backlog.take(this.#parts.limits, countMax);
     if (calls.length === 0) return undefined;
     const ordinal = this.#nextOrdinal++;
     const sequence = calls[0]?.sequence ?? this.#nextSequence++;
-    return batchOf(calls, { ordinal, sequence });
+    return batchOf(calls, { ordinal, producerId, sequence });
   }
 
   #sendFirst(stream: BatchStream, batch: ProduceBatch): void {
@@ -338,10 +363,15 @@ export class ProducerLink {
 
   /** Moves the first calls of the backlog into a series. @returns False if there aren't two. */
   #startSeries(): boolean {
-    const count = this.#backlog.seriesCount(this.#parts.limits);
-    if (count < 2 || this.#series.isPaused) return false;
-    for (let nth = 0; nth < count; nth += 1) {
-      this.#series.add(present(this.#form(), "a call of a series is never held"));
+    const { id, limits } = this.#parts;
+    let left = this.#series.isPaused ? 0 : this.#backlog.seriesCount(limits);
+    if (left < 2) return false;
+    for (let plainCount = 0; left > 0 && this.#series.items.length < seriesCountMax;) {
+      const producerId = plainCount === 0 ? id : `${id}-${plainCount}`;
+      const batch = present(this.#form(producerId, left), "a call of a series is never held");
+      this.#series.add(batch);
+      left -= batch.calls.length;
+      if (!batch.delivery.isNamed) plainCount += 1;
     }
     this.#isSingle = false;
     return true;
@@ -352,9 +382,11 @@ export class ProducerLink {
     const { signal } = (this.#seriesWait = new AbortController());
     const ask = async (batches: readonly ProduceBatch[]): Promise<readonly SeriesResult[]> => {
       const appends = batches.map((batch) => {
-        const { records, calls, delivery } = batch;
+        const { records, calls, delivery, producerId, sequence } = batch;
         delivery.begin(this.#sinceFor(batch));
-        return { records, since: delivery.since, idempotencyKey: calls[0]?.idempotencyKey };
+        const { idempotencyKey } = calls[0] ?? {};
+        const name = idempotencyKey === undefined ? { producerId, sequence } : { idempotencyKey };
+        return { records, since: delivery.since, ...name };
       });
       const request = { log: log.name, logId: log.id ?? 0, appends };
       const [traceparent] = tracesOfCalls(batches.flatMap(({ calls }) => calls)) ?? [];
@@ -369,7 +401,8 @@ export class ProducerLink {
       this.#lastError = undefined;
       this.#unsure.delete(nameOf(batch.calls[0]));
       this.#backlog.release(batch.calls);
-      settleApplied(batch, result, this.#settle);
+      const duplicate = result.duplicate && batch.delivery.isNamed;
+      settleApplied(batch, { ...result, duplicate }, this.#settle);
     });
     this.#seriesWait = undefined;
     this.#endWait();
@@ -415,7 +448,9 @@ export class ProducerLink {
   /** True if the first call must wait for a newer position. Asks for one. */
   #renewsPosition(): boolean {
     const { position } = this.#parts.servers;
-    if (this.#backlog.first?.idempotencyKey === undefined || !position.isStale) return false;
+    if (!position.isStale) return false;
+    const hasKey = this.#backlog.first?.idempotencyKey !== undefined;
+    if (!hasKey && this.#backlog.seriesCount(this.#parts.limits) === 0) return false;
     if (this.#isRenewing) return true;
     this.#isRenewing = true;
     void position.renew().then(() => {
@@ -441,7 +476,7 @@ export class ProducerLink {
   }
 
   #send(stream: BatchStream, batch: ProduceBatch): void {
-    const { clock, limits, id: producerId, log } = this.#parts;
+    const { clock, limits, log } = this.#parts;
     const nowMs = clock.now();
     let deadlineMs = 0;
     for (const call of batch.calls) deadlineMs = Math.max(deadlineMs, call.deadlineMs);
@@ -451,13 +486,13 @@ export class ProducerLink {
     const isPlain = batch.calls[0]?.w === undefined;
     const timeoutMs = isPlain
       ? Math.max(1, Math.ceil(Math.min(limits.requestTimeoutMs, leftMs)))
-      : copiesMs(leftMs);
+      : copiesMs(Math.min(leftMs, firstDeadlineOf(batch.calls) - nowMs));
     const id = this.#nextId++;
     if (this.#sent.size === 0) this.#beginToWait();
     batch.delivery.begin(this.#sinceFor(batch));
     batch.tries += 1;
     this.#sent.set(id, batch);
-    stream.send(requestOf(batch, { id, producerId, timeoutMs }, whichLog(log)));
+    stream.send(requestOf(batch, { id, timeoutMs }, whichLog(log)));
   }
 
   #receive(response: BatchResponse): void {
@@ -485,6 +520,7 @@ export class ProducerLink {
     const { offset, count, timestampMs, isDuplicate: duplicate = false } = response;
     const { isNamed } = batch.delivery;
     if (isNamed) this.#unsure.delete(nameOf(batch.calls[0]));
+    else this.strays.passed({ id: batch.producerId, sequence: batch.sequence });
     if (!isNamed && count !== batch.count) {
       const detail = "The log has another append with this producer's sequence.";
       this.#fail(batch, new ProglogError("internal", detail));
@@ -563,6 +599,8 @@ export class ProducerLink {
   /** Sends each call of a batch alone, so that only the one at fault fails. */
   #split(batch: ProduceBatch): void {
     for (const call of batch.calls) call.isAlone = true;
+    // The rest of its series comes after it, so that can't have been applied either.
+    for (const later of this.#series.take(() => true).reverse()) this.#putBack(later);
     this.#putBack(batch);
   }
 
@@ -583,6 +621,9 @@ export class ProducerLink {
   }
 
   #release(batch: ProduceBatch): void {
+    const { producerId: id, sequence, delivery } = batch;
+    const isStray = delivery.mayBeApplied && !delivery.isNamed && this.#parts.lane.isOrdered;
+    if (isStray) this.strays.add({ id, sequence });
     if (batch.delivery.mayBeApplied && batch.delivery.isNamed) {
       this.#unsure.set(nameOf(batch.calls[0]), batch.delivery.since);
       const [oldest] = this.#unsure.keys();
@@ -592,7 +633,12 @@ export class ProducerLink {
   }
 
   #fail(batch: ProduceBatch, error: ProglogError): void {
-    for (const call of batch.calls) this.#settle(call, error);
+    let before = 0;
+    for (const call of batch.calls) {
+      const { count } = call;
+      this.#settle(call, batch.calls.length > 1 ? ownError(error, { before, count }) : error);
+      before += count;
+    }
   }
 
   /**
@@ -669,7 +715,7 @@ export class ProducerLink {
     if (this.#seriesWait === undefined) this.#batches.push(...this.#series.take(() => true));
     for (const batch of this.#batches) this.#refused(batch, error);
     for (let { first } = this.#backlog; first !== undefined; { first } = this.#backlog) {
-      this.#settle(first, error);
+      this.#settle(first, first.delivery.mayBeApplied ? unsure(error) : error);
     }
   }
 

@@ -20,7 +20,7 @@ import { recordBytes } from "../../../common/record.js";
 import type { NewContent } from "../../../common/record.js";
 import type { TraceSource } from "../../core/active-trace.js";
 import { unsent, unsure } from "../../core/appends/delivery.js";
-import type { Lane } from "../../core/appends/lane.js";
+import type { Lane, OwnOffer } from "../../core/appends/lane.js";
 import type { SharedBuffer } from "../../core/shared-buffer.js";
 import type { Calls } from "../../core/calls.js";
 import { CursorRecord } from "../../core/cursors/cursor-record.js";
@@ -28,6 +28,7 @@ import type { PendingStep } from "../../core/cursors/joined-moves.js";
 import { invalid } from "../../core/errors.js";
 import { passBeforeAppend } from "../keys-check.js";
 import type { Check, KeysCheck } from "../keys-check.js";
+import type { LogLookup } from "../../core/log-lookup.js";
 import type { Hold } from "../../core/open-calls.js";
 import { checkInteger, checkTerms, termNames } from "../../core/options/append-options.js";
 import type { AfterStep, AppendTerms } from "../../core/options/append-options.js";
@@ -39,6 +40,7 @@ import type { OwnLimits, ResolvedOptions } from "../options.js";
 import { ConsumedRecord, contentOf, WholeRecord } from "../record.js";
 import type { RecordInput, RecordValue } from "../record.js";
 import { Backlog } from "./backlog.js";
+import { joinRecords } from "./encoded-records.js";
 import { ProduceCall } from "./produce-call.js";
 import type { BatchReceipt, CallTerms } from "./produce-call.js";
 import { ProducerLink } from "./producer-link.js";
@@ -132,7 +134,7 @@ export class Producer implements AsyncDisposable {
   readonly #limits: ResolvedOptions;
   readonly #isNamed: boolean;
   readonly #clock: Clock;
-  readonly #logName: string;
+  readonly #log: LogLookup;
   readonly #keys: KeysCheck | undefined;
   readonly #hold: Hold;
   readonly #calls: Calls;
@@ -160,7 +162,7 @@ export class Producer implements AsyncDisposable {
     // The log would refuse a sequence if a later one was applied before it.
     this.#limits = this.#isNamed ? { ...limits, appendsInFlightMax: 1 } : limits;
     this.#clock = parts.clock;
-    this.#logName = parts.log.name;
+    this.#log = parts.log;
     this.#keys = parts.keys;
     this.#hold = parts.hold;
     this.#lane = parts.lane;
@@ -298,7 +300,7 @@ export class Producer implements AsyncDisposable {
     this.#backlog.add(call);
     const { batchBytesMax, batchRecordsMax } = this.#limits;
     const share = Math.max(bytes / batchBytesMax, call.count / batchRecordsMax);
-    call.place = this.#lane.enter(call, { share, amount: bytes });
+    call.place = this.#lane.enter(call, { share, amount: bytes }, move && this.#offerOf(call));
     call.hasOwnTimeout = options.timeoutMs !== undefined;
     const settled = call.promise(toResult);
     this.#listen(call, signal);
@@ -309,10 +311,30 @@ export class Producer implements AsyncDisposable {
     return this.#calls.attend(settled);
   }
 
+  /** Undefined in a producer that the program has made, which orders more than its log does. */
+  #offerOf(call: ProduceCall): OwnOffer | undefined {
+    if (call.hasDetails || this.#lane.readiness !== this.#log.readiness) return undefined;
+    const { count } = call;
+    return {
+      call,
+      parts: [{ lookup: this.#log, count }],
+      isReady: () => call.isQueued && this.#link.calls.length === 0 && this.#link.strays.isEmpty,
+      recordsOf: () => joinRecords([call]),
+      settle: (result) => {
+        if (result instanceof ProglogError) {
+          this.#settle(call, result);
+          return;
+        }
+        const { results, timestampMs, duplicate } = result;
+        this.#settle(call, { offset: Number(results[0]?.offset), count, timestampMs, duplicate });
+      },
+    };
+  }
+
   /** What an append must wait for, because older nodes would ignore its conditions or options. */
   #checkOf({ ifUnchanged }: ProduceCall, options: AppendOptions): Check | undefined {
     if (!this.#calls.hasJobOptions && hasRules(options))
-      return { pass: async (limits) => this.#calls.requireJobOptions(this.#logName, limits) };
+      return { pass: async (limits) => this.#calls.requireJobOptions(this.#log.name, limits) };
     return ifUnchanged === undefined || this.#keys?.isPassed === true ? undefined : this.#keys;
   }
 
@@ -365,7 +387,7 @@ export class Producer implements AsyncDisposable {
       deadlineMs: sinceMs + timeoutMs,
       isAlone:
         sequence !== undefined ||
-        travelsAlone({ expectedOffset, ifUnchanged, writeConcern: copies }),
+        travelsAlone({ expectedOffset, ifUnchanged, writeConcern: options.after && copies }),
     };
   }
 
@@ -397,6 +419,7 @@ export class Producer implements AsyncDisposable {
     if (call.isSettled) return;
     if (call.place !== undefined) this.#lane.leave(call.place, isOwnChoice ? undefined : result);
     if (call.batch === undefined) this.#backlog.remove(call);
+    if (result instanceof ProglogError) this.#link.strays.addShared(call.shared);
     this.#hold.give();
     // Later calls have waited for this one.
     if (call.isHeld) this.#link.wake();

@@ -1,0 +1,190 @@
+/**
+ * Sends a loop's calls as one atomic append, if they follow each other but have different
+ * producers: appends to several logs, atomic appends and commits (ADR-0096). Meanwhile, each call
+ * keeps its place in its own producer, with its timeout and its signal.
+ *
+ * This is only a shortcut. If the append is certainly not applied, the first call goes its usual
+ * way, with the usual retries and errors. The others then try again, half as many at a time.
+ *
+ * Invariant: a call goes its usual way only if no shared append with it can be applied.
+ */
+import { atomicPartsMax } from "../../../common/api/atomic.js";
+import type { AtomicReceipt } from "../../../common/api/atomic.js";
+import type { CursorMove } from "../../../common/api/log-description.js";
+import { present } from "../../../common/assert.js";
+import { ProglogError } from "../../../common/errors.js";
+import type { Gate } from "../appends/append-order.js";
+import { Delivery } from "../appends/delivery.js";
+import type { Calls } from "../calls.js";
+import type { LogLookup } from "../log-lookup.js";
+import type { Stretch } from "./cursor-moves.js";
+
+/** A call that its producer offers for a shared append. It has no conditions. */
+export interface Offer {
+  readonly call: {
+    readonly isSettled: boolean;
+    readonly deadlineMs: number;
+    readonly traceparent: string | undefined;
+    /** That of the shared append, while the call is in one. It decides the call's outcome. */
+    shared: Delivery | undefined;
+  };
+  /** Calls of the same producer need no atomic append (joined-moves.ts). */
+  readonly producer: object;
+  readonly parts: readonly { readonly lookup: LogLookup; readonly count: number }[];
+  /** How much of a full request the call takes. */
+  readonly share: number;
+  /** The earlier appends that it must not overtake, apart from those of its loop. */
+  readonly gates: readonly Gate[];
+  isReady(): boolean;
+  /** The records of a part, in the form that the client's `AtomicWire.join` takes. */
+  recordsOf(part: number): unknown;
+  settle(result: AtomicReceipt | ProglogError): void;
+}
+
+/** The records of all calls for one log. */
+interface SharedPart {
+  readonly lookup: LogLookup;
+  readonly records: unknown[];
+  count: number;
+}
+
+export interface SharedAppend {
+  readonly parts: readonly SharedPart[];
+  readonly cursor: CursorMove;
+  readonly delivery: Delivery;
+  readonly calls: readonly Offer["call"][];
+  /** Resolves when all calls have ended. */
+  readonly ended: Promise<unknown>;
+}
+
+/** Collects the calls that fit into one request. */
+export class Run {
+  readonly offers: Offer[] = [];
+  readonly #logs = new Map<string, LogLookup>();
+  readonly #countMax: number;
+  #share = 0;
+
+  constructor(countMax: number) {
+    this.#countMax = countMax;
+  }
+
+  /** @returns False if the run must end before this call. */
+  add(offer: Offer): boolean {
+    this.#share += offer.share;
+    if (this.#share > 1 || this.offers.length >= this.#countMax) return false;
+    if (offer.call.isSettled || !offer.isReady()) return false;
+    if (offer.gates.some(({ isOpen }) => !isOpen)) return false;
+    for (const { lookup } of offer.parts) {
+      const isSame = (this.#logs.get(lookup.name) ?? lookup) === lookup;
+      if (!isSame || !lookup.isSure || lookup.hold !== undefined) return false;
+      this.#logs.set(lookup.name, lookup);
+    }
+    if (this.#logs.size > atomicPartsMax) return false;
+    this.offers.push(offer);
+    return true;
+  }
+}
+
+/** This many failures in a row count as a lasting refusal, for example by a proxy. */
+const failuresMax = 3;
+/** Refusals that an append with fewer calls may avoid. */
+const avoidable: ReadonlySet<string> = new Set([
+  "record-too-large",
+  "invalid-request",
+  "unknown-log",
+  "overloaded",
+]);
+
+export class SharedMoves {
+  readonly #calls: Calls;
+  readonly #moveOf: (stretch: Stretch) => Promise<CursorMove>;
+  #countMax = Infinity;
+  #failures = 0;
+  #hasWorked = false;
+
+  constructor(calls: Calls, moveOf: (stretch: Stretch) => Promise<CursorMove>) {
+    this.#calls = calls;
+    this.#moveOf = moveOf;
+  }
+
+  /** True if the last shared append was applied. Only then may `ready()` count on the next one. */
+  get hasWorked(): boolean {
+    return this.#hasWorked;
+  }
+
+  /** Undefined while it's no use to try. */
+  newRun(): Run | undefined {
+    return this.#calls.features.has("sharedMoves") ? new Run(this.#countMax) : undefined;
+  }
+
+  /** Ends the calls, unless the result is `not_applied`. Never rejects. */
+  async send(
+    { offers }: Run,
+    stretch: Stretch,
+    ended: Promise<unknown>,
+  ): Promise<"applied" | "not_applied" | "unknown"> {
+    const delivery = new Delivery({ isNamed: false, parts: [] });
+    const calls = offers.map(({ call }) => call);
+    for (const call of calls) call.shared = delivery;
+    try {
+      const parts = partsOf(offers);
+      const cursor = await this.#moveOf(stretch);
+      const send = present(this.#calls.sendShared, "a client has atomic appends");
+      settleAll(offers, parts, await send({ parts, cursor, delivery, calls, ended }));
+      this.#hasWorked = true;
+      this.#failures = 0;
+      this.#countMax *= 2;
+      return "applied";
+    } catch (thrown) {
+      const error = ProglogError.from(thrown);
+      this.#failed(error, offers.length);
+      if (delivery.mayBeApplied) {
+        for (const offer of offers) offer.settle(error);
+        return "unknown";
+      }
+      for (const call of calls) call.shared = undefined;
+      return "not_applied";
+    }
+  }
+
+  #failed({ code, retryable }: ProglogError, count: number): void {
+    this.#hasWorked = false;
+    this.#countMax = Math.max(2, Math.ceil(count / 2));
+    const isDenied = code === "permission-denied" && !retryable;
+    if (count <= 2 || !(avoidable.has(code) || isDenied)) this.#failures += 1;
+    if (code === "unsafe-change" || this.#failures >= failuresMax)
+      this.#calls.features.refused("sharedMoves");
+  }
+}
+
+function partsOf(offers: readonly Offer[]): SharedPart[] {
+  const parts = new Map<LogLookup, SharedPart>();
+  for (const offer of offers) {
+    for (const [nth, { lookup, count }] of offer.parts.entries()) {
+      const part = parts.get(lookup) ?? { lookup, records: [], count: 0 };
+      parts.set(lookup, part);
+      part.records.push(offer.recordsOf(nth));
+      part.count += count;
+    }
+  }
+  return [...parts.values()];
+}
+
+/** Gives each call the places of its own records. */
+function settleAll(
+  offers: readonly Offer[],
+  parts: readonly SharedPart[],
+  receipt: AtomicReceipt,
+): void {
+  const next = new Map(parts.map(({ lookup }, nth) => [lookup, receipt.results[nth]?.offset]));
+  for (const offer of offers) {
+    const results = offer.parts.map(({ lookup, count }) => {
+      const offset = next.get(lookup);
+      if (typeof offset !== "number")
+        throw new ProglogError("outcome-unknown", "The answer doesn't say where the records are.");
+      next.set(lookup, offset + count);
+      return { offset, count };
+    });
+    offer.settle({ results, timestampMs: receipt.timestampMs, duplicate: false });
+  }
+}
