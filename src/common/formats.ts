@@ -63,6 +63,8 @@ export const formatFor = {
   jobOptions: 6,
 
   // Release 0.7.0
+  /** An append can depend on the one before it in its producer. */
+  chainedAppends: 7,
   /** Every member answers Kafka's ConsumerGroupHeartbeat, so all may offer it. */
   newerGroupsRefused: 7,
   queueEvents: 7,

@@ -25,7 +25,8 @@
  *      0  u16  bytes of the block, this field included
  *      2  u16  flags: bit 0 expected offset, 1 producer, 2 cursor, 3 since, 4 job, 5 digest,
  *              6 the producer may skip sequences (format 4), 7 schedule,
- *              8 the record is the tombstone of an erasure (format 4), 9 facts
+ *              8 the record is the tombstone of an erasure (format 4), 9 facts,
+ *              10 chained to the sequence before it (format 7)
  *      4  u32  ordinal of the append's first record in the entry
  *      8  u32  record count
  *     12  u32  position of its records in the body
@@ -77,6 +78,7 @@ const maySkip = 64;
 const hasSchedule = 128;
 const isErasure = 256;
 const hasFacts = 512;
+const isChained = 1024;
 const knownFlags =
   hasExpectedOffset |
   hasProducer |
@@ -87,7 +89,8 @@ const knownFlags =
   maySkip |
   hasSchedule |
   isErasure |
-  hasFacts;
+  hasFacts |
+  isChained;
 const jobBytes = 16;
 const cursorBytes = 24;
 /** Maximum bytes of conditions in one entry. */
@@ -323,7 +326,8 @@ function producerFlags(producer: ProducerSequence | undefined): number {
   if (producer === undefined) return 0;
   const since = producer.since === undefined ? 0 : hasSince;
   const digest = producer.digest === undefined ? 0 : hasDigest;
-  return hasProducer | since | digest | (producer.maySkip === true ? maySkip : 0);
+  const chained = producer.isChained === true ? isChained : 0;
+  return hasProducer | since | digest | chained | (producer.maySkip === true ? maySkip : 0);
 }
 
 /** @returns The position after the job. */
@@ -437,6 +441,7 @@ function decodeCondition(block: Buffer): Condition {
   const since = (flags & hasSince) === 0 ? undefined : number();
   const gapless =
     (flags & hasDigest) === 0 ? undefined : { digest: number(), maySkip: (flags & maySkip) !== 0 };
+  const chained = (flags & isChained) === 0 ? undefined : { isChained: true };
   const sequence = (flags & hasProducer) === 0 ? undefined : number();
   const id = block.subarray(at).toString();
   assert((sequence === undefined) === (id === ""), "a condition has a known length");
@@ -450,7 +455,7 @@ function decodeCondition(block: Buffer): Condition {
     job,
     schedule,
     erases: (flags & isErasure) === 0 ? undefined : true,
-    producer: sequence === undefined ? undefined : { id, sequence, since, ...gapless },
+    producer: sequence === undefined ? undefined : { id, sequence, since, ...gapless, ...chained },
   };
 }
 

@@ -41,6 +41,11 @@ export interface ProducerSequence {
   readonly digest?: number | undefined;
   /** Only with a digest: the append may leave a gap, because a restore may have caused it. */
   readonly maySkip?: boolean | undefined;
+  /**
+   * True, from format 7 on: the append is refused unless the log has records of the sequence just
+   * before it (ADR-0097). False only asks the leader whether it could be chained.
+   */
+  readonly isChained?: boolean | undefined;
 }
 
 /**
@@ -265,15 +270,19 @@ export class Producers {
     return Math.max(kind === this.#keys ? 0 : this.#floor, kind.forgottenBelow);
   }
 
-  /** The sequence that follows the newest append of a gapless producer; 0 if it has none. */
+  /** The sequence that follows the newest append of a producer; 0 if it has none. */
   nextSequence(id: string): number {
-    const last = this.#gapless.appendsOf(id).at(-1);
-    return last === undefined ? 0 : last.sequence + last.count;
+    const last = this.#kindOf(id).appendsOf(id).at(-1);
+    return last === undefined ? 0 : last.sequence + (isGapless(id) ? last.count : 1);
   }
 
-  /** True if a gapless producer's new append neither follows its last one nor starts an epoch. */
+  /** True if a new append that is chained or gapless doesn't follow its producer's last one. */
   leavesGap(producer: ProducerSequence, isDeleted: (log: number) => boolean): boolean {
     const { id, sequence, digest, maySkip = false } = producer;
+    if (producer.isChained === true) {
+      const last = this.#kindOf(id).appendsOf(id).at(-1);
+      return last?.sequence !== sequence - 1 || last.count === 0;
+    }
     if (!isGapless(id) || maySkip || this.#mayStartAnywhere(id, isDeleted)) return false;
     const next = this.nextSequence(id);
     const isStart = sequence % epochSequences === 0;

@@ -69,6 +69,8 @@ export interface AppendReceipt {
   readonly timestampMs: number;
   /** True if the log already had this producer's sequence, at this offset. */
   readonly isDuplicate?: true;
+  /** Only if the request had `isChained`: true if the producer may chain its next appends. */
+  readonly canChain?: true;
 }
 
 /** Only the leader has the append on disk. The append has no offset yet, and may be lost. */

@@ -53,6 +53,7 @@ export interface BatchRequest extends Conditions {
   readonly idempotencyKey?: string | undefined;
   /** As in `ProducerSequence`. */
   readonly since?: number | undefined;
+  readonly isChained?: boolean | undefined;
   /** 0 stands for a majority. */
   readonly copies?: number | undefined;
   readonly allCopies?: boolean | undefined;
@@ -76,6 +77,7 @@ export interface BatchApplied {
   readonly count: number;
   readonly timestampMs: number;
   readonly isDuplicate?: true;
+  readonly canChain?: true;
 }
 
 /** `log.v1.ProduceBatchResponse`. */
@@ -166,6 +168,7 @@ export function decodeBatchRequest(wire: Buffer): BatchRequest {
     else if (field === 14) request.traceparents = withTrace(request.traceparents, reader.bytes());
     else if (field === 16) request.logName = reader.text("log_name");
     else if (field === 17) request.since = reader.safeInteger("since");
+    else if (field === 19) request.isChained = reader.uint64() !== 0;
     else if (field === 25) request.hasDetails = reader.uint64() !== 0;
     else if (field === 30) request.idempotencyKey = reader.text("idempotency_key");
     else if (field === 18) finish = decodeJob(reader.message());
@@ -307,6 +310,7 @@ export function encodeBatchRequest(request: BatchRequest | Together<BatchRequest
   const producer = producerId === undefined ? undefined : Buffer.from(producerId);
   const move = request.cursor === undefined ? undefined : encodeMove(request.cursor);
   const { ifUnchanged, logName, since, hasDetails = false } = request;
+  const chained = request.isChained === undefined ? undefined : Number(request.isChained);
   const key = request.idempotencyKey === undefined ? noBytes : Buffer.from(request.idempotencyKey);
   const name = logName === undefined ? noBytes : Buffer.from(logName);
   const conditions = ifUnchanged === undefined ? undefined : encodeConditions(ifUnchanged);
@@ -330,6 +334,7 @@ export function encodeBatchRequest(request: BatchRequest | Together<BatchRequest
       withLongTag(lengthFieldBytes(key.length)) +
       withLongTag(lengthFieldBytes(finish?.length ?? 0)) +
       withLongTag(fieldBytes(Number(hasDetails))) +
+      withLongTag(presentFieldBytes(chained)) +
       withLongTag(presentFieldBytes(since)),
   );
   writer.varintField(1, id);
@@ -348,6 +353,7 @@ export function encodeBatchRequest(request: BatchRequest | Together<BatchRequest
   for (const text of traces) writer.presentBytesField(14, text);
   writer.bytesField(16, name);
   if (since !== undefined) writer.presentVarintField(17, since);
+  if (chained !== undefined) writer.presentVarintField(19, chained);
   writer.varintField(25, Number(hasDetails));
   writer.bytesField(30, key);
   if (finish !== undefined) writer.bytesField(18, finish);
@@ -388,6 +394,7 @@ function decodeAnswer(wire: Buffer): BatchResponse {
   let id: BatchId = 0;
   let error: ProduceError | undefined;
   let isDuplicate = false;
+  let canChain = false;
   let isUncommitted = false;
   const receipt = { offset: 0, count: 0, timestampMs: 0 };
   for (let field = reader.nextField(); field !== 0; field = reader.nextField()) {
@@ -398,11 +405,13 @@ function decodeAnswer(wire: Buffer): BatchResponse {
     else if (field === 5) error = decodeProduceError(reader.bytes());
     else if (field === 6) isDuplicate = reader.uint64() !== 0;
     else if (field === 7) isUncommitted = reader.uint64() !== 0;
+    else if (field === 9) canChain = reader.uint64() !== 0;
     else reader.skip();
   }
   if (error !== undefined) return { id, error };
   if (isUncommitted) return { id, isCommitted: false };
-  return isDuplicate ? { id, ...receipt, isDuplicate } : { id, ...receipt };
+  if (isDuplicate) return { id, ...receipt, isDuplicate };
+  return canChain ? { id, canChain, ...receipt } : { id, ...receipt };
 }
 
 function decodeProduceError(wire: Buffer): ProduceError {
@@ -434,19 +443,22 @@ export function encodeBatchResponse(response: BatchResponse | Together<BatchResp
     return writer.finish();
   }
   const { id, offset, count, timestampMs } = response;
+  const canChain = response.canChain === true ? 1 : 0;
   const duplicate = response.isDuplicate === true ? 1 : 0;
   const writer = new FieldWriter(
     fieldBytes(id) +
       fieldBytes(offset) +
       fieldBytes(count) +
       fieldBytes(timestampMs) +
-      fieldBytes(duplicate),
+      fieldBytes(duplicate) +
+      fieldBytes(canChain),
   );
   writer.varintField(1, id);
   writer.varintField(2, offset);
   writer.varintField(3, count);
   writer.varintField(4, timestampMs);
   writer.varintField(6, duplicate);
+  writer.varintField(9, canChain);
   return writer.finish();
 }
 

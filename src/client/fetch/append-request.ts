@@ -46,6 +46,13 @@ export function charsOf({ value, key = "", headers }: RecordInput): number {
   return length + key.length + (headers === undefined ? 0 : JSON.stringify(headers).length);
 }
 
+/** True if a call may be too large for its URL. That must not depend on the calls next to it. */
+export function mayFillUrl([first, second]: readonly RecordInput[]): boolean {
+  if (second !== undefined || !(first?.value instanceof Uint8Array)) return false;
+  // In a URL, a character can take nine.
+  return charsOf(first) - first.value.length > pathCharsMax / 10;
+}
+
 interface AppendRequest {
   readonly path: string;
   readonly init: PlainInit & { readonly body: string | Blob };

@@ -43,7 +43,7 @@ import { withDelay } from "../core/queues/delay.js";
 import type { Try } from "../core/retries.js";
 import { SeriesLine } from "../core/series-line.js";
 import { pauseBeforeTry } from "../core/try-pause.js";
-import { charsOf, copyOf, newerNames, requestOf } from "./append-request.js";
+import { charsOf, copyOf, mayFillUrl, newerNames, requestOf } from "./append-request.js";
 import { asError } from "./errors.js";
 import { overdueMs } from "./lookout.js";
 import type { HttpCursorRecord } from "./record.js";
@@ -168,6 +168,7 @@ class Append {
     this.w = w;
     this.chars = records.reduce((sum, record) => sum + charsOf(record), 0);
     this.isAlone = (expectedOffset ?? ifUnchanged ?? idempotencyKey ?? (move && w)) !== undefined;
+    this.isAlone ||= move === undefined && mayFillUrl(records);
     let ends: { resolve: (receipt: HttpReceipt) => void; reject: (error: Error) => void };
     this.promise = new Promise((resolve, reject) => {
       ends = { resolve, reject };
@@ -178,7 +179,7 @@ class Append {
 
   /** True if the call has no option that a series would have to carry. */
   get isPlain(): boolean {
-    return !this.isAlone && (this.w ?? this.move) === undefined;
+    return !this.isAlone && !this.needsCheck && (this.w ?? this.move) === undefined;
   }
 
   get fitsSeries(): boolean {
@@ -356,7 +357,7 @@ export class HttpAppends {
     const step = move && this.#lane.behindEarlier(move);
     const append = new Append(records, options, { timeoutMs, deadlineMs }, step);
     append.needsCheck = !log.calls.hasJobOptions && hasRules(options);
-    append.isAlone ||= append.needsCheck;
+    append.isAlone ||= append.needsCheck && move !== undefined;
     append.traceparent = this.#parts.servers.traceparent();
     const share = Math.max(append.chars / messageCharsMax, records.length / messagesMax);
     const place = this.#lane.enter(append, { share, amount: 1 }, step && this.#offerOf(append));
@@ -450,6 +451,7 @@ export class HttpAppends {
     let isNeeded = false;
     for (const append of this.#series.isPaused ? [] : this.#queue) {
       chars += append.chars;
+      append.needsCheck &&= !this.#parts.log.calls.hasJobOptions;
       if (append.isPlain) count += append.records.length;
       else if (!append.fitsSeries) break;
       if (chars > messageCharsMax || count > messagesMax || left === messagesMax) break;
@@ -657,7 +659,8 @@ export class HttpAppends {
 
 /** Lets a call share the request of the one before it. @returns False if it can't. */
 function join(append: Append, { before, first }: Record<"before" | "first", Append>): boolean {
-  if (append.isAlone || append.w !== first.w) return false;
+  if (append.isAlone || append.w !== first.w || append.needsCheck !== first.needsCheck)
+    return false;
   if (append.w !== undefined && !endsWith(append, { first, timeoutMs: append.timeoutMs }))
     return false;
   if (append.move === undefined && before.move === undefined) return true;

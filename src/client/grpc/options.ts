@@ -32,10 +32,9 @@ export interface ProducerLimits {
   /** Maximum number of records in one append; default 4096, at most 1 000 000. */
   readonly batchRecordsMax: number;
   /**
-   * Maximum number of appends under way at once, from 1 to 5; default 1, which always keeps the
-   * order of calls. With a higher value, the records of two appends may change places if one of the
-   * appends is retried. A producer with an id always uses 1, because the log would refuse an
-   * earlier sequence after a later one.
+   * Maximum number of appends under way at once, from 1 to 5; default 5. They keep their order.
+   * There is only one at a time before the cluster has disk format 7, through an older gateway, and
+   * in a producer with an id.
    */
   readonly appendsInFlightMax: number;
   /**
@@ -112,7 +111,7 @@ const defaultClientOptions = Object.freeze({
   lingerMs: 0,
   batchBytesMax: mebibyte / 4,
   batchRecordsMax: 4096,
-  appendsInFlightMax: 1,
+  appendsInFlightMax: 5,
   bufferedBytesMax: 32 * mebibyte,
   whenFull: "wait",
   deliveryTimeoutMs: 30_000,

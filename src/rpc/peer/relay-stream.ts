@@ -218,6 +218,7 @@ export class RelayStream {
       timeoutMs: timeoutMs ?? 0,
       ...(producer === undefined ? {} : { producerId: producer.id, sequence: producer.sequence }),
       since: producer?.since,
+      isChained: producer?.isChained,
       ...copyFields(writeConcern),
       log,
       logName,
@@ -274,7 +275,7 @@ export class RelayStream {
       for (const { resolve } of letter.appends) resolve({ isCommitted: false });
       return;
     }
-    const { timestampMs, isDuplicate } = response;
+    const { timestampMs, isDuplicate, canChain } = response;
     let { offset } = response;
     if (isDuplicate === true) {
       // The answer describes the original append, which may differ from this one.
@@ -283,7 +284,7 @@ export class RelayStream {
       return;
     }
     for (const { count, resolve } of letter.appends) {
-      resolve({ offset, count, timestampMs });
+      resolve({ offset, count, timestampMs, ...(canChain && { canChain }) });
       offset += count;
     }
   }

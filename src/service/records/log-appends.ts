@@ -71,7 +71,7 @@ export class LogAppends {
     if (!this.#replica.isLeader) {
       return this.#produceElsewhere({ ...request, log, logName: this.#log.meantName }, options);
     }
-    if (request.hasDetails === true) this.#replica.formats.require(formatFor.details);
+    this.#checkFormat(request);
     const { records, ifUnchanged, producer } = request;
     const { signal } = options;
     const timeoutMs = this.#timeoutMs(request);
@@ -105,7 +105,7 @@ export class LogAppends {
         this.#parts.onAppend?.(seconds, "applied", count);
         const isPlain = copies === "majority" || copies === "leader";
         if (isPlain && result.isDuplicate !== true) {
-          resolve(result);
+          resolve(this.#receiptOf(request, result));
           return;
         }
         const limits = { deadline: startMs + timeoutMs, signal };
@@ -131,6 +131,17 @@ export class LogAppends {
         .propose({ ...guarded, repeat: () => this.#repeatOf(request), signal }, done, propose)
         .catch((error: unknown) => done(ProglogError.from(error)));
     });
+  }
+
+  #checkFormat({ hasDetails, producer }: AppendRequest): void {
+    if (hasDetails === true) this.#replica.formats.require(formatFor.details);
+    if (producer?.isChained === true) this.#replica.formats.require(formatFor.chainedAppends);
+  }
+
+  /** An older server on the way drops the question, so the producer never chains through one. */
+  #receiptOf({ producer }: AppendRequest, result: Appended): AppendReceipt {
+    const canChain = this.#replica.formats.applied >= formatFor.chainedAppends;
+    return canChain && producer?.isChained !== undefined ? { canChain, ...result } : result;
   }
 
   /** An import can bring details to a cluster that no Kafka client has used. */

@@ -93,6 +93,7 @@ export function relayedProducer(id: string, sequence: number): ProducerSequence 
 interface ProducerFields {
   readonly producerId?: string | undefined;
   readonly sequence?: number | undefined;
+  readonly isChained?: boolean | undefined;
   readonly since?: number | undefined;
   readonly idempotencyKey?: string | undefined;
 }
@@ -105,7 +106,7 @@ interface ProducerFields {
  * @throws ProglogError `invalid-request`.
  */
 export function producerFrom(
-  { producerId, sequence, since, idempotencyKey }: ProducerFields,
+  { producerId, sequence, since, idempotencyKey, isChained }: ProducerFields,
   read: (id: string, sequence: number) => ProducerSequence,
 ): ProducerSequence | undefined {
   if (idempotencyKey !== undefined) {
@@ -120,6 +121,7 @@ export function producerFrom(
     throw new ProglogError("invalid-request", "A producer_id needs a sequence.");
   }
   const producer = read(producerId, sequence);
+  if (isChained !== undefined) return { since, isChained, ...producer };
   return since === undefined ? producer : { since, ...producer };
 }
 

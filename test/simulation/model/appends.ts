@@ -13,13 +13,13 @@ import type { Write } from "./writes.js";
 
 export function appends(scene: Scene): Feature {
   const { ledger, writes } = scene;
-  /** Appends whose client promises to keep their order, by the order of the calls. */
+  /** The plain appends, by the order of the calls. */
   const ordered: Write[] = [];
   const named = new NamedAppends(scene);
 
   const append = async (program: Program, handle: Handle): Promise<boolean> => {
     const write = writes.make(handle, anyKeys(program));
-    if (program.keepsOrder) ordered.push(write);
+    ordered.push(write);
     return (await writes.send(program, write)).answer !== undefined;
   };
   const burst = async (program: Program): Promise<unknown> => {

@@ -5,7 +5,6 @@
 import type { AppendOptions } from "../../../src/client/grpc/produce/producer.js";
 import type { Call } from "./call.js";
 import type { Handle } from "./handle.js";
-import type { Program } from "./program.js";
 import type { Write, Writes } from "./writes.js";
 
 interface Made {
@@ -26,7 +25,7 @@ export class Order {
   }
 
   /** Notes a call just before the program makes it. */
-  note({ keepsOrder }: Program, write: Write, options: AppendOptions): void {
+  note(write: Write, options: AppendOptions): void {
     const { after, w = "majority" } = options;
     const known = this.#open.get(write.handle) ?? [];
     const earlier = known.filter((made) => made.write.calls[0]?.endedAt === Infinity);
@@ -34,9 +33,9 @@ export class Order {
     const isPlain = (options.idempotencyKey ?? write.ifUnchanged) === undefined && w === "majority";
     const hasCursor = after instanceof Object && "commit" in after;
     const isInLine = isPlain && (after === undefined || hasCursor);
-    if (isInLine && keepsOrder) this.#line.add(write);
+    if (isInLine) this.#line.add(write);
     if (isOrdered) this.#open.set(write.handle, [...earlier, { write, options }]);
-    const follows = after !== undefined || (isOrdered && keepsOrder);
+    const follows = after !== undefined || isOrdered;
     if (follows && earlier.length > 0) this.#followers.push({ write, options, earlier });
   }
 

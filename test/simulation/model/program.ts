@@ -29,8 +29,7 @@ export class Program {
   readonly client: Client;
   /** True if `client` is really an `HttpClient`. That lacks some calls, such as `producer`. */
   readonly usesHttp: boolean;
-  /** True if the client keeps the order of plain appends to a log. */
-  readonly keepsOrder: boolean;
+  readonly #appendsInFlightMax: number;
   readonly #scene: Scene;
   readonly #process: SimulatedProcess;
   readonly #handles = new Map<ClientLog, Handle>();
@@ -48,7 +47,7 @@ export class Program {
     this.plan = plan;
     this.random = new SeededRandom(seed, `program ${name}`);
     this.usesHttp = new SeededRandom(seed, `protocol of ${name}`).chance(plan.httpRate);
-    this.keepsOrder = this.random.chance(0.5) || this.usesHttp;
+    this.#appendsInFlightMax = this.random.pick([1, 2, 5, 5]);
     this.#scene = scene;
     this.#process = new SimulatedProcess(simulation);
     setMaxListeners(0, this.#stopping.signal);
@@ -86,7 +85,7 @@ export class Program {
         servers: hosts.map((host) => `${host}:8400`),
         discovery: onlyHost === undefined,
         requestTimeoutMs: clients.timeoutMs,
-        appendsInFlightMax: this.keepsOrder ? 1 : 5,
+        appendsInFlightMax: this.#appendsInFlightMax,
         batchRecordsMax: this.random.pick([plan.hasPipelines === true ? 4096 : 1, 3, 4096]),
       },
       { channels, hold, attend: async (work) => work },

@@ -75,7 +75,7 @@ export class Writes {
     const rows = Array.from({ length: rowCount }, async () =>
       this.send(program, this.make(handle, [undefined])),
     );
-    this.#order.note(program, write, options);
+    this.#order.note(write, options);
     const rerouted = this.reroute?.(program, write, options);
     if (rerouted !== undefined) this.#order.setApart(write);
     const sent = rerouted ?? this.follow(program, write, handle.api.produceBatch(records, terms));

@@ -31,8 +31,6 @@ export class SimulatedProgram {
   readonly #process: SimulatedProcess;
   readonly #client: Client;
   readonly #stopping = new AbortController();
-  /** With one append under way at a time, the client keeps the order of the calls. */
-  readonly #keepsOrder: boolean;
   #valueCount = 0;
   /** The offset of the next record that the program follows. */
   next = 0;
@@ -43,7 +41,7 @@ export class SimulatedProgram {
     this.#log = world.log;
     this.#random = new SeededRandom(world.plan.seed, `program ${name}`);
     this.#process = new SimulatedProcess(world.simulation);
-    this.#keepsOrder = this.#random.chance(0.5);
+    const appendsInFlightMax = this.#random.pick([1, 5]);
     const { network, nodes, plan } = world;
     const hold = new Hold();
     hold.release();
@@ -55,7 +53,7 @@ export class SimulatedProgram {
         deliveryTimeoutMs: plan.clients.timeoutMs * 4,
         requestTimeoutMs: plan.clients.timeoutMs,
         readTimeoutMs,
-        appendsInFlightMax: this.#keepsOrder ? 1 : 5,
+        appendsInFlightMax,
         batchRecordsMax: this.#random.pick([1, 3, 4096]),
       },
       {
@@ -115,7 +113,7 @@ export class SimulatedProgram {
       client: this.name,
       values,
       invokedAt: this.#now,
-      ...(this.#keepsOrder ? { producer } : {}),
+      producer,
       ...terms,
     });
     const outcome = await this.#client.produceBatch(values, terms).then(

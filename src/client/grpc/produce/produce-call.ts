@@ -171,6 +171,8 @@ export interface ProduceBatch {
   sequence: number;
   /** True once the node was told to stop waiting for copies. */
   isWithdrawn: boolean;
+  /** As in `ProducerSequence`, for the newest try. Undefined if it takes no part in a chain. */
+  isChained: boolean | undefined;
   tries: number;
   readonly delivery: Delivery;
 }
@@ -191,6 +193,7 @@ export function batchOf(
     producerId: place.producerId,
     sequence: place.sequence,
     isWithdrawn: false,
+    isChained: undefined,
     tries: 0,
     delivery: new Delivery({
       isNamed: calls[0]?.sequence !== undefined,
@@ -219,6 +222,7 @@ export function requestOf(
     ...(idempotencyKey === undefined ? { producerId } : { idempotencyKey }),
     sequence,
     since: delivery.since,
+    isChained: batch.isChained,
     log: log.log,
     logName: log.logName,
     ...(expectedOffset === undefined ? {} : { expectedOffset }),

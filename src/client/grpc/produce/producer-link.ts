@@ -11,6 +11,8 @@
  * - While a batch may be applied, the others get no newer `since` unless the cluster asks for one.
  *   So the client can tell a batch that was overtaken from one that was forgotten.
  * - No new batch is sent while another one has to be sent again.
+ * - If the order matters, every try of a batch but the first in line is chained: the log applies it
+ *   only behind the batch before it (ADR-0097). Only the first in line is sent again, or can fail.
  */
 import { seriesCountMax } from "../../../common/api/series.js";
 import type { SeriesResult } from "../../../common/api/series.js";
@@ -100,6 +102,8 @@ export class ProducerLink {
   #stream: BatchStream | undefined;
   /** The cluster that the stream has named. */
   #clusterId: string | null = null;
+  /** True if the last answer on this stream has said that batches may be chained. */
+  #canChain = false;
   #isConnecting = false;
   /** Aborts when the link is closed. */
   readonly #closing = new AbortController();
@@ -330,11 +334,12 @@ export class ProducerLink {
     if (this.#awaitsStrays()) return;
     for (const batch of this.#batches) {
       if (batch.delivery.isUnderWay) continue;
+      if (this.#parts.lane.isOrdered && batch !== this.#batches[0]) continue;
       if (hasLostMove(batch)) this.#putBack(batch);
       else this.#send(stream, this.#withoutSettled(batch));
     }
     while (this.#series.items.length === 0 && this.#mayForm()) {
-      if (this.#startSeries()) break;
+      if (!this.#mustChain && this.#startSeries()) break;
       const batch = this.#form();
       if (batch === undefined) return;
       this.#isSingle = batch.calls.length === 1;
@@ -442,7 +447,40 @@ export class ProducerLink {
       return false;
     }
     if (this.#batches.some((batch) => batch.tries > 1)) return false;
+    if (this.#mustChain && !this.#mayChain()) return false;
     return !this.#lingers() && !this.#renewsPosition();
+  }
+
+  get #mustChain(): boolean {
+    return this.#parts.lane.isOrdered && this.#batches.length > 0;
+  }
+
+  /** True if the next batch would continue a chain whose batches are all under way. */
+  #mayChain(): boolean {
+    if (!this.#canChain || !this.#fitsChain(this.#backlog.first)) return false;
+    if (this.#batches.at(-1)?.sequence !== this.#nextSequence - 1) return false;
+    return this.#batches.every((one) => one.isChained !== undefined && one.delivery.isUnderWay);
+  }
+
+  /** A proxy may end the stream at a large call, without saying which batch it means. */
+  #fitsChain(call: ProduceCall | undefined): boolean {
+    const { lane, limits } = this.#parts;
+    if (call === undefined || !lane.isOrdered || limits.appendsInFlightMax === 1) return false;
+    return !call.isAlone && call.w === undefined && call.bytes <= limits.batchBytesMax;
+  }
+
+  /**
+   * Takes back the batches that are chained to one that can't have been applied. It gives up its
+   * sequence, so no try of theirs will ever be applied.
+   */
+  #unchain(first: ProduceBatch): void {
+    if (first !== this.#batches[0] || first.delivery.mayBeApplied) return;
+    const chained = this.#batches.slice(1).filter(({ isChained }) => isChained === true);
+    if (chained.length === 0) return;
+    for (const [id, batch] of this.#sent) if (chained.includes(batch)) this.#sent.delete(id);
+    if (this.#sent.size === 0) this.#endWait();
+    for (const batch of chained.reverse()) this.#putBack(batch);
+    this.#renumber(first);
   }
 
   /** True if the first call must wait for a newer position. Asks for one. */
@@ -463,7 +501,7 @@ export class ProducerLink {
   /** True if the first call should wait for others. Sets a timer that ends the wait. */
   #lingers(): boolean {
     const { limits, clock } = this.#parts;
-    if (limits.lingerMs === 0 || this.#batches.length > 0) return false;
+    if (limits.lingerMs === 0 || (this.#batches.length > 0 && !this.#mustChain)) return false;
     if (this.#backlog.isFull || this.#backlog.fills(limits)) return false;
     const sinceMs = this.#backlog.first?.sinceMs ?? 0;
     const leftMs = sinceMs + limits.lingerMs - clock.now();
@@ -490,6 +528,8 @@ export class ProducerLink {
     const id = this.#nextId++;
     if (this.#sent.size === 0) this.#beginToWait();
     batch.delivery.begin(this.#sinceFor(batch));
+    const fitsChain = batch.producerId === this.#parts.id && this.#fitsChain(batch.calls[0]);
+    batch.isChained = fitsChain ? batch !== this.#batches[0] : undefined;
     batch.tries += 1;
     this.#sent.set(id, batch);
     stream.send(requestOf(batch, { id, timeoutMs }, whichLog(log)));
@@ -512,6 +552,7 @@ export class ProducerLink {
 
   #applied(batch: ProduceBatch, response: BatchApplied): void {
     batch.delivery.ended("applied");
+    if (batch.isChained !== undefined) this.#canChain = response.canChain === true;
     this.#failures = 0;
     this.#lastError = undefined;
     if (this.#stream !== undefined) this.#parts.servers.succeeded(this.#stream.address);
@@ -535,6 +576,13 @@ export class ProducerLink {
 
   #failed(batch: ProduceBatch, error: ProglogError): void {
     const { log, nodes } = this.#parts;
+    if (batch.isChained === true) {
+      // The outcome of `sequence-too-old` is about earlier tries.
+      batch.delivery.ended(error.code === "sequence-too-old" ? "not_applied" : error.outcome);
+      this.#lastError ??= error.retryable ? error : undefined;
+      this.wake();
+      return;
+    }
     const epoch = this.#tokenEpoch;
     if (error.code === "permission-denied" && epoch !== undefined && !this.#denied.has(batch)) {
       this.#denied.add(batch);
@@ -560,6 +608,7 @@ export class ProducerLink {
     servers.position.hearRefusal(this.#clusterId, error);
     const isRepeat = this.#unsure.has(nameOf(calls[0]));
     const verdict = delivery.failed(error, { newestSince: this.#since, isRepeat });
+    this.#unchain(batch);
     if (calls.every((call) => call.isSettled)) {
       this.#remove(batch);
     } else if (verdict === "renumber") {
@@ -606,6 +655,7 @@ export class ProducerLink {
 
   /** Returns the calls of a batch that wasn't applied to the backlog. */
   #putBack(batch: ProduceBatch): void {
+    this.#unchain(batch);
     this.#batches = this.#batches.filter((other) => other !== batch);
     const open = batch.calls.filter((call) => !call.isSettled);
     this.#backlog.release(batch.calls.filter((call) => call.isSettled));
@@ -695,7 +745,8 @@ export class ProducerLink {
     if (error.leader !== undefined) servers.learnLeader(error.leader);
     const sent = [...this.#sent.values()];
     this.#forget(isUntaken);
-    if (error.code === "record-too-large") {
+    // The batches of a chain now go one by one, which shows the one at fault.
+    if (error.code === "record-too-large" && sent.every(({ isChained }) => isChained !== true)) {
       for (const batch of sent) this.#refused(batch, error);
       return;
     }
@@ -713,7 +764,8 @@ export class ProducerLink {
     this.#lastError = undefined;
     // A series that is under way has yet to learn its outcome.
     if (this.#seriesWait === undefined) this.#batches.push(...this.#series.take(() => true));
-    for (const batch of this.#batches) this.#refused(batch, error);
+    for (const batch of this.#batches)
+      if (this.#batches.includes(batch)) this.#refused(batch, error);
     for (let { first } = this.#backlog; first !== undefined; { first } = this.#backlog) {
       this.#settle(first, first.delivery.mayBeApplied ? unsure(error) : error);
     }
@@ -735,6 +787,7 @@ export class ProducerLink {
   }
 
   #forget(isUntaken: boolean): void {
+    this.#canChain = false;
     this.#seriesWait?.abort();
     this.#stream = undefined;
     this.#endWait();

@@ -1,8 +1,7 @@
 /**
- * Appends records, each exactly once, in the order of the calls. There is one exception: with
- * `appendsInFlightMax` above 1, later appends can overtake an append that has to be sent again.
+ * Appends records, each exactly once, in the order of the calls.
  *
- * While an append is under way, new records are collected for the next append. So by default
+ * While appends are under way, new records are collected for the next one. So by default
  * nothing waits for a timer, and appends grow with the load. Each append has the producer's id and
  * a sequence, so that it can be sent again, to any node, until it is answered.
  *
@@ -294,7 +293,7 @@ export class Producer implements AsyncDisposable {
     const call = new ProduceCall(contents, bytes, this.#terms(options, bytes));
     call.move = move;
     const check = this.#checkOf(call, options);
-    call.isAlone ||= check !== undefined;
+    call.isAlone ||= check !== undefined && move !== undefined;
     call.isHeld = move !== undefined || check !== undefined;
     call.traceparent = this.#traceparent();
     this.#backlog.add(call);

@@ -140,6 +140,7 @@ async function rising(limits = {}) {
 
 test("an append gets no newer position while an earlier one may be applied", async () => {
   const { nodes, client, rise } = await rising({ appendsInFlightMax: 2 });
+  await nodes.allowChains(client);
   watch(client.produce("a"));
   await rise();
   watch(client.produce("b"));

@@ -3,7 +3,9 @@ import { describe, expect, test } from "vitest";
 
 import type { Client } from "../../../../src/client/client.js";
 import type { CursorRecord } from "../../../../src/client/core/cursors/cursor-record.js";
+import { partsOf } from "../../../../src/client/core/log-base.js";
 import type { ClientLog } from "../../../../src/client/grpc/client-log.js";
+import { olderServerError } from "../../../../src/common/api/older-servers.js";
 import { watch } from "../grpc/hand-nodes.js";
 import { endsOf, range, simulated } from "../pipelines/scene.js";
 import { scripted } from "./scripted.js";
@@ -23,6 +25,8 @@ test.each<[string, Step]>([
   for (const name of range(5)) await admin.createLog(name, { keys: true });
   await admin.produceBatch(range(100));
   const client = cluster.client({ deliveryTimeoutMs: 450 });
+  // As with an older server, each call takes a commit. The client finds that out on the way.
+  partsOf(client).calls.sendShared = async () => Promise.reject(olderServerError(undefined));
   const calls = [];
   const startMs = cluster.nowMs;
   for await (const after of client.consume({ cursor: "c" })) {

@@ -172,13 +172,30 @@ test.each<readonly [string, HttpValue, HttpProduceOptions]>([
   ["a key", "x", { key: "k" }],
   ["an empty key", "x", { key: "" }],
   ["headers", "x", { headers: { a: "b" } }],
-  ["the expected offset 0", "x", { expectedOffset: 0 }],
   ["bytes", new Uint8Array([1]), {}],
-])("an append with %s shares no request with its neighbours", async (_, value, options) => {
+])(
+  "an append with %s shares a request, and passes nothing on to others",
+  async (_, value, options) => {
+    const { client, next } = openDesk();
+    for (const call of [client.produce("a"), client.produce(value, options), client.produce("b")])
+      watch(call);
+    expect((await next()).body["each"]).toEqual([
+      {},
+      value === "x" ? options : { encoding: "base64" },
+      {},
+    ]);
+  },
+);
+
+test("an append with the expected offset 0 shares no request with its neighbours", async () => {
   const { client, next } = openDesk();
-  const calls = [client.produce("before"), client.produce(value, options), client.produce("after")];
+  const calls = [
+    client.produce("before"),
+    client.produce("x", { expectedOffset: 0 }),
+    client.produce("after"),
+  ];
   const watched = calls.map(watch);
-  for (const [offset, sent] of ["before", value === "x" ? "x" : undefined, "after"].entries()) {
+  for (const [offset, sent] of ["before", "x", "after"].entries()) {
     const asked = await next();
     expect(valuesOf(asked)).toEqual([sent]);
     await asked.accept(offset);
@@ -314,7 +331,7 @@ function traceOf(digit: number): string {
 test("an append belongs to the trace of its call, not to the one that is active when it is sent", async () => {
   let active: string | undefined = traceOf(1);
   const { client, next, requests } = openDesk({ traceparent: () => active });
-  watch(client.produce("traced", { key: "k" }));
+  watch(client.produce("traced", { expectedOffset: 0 }));
   active = undefined;
   watch(client.produce("untraced"));
   active = traceOf(2);
@@ -810,8 +827,8 @@ describe("an append", () => {
     const first = client.produce("a", { headers });
     headers.nth = "2";
     await Promise.all([first, client.produce("b", { headers })]);
-    const sent = bodies.map((body) => (JSON.parse(body) as { headers: unknown }).headers);
-    expect(sent).toEqual([{ nth: "1" }, { nth: "2" }]);
+    const sent = bodies.map((body) => (JSON.parse(body) as { each: unknown }).each);
+    expect(sent).toEqual([[{ headers: { nth: "1" } }, { headers: { nth: "2" } }]]);
   });
 
   test("shares a request with others if `w` is majority, the default", async () => {

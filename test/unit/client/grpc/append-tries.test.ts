@@ -133,6 +133,7 @@ describe("a stream of appends", () => {
       batchRecordsMax: 1,
       appendsInFlightMax: 2,
     });
+    await nodes.allowChains(client);
     // Two calls are sent, one is in the buffer, and two wait for room.
     const calls = ["a", "b", "c", "d", "e"].map((text) => watch(client.produce(text)));
     await turns();

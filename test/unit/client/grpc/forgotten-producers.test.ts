@@ -57,12 +57,18 @@ test("an append that may have been applied keeps its position, and ends as unkno
 test("such an append isn't renumbered after a later one has brought the producer back", async () => {
   const nodes = new HandNodes();
   const client = nodes.client({ appendsInFlightMax: 2, batchRecordsMax: 1 });
-  const first = watch(client.produce("a"));
-  const second = watch(client.produce("b"));
+  // Only calls that aren't ordered overtake each other. These two get the same of 16 producers.
+  const first = watch(client.produce("a", { w: 2 }));
+  for (let nth = 1; nth < 16; nth += 1) watch(client.produce("other", { w: 2 }));
+  const second = watch(client.produce("b", { w: 2 }));
   await turns();
-  await nodes.appends.refuse(forgottenAt(70));
-  await nodes.appends.apply(1);
-  await nodes.appends.end("broken");
+  const { appends } = nodes;
+  const texts = appends.texts.flat();
+  for (const { id } of appends.requests.filter((_, nth) => texts[nth] === "other"))
+    await appends.apply(9, { id });
+  await appends.refuse(forgottenAt(70), texts.indexOf("b"));
+  await appends.apply(1);
+  await appends.end("broken");
   await nodes.appends.refuse(refusal("sequence-too-old"));
   expect([first.end, second.end]).toMatchObject([{ outcome: "unknown" }, { offset: 1 }]);
   expect(nodes.appends.texts).toEqual([["a"]]);

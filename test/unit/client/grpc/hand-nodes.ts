@@ -92,9 +92,9 @@ export class AppendStream extends HandStream {
     await turns();
   }
 
-  /** Answers the last append with an error. */
-  async refuse(error: ProglogError): Promise<void> {
-    const { id } = present(this.requests.at(-1), "an append was sent");
+  /** Answers an append with an error, by default the last one. */
+  async refuse(error: ProglogError, at = -1): Promise<void> {
+    const { id } = present(this.requests.at(at), "an append was sent");
     this.emit("data", { id, error: produceErrorFrom(error) });
     await turns();
   }
@@ -159,6 +159,14 @@ export class HandNodes implements ClientChannels {
     const client = new PartedClient({ servers: this.members, clock, random, ...options }, parts);
     onTestFinished(async () => client.close());
     return client;
+  }
+
+  /** Makes a first append, whose answer lets the client chain the next ones. Then forgets it. */
+  async allowChains(client: Client): Promise<void> {
+    watch(client.produce("first"));
+    await turns();
+    await this.appends.apply(0, { canChain: true });
+    this.appends.requests.length = 0;
   }
 
   /** The newest stream of appends. */

@@ -40,7 +40,7 @@ test("a record that was reported `not_applied` isn't appended with others of its
 
 test("an append that was never sent doesn't fail with the error of another one", async () => {
   await TestCluster.run({ seed: 5 }, async (cluster) => {
-    const client = cluster.client();
+    const client = cluster.client({ appendsInFlightMax: 1 });
     await client.produce("first");
     const mismatch = await errorOf(client.produce("mine", { expectedOffset: 0 }));
     expect(mismatch.code).toBe("expected-offset-mismatch");

@@ -290,7 +290,7 @@ describe("a call with `w`", () => {
     for (const round of [1, 2]) {
       cluster.hold();
       const calls = Array.from({ length: 40 }, async () => client.produce("a", { w: "all" }));
-      await until("the appends", () => cluster.node(0).requests.length === 40 * round - 24);
+      await until("the appends", () => cluster.node(0).requests.length === 16 * round);
       cluster.release();
       await Promise.all(calls);
     }
@@ -345,9 +345,7 @@ describe("exactly once", () => {
       }
       const client = clientOf(cluster, { appendsInFlightMax, batchRecordsMax: 3 });
       const values = await produceMany(client, 200);
-      const found = cluster.values();
-      expect([...found].sort()).toEqual([...values].sort());
-      if (appendsInFlightMax === 1) expect(found).toEqual(values);
+      expect(cluster.values()).toEqual(values);
     },
   );
 
@@ -422,43 +420,24 @@ describe("exactly once", () => {
     expect((await given).outcome).toBe(outcome);
   });
 
-  test("at most five appends are under way", async () => {
-    const cluster = await FakeCluster.start(1);
-    const client = clientOf(cluster, { appendsInFlightMax: 5, batchRecordsMax: 1 });
-    cluster.hold();
-    const all = produceMany(client, 20);
-    await until("five appends", () => cluster.node(0).requests.length === 5);
-    await client.status();
-    expect(cluster.node(0).requests).toHaveLength(5);
-    cluster.release();
-    await all;
-    const sequences = cluster.node(0).requests.map((request) => Number(request.sequence));
-    expect(sequences).toEqual(Array.from({ length: 20 }, (_, nth) => nth));
-  });
-
-  test("at most four appends follow one that has no answer", async () => {
-    const cluster = await FakeCluster.start(1);
-    const client = clientOf(cluster, { appendsInFlightMax: 5, batchRecordsMax: 1 });
-    cluster.node(0).faults.push("keep-answer");
-    const all = produceMany(client, 20);
-    await until("five appends", () => cluster.node(0).requests.length === 5);
-    await Promise.all([client.status(), client.read(4)]);
-    expect(cluster.node(0).requests).toHaveLength(5);
-    // The node remembers five appends, so it still knows whether the first one was applied.
-    cluster.node(0).breakStreams();
-    const values = await all;
-    expect(cluster.values()).toEqual(values);
-  });
-
   test("an append that later ones have overtaken gets a new sequence, and is in the log once", async () => {
     const cluster = await FakeCluster.start(1);
     const client = clientOf(cluster, { appendsInFlightMax: 2, batchRecordsMax: 1 });
     cluster.node(0).faults.push(refusal("overloaded"));
-    await produceMany(client, 4);
+    // Only calls that aren't ordered overtake each other. Each of their 16 producers gets four.
+    await Promise.all(
+      Array.from({ length: 64 }, async (_, nth) => client.produce(`${nth}`, { w: 2 })),
+    );
     // No new append is sent until the refused one has been sent again.
-    expect(cluster.values()).toEqual(["r-1", "r-0", "r-2", "r-3"]);
-    const sequences = cluster.node(0).requests.map((request) => Number(request.sequence));
-    expect(sequences).toEqual([0, 1, 0, 2, 3, 4]);
+    expect(cluster.values().filter((value) => Number(value) % 16 === 0)).toEqual([
+      "16",
+      "0",
+      "32",
+      "48",
+    ]);
+    const { requests } = cluster.node(0);
+    const own = requests.filter(({ producerId }) => producerId === requests[0]?.producerId);
+    expect(own.map((request) => Number(request.sequence))).toEqual([0, 1, 0, 2, 3, 4]);
   });
 
   test("an append that its caller has given up isn't sent again", async () => {

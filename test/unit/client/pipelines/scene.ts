@@ -64,7 +64,7 @@ export function withHttp() {
     await node.close();
     await rm(directory, { recursive: true, force: true });
   });
-  return async () => {
+  return async (fetch = globalThis.fetch) => {
     const name = `log-${(logCount += 1)}`;
     const url = `http://${node.httpAddr}/logs/${name}`;
     /** The last segment of the path of each append to the log. */
@@ -90,6 +90,13 @@ export function withHttp() {
     await client.createLog(name, { keys: true });
     const log = client.log(name);
     await log.endOffset();
-    return { log, source: client.log(`${name}-source`, { create: true }), url, posts, troubles };
+    return {
+      client,
+      log,
+      source: client.log(`${name}-source`, { create: true }),
+      url,
+      posts,
+      troubles,
+    };
   };
 }

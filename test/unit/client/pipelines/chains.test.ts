@@ -1,0 +1,98 @@
+/** Several appends are under way, and keep their order. */
+import { expect, test } from "vitest";
+
+import {
+  decodeBatchRequest,
+  decodeBatchResponse,
+  encodeBatchRequest,
+  encodeBatchResponse,
+} from "../../../../src/wire/log-codec.js";
+import { refusal } from "../grpc/fake-cluster.js";
+import { HandNodes, watch } from "../grpc/hand-nodes.js";
+import { turns } from "../hand-clock.js";
+import { range, simulated, textsOf } from "./scene.js";
+
+async function chained(count: number, batchRecordsMax = 1) {
+  const nodes = new HandNodes();
+  const client = nodes.client({ batchRecordsMax });
+  await nodes.allowChains(client);
+  const calls = range(count).map((text) => watch(client.produce(text)));
+  await turns();
+  /** Each try as its records, its sequence, and a plus if it's chained. */
+  const sent = (): string =>
+    nodes.appends.requests
+      .map(({ sequence, isChained }, nth) =>
+        [nodes.appends.texts[nth], "@", sequence, isChained === true ? "+" : ""].join(""),
+      )
+      .join(" ");
+  return { nodes, calls, sent };
+}
+
+test("at most five appends are under way, and at most four follow one without an answer", async () => {
+  const { nodes, sent } = await chained(8);
+  const [first, ...later] = nodes.appends.requests;
+  for (const { id } of later) await nodes.appends.apply(0, { id, canChain: true });
+  expect(sent()).toBe("0@1 1@2+ 2@3+ 3@4+ 4@5+");
+  await nodes.appends.apply(0, { id: first?.id, canChain: true });
+  expect(sent()).toMatch(/ 5@6 6@7\+ 7@8\+$/);
+});
+
+test("on a new stream, appends keep their sequences, and go alone until a node allows more", async () => {
+  const { nodes, sent } = await chained(8);
+  await nodes.appends.end("broken");
+  expect(sent()).toBe("0@1");
+  for (const offset of range(6)) await nodes.appends.apply(Number(offset));
+  expect(sent()).toBe("0@1 1@2 2@3 3@4 4@5 5@6 6@7");
+});
+
+test("the calls of a refused append go one by one, before those that were chained to it", async () => {
+  const { nodes, calls } = await chained(4, 2);
+  await nodes.appends.refuse(refusal("record-too-large"), 0);
+  await nodes.appends.refuse(refusal("sequence-too-old"), 1);
+  await nodes.appends.refuse(refusal("record-too-large"));
+  for (const offset of [1, 2]) await nodes.appends.apply(offset);
+  expect(nodes.appends.texts.join(" ")).toBe("0,1 2,3 0 1 2,3");
+  expect(calls.map(({ end }) => end)).toMatchObject([
+    { outcome: "not_applied" },
+    { offset: 1 },
+    { offset: 2 },
+    { offset: 3 },
+  ]);
+});
+
+test("a refused append gives up its sequence, so that a late chained one can't follow it", async () => {
+  const { nodes, sent } = await chained(2);
+  await nodes.appends.refuse(refusal("overloaded"), 0);
+  await nodes.clock.advance(300);
+  await nodes.appends.apply(1);
+  expect(sent()).toBe("0@1 1@2+ 0@3 1@4");
+});
+
+test.each([true, false])(
+  "appends are chained once the format is raised (at the leader: %s)",
+  async (isAtLeader) => {
+    const { cluster, client: admin } = await simulated();
+    await admin.produce("first");
+    const nodes = cluster.nodes.filter((node) => (node === cluster.leader()) === isAtLeader);
+    const servers = nodes.map(({ name }) => `${name}:8400`);
+    const client = cluster.client({ servers, discovery: false, batchRecordsMax: 1 });
+    const measure = async (): Promise<number> => {
+      const startMs = cluster.nowMs;
+      await Promise.all(range(40).map(async (text) => client.produce(text)));
+      return cluster.nowMs - startMs;
+    };
+    const oneByOneMs = await measure();
+    await admin.createLog("raises");
+    expect(await measure()).toBeLessThan(oneByOneMs / 2);
+    expect(await textsOf(client)).toEqual(["first", ...range(40), ...range(40)]);
+  },
+);
+
+test("the codec tells a question from a chained append", () => {
+  for (const isChained of [undefined, false, true]) {
+    const request = { id: 1, records: Buffer.from("x"), count: 1, timeoutMs: 1, isChained };
+    expect(decodeBatchRequest(encodeBatchRequest(request))).toEqual(request);
+  }
+  const answer = { id: 1, offset: 2, count: 1, timestampMs: 3, canChain: true } as const;
+  expect(decodeBatchResponse(encodeBatchResponse(answer))).toEqual(answer);
+});
