@@ -87,3 +87,24 @@ test("the program hears of an invalid value only after it has handled earlier on
   expect((await strict.next()).value).toHaveLength(2);
   await expect(strict.next()).rejects.toMatchObject({ code: "invalid-value" });
 });
+
+test("a projection from batches keeps a state for each of 256 keys in a few commits", async () => {
+  const { log, client, cluster } = await overGrpc();
+  const totals = client.log("totals", { create: { keys: true } });
+  await log.produceBatch(range(256));
+  await totals.produce("first");
+  const startMs = cluster.nowMs;
+  for await (const records of log.batches({ cursor: "totals" })) {
+    const keys = records.map((record) => record.text());
+    const states = await Promise.all(keys.map(async (key) => totals.stream(key).last()));
+    const ifUnchanged = Object.fromEntries(
+      keys.map((key, nth) => [key, states[nth]?.offset ?? null]),
+    );
+    const part = { log: totals, records: keys.map((key) => ({ key, value: "1" })), ifUnchanged };
+    await client.produceAtomic([part], { after: records.at(-1) });
+  }
+  const projectionMs = cluster.nowMs - startMs;
+  await totals.produce("last");
+  expect(projectionMs / (cluster.nowMs - startMs - projectionMs)).toBeLessThanOrEqual(20);
+  expect(await totals.endOffset()).toBe(258);
+});

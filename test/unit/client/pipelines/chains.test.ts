@@ -71,7 +71,7 @@ test("a refused append gives up its sequence, so that a late chained one can't f
 test.each([true, false])(
   "appends are chained once the format is raised (at the leader: %s)",
   async (isAtLeader) => {
-    const { cluster, client: admin } = await simulated();
+    const { cluster, client: admin } = await simulated({ format: 6 });
     await admin.produce("first");
     const nodes = cluster.nodes.filter((node) => (node === cluster.leader()) === isAtLeader);
     const servers = nodes.map(({ name }) => `${name}:8400`);

@@ -34,9 +34,14 @@ export async function endsOf(calls: readonly Promise<unknown>[]): Promise<string
 
 export async function simulated({
   options = {},
-}: { readonly options?: Partial<NodeCoreParts["options"]> } = {}) {
+  ...own
+}: { readonly format?: number; readonly options?: Partial<NodeCoreParts["options"]> } = {}) {
   const given: TestClusterOptions = { nodes: 3, seed: 3, network: { delayMs: [1, 1] } };
-  insidesOf.set(given, () => (parts) => ({ ...parts, options: { ...parts.options, ...options } }));
+  insidesOf.set(given, () => (parts) => ({
+    ...parts,
+    ...own,
+    options: { ...parts.options, ...options },
+  }));
   const cluster = await TestCluster.start(given);
   onTestFinished(async () => cluster.close());
   for (const node of cluster.nodes) node.slowDisk({ ms: 2 });
