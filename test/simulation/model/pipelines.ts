@@ -12,6 +12,11 @@ import type { Write } from "./writes.js";
 /** The keys of an append that needs twice the room of a usual one. */
 const large = Array<undefined>(30).fill(undefined);
 
+/** True if most calls are plain or have `after`. Other kinds would keep breaking their chains. */
+export function favoursChains({ seed }: Plan): boolean {
+  return seed % 2 === 1;
+}
+
 export function withPipelines(plan: Plan): Plan {
   if (plan.model === undefined) return plan;
   const random = new SeededRandom(plan.seed, "pipelines");
@@ -19,11 +24,14 @@ export function withPipelines(plan: Plan): Plan {
   const own = producers && { producers: { ...producers, keys: random.pick([3, 20, 1000]) } };
   // With small entries, a new leader may have only the start of a series.
   const replica = { ...plan.limits.replica, entryBytesMax: random.pick([64, 1024 * 1024]) };
+  const isChaining = favoursChains(plan);
+  const calm = isChaining && { httpRate: 0, waveMs: 60, waveActionsMax: 3 };
   return {
     ...plan,
+    faultMeanMs: isChaining ? 200 : plan.faultMeanMs,
     // A leader that is nearly full refuses a large append, but has room for a small one.
     options: { ...plan.options, pendingBytesMax: random.pick([1120, 1400, 65_536]) },
-    model: { ...plan.model, hasPipelines: true },
+    model: { ...plan.model, ...calm, hasPipelines: true },
     limits: { ...plan.limits, ...own, replica },
   };
 }
@@ -53,11 +61,12 @@ export function pipelines({ world, writes }: Scene): Feature {
   const trickle = async (program: Program): Promise<void> => {
     const { random } = program;
     const handle = program.anyHandle();
+    const gapMs = random.pick([1, 5, 20]);
     const calls: Promise<unknown>[] = [];
-    for (let left = random.integer(3, 12); left > 0 && !program.isStopped; left -= 1) {
+    for (let left = random.integer(3, 20); left > 0 && !program.isStopped; left -= 1) {
       const write = writes.make(handle, random.chance(0.25) ? large : anyKeys(program));
       calls.push(writes.send(program, write, anyPatience(program)));
-      await program.pause(random.exponential(2));
+      await program.pause(random.exponential(gapMs));
     }
     await Promise.all(calls);
   };
@@ -66,6 +75,7 @@ export function pipelines({ world, writes }: Scene): Feature {
     const made = Array.from({ length: 20 }, () => writes.make(handle, anyKeys(program)));
     await Promise.all(made.map(async (write) => writes.send(program, write, { w: "all" })));
   };
+  const isChaining = favoursChains(world.plan);
   writes.reroute = (program, write, options) => {
     if (options.after === undefined || !program.random.chance(0.2)) return undefined;
     const work = program.client.produceAtomic(
@@ -80,8 +90,8 @@ export function pipelines({ world, writes }: Scene): Feature {
   };
   return {
     actions: {
-      series: { weight: 20, isEssential: true, run: series },
-      trickle: { weight: 15, isEssential: true, run: trickle },
+      series: { weight: isChaining ? 3 : 20, isEssential: true, run: series },
+      trickle: { weight: isChaining ? 80 : 10, isEssential: true, run: trickle },
       copies: { weight: 1, run: copies },
     },
   };

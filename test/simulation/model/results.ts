@@ -35,7 +35,11 @@ export function results(scene: Scene): Feature {
     const append = async (after: CursorRecord): Promise<Call> => {
       const write = writes.make(random.pick(targets), anyKeys(program).slice(0, 2));
       made.push({ write, reader, source: after.offset });
-      const sent = writes.send(program, write, { after, ...anyPatience(program) });
+      const isAborted = program.plan.hasPipelines === true && random.chance(0.1);
+      const patience = isAborted
+        ? { signal: program.signalFor(random.exponential(15)) }
+        : anyPatience(program);
+      const sent = writes.send(program, write, { after, ...patience });
       const copies = (): ReturnType<typeof writes.copiesOf> => writes.copiesOf(write);
       const step = reader.stepPast(after);
       for (const call of write.calls) {

@@ -1,4 +1,5 @@
 /** Planted bugs in calls that share commits (ADR-0070). */
+import { favoursChains } from "../model/pipelines.js";
 import type { Mutant } from "./mutant.js";
 
 export const pipelineMutants: readonly Mutant[] = [
@@ -36,6 +37,7 @@ export const pipelineMutants: readonly Mutant[] = [
   },
   {
     name: "pipeline-chain-allows-a-gap",
+    needs: favoursChains,
     rule: "R-C6",
     why: "an append overtakes the one before it, which was refused or lost",
     file: "src/machine/producers.ts",
@@ -44,6 +46,7 @@ export const pipelineMutants: readonly Mutant[] = [
   },
   {
     name: "pipeline-chain-is-taken-back-in-doubt",
+    needs: favoursChains,
     rule: "R-C6",
     why: "appends that may be in the log get new sequences, and are appended again",
     file: "src/client/grpc/produce/producer-link.ts",
@@ -60,6 +63,7 @@ export const pipelineMutants: readonly Mutant[] = [
   },
   {
     name: "pipeline-shared-append-hides-its-outcome",
+    needs: favoursChains,
     rule: "R-C6",
     why: "a call that gives up is told not_applied, although its shared append is under way",
     file: "src/client/core/cursors/shared-moves.ts",

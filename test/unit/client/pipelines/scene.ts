@@ -39,7 +39,7 @@ export async function simulated({
   const given: TestClusterOptions = { nodes: 3, seed: 3, network: { delayMs: [1, 1] } };
   insidesOf.set(given, () => (parts) => ({
     ...parts,
-    ...own,
+    limits: { ...parts.limits, ...own },
     options: { ...parts.options, ...options },
   }));
   const cluster = await TestCluster.start(given);
