@@ -118,7 +118,9 @@ export class Invariants {
     seen.configurationIndex = status.configurationIndex;
     seen.wasLeader = role === "leader";
     seen.leaderTerm = role === "leader" ? term : 0;
-    if (replica.pendingAppendBytes > this.#world.plan.options.pendingBytesMax + 8192) {
+    // A single append may exceed the limit, and pipelines gather thousands of records into one.
+    const appendBytesMax = this.#world.plan.model?.hasPipelines === true ? 65_536 : 8192;
+    if (replica.pendingAppendBytes > this.#world.plan.options.pendingBytesMax + appendBytesMax) {
       this.#broken("I15", node, `${replica.pendingAppendBytes} bytes of appends are pending`);
     }
   }
