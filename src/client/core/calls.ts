@@ -16,7 +16,7 @@ import type { In, Name, Out } from "../../common/api/operations.js";
 import type { Clock } from "../../common/clock.js";
 import type { Random } from "../../common/random.js";
 import { Semaphore } from "../../common/semaphore.js";
-import type { SharedAppend } from "./cursors/shared-moves.js";
+import type { SharedAppend } from "./cursors/offers.js";
 import { beforeChange, closedError } from "./errors.js";
 import type { Hold } from "./open-calls.js";
 import { refuseUnknownOptions } from "./options/known-options.js";

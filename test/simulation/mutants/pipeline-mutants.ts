@@ -57,7 +57,7 @@ export const pipelineMutants: readonly Mutant[] = [
     name: "pipeline-shared-append-ignores-earlier-calls",
     rule: "R-C6",
     why: "a result travels with its loop's other calls, ahead of earlier appends to its log",
-    file: "src/client/core/cursors/shared-moves.ts",
+    file: "src/client/core/cursors/offers.ts",
     find: "if (offer.gates.some(({ isOpen }) => !isOpen)) return false;",
     replace: "",
   },

@@ -10,7 +10,12 @@ import type { KeyCondition } from "../../../common/api/keys.js";
 import { ProglogError } from "../../../common/errors.js";
 import type { Outcome } from "../../../common/errors.js";
 import { notApplied, withOutcome } from "../errors.js";
-import type { AppendName } from "./rule-out.js";
+
+/** A producer's id, and the sequence of one of its appends. */
+export interface AppendName {
+  readonly id: string;
+  readonly sequence: number;
+}
 
 /** What an append expects of one log. */
 export interface Conditions {

@@ -7,7 +7,7 @@
 import { ProglogError } from "../../../common/errors.js";
 import type { Turn } from "../cursors/cursor-moves.js";
 import type { PendingStep } from "../cursors/joined-moves.js";
-import type { Offer } from "../cursors/shared-moves.js";
+import type { Offer } from "../cursors/offers.js";
 import { behind } from "./append-order.js";
 import type { AppendOrder, Group } from "./append-order.js";
 import { commitWeight, Workload } from "./workload.js";

@@ -4,12 +4,7 @@
  */
 import type { CallOptions } from "../calls.js";
 import type { LogLookup } from "../log-lookup.js";
-
-/** A producer's id, and the sequence of one of its appends. */
-export interface AppendName {
-  readonly id: string;
-  readonly sequence: number;
-}
+import type { AppendName } from "./delivery.js";
 
 /** Uses up the sequence of an append, unless it's applied. @throws ProglogError */
 export async function outcomeOf(

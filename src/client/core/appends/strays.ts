@@ -5,9 +5,8 @@
  */
 import { ProglogError } from "../../../common/errors.js";
 import type { LogLookup } from "../log-lookup.js";
-import type { Delivery } from "./delivery.js";
+import type { AppendName, Delivery } from "./delivery.js";
 import { outcomeOf } from "./rule-out.js";
-import type { AppendName } from "./rule-out.js";
 
 /** If the cluster can't be asked for this long, later calls go on. */
 const patienceMs = 60_000;

@@ -23,7 +23,7 @@ import { commitWeight, fullWeight, Workload } from "../appends/workload.js";
 import type { Readiness } from "../appends/workload.js";
 import type { Calls, OpenCall } from "../calls.js";
 import type { PendingStep } from "../cursors/joined-moves.js";
-import type { Offer, SharedAppend } from "../cursors/shared-moves.js";
+import type { Offer, SharedAppend } from "../cursors/offers.js";
 import { notApplied } from "../errors.js";
 import type { LogLookup } from "../log-lookup.js";
 import { checkTerms, fieldOf } from "../options/append-options.js";
@@ -198,7 +198,8 @@ export class AtomicProducer<Records extends { readonly length: number }> {
     ...given
   }: SharedAppend): Promise<AtomicReceipt> {
     const { clock } = this.#calls.parts;
-    const parts = given.parts.map(({ lookup, count, ...part }) => {
+    const parts = given.parts.map(({ count, ...part }) => {
+      const lookup = part.lookup as LogLookup;
       const records = this.#wire.join(part.records);
       return { lookup, log: lookup.name, logId: lookup.id, records, count, hasJobOptions: false };
     });

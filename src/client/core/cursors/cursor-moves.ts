@@ -13,9 +13,10 @@
  */
 import { atomicPartsMax, secondAfterAdvice } from "../../../common/api/atomic.js";
 import { ProglogError } from "../../../common/errors.js";
+import type { Outcome } from "../../../common/errors.js";
 import { Workload } from "../appends/workload.js";
 import { notApplied } from "../errors.js";
-import type { Offer, Run, SharedMoves } from "./shared-moves.js";
+import type { Offer, Run } from "./offers.js";
 
 /** The offsets from `from` up to, but without, `to`. */
 export interface Stretch {
@@ -25,6 +26,13 @@ export interface Stretch {
 
 /** Moves the cursor forward to `to`, unless it stands below `from`. @throws ProglogError */
 export type Put = (move: Stretch) => Promise<void>;
+
+/** Sends mixed calls together (shared-moves.ts). */
+export interface Sharing {
+  readonly hasWorked: boolean;
+  newRun(): Run | undefined;
+  send(run: Run, stretch: Stretch, ended: Promise<unknown>): Promise<Outcome>;
+}
 
 /** Commits that are sent together. */
 interface Commit {
@@ -94,13 +102,13 @@ export class CursorMoves {
    */
   readonly #failed = new Map<number, Stretch>();
 
-  readonly #shared: SharedMoves | undefined;
+  readonly #shared: Sharing | undefined;
   /** The appends and commits whose turns aren't over, by the number of the turn. */
   readonly #open = new Map<number, Step | Commit>();
   /** The turns before this one need to do nothing, because a shared append has done their work. */
   #sharedUntil = 0;
 
-  constructor(put: Put, shared?: SharedMoves) {
+  constructor(put: Put, shared?: Sharing) {
     this.#shared = shared;
     this.#put = put;
   }

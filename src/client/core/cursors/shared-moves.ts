@@ -8,82 +8,16 @@
  *
  * Invariant: a call goes its usual way only if no shared append with it can be applied.
  */
-import { atomicPartsMax } from "../../../common/api/atomic.js";
 import type { AtomicReceipt } from "../../../common/api/atomic.js";
 import type { CursorMove } from "../../../common/api/log-description.js";
 import { present } from "../../../common/assert.js";
 import { ProglogError } from "../../../common/errors.js";
-import type { Gate } from "../appends/append-order.js";
+import type { Outcome } from "../../../common/errors.js";
 import { Delivery } from "../appends/delivery.js";
 import type { Calls } from "../calls.js";
-import type { LogLookup } from "../log-lookup.js";
-import type { Stretch } from "./cursor-moves.js";
-
-/** A call that its producer offers for a shared append. It has no conditions. */
-export interface Offer {
-  readonly call: {
-    readonly isSettled: boolean;
-    readonly deadlineMs: number;
-    readonly traceparent: string | undefined;
-    /** That of the shared append, while the call is in one. It decides the call's outcome. */
-    shared: Delivery | undefined;
-  };
-  /** Calls of the same producer need no atomic append (joined-moves.ts). */
-  readonly producer: object;
-  readonly parts: readonly { readonly lookup: LogLookup; readonly count: number }[];
-  /** How much of a full request the call takes. */
-  readonly share: number;
-  /** The earlier appends that it must not overtake, apart from those of its loop. */
-  readonly gates: readonly Gate[];
-  isReady(): boolean;
-  /** The records of a part, in the form that the client's `AtomicWire.join` takes. */
-  recordsOf(part: number): unknown;
-  settle(result: AtomicReceipt | ProglogError): void;
-}
-
-/** The records of all calls for one log. */
-interface SharedPart {
-  readonly lookup: LogLookup;
-  readonly records: unknown[];
-  count: number;
-}
-
-export interface SharedAppend {
-  readonly parts: readonly SharedPart[];
-  readonly cursor: CursorMove;
-  readonly delivery: Delivery;
-  readonly calls: readonly Offer["call"][];
-  /** Resolves when all calls have ended. */
-  readonly ended: Promise<unknown>;
-}
-
-/** Collects the calls that fit into one request. */
-export class Run {
-  readonly offers: Offer[] = [];
-  readonly #logs = new Map<string, LogLookup>();
-  readonly #countMax: number;
-  #share = 0;
-
-  constructor(countMax: number) {
-    this.#countMax = countMax;
-  }
-
-  /** @returns False if the run must end before this call. */
-  add(offer: Offer): boolean {
-    this.#share += offer.share;
-    if (this.#share > 1 || this.offers.length >= this.#countMax) return false;
-    if (offer.call.isSettled || !offer.isReady()) return false;
-    if (offer.gates.some(({ isOpen }) => !isOpen)) return false;
-    for (const { lookup } of offer.parts) {
-      const isSame = (this.#logs.get(lookup.name) ?? lookup) === lookup;
-      if (!isSame || !lookup.isSure || lookup.hold !== undefined) return false;
-      this.#logs.set(lookup.name, lookup);
-    }
-    if (this.#logs.size > atomicPartsMax) return false;
-    this.offers.push(offer);
-    return true;
-  }
-}
+import type { Sharing, Stretch } from "./cursor-moves.js";
+import { Run } from "./offers.js";
+import type { Offer, SharedPart } from "./offers.js";
 
 /** This many failures in a row count as a lasting refusal, for example by a proxy. */
 const failuresMax = 3;
@@ -95,7 +29,7 @@ const avoidable: ReadonlySet<string> = new Set([
   "overloaded",
 ]);
 
-export class SharedMoves {
+export class SharedMoves implements Sharing {
   readonly #calls: Calls;
   readonly #moveOf: (stretch: Stretch) => Promise<CursorMove>;
   #countMax = Infinity;
@@ -118,11 +52,7 @@ export class SharedMoves {
   }
 
   /** Ends the calls, unless the result is `not_applied`. Never rejects. */
-  async send(
-    { offers }: Run,
-    stretch: Stretch,
-    ended: Promise<unknown>,
-  ): Promise<"applied" | "not_applied" | "unknown"> {
+  async send({ offers }: Run, stretch: Stretch, ended: Promise<unknown>): Promise<Outcome> {
     const delivery = new Delivery({ isNamed: false, parts: [] });
     const calls = offers.map(({ call }) => call);
     for (const call of calls) call.shared = delivery;
@@ -158,7 +88,7 @@ export class SharedMoves {
 }
 
 function partsOf(offers: readonly Offer[]): SharedPart[] {
-  const parts = new Map<LogLookup, SharedPart>();
+  const parts = new Map<object, SharedPart>();
   for (const offer of offers) {
     for (const [nth, { lookup, count }] of offer.parts.entries()) {
       const part = parts.get(lookup) ?? { lookup, records: [], count: 0 };
