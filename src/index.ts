@@ -119,6 +119,7 @@ export type {
   LastOffset,
 } from "./client/core/keys/key-stream.js";
 export type {
+  BatchesOptions,
   Consistency,
   ConsumeOptions,
   From,

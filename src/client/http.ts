@@ -71,7 +71,10 @@ export type {
   ListLogsOptions as HttpListLogsOptions,
   LogOptions as HttpLogOptions,
 } from "./core/logs.js";
-export type { ConsumeOptions as HttpConsumeOptions } from "./core/options/read-options.js";
+export type {
+  BatchesOptions as HttpBatchesOptions,
+  ConsumeOptions as HttpConsumeOptions,
+} from "./core/options/read-options.js";
 export type { HttpLog, HttpRecordStream, HttpTypedLog } from "./fetch/log.js";
 export type { RecordDetails, RecordHeader } from "../common/api/record-details.js";
 export type { HttpConsumedRecord, HttpCursorRecord, HttpRecord } from "./fetch/record.js";

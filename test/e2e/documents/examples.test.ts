@@ -177,6 +177,21 @@ test("transfer.mjs pays each transfer once, and never more than there is", async
   expect(await balances("savings")).toEqual([140, 180]);
 });
 
+test("projection.mjs and fill-database.mjs take each sale once", async () => {
+  const sales = client.log("sales", { create: true });
+  const table = join(directory, "sales.json");
+  for (const cents of [1, 2]) {
+    await sales.produceBatch(
+      Array.from({ length: 600 }, (_, nth) => json({ customer: `c${nth % 3}`, cents })),
+    );
+    await run("projection.mjs", addresses(cluster));
+    await run("fill-database.mjs", [table, ...addresses(cluster)]);
+    await sales.setCursor("database", 550, { reset: true });
+  }
+  expect((await client.log("totals").stream("c0").last())?.json()).toBe(600);
+  expect(Object.keys(JSON.parse(readFileSync(table, "utf8")))).toHaveLength(1200);
+});
+
 test("child-jobs.mjs reports an album once its children have ended in any way", async () => {
   const photos = client.log("photos", { create: { keys: true } });
   const resize = photos.queue("resize", { order: "none" });
