@@ -626,6 +626,14 @@ export interface ProduceBatchRequest {
     | JobFinish
     | undefined;
   /**
+   * Only with producer_id. True: append only if the producer's newest append has the sequence just
+   * before this one. Otherwise the error is sequence-too-old. Older servers ignore this field, so send
+   * false until an answer on the same stream has can_chain.
+   */
+  chained?:
+    | boolean
+    | undefined;
+  /**
    * True if the records may have what otherwise only Kafka's producers write, such as a null value.
    * Releases before 0.4.0 refuse such records as malformed.
    */
@@ -690,7 +698,11 @@ export interface ProduceBatchResponse {
    * Several answers in one message, which then has no other field. Only for clients that have sent
    * several batches in one message.
    */
-  together?: ProduceBatchResponses | undefined;
+  together?:
+    | ProduceBatchResponses
+    | undefined;
+  /** True if the request had the field chained, and all servers on its way know that field. */
+  canChain?: boolean | undefined;
 }
 
 export interface ProduceBatchResponses {
@@ -4743,6 +4755,7 @@ function createBaseProduceBatchRequest(): ProduceBatchRequest {
     logName: undefined,
     since: undefined,
     job: undefined,
+    chained: undefined,
     details: undefined,
     idempotencyKey: undefined,
   };
@@ -4815,6 +4828,9 @@ export const ProduceBatchRequest: MessageFns<ProduceBatchRequest> = {
     }
     if (message.job !== undefined) {
       JobFinish.encode(message.job, writer.uint32(146).fork()).join();
+    }
+    if (message.chained !== undefined) {
+      writer.uint32(152).bool(message.chained);
     }
     if (message.details !== undefined) {
       writer.uint32(200).bool(message.details);
@@ -4980,6 +4996,14 @@ export const ProduceBatchRequest: MessageFns<ProduceBatchRequest> = {
             }
 
             message.job = JobFinish.decode(reader, reader.uint32());
+            continue;
+          }
+          case 19: {
+            if (tag !== 152) {
+              break;
+            }
+
+            message.chained = reader.bool();
             continue;
           }
           case 25: {
@@ -5241,6 +5265,7 @@ function createBaseProduceBatchResponse(): ProduceBatchResponse {
     duplicate: false,
     uncommitted: undefined,
     together: undefined,
+    canChain: undefined,
   };
 }
 
@@ -5278,6 +5303,9 @@ export const ProduceBatchResponse: MessageFns<ProduceBatchResponse> = {
     }
     if (message.together !== undefined) {
       ProduceBatchResponses.encode(message.together, writer.uint32(66).fork()).join();
+    }
+    if (message.canChain !== undefined) {
+      writer.uint32(72).bool(message.canChain);
     }
     return writer;
   },
@@ -5357,6 +5385,14 @@ export const ProduceBatchResponse: MessageFns<ProduceBatchResponse> = {
             }
 
             message.together = ProduceBatchResponses.decode(reader, reader.uint32());
+            continue;
+          }
+          case 9: {
+            if (tag !== 72) {
+              break;
+            }
+
+            message.canChain = reader.bool();
             continue;
           }
         }
