@@ -28,6 +28,7 @@ const longTests = [
   "clients/gateway",
   "dashboard/dashboard",
   "package/package",
+  "package/starter",
   "commands/cluster",
   "e2e/commands/proglog",
   "package/node-releases",

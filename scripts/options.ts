@@ -9,7 +9,7 @@ import { join, resolve } from "node:path";
 
 import { format, resolveConfig } from "prettier";
 
-import { durationPattern } from "../src/agent/options/duration.js";
+import { durationPattern } from "../src/common/text/duration.js";
 import { allowedText, defaultText, plainText } from "../src/agent/options/option-kinds.js";
 import type { OptionRow, OptionRows } from "../src/agent/options/option-kinds.js";
 import { optionGroups, optionTable } from "../src/agent/options/option-table.js";

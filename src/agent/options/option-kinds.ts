@@ -17,7 +17,7 @@ import type { Tags } from "../../common/tags.js";
 import { parseAddress } from "../../wire/addresses.js";
 import { refuseShellPath } from "./shell-paths.js";
 import { bucketAddressRule, parseBucketAddress } from "./bucket-address.js";
-import { formatDuration, parseDuration } from "./duration.js";
+import { formatDuration, parseDuration } from "../../common/text/duration.js";
 import { UsageError } from "../../common/usage-error.js";
 
 export const kibibyte = 2 ** 10;

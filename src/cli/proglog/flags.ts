@@ -6,7 +6,7 @@
  */
 import type { Argv } from "yargs";
 
-import { formatDuration, parseDuration } from "../../agent/options/duration.js";
+import { formatDuration, parseDuration } from "../../common/text/duration.js";
 import { UsageError } from "../../common/usage-error.js";
 import { isToken } from "../../client/core/token.js";
 import type { SecretOptions } from "../../client/grpc/secrets.js";

@@ -2,7 +2,7 @@
  * How `proglog logs` and `proglog topics` show logs and their settings.
  * A number of records says so if it is only an upper limit.
  */
-import { formatDuration } from "../../agent/options/duration.js";
+import { formatDuration } from "../../common/text/duration.js";
 import { formatBytes } from "../../agent/options/option-kinds.js";
 import { partitionOf, topicOf } from "../../common/api/log-description.js";
 import type { LogDescription, LogSettings } from "../../common/api/log-description.js";

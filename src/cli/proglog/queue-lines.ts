@@ -4,7 +4,7 @@
  */
 import { isUtf8 } from "node:buffer";
 
-import { formatDuration } from "../../agent/options/duration.js";
+import { formatDuration } from "../../common/text/duration.js";
 import { timesOf } from "../../common/api/attempt-times.js";
 import type { JobError } from "../../common/api/job-error.js";
 import { errorSummary } from "../../common/api/job-error.js";

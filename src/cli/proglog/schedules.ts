@@ -5,7 +5,7 @@
  */
 import type { Argv } from "yargs";
 
-import { formatDuration } from "../../agent/options/duration.js";
+import { formatDuration } from "../../common/text/duration.js";
 import { UsageError } from "../../common/usage-error.js";
 import { hasCode } from "../../client/core/errors.js";
 import { JsonValue } from "../../client/grpc/record.js";

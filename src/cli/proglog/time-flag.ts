@@ -3,7 +3,7 @@
  *
  * Anything else is refused, never guessed: `01/02/2026` could be in January or in February.
  */
-import { parseDuration } from "../../agent/options/duration.js";
+import { parseDuration } from "../../common/text/duration.js";
 import { parseTimestamp } from "../../common/api/time-text.js";
 
 /** What `parseTime` takes, for help and errors. */

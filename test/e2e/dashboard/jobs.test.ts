@@ -185,3 +185,23 @@ test("tells what happened to a job, and retries dead ones by their error", async
   await stage.shows("#result", /at offset 3/);
   await expectSound();
 });
+
+test("says if its plots lack events, adds a job, and turns events off", async () => {
+  const client = new HttpClient({ servers: [cluster.node(0).httpUrl] });
+  onTestFinished(async () => client.close());
+  const events = client.log("busy-events", { create: { keys: true } });
+  const log = client.log("busy", { create: true });
+  const queue = log.queue("q", { events });
+  await queue.status();
+  // Any records count towards what the page reads.
+  for (let nth = 0; nth < 21; nth += 1) await events.produceBatch(Array<string>(1000).fill("x"));
+  await stage.open("logs/busy/queues/q?tab=settings");
+  await stage.shows("#trends", /doesn't cover the whole hour/);
+  await stage.agree("Turn off events");
+  await stage.shows("#events-offer", /With events/);
+  await stage.press(stage.button("Add a job"));
+  await field("message").fill('{"to": "ada"}');
+  await submit();
+  await stage.shows("h1", /Job 0/);
+  expect((await log.read(0)).json()).toEqual({ to: "ada" });
+});

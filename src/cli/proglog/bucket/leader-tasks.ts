@@ -2,7 +2,7 @@
  * `proglog bucket base` and `expire`. Unlike the other actions, they ask a running cluster, and
  * need no credentials for the bucket.
  */
-import { formatDuration } from "../../../agent/options/duration.js";
+import { formatDuration } from "../../../common/text/duration.js";
 import { UsageError } from "../../../common/usage-error.js";
 import { secretsFrom } from "../../../client/grpc/secrets.js";
 import type { BucketProgress, BucketTask } from "../../../common/api/bucket-calls.js";

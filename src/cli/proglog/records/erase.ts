@@ -7,7 +7,7 @@
  */
 import type { Argv } from "yargs";
 
-import { formatDuration } from "../../../agent/options/duration.js";
+import { formatDuration } from "../../../common/text/duration.js";
 import { UsageError } from "../../../common/usage-error.js";
 import type { Calls } from "../../../client/core/calls.js";
 import { partitionOf } from "../../../common/api/log-description.js";

@@ -1,7 +1,7 @@
 /** Durations, in flags, in the environment and in the options file. */
 import { expect, test } from "vitest";
 
-import { formatDuration, parseDuration } from "../../../../src/agent/options/duration.js";
+import { formatDuration, parseDuration } from "../../../../src/common/text/duration.js";
 import { resolveOptions } from "../../../../src/agent/options/option-sources.js";
 import { optionTable } from "../../../../src/agent/options/option-table.js";
 import { optionKeys, parseOption } from "../../../../src/agent/options/options.js";
