@@ -20,7 +20,7 @@ const unpacedBytesMax = 2 ** 20;
 export function keepOutput(group: ProcessGroup): () => Buffer | undefined {
   const chunks: Buffer[] = [];
   let bytes = 0;
-  group.child.stdout.on("data", (chunk: Buffer) => {
+  group.stdout.on("data", (chunk: Buffer) => {
     bytes += chunk.length;
     if (bytes <= resultBytesMax) chunks.push(chunk);
     else void group.stop();
@@ -29,22 +29,22 @@ export function keepOutput(group: ProcessGroup): () => Buffer | undefined {
 }
 
 /** A slow reader slows the program down. Once that has ended, its pipe is emptied at once. */
-export function passOutput({ child }: ProcessGroup, { output }: Session): void {
+export function passOutput({ child, stdout }: ProcessGroup, { output }: Session): void {
   let lateBytes = 0;
-  child.once("exit", () => child.stdout.resume());
-  child.stdout.on("data", (chunk: Buffer) => {
-    if ((child.exitCode ?? child.signalCode) === null) child.stdout.pause();
+  child.once("exit", () => stdout.resume());
+  stdout.on("data", (chunk: Buffer) => {
+    if ((child.exitCode ?? child.signalCode) === null) stdout.pause();
     else lateBytes += chunk.length;
-    if (lateBytes <= unpacedBytesMax) void output.put(chunk).then(() => child.stdout.resume());
+    if (lateBytes <= unpacedBytesMax) void output.put(chunk).then(() => stdout.resume());
   });
 }
 
 /** Passes on the start of standard error. @returns A function that gives its end. */
-export function passErrors({ child }: ProcessGroup, { surroundings }: Session): () => string {
+export function passErrors({ stderr }: ProcessGroup, { surroundings }: Session): () => string {
   const decoder = new StringDecoder();
   let tail = Buffer.alloc(0);
   let bytes = 0;
-  child.stderr.on("data", (chunk: Buffer) => {
+  stderr.on("data", (chunk: Buffer) => {
     // Decoding comes first, because it makes invalid bytes longer.
     const text = decoder.write(chunk);
     tail = Buffer.concat([tail, Buffer.from(text.slice(-tailBytesMax))]).subarray(-tailBytesMax);

@@ -4,12 +4,16 @@
  *
  * Invariant: `ended` settles soon after the program's end, whoever still holds its pipes.
  */
-import { spawn, spawnSync } from "node:child_process";
-import type { ChildProcessWithoutNullStreams } from "node:child_process";
+import { spawnSync } from "node:child_process";
+import type { ChildProcess } from "node:child_process";
 import { once } from "node:events";
+import type { Readable } from "node:stream";
+import { finished } from "node:stream/promises";
 
+import { nextTurn } from "../../../common/callbacks.js";
 import { sleep } from "../../../common/clock.js";
 import type { Clock } from "../../../common/clock.js";
+import { spawnWithInput } from "./spawn-with-input.js";
 
 const times = {
   /** After the program's end, a child such as `tee` may still be passing on its output. */
@@ -21,16 +25,24 @@ const times = {
 const isWindows = process.platform === "win32";
 
 export class ProcessGroup {
-  readonly child: ChildProcessWithoutNullStreams;
+  readonly child: ChildProcess;
+  readonly stdout: Readable;
+  readonly stderr: Readable;
   /** Resolves when all processes are gone. Rejects if the program can't be started. */
   readonly ended: Promise<void>;
   readonly #clock: Clock;
   #stopped: Promise<void> | undefined;
 
-  constructor([file = "", ...args]: readonly string[], env: NodeJS.ProcessEnv, clock: Clock) {
+  constructor(words: readonly string[], input: Uint8Array, env: NodeJS.ProcessEnv, clock: Clock) {
     this.#clock = clock;
-    this.child = spawn(file, args, { env, detached: !isWindows, windowsHide: true });
-    this.ended = this.#watch();
+    const options = { env, detached: !isWindows, windowsHide: true };
+    const { child, stdout, stderr } = spawnWithInput(words, input, options);
+    this.child = child;
+    this.stdout = stdout;
+    this.stderr = stderr;
+    this.ended = this.#watch().finally(() => {
+      for (const pipe of [child.stdin, stdout, stderr]) pipe?.destroy();
+    });
   }
 
   /** Sends SIGTERM, and then SIGKILL. */
@@ -63,14 +75,15 @@ export class ProcessGroup {
   }
 
   async #watch(): Promise<void> {
-    const { child } = this;
-    const closed = new Promise((resolve) => child.once("close", resolve));
+    const { child, stdout, stderr } = this;
+    const closed = Promise.allSettled([finished(stdout), finished(stderr)]);
     const drain = async (): Promise<unknown> =>
       Promise.race([closed, sleep(this.#clock, times.drainMs)]);
     await once(child, "exit");
     await drain();
     await this.stop();
     await drain();
-    for (const pipe of child.stdio) pipe?.destroy();
+    // In a busy worker, both timers can fire before the pipes are read.
+    await nextTurn(this.#clock);
   }
 }

@@ -55,8 +55,6 @@ export class Program {
     const outputOf = hasResults ? keepOutput(group) : undefined;
     if (!hasResults) passOutput(group, session);
     const errorsOf = passErrors(group, session);
-    // A program needn't read its input.
-    child.stdin.on("error", () => undefined).end(job.value);
     const forget = onAbort(job.signal, () => void group.stop());
     if (job.signal.aborted) void group.stop();
     await group.ended.finally(() => {
@@ -81,7 +79,7 @@ export class Program {
     process.off("exit", this.#killAll);
   }
 
-  async #start({ offset, attempt, key = "", signal }: Job): Promise<ProcessGroup> {
+  async #start({ offset, attempt, key = "", value, signal }: Job): Promise<ProcessGroup> {
     const { words, session, onUnstartable } = this.#parts;
     // With a part of the key, the program could act on something else.
     if (key.includes("\0")) throw new GiveUp("PROGLOG_JOB_KEY can't hold a key with a NUL byte.");
@@ -92,7 +90,7 @@ export class Program {
       PROGLOG_JOB_ATTEMPT: `${attempt}`,
     };
     try {
-      const group = new ProcessGroup(words, env, session.clock);
+      const group = new ProcessGroup(words, value, env, session.clock);
       if (group.child.pid === undefined) await group.ended;
       this.#running.add(group);
       return group;
@@ -108,10 +106,16 @@ export class Program {
   }
 }
 
-/** `--token "$SECRET"` leaves the token in a variable of any name. */
+/**
+ * `--token "$SECRET"` leaves the token in a variable of any name, and `sudo` and `npm` copy the
+ * whole command line into one.
+ */
 function withoutSecrets({ surroundings, secrets: { token, tlsKey } }: Session): NodeJS.ProcessEnv {
+  // A short text could be part of any value by chance.
+  const hasToken = (value: string): boolean =>
+    token === value || (typeof token === "string" && token.length >= 16 && value.includes(token));
   const isSecret = (name: string, value = ""): boolean =>
-    /^PROGLOG_(?:TOKEN|TLS_KEY|TLS_CERT)$/i.test(name) || value === token || value === tlsKey;
+    /^PROGLOG_(?:TOKEN|TLS_KEY|TLS_CERT)$/i.test(name) || hasToken(value) || value === tlsKey;
   return Object.fromEntries(
     Object.entries(surroundings.env).filter((entry) => !isSecret(...entry)),
   );
