@@ -5,6 +5,8 @@ import { join } from "node:path";
 
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 
+import { applySpec } from "../../../../src/client/core/apply/apply.js";
+import { partsOf } from "../../../../src/client/core/log-base.js";
 import { HttpClient } from "../../../../src/client/http.js";
 import { Client, json, startNode } from "../../../../src/index.js";
 import type { ClusterSpec, EmbeddedNode, LogSpec } from "../../../../src/index.js";
@@ -124,6 +126,51 @@ describe.each(clientKinds)("a client (%s)", (kind) => {
     await apply({ retentionMs: 0, queues: { late: { from: "latest" } } });
     await apply({ queues: { q: {} } }, { force: true });
     expect(await client.log(log).queues()).toMatchObject([{ waiting: 0 }, { waiting: 1 }]);
+  });
+
+  test("needs force to compact sooner, or to limit a default log that has records", async () => {
+    const { client, apply } = open("sooner");
+    await apply({ compact: true, compactAfterMs: "1d" });
+    for (const spec of [{ compactAfterMs: "1h" }, { tombstoneMs: "1h" }]) {
+      await apply(spec, { dryRun: true, force: true });
+      await expect(apply(spec)).rejects.toThrow("sooner");
+    }
+    await client.produce("old");
+    await expect(client.apply({ logs: { default: { retentionMs: 1 } } })).rejects.toThrow("force");
+  });
+
+  test("needs force to limit a log that somebody else has just created", async () => {
+    const { client, log } = open("race");
+    const { calls } = partsOf(client);
+    const ask: typeof calls.ask = async (name, ...rest) => {
+      if (name === "putLog") await client.createLog(log);
+      return calls.ask(name, ...rest);
+    };
+    const overtaken = { run: calls.run.bind(calls), ask } as typeof calls;
+    const spec = { logs: { [log]: { retentionMs: 1 } } };
+    await expect(applySpec(overtaken, spec, {}, () => undefined)).rejects.toThrow("force");
+  });
+
+  test("ignores from once the queue exists, and keeps a schedule's rules", async () => {
+    const { apply } = open("again");
+    const queues = { q: { from: "latest" } } as const;
+    await apply({ queues, schedules: { s: { ...daily, attempts: 2 } } });
+    expect(await apply({ queues, schedules: { s: { headers: {} } } })).toEqual([]);
+  });
+
+  test("starts no schedule before the queues of its log exist", async () => {
+    const { client, log, apply } = open("halfway");
+    const { calls } = partsOf(client);
+    const ask: typeof calls.ask = async (name, ...rest) => {
+      if (name === "putQueue") throw new Error("outage");
+      return calls.ask(name, ...rest);
+    };
+    const failing = { run: calls.run.bind(calls), ask } as typeof calls;
+    const spec = { queues: { q: {} }, schedules: { s: daily } };
+    await expect(
+      applySpec(failing, { logs: { [log]: spec } }, {}, () => undefined),
+    ).rejects.toThrow("outage");
+    expect(await apply(spec)).toMatchObject([{ queue: "q" }, { schedule: "s" }]);
   });
 
   test("makes the log of events first, and lets it serve only one log", async () => {
