@@ -6,7 +6,7 @@
 import { statSync } from "node:fs";
 
 import { parse as parseYaml, YAMLParseError } from "yaml";
-import type { ParseOptions } from "yaml";
+import type { ParseOptions, SchemaOptions, ToJSOptions } from "yaml";
 
 import { ownerAdvice } from "../../common/denied-file.js";
 import { UsageError } from "../../common/usage-error.js";
@@ -47,7 +47,11 @@ export function unreadable(what: string, path: string, error: unknown): UsageErr
 }
 
 /** @param title The kind and the path of the file. @throws UsageError */
-export function parseSettings(title: string, content: string, options: ParseOptions = {}): unknown {
+export function parseSettings(
+  title: string,
+  content: string,
+  options: ParseOptions & SchemaOptions & ToJSOptions = {},
+): unknown {
   try {
     // JSON is YAML too, so one parser reads both. Warnings are off, because they quote the file.
     return parseYaml(content, { ...options, logLevel: "error" }) as unknown;
@@ -59,6 +63,10 @@ export function parseSettings(title: string, content: string, options: ParseOpti
     const [at = { line: 1, col: 1 }] = error.linePos ?? [];
     const where = `line ${String(at.line)}, column ${String(at.col)}`;
     const why = `${error.code.toLowerCase().replaceAll("_", " ")} at ${where}`;
-    throw new UsageError(`The ${title} is neither valid JSON nor YAML: ${why}.`);
+    if (error.code === "MULTIPLE_DOCS")
+      throw new UsageError(`The ${title} has a second document at ${where}. Make them one.`);
+    const hasStar = /:\s+\*/.test(content.split("\n")[at.line - 1] ?? "");
+    const advice = hasStar ? " Put a text that starts with * in quotes." : "";
+    throw new UsageError(`The ${title} is neither valid JSON nor YAML: ${why}.${advice}`);
   }
 }

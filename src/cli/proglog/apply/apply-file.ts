@@ -29,8 +29,7 @@ export async function applyFile(
   session: Session,
 ): Promise<number> {
   const { client, output, timeoutMs, stopping: signal, surroundings } = session;
-  // Without `stringKeys`, a log named 007 would become 7.
-  const spec = parseSettings(`file ${path}`, await textIn(path, session), { stringKeys: true });
+  const spec = parse(path, await textIn(path, session));
   const changes = await client
     .apply(spec as ClusterSpec, { ...options, timeoutMs, signal })
     .catch((error: unknown) => {
@@ -47,6 +46,31 @@ export async function applyFile(
   if (changes.length === 0) surroundings.complain("Nothing changed: the cluster fits the file.");
   else if (options.dryRun === true) surroundings.complain(`This dry run would make ${count}.`);
   return exitCodes.done;
+}
+
+/** @throws UsageError */
+function parse(path: string, content: string): unknown {
+  const rounded: string[] = [];
+  const resolve = (digits: string): number => {
+    if (String(Number(digits)) !== digits) rounded.push(digits);
+    return Number(digits);
+  };
+  const longInteger = {
+    tag: "tag:yaml.org,2002:int",
+    default: true,
+    test: /^-?[1-9]\d{15,}$/,
+    resolve,
+  };
+  const spec = parseSettings(`file ${path}`, content, {
+    // Otherwise, a log named 007 would become 7.
+    stringKeys: true,
+    // Thousands of logs may share their settings.
+    merge: true,
+    maxAliasCount: 100_000,
+    customTags: (tags) => [longInteger, ...tags],
+  });
+  if (rounded[0] === undefined) return spec;
+  throw new UsageError(`${path}: The number ${rounded[0]} would lose digits. Put it in quotes.`);
 }
 
 /** @throws UsageError */

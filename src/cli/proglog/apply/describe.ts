@@ -63,12 +63,16 @@ function settingsIn(source: object, names: readonly string[]): Entries {
     .filter(([name, value]) => value != null && value !== Reflect.get(unmentioned, name));
 }
 
-/** A text with line breaks or unusual characters is quoted, so that an editor can't change it. */
+/**
+ * A text with line breaks or unusual characters is quoted, so that an editor can't change it.
+ * Without quotes, the name `<<` would merge its value into the object.
+ */
 function yamlOf(spec: object): string {
   const document = new Document(spec);
   visit(document, {
     Scalar(_, node) {
-      if (typeof node.value === "string" && /[^ -~]/.test(node.value)) node.type = "QUOTE_DOUBLE";
+      if (typeof node.value === "string" && /[^ -~]|^<<$/.test(node.value))
+        node.type = "QUOTE_DOUBLE";
     },
   });
   return document.toString({ lineWidth: 0, doubleQuotedAsJSON: true }).trimEnd();

@@ -46,6 +46,7 @@ test.each(["describe", "describe --json"])(
     }
     const { printed, complaints } = await source.run(line);
     expect(complaints).toEqual([expect.stringContaining("is paused")]);
+    expect(printed).not.toMatch(/paused"?: false/);
     expect(await source.run("apply - --json", printed)).toMatchObject({ code: 0, printed: "[]\n" });
     expect(await empty.run("apply -", printed)).toMatchObject({ code: 0, complaints: [] });
     expect((await empty.run(line)).printed).toBe(printed);
@@ -59,6 +60,14 @@ test("a file may have a byte-order mark, CRLF and UTF-16", async () => {
     const { printed } = await run("apply - --dry-run", input);
     expect(printed).toBe("create log 007\n  retentionBytes: 1GiB\ncreate queue q of log 007\n");
   }
+});
+
+test("many logs can share their settings", async () => {
+  const { run } = await start();
+  const others = Array.from({ length: 110 }, (_, at) => `a${at}: { keys: false, <<: *usual }`);
+  const file = `logs: { a: &usual { keys: true, retentionMs: 1d }, ${others.join()} }`;
+  const { printed } = await run("apply - --dry-run", file);
+  expect(printed).toContain("log a109\n  keys: false\n  retentionMs: 1d\n");
 });
 
 test("a dangerous change is shown, and needs --force", async () => {
@@ -79,6 +88,9 @@ test("a mistake in the file is a usage error", async () => {
     ["", "needs the field logs"],
     ["logs:\n  a:\n  a:", "duplicate key at line"],
     ["logs: { a: { queues: { q: { atempts: 1 } } } }", "logs.a.queues.q.atempts"],
+    ["logs: {}\n---\nlogs: {}", "second document at line 2"],
+    ["cron: */5 * * * *", "starts with * in quotes"],
+    ["value: { id: 1234567890123456789 }", "would lose digits"],
     ["logs: { a~1: {} }", "Kafka client"],
     [Buffer.from("logs: {} # é", "latin1"), "neither UTF-8 nor"],
   ] as const) {
