@@ -15,7 +15,7 @@ export const atomicMutants: readonly Mutant[] = [
     rule: "R-L19",
     why: "remembering one part evicts the producer of the next, which is then dropped alone",
     file: "src/machine/state-machine.ts",
-    find: "if (part.terms !== undefined) this.#accept(part.log, part.terms, place);",
+    find: "if (part.terms !== undefined) this.#accept(part, part.terms, place, result);",
     replace: "return this.#append(part, term);",
   },
   {

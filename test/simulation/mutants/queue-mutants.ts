@@ -7,7 +7,7 @@ export const queueMutants: readonly Mutant[] = [
     rule: "R-L6",
     why: "a job whose result is in the log runs again",
     file: "src/machine/state-machine.ts",
-    find: "if (job !== undefined) this.#queues.step(job);",
+    find: "if (job !== undefined) this.#queues.step(job, result ?? { log, offset });",
     replace: "",
   },
   {
