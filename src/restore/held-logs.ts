@@ -33,7 +33,7 @@ export interface NamedReach extends Reach {
 }
 
 /** The most bytes that an event has besides those in its entry. */
-const eventBytesMax = 1024;
+const eventBytesMax = 2048;
 const newLog: LogState = { segments: [], startOffset: 0, endOffset: 0 };
 
 export class HeldLogs {

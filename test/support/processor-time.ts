@@ -6,6 +6,7 @@ import { readFileSync } from "node:fs";
 
 import { beforeAll } from "vitest";
 
+// eslint-disable-next-line no-restricted-syntax -- Vitest's type can only be extended this way.
 declare module "vitest" {
   interface TaskMeta {
     processorMs?: number;
@@ -24,7 +25,6 @@ function processorMs(): number {
   return ownMs + 10 * (Number(fields[13]) + Number(fields[14]));
 }
 
-// eslint-disable-next-line no-empty-pattern -- Vitest requires a pattern for its fixtures.
 beforeAll(({}, file) => {
   const startMs = processorMs();
   return () => {

@@ -9,14 +9,15 @@
 import { jobErrorOf } from "../../common/api/job-error.js";
 import type { JobEvent } from "../../common/api/job-events.js";
 import { resultHeader } from "../../common/api/job-results.js";
-import { encodeRecords } from "../../common/record.js";
-import type { NewContent } from "../../common/record.js";
+import { writeRecord } from "../../common/record.js";
 import type { CleaningTable } from "../cleaning-table.js";
 import type { LogTable } from "../log-table.js";
 import type { Ending, Queue } from "./queue-table.js";
 
 /** Stands for an error that an erasure couldn't find, because its event lacks the job's key. */
 const withheldError = "The error isn't stored, because the event can't have the job's key.";
+/** The most bytes of an event's record besides its key and its value. */
+const framingBytesMax = 64;
 
 type Logs = Pick<LogTable, "find" | "nameOf" | "settingsOf" | "sourceOf" | "eventLogsOf">;
 
@@ -44,11 +45,19 @@ export interface Emitted {
   readonly erases?: true;
 }
 
+interface EventRecord {
+  readonly key: string;
+  /** The value of its header. */
+  readonly job: string;
+  /** A `JobEvent`, as JSON. */
+  readonly text: string;
+}
+
 export class Events {
   readonly #table: Logs & Pick<LogTable, "bind">;
   readonly #cleaning: Pick<CleaningTable, "isErasing">;
-  /** Of the entry that is being applied. */
-  #endings: (readonly [Queue, string, Ending])[] = [];
+  /** The ends in the entry that is being applied, in runs of one queue and one log's name. */
+  #runs: { readonly queue: Queue; readonly name: string; readonly endings: Ending[] }[] = [];
   #tombstones: Emitted[] = [];
 
   constructor(table: Logs & Pick<LogTable, "bind">, cleaning: Pick<CleaningTable, "isErasing">) {
@@ -57,12 +66,15 @@ export class Events {
   }
 
   get isEmpty(): boolean {
-    return this.#endings.length + this.#tombstones.length === 0;
+    return this.#runs.length + this.#tombstones.length === 0;
   }
 
   ended(queue: Queue, ending: Ending): void {
     const { events } = queue.settings;
-    if (typeof events === "string") this.#endings.push([queue, events, ending]);
+    const run = this.#runs.at(-1);
+    if (run?.queue === queue && run.name === events) run.endings.push(ending);
+    else if (typeof events === "string")
+      this.#runs.push({ queue, name: events, endings: [ending] });
   }
 
   /** Call this when an erasure begins. @param names The settings `events` of the log's queues. */
@@ -78,26 +90,28 @@ export class Events {
 
   /** Returns what the entry must append, in this order. @param nowMs The entry's time. */
   take(nowMs: number): Emitted[] {
-    const byLog = new Map<number, NewContent[]>();
-    for (const [queue, name, ending] of this.#endings) {
+    const byLog = new Map<number, EventRecord[]>();
+    for (const { queue, name, endings } of this.#runs) {
       const log = eventLogFor(this.#table, queue.log, name);
       if (typeof log !== "number") continue;
-      const record = this.#recordOf(queue, ending, nowMs);
-      if (record === undefined) continue;
-      this.#table.bind(log, queue.log);
       const records = byLog.get(log) ?? [];
+      for (const ending of endings) {
+        const record = this.#recordOf(queue, ending, nowMs);
+        if (record !== undefined) records.push(record);
+      }
+      if (records.length === 0) continue;
+      this.#table.bind(log, queue.log);
       byLog.set(log, records);
-      records.push(record);
     }
     const emitted = this.#tombstones;
     for (const [log, records] of byLog)
-      emitted.push({ log, records: encodeRecords(records), count: records.length });
-    [this.#endings, this.#tombstones] = [[], []];
+      emitted.push({ log, records: encode(records), count: records.length });
+    [this.#runs, this.#tombstones] = [[], []];
     return emitted;
   }
 
   /** Undefined for a job that is being erased. Its earlier events go too. */
-  #recordOf(queue: Queue, ending: Ending, nowMs: number): NewContent | undefined {
+  #recordOf(queue: Queue, ending: Ending, nowMs: number): EventRecord | undefined {
     const { offset, attempt, facts, failed, result } = ending;
     const { key, startedAtMs, worker } = facts;
     const erasing =
@@ -108,24 +122,47 @@ export class Events {
     const failure = facts.isPostponed === true ? "postponed" : "retry";
     // A clock may have been corrected, but no duration is negative.
     const addedAtMs = Math.min(facts.addedAtMs ?? Infinity, startedAtMs ?? Infinity, endedAtMs);
-    const event: { [Field in keyof JobEvent]: JobEvent[Field] | undefined } = {
-      queue: queue.name,
-      offset,
-      attempt,
-      outcome: failed === undefined ? "done" : failed.state === "dead" ? "dead" : failure,
-      addedAtMs,
-      startedAtMs: startedAtMs && Math.min(startedAtMs, endedAtMs),
-      endedAtMs,
-      worker,
-      error: failed && (lacksKey ? withheldError : (jobErrorOf(failed.error ?? "").error ?? "")),
-      result: result && { log: this.#table.nameOf(result.log) ?? "", offset: result.offset },
-    };
+    const outcome: JobEvent["outcome"] =
+      failed === undefined ? "done" : failed.state === "dead" ? "dead" : failure;
+    // `JSON.stringify` of the whole event is slow, because the times are large numbers.
+    let text = `{"queue":${quoted(queue.name)},"offset":${offset},"attempt":${attempt}`;
+    text += `,"outcome":"${outcome}","addedAtMs":${addedAtMs}`;
+    if (startedAtMs !== undefined) text += `,"startedAtMs":${Math.min(startedAtMs, endedAtMs)}`;
+    text += `,"endedAtMs":${endedAtMs}`;
+    if (worker !== undefined) text += `,"worker":${quoted(worker)}`;
+    if (failed !== undefined) {
+      const { error } = jobErrorOf(lacksKey ? withheldError : (failed.error ?? ""));
+      text += `,"error":${JSON.stringify(error)}`;
+    }
+    if (result !== undefined) {
+      const log = quoted(this.#table.nameOf(result.log) ?? "");
+      text += `,"result":{"log":${log},"offset":${result.offset}}`;
+    }
     const job = `${queue.queue}/${offset}`;
-    return {
-      key: lacksKey ? job : (key ?? job),
-      headers: { [resultHeader]: job },
-      value: Buffer.from(JSON.stringify(event)),
-      json: true,
-    };
+    return { key: lacksKey ? job : (key ?? job), job, text: `${text}}` };
   }
+}
+
+function quoted(name: string): string {
+  return /^[\w.:@-]*$/.test(name) ? `"${name}"` : JSON.stringify(name);
+}
+
+/** Like `encodeRecords`, without a buffer for each value. */
+function encode(events: readonly EventRecord[]): Buffer {
+  let bytesMax = 0;
+  for (const { key, text } of events) bytesMax += framingBytesMax + 3 * (key.length + text.length);
+  const target = Buffer.allocUnsafe(bytesMax);
+  const [value, headers] = [Buffer.alloc(0), new Map<string, string>()];
+  let at = 0;
+  for (const { key, job, text } of events) {
+    const start = at;
+    at = writeRecord(
+      { key, headers: headers.set(resultHeader, job), value, json: true },
+      target,
+      at,
+    );
+    at += target.write(text, at);
+    target.writeUInt32BE(at - start - 4, start);
+  }
+  return Buffer.from(target.subarray(0, at));
 }

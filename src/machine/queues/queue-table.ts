@@ -36,12 +36,14 @@ export interface AttemptFacts {
   readonly addedAtMs?: number | undefined;
   readonly startedAtMs?: number | undefined;
   readonly worker?: string | undefined;
-  readonly isPostponed?: true;
+  readonly isPostponed?: true | undefined;
 }
 
-interface WithFacts {
-  /** One for each job of the change. A job without them gets no event. */
+export interface WithFacts {
+  /** For each job of the change: the facts that aren't `shared`. With null, it gets no event. */
   readonly facts?: readonly (AttemptFacts | null)[] | undefined;
+  /** What all of its jobs have in common. */
+  readonly shared?: Pick<AttemptFacts, "addedAtMs" | "startedAtMs" | "worker">;
 }
 
 /** The end of an attempt that has taken effect. */
@@ -347,7 +349,7 @@ export class QueueTable {
         return each(
           change.offsets,
           (offset, at) =>
-            !isFinished(queue, offset) && this.#done(queue, offset, change.facts?.[at]),
+            !isFinished(queue, offset) && this.#done(queue, offset, factsAt(change, at)),
         );
       case "cancel":
         return each(change.offsets, (offset) => {
@@ -368,7 +370,7 @@ export class QueueTable {
         );
       case "fail":
         return each(change.jobs, ([attempt, job], at) =>
-          this.#fail(queue, attempt, job, change.facts?.[at]),
+          this.#fail(queue, attempt, job, factsAt(change, at)),
         );
       case "run":
       case "drop":
@@ -419,7 +421,7 @@ export class QueueTable {
     return true;
   }
 
-  #fail(queue: Queue, attempt: number, job: ParkedJob, facts?: AttemptFacts | null): boolean {
+  #fail(queue: Queue, attempt: number, job: ParkedJob, facts?: AttemptFacts): boolean {
     const { offset, lease } = job;
     if (this.faultOf({ queue: queue.queue, offset, attempt }) !== undefined) return false;
     if (lease !== undefined && lease === queue.jobs.parked(offset)?.lease) return false;
@@ -427,12 +429,7 @@ export class QueueTable {
     return this.#set(queue, offset, job);
   }
 
-  #done(
-    queue: Queue,
-    offset: number,
-    facts?: AttemptFacts | null,
-    result?: Ending["result"],
-  ): true {
+  #done(queue: Queue, offset: number, facts?: AttemptFacts, result?: Ending["result"]): true {
     if (facts) {
       const attempt = (queue.jobs.parked(offset)?.attempts ?? 0) + 1;
       this.onEnd?.(queue, { offset, attempt, facts, result });
@@ -527,6 +524,14 @@ export class QueueTable {
     this.#count(queue, 1);
     return count;
   }
+}
+
+function factsAt({ facts, shared = {} }: WithFacts, at: number): AttemptFacts | undefined {
+  const own = facts?.[at];
+  if (!own) return undefined;
+  const { key, addedAtMs = shared.addedAtMs, startedAtMs = shared.startedAtMs } = own;
+  const { worker = shared.worker, isPostponed } = own;
+  return { key, addedAtMs, startedAtMs, worker, isPostponed };
 }
 
 function rowOf(state: Queue): QueueRow {

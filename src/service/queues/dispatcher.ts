@@ -72,7 +72,7 @@ const comparedMax = 32;
 /** If an answer has taken this share of its leases' time, they begin again. */
 const slowAnswerShare = 1 / 10;
 /** With events, a change has the jobs' keys, which can be long. Changes still share an entry. */
-const eventJobsMax = 16;
+const eventJobsMax = 50;
 /** The pause after an entry has failed. */
 const retryMs = 1000;
 /** The time may be corrected, so a due time is checked at least this often. */
@@ -622,7 +622,7 @@ export class Dispatcher {
       type: "done",
       queue: this.queue.queue,
       offsets: leases.map(({ offset }) => offset),
-      facts: this.events.ofLeases(leases),
+      ...this.events.ofLeases(leases),
     });
     await this.#settle(done, changeOf, this.events.isOn);
   }
@@ -644,7 +644,7 @@ export class Dispatcher {
           random: this.parts.random,
         }),
       ]),
-      facts: this.events.ofLeases(leases, byLease),
+      ...this.events.ofLeases(leases, byLease),
     });
     return this.#settle([...byLease.keys()], changeOf, this.#knowsRules);
   }

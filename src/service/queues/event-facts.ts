@@ -9,7 +9,7 @@
 import { jobErrorBytesMax } from "../../common/api/job-error.js";
 import { eventLogFor } from "../../machine/queues/events.js";
 import type { EventsFault } from "../../machine/queues/events.js";
-import type { AttemptFacts, JobStep } from "../../machine/queues/queue-table.js";
+import type { AttemptFacts, JobStep, WithFacts } from "../../machine/queues/queue-table.js";
 import type { Failure } from "./attempts.js";
 import type { BacklogParts } from "./backlog.js";
 import type { Holders } from "./holders.js";
@@ -64,7 +64,7 @@ export class EventFacts {
   ofLeases(
     leases: readonly Lease[],
     failures?: ReadonlyMap<Lease, Failure>,
-  ): (AttemptFacts | null)[] | undefined {
+  ): WithFacts | undefined {
     if (!this.isOn) return undefined;
     const { state, disk } = this.#parts.replica;
     const errorBytes = failures === undefined ? 0 : leases.length * jobErrorBytesMax;
@@ -72,12 +72,13 @@ export class EventFacts {
       this.droppedCount += leases.length;
       return undefined;
     }
-    return leases.map((lease) => {
+    const all = leases.map((lease) => {
       if (state.queues.faultOf(lease) === "job-finished") return null;
       const facts = this.#factsOf(lease, lease);
       const isPostponed = failures?.get(lease)?.retryMs !== undefined;
       return isPostponed ? { ...facts, isPostponed } : facts;
     });
+    return withShared(all);
   }
 
   /** The step of an append that finishes a job, with what its event needs. */
@@ -117,4 +118,23 @@ export class EventFacts {
       worker: lease && this.#parts.queue.workers.get(lease.worker.id)?.name,
     };
   }
+}
+
+/** Jobs that end together were mostly given out together. Their entry says that only once. */
+function withShared(all: readonly (AttemptFacts | null)[]): WithFacts {
+  const common = <Name extends keyof AttemptFacts>(name: Name): AttemptFacts[Name] | undefined =>
+    all.every((one) => one?.[name] === all[0]?.[name]) ? all[0]?.[name] : undefined;
+  const shared = {
+    addedAtMs: common("addedAtMs"),
+    startedAtMs: common("startedAtMs"),
+    worker: common("worker"),
+  };
+  const ownOf = (one: AttemptFacts): AttemptFacts => ({
+    key: one.key,
+    addedAtMs: shared.addedAtMs === undefined ? one.addedAtMs : undefined,
+    startedAtMs: shared.startedAtMs === undefined ? one.startedAtMs : undefined,
+    worker: shared.worker === undefined ? one.worker : undefined,
+    isPostponed: one.isPostponed,
+  });
+  return { shared, facts: all.map((one) => one && ownOf(one)) };
 }

@@ -184,6 +184,6 @@ export const eventMutants: readonly Mutant[] = [
     why: "an attempt's end has a second event",
     file: "src/machine/queues/events.ts",
     find: "= [[], []];",
-    replace: "= [this.#endings.slice(1), []];",
+    replace: "= [this.#runs.filter((run) => run.endings.splice(0, 1).length), []];",
   },
 ];

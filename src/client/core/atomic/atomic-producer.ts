@@ -25,7 +25,7 @@ import type { Calls, OpenCall } from "../calls.js";
 import type { PendingStep } from "../cursors/joined-moves.js";
 import type { Offer, SharedAppend } from "../cursors/offers.js";
 import { notApplied } from "../errors.js";
-import type { LogLookup } from "../log-lookup.js";
+import { LogLookup } from "../log-lookup.js";
 import { checkTerms, fieldOf } from "../options/append-options.js";
 import type { AfterLoop, AppendTerms } from "../options/append-options.js";
 import { refuseUnknownOptions } from "../options/known-options.js";
@@ -199,7 +199,8 @@ export class AtomicProducer<Records extends { readonly length: number }> {
   }: SharedAppend): Promise<AtomicReceipt> {
     const { clock } = this.#calls.parts;
     const parts = given.parts.map(({ count, ...part }) => {
-      const lookup = part.lookup as LogLookup;
+      const { lookup } = part;
+      assert(lookup instanceof LogLookup, "an offered log is a lookup");
       const records = this.#wire.join(part.records);
       return { lookup, log: lookup.name, logId: lookup.id, records, count, hasJobOptions: false };
     });

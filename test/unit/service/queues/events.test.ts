@@ -118,6 +118,21 @@ test("jobs that an earlier leader gave out keep their keys", async () => {
   expect((await world.stored()).map(({ key }) => key)).toEqual(["a", "b", "c"]);
 });
 
+test("jobs that end together keep their own times, and any name of a worker", async () => {
+  const world = await withEvents();
+  const worker = 'é "1"';
+  for (const key of ["ä", "b"]) {
+    await world.add(key);
+    await world.take("a", { workerName: worker });
+    await world.cluster.advance(100);
+  }
+  await world.done(0, 1);
+  const [first, second] = await world.stored();
+  expect([first, second]).toMatchObject([{ key: "ä", worker }, { worker }]);
+  for (const time of ["addedAtMs", "startedAtMs"] as const)
+    expect(second?.[time]).toBeGreaterThan(first?.[time] ?? Infinity);
+});
+
 test("the longest key fails no job", async () => {
   const world = await withEvents({ backoffMs: 0 });
   await world.add("k".repeat(65_535));
