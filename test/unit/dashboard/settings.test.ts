@@ -23,7 +23,7 @@ test.each<[Record<string, string>, unknown]>([
   expect(changedSettings(fields, before, (name) => typed[name] ?? "")).toEqual(wanted);
 });
 
-test("every setting of a queue has a field, except the one with its own button", () => {
-  const names = [...queueFields.map(({ name }) => name), "paused"];
+test("every setting of a queue has a field, except those with their own buttons", () => {
+  const names = [...queueFields.map(({ name }) => name), "paused", "events"];
   expect(names.sort()).toEqual(Object.keys({ ...queueDefaults, ...newerQueueDefaults }).sort());
 });

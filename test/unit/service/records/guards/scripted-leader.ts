@@ -56,6 +56,7 @@ export function scriptedLeader() {
     settlementOf: vi.fn((): Settlement => "open"),
     standingOf: vi.fn<(producer: { id: string }) => Standing>(),
     logTable: {
+      sourceOf: () => undefined,
       nameOf: () => "a",
       find: (name: string) => (name === "a" ? 1 : undefined),
       settingsOf: vi.fn().mockReturnValue({ keys: true }),
@@ -92,6 +93,7 @@ export function scriptedLeader() {
   const free = vi.fn();
   const ids = { isTaken: vi.fn(() => true), voidsAmong: vi.fn(async (): Promise<number[]> => []) };
   const jobs = {
+    readFor: () => undefined,
     stepOf: vi.fn().mockReturnValue({ queue: 1 }),
     keep: () => free,
     idsIn: (_: number, queue: string) => (queue === "q" ? ids : undefined),
