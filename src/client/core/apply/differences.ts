@@ -51,12 +51,12 @@ export function queueDifference(
   wanted: WantedQueue,
 ): Difference | undefined {
   const { from, ...settings } = wanted;
-  // A queue that has only been looked at still takes `from`.
-  if (old !== undefined)
-    return differenceOf({ ...newerQueueDefaults, ...old }, old.provisional ? wanted : settings);
+  const before = old && { ...newerQueueDefaults, ...old };
+  // A queue that has only been looked at still takes `from`, so it's as dangerous as a new one.
+  if (old !== undefined && old.provisional !== true) return differenceOf(before, settings);
   const hasRecords = log !== undefined && log.endOffset > log.startOffset;
   const danger = "A new queue runs all old records as jobs. Set its from to latest or earliest.";
-  return differenceOf(undefined, wanted, hasRecords && from === undefined ? danger : undefined);
+  return differenceOf(before, wanted, hasRecords && from === undefined ? danger : undefined);
 }
 
 /** Both arguments are complete, so a field that only `old` has goes away. */

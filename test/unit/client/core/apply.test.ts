@@ -126,6 +126,8 @@ describe.each(clientKinds)("a client (%s)", (kind) => {
     await apply({ retentionMs: 0, queues: { late: { from: "latest" } } });
     await apply({ queues: { q: {} } }, { force: true });
     expect(await client.log(log).queues()).toMatchObject([{ waiting: 0 }, { waiting: 1 }]);
+    await client.log(log).queue("seen").status();
+    await expect(apply({ queues: { seen: { attempts: 2 } } })).rejects.toThrow("force");
   });
 
   test("needs force to compact sooner, or to limit a default log that has records", async () => {
