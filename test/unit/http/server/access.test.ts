@@ -65,6 +65,7 @@ const needs: Readonly<Record<string, Right>> = {
   "get /logs/{name}/queues/{queue}/jobs/{offset}": "read",
   "get /logs/{name}/queues/{queue}/jobs": "read",
   "get /logs/{name}/queues/{queue}/finished": "read",
+  "get /logs/{name}/queues/{queue}/jobs/{offset}/history": "read",
   "get /logs/{name}/job-result": "read",
   "get /logs/{name}/job-options": "write",
   "delete /logs/{name}/queues/{queue}/jobs": "write",
