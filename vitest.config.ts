@@ -130,8 +130,11 @@ const suites: Readonly<Record<string, Suite>> = {
   core: { group: 1, files: ["e2e/core/**/*"], timeoutMs: 180_000, env: clusterVariables },
   package: e2e("e2e/package/*"),
   browser: e2e("e2e/dashboard/*"),
-  bucket: e2e("e2e/bucket/*"),
+  backups: e2e("e2e/bucket/*", "e2e/backup/*"),
   members: e2e("e2e/membership/member-*"),
+  kafka: e2e("e2e/kafka/*"),
+  commands: e2e("e2e/commands/*"),
+  security: e2e("e2e/security/*"),
   e2e: e2e("e2e/**/*"),
   hosts: { group: 4, files: ["deploy/hosts/*"], timeoutMs: 180_000, env: {} },
   // Each file has its own Docker engine.
