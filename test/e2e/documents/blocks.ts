@@ -1,4 +1,6 @@
 /** Reads the code blocks of a page, for the tests that run them. */
+import { transform } from "esbuild";
+
 import { read } from "../../repo/tidy/tree.js";
 
 /** The fenced blocks of a page. */
@@ -15,4 +17,18 @@ export function programsOf(path: string): Readonly<Record<"name" | "text" | "sho
   return [...read(path).matchAll(steps)].map(([, name = "", text = "", shown = ""]) => {
     return { name, text, shown };
   });
+}
+
+const AsyncFunction = Object.getPrototypeOf(async () => {}).constructor as new (
+  ...parts: string[]
+) => (...values: unknown[]) => Promise<void>;
+
+/** Runs a block of TypeScript or JavaScript. `given` replaces its imports, and any globals. */
+export async function runBlock(
+  text: string,
+  given: Readonly<Record<string, unknown>>,
+): Promise<void> {
+  const body = text.replace(/^import .*$/gm, "");
+  const { code } = await transform(body, { loader: "ts", target: "es2022" });
+  await new AsyncFunction(...Object.keys(given), code)(...Object.values(given));
 }

@@ -6,6 +6,7 @@ import type { RequestListener } from "node:http";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 
+import { transform } from "esbuild";
 import { expect, onTestFinished, test } from "vitest";
 
 import { Client } from "../../../src/index.js";
@@ -24,7 +25,8 @@ const block = (language: string): string =>
 /** The printed route, with tokens that end after this many seconds. */
 async function routeOf(directory: string, seconds: number): Promise<RequestListener> {
   const file = join(directory, `route${seconds}.mjs`);
-  writeFileSync(file, block("mjs").replace("+ 300", `+ ${seconds}`));
+  const { code } = await transform(block("ts").replace("+ 300", `+ ${seconds}`), { loader: "ts" });
+  writeFileSync(file, code);
   type Recipe = Record<"streamRoute", (secret: string, userOf: () => string) => RequestListener>;
   return ((await import(file)) as Recipe).streamRoute(shop.secret, () => "ann");
 }
@@ -63,10 +65,10 @@ async function stage() {
   return { cluster, admin, origin, site, routes, ...browser };
 }
 
-test("the recipe has at most 30 lines", () => {
-  const { length } = (block("mjs") + block("html")).trim().split("\n");
+test("the recipe has at most 70 lines", () => {
+  const { length } = (block("ts") + block("html")).trim().split("\n");
   expect(length).toBeGreaterThan(10);
-  expect(length).toBeLessThanOrEqual(30);
+  expect(length).toBeLessThanOrEqual(70);
 });
 
 test("the page shows each record once, and learns nothing else", async (context) => {

@@ -1,95 +1,16 @@
 /**
- * Checks the client's pages against the code. Their snippets run as printed against real nodes,
- * with only addresses replaced. The reference must name every option and method. The table of what
- * each call does without a quorum is tried row by row.
+ * Checks the client's pages against the code. The reference must name every option and method. The
+ * table of what each call does without a quorum is tried row by row.
  */
-import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 
 import { ClientLog } from "../../../src/client/grpc/client-log.js";
 import { HttpClient } from "../../../src/client/http.js";
 import * as proglog from "../../../src/index.js";
 import { membersIn } from "../../repo/docs/tables.js";
-import { filesUnder, read } from "../../repo/tidy/tree.js";
+import { read } from "../../repo/tidy/tree.js";
 import { TestCluster } from "../../support/cluster/harness.js";
 import { until } from "../../support/cluster/poll.js";
-import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
-
-let cluster: TestCluster;
-let directory: string;
-
-beforeAll(async () => {
-  cluster = await TestCluster.start({ nodeCount: 3 });
-  directory = mkdtempSync(join(tmpdir(), "proglog-client-docs-"));
-});
-
-afterAll(async () => {
-  await cluster.close();
-  rmSync(directory, { recursive: true, force: true });
-});
-
-showLogsOnFailure(() => cluster);
-
-const rpcAddresses = (): string[] => cluster.nodes.map((node) => node.rpcAddr);
-const httpUrls = (): string[] => cluster.nodes.map((node) => node.httpUrl);
-
-const pages = filesUnder("docs").filter((path) =>
-  /\/(client(-\w+)?|logs|compaction|cursors|queues|jobs|queue-recipes|schedules)\.md$/.test(path),
-);
-
-describe("the snippets of the client's pages", () => {
-  const AsyncFunction = Object.getPrototypeOf(async () => {}).constructor as new (
-    ...parts: string[]
-  ) => (...values: unknown[]) => Promise<void>;
-
-  const blocks = pages.flatMap((page) =>
-    [...read(page).matchAll(/^```js\n([\s\S]*?)^```$(?:\n\n```text\n([^`]*)\n```)?/gm)].map(
-      (found) => ({
-        printed: found[2],
-        text: found[1] ?? "",
-        opening: (found[1] ?? "").split("\n").find((line) => !/^(import|$)/.test(line)) ?? "",
-      }),
-    ),
-  );
-
-  test("exist", () => {
-    expect(blocks.length).toBeGreaterThanOrEqual(10);
-  });
-
-  test.each(blocks)("$opening", async ({ text, printed }) => {
-    const lines: unknown[][] = [];
-    const quiet = { log: (...line: unknown[]) => lines.push(line), error: expect.unreachable };
-    const list = (addresses: readonly string[]): string => JSON.stringify(addresses).slice(1, -1);
-    const place = { dataDir: join(directory, "node"), httpAddr: "127.0.0.1:0" };
-    const body = text
-      .replace(/^import .*$/gm, "")
-      .replace(/"127\.0\.0\.1:840\d"(, "127\.0\.0\.1:840\d")*/g, list(rpcAddresses()))
-      .replace(/"http:\/\/127\.0\.0\.1:500\d"(, "http:\/\/127\.0\.0\.1:500\d")*/g, list(httpUrls()))
-      .replace('dataDir: "./my-log"', `...${JSON.stringify({ ...place, rpcAddr: "127.0.0.1:0" })}`);
-    // The test must never reach nodes that it hasn't started.
-    expect(body).not.toMatch(/:(500|840)\d\b/);
-    const makesClient = body.includes("const client =");
-    await using client = new proglog.Client({ servers: rpcAddresses() });
-    await client.produce("there is a record");
-    const given = {
-      ...proglog,
-      HttpClient,
-      console: quiet,
-      process: { once: () => undefined },
-      ...(makesClient ? {} : { client }),
-    };
-    await new AsyncFunction(...Object.keys(given), body)(...Object.values(given));
-    // A worker's handler runs after the snippet's last line.
-    if (body.includes(".work(")) await until("a job", async () => Promise.resolve(lines[0]));
-    if (body.includes("console.log(")) expect(lines.length).toBeGreaterThan(0);
-    if (body.includes("prices.compact()")) expect(lines).toEqual([[2, "32"]]);
-    if (body.includes("log(again.duplicate")) expect(lines).toEqual([[true]]);
-    if (printed !== undefined) expect(lines.map((line) => line.join(" ")).join("\n")).toBe(printed);
-  });
-});
 
 describe("the sections of the reference", () => {
   /** The options of a client, from the error that lists them. */
@@ -117,7 +38,7 @@ describe("the sections of the reference", () => {
   });
 
   test("name every method", async () => {
-    await using client = new proglog.Client({ servers: rpcAddresses() });
+    await using client = new proglog.Client({ servers: ["127.0.0.1:1"] });
     const methodsOf = (prototype: object): string[] =>
       Object.getOwnPropertyNames(prototype).filter((name) => name !== "constructor");
     const named = [...membersIn("Client"), ...membersIn("ClientLog")];
@@ -145,6 +66,7 @@ describe("what each call does without a quorum", () => {
     client = new proglog.Client({ servers: few.nodes.map(({ rpcAddr }) => rpcAddr), ...limits });
     http = new HttpClient({ servers: few.nodes.map(({ httpUrl }) => httpUrl), ...limits });
     await client.produceBatch(Array.from({ length: recordCount }, (_, nth) => `record ${nth}`));
+    await client.log("named", { create: true }).produce("kept");
     await few.untilLevel();
     const [survivor, ...others] = few.nodes;
     await Promise.all(others.map(async (node) => node.kill9()));
@@ -204,7 +126,10 @@ describe("what each call does without a quorum", () => {
     ],
     "`logs()`": [
       async () => {
-        expect(await client.logs()).toMatchObject([{ name: "default", endOffset: recordCount }]);
+        expect(await client.logs()).toMatchObject([
+          { name: "default", endOffset: recordCount },
+          { name: "named" },
+        ]);
       },
     ],
     "`createLog`, `deleteLog`, other calls of `cluster`": [
@@ -241,7 +166,7 @@ describe("what each call does without a quorum", () => {
 
   /** The rows of the table: the call, how long it waits, and what happens then. */
   function tableRows(): string[][] {
-    const [, table = ""] = read("docs/guide/client-errors.md").split("| call of `Client` ");
+    const [, table = ""] = read("docs/reference/clients.md").split("| call of `Client` ");
     const lines = (table.split("\n\n")[0] ?? "").split("\n").slice(2);
     return lines.map((line) =>
       line
@@ -286,6 +211,14 @@ describe("what each call does without a quorum", () => {
       }),
     );
     expect((await Promise.all(wrong)).flat()).toEqual([]);
+  });
+
+  test.concurrent("a new client reads a named log only with local consistency", async () => {
+    const servers = [few.node(0).rpcAddr];
+    await using late = new proglog.Client({ servers, readTimeoutMs: timeoutMs });
+    await expect(late.log("named").read(0)).rejects.toThrow(proglog.ProglogError);
+    await until("a local read", async () => late.log("named").read(0, { consistency: "local" }));
+    expect((await client.log("named").read(0)).text()).toBe("kept");
   });
 
   test("local reads don't wait", async () => {

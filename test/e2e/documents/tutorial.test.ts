@@ -126,7 +126,7 @@ test("the commands of the tutorial print what it shows", async () => {
       writeFileSync(join(clone, "orders.mjs"), program);
     } else if (language !== "sh") {
       continue;
-    } else if (text.startsWith("git clone")) {
+    } else if (text.startsWith("npm ci")) {
       const command = text.trim().split("\n").at(-1) ?? "";
       const ports = `--base-http-port ${ours.http} --base-rpc-port ${ours.rpc}`;
       cluster = new Terminal(`exec ${command} ${ports}`);

@@ -12,7 +12,7 @@ import { TestCluster } from "../../support/cluster/harness.js";
 test("an ES module that esbuild has bundled with Client appends and reads", async () => {
   const cluster = await TestCluster.start({ nodeCount: 1 });
   onTestFinished(async () => cluster.close());
-  const [, banner = ""] = /^--banner:js='(.*)'$/m.exec(read("docs/guide/client.md")) ?? [];
+  const [, banner = ""] = /^--banner:js='(.*)'$/m.exec(read("docs/guide/install.md")) ?? [];
   const contents = `
     import { Client } from "proglog";
     const client = new Client({ servers: [process.argv[2]] });

@@ -27,7 +27,7 @@ async function shownAfter(streams: readonly string[]): Promise<string> {
   }
   runInNewContext(`(async () => {${script}})()`, {
     EventSource,
-    chat: { append: (text: string) => (shown += text.trim()) },
+    document: { getElementById: () => ({ append: (text: string) => (shown += text.trim()) }) },
     location: { reload: () => (shown += "!") },
     fetch: async () => Promise.resolve(new Response("/path")),
     setTimeout: (run: () => void, ms: number) => clock.setTimer(ms, run),

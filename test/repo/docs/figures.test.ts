@@ -24,14 +24,15 @@ test("the README has the ratio of processed jobs", () => {
   expect(read("README.md")).toContain(`${(ours / theirs).toFixed(1)} times as many jobs`);
 });
 
-test("the README has each ratio for many small clients", () => {
-  const measured = rowsOf(page, "200 clients").map(([name, , peer, , ratio]) => [
-    name,
-    peer,
-    ratio,
-  ]);
-  expect(measured).not.toEqual([]);
-  expect(rowsOf("README.md", "200 clients")).toEqual(measured);
+test("the README has the worst and the best ratio for many small clients", () => {
+  const rows = rowsOf(page, "200 clients");
+  expect(rows).not.toEqual([]);
+  for (const peer of new Set(rows.map((row) => row[2]))) {
+    const ratios = rows.filter((row) => row[2] === peer).map((row) => Number(row[4]));
+    const ends = new Set([Math.min(...ratios), Math.max(...ratios)]);
+    const range = Array.from(ends, (ratio) => ratio.toFixed(2)).join("–");
+    expect(read("README.md").replace(/\s+/g, " ")).toContain(`${range} against ${peer ?? ""}`);
+  }
 });
 
 test("the README has the figures for cloud disks", () => {

@@ -1,5 +1,5 @@
 /**
- * Checks the table in "Order" of docs/guide/client-records.md: which calls may not overtake the
+ * Checks the table in "Order" of docs/reference/appends.md: which calls may not overtake the
  * earlier ordered calls to their log, and that a call with `after` fails if one of those is lost.
  */
 import type { AppendOptions } from "../../../src/client/grpc/produce/producer.js";

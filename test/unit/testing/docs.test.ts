@@ -5,16 +5,13 @@
 import { expect, test } from "vitest";
 
 import { TestCluster } from "../../../src/testing/index.js";
+import { runBlock } from "../../e2e/documents/blocks.js";
 import { membersIn } from "../../repo/docs/tables.js";
 import { read } from "../../repo/tidy/tree.js";
 
 const page = read("docs/guide/testing-your-program.md");
 
-const AsyncFunction = Object.getPrototypeOf(async () => {}).constructor as new (
-  ...parts: string[]
-) => (...values: unknown[]) => Promise<void>;
-
-const blocks = [...page.matchAll(/^```js\n([\s\S]*?)^```$/gm)].map((found, at) => ({
+const blocks = [...page.matchAll(/^```ts\n([\s\S]*?)^```$/gm)].map((found, at) => ({
   text: found[1] ?? "",
   at,
 }));
@@ -40,8 +37,7 @@ test.each(blocks)("snippet $at on the page runs as printed", slow, async ({ text
     console: { log: (...line: unknown[]) => lines.push(line) },
     test: (_name: string, run: () => Promise<void>) => tests.push(run),
   };
-  const body = text.replace(/^import .*$/gm, "");
-  await new AsyncFunction(...Object.keys(given), body)(...Object.values(given));
+  await runBlock(text, given);
   for (const run of tests) await run();
   expect(lines).toEqual(printed[at]);
   expect(tests).toHaveLength(at === 1 ? 3 : 0);

@@ -3,25 +3,22 @@ import { createHash } from "node:crypto";
 
 import { expect, onTestFinished, test } from "vitest";
 
+import { ProglogError } from "../../../src/index.js";
 import { TestCluster } from "../../../src/testing/index.js";
+import { runBlock } from "../../e2e/documents/blocks.js";
 import { read } from "../../repo/tidy/tree.js";
 
-const AsyncFunction = Object.getPrototypeOf(async () => {}).constructor as new (
-  ...parts: string[]
-) => (...values: unknown[]) => Promise<void>;
-
-/** Runs the first JavaScript snippet after a heading, and returns what it has printed. */
+/** Runs the first snippet after a heading, and returns what it has printed. */
 async function run(
   page: string,
   names: Readonly<Record<string, unknown>>,
   heading = "# ",
 ): Promise<unknown[]> {
   const rest = read(page).slice(read(page).indexOf(heading));
-  const [, text = ""] = /^```js\n([^]*?)^```$/m.exec(rest) ?? [];
+  const [, text = ""] = /^```[jt]s\n([^]*?)^```$/m.exec(rest) ?? [];
   const printed: unknown[] = [];
-  const given = { ...names, console: { log: (line: unknown) => printed.push(line) } };
-  const body = text.replace(/^import .*$/gm, "");
-  await new AsyncFunction(...Object.keys(given), body)(...Object.values(given));
+  const given = { ...names, ProglogError, console: { log: (line: unknown) => printed.push(line) } };
+  await runBlock(text.replace(/^await using client .*$/m, ""), given);
   return printed;
 }
 
@@ -32,7 +29,7 @@ async function start(): Promise<TestCluster> {
 }
 
 test("ifUnchanged appends a record once, even for another client after a restart", async () => {
-  const page = "docs/guide/client-records.md";
+  const page = "docs/guide/append-once.md";
   const heading = "# Append once, permanently";
   const cluster = await start();
   expect(await run(page, { client: cluster.client() }, heading)).toEqual([true, false]);
@@ -41,13 +38,13 @@ test("ifUnchanged appends a record once, even for another client after a restart
   expect(await cluster.client().log("payments").endOffset()).toBe(1);
 });
 
-test("an atomic append writes an invoice and its mail once", async () => {
+test("an atomic append writes a loan and its reminder once", async () => {
   const page = "docs/guide/atomic-appends.md";
   const client = (await start()).client();
   const first = { offset: 0, count: 1 };
   expect(await run(page, { client })).toEqual([[first, first]]);
   await expect(run(page, { client })).rejects.toMatchObject({ code: "key-changed" });
-  expect(await client.log("mails").endOffset()).toBe(1);
+  expect(await client.log("reminders").endOffset()).toBe(1);
 });
 
 test("a program spreads its keys over two clusters, and finds them again", async () => {

@@ -1,6 +1,6 @@
 /**
  * Which kinds of calls share commits if a program makes them in turn, without awaiting them.
- * "Calls that take a commit each" in docs/guide/client-records.md says the same in words.
+ * "Calls that take a commit each" in docs/reference/appends.md says the same in words.
  */
 import { expect, test } from "vitest";
 
