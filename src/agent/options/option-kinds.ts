@@ -104,7 +104,8 @@ export type OptionRow =
   | (Row<"duration"> & DurationLimits)
   | (Row<"word"> & { readonly words: readonly string[] })
   | Row<"boolean">
-  | Row<"name" | "path" | "pem" | "url" | "bucket" | "address" | "listenAddress">
+  | Row<"name" | "path" | "pem" | "url" | "bucket" | "address">
+  | (Row<"listenAddress"> & { readonly examplePort: number })
   | Row<"addresses" | "origins" | "tags" | "tagValue">;
 
 /** Options by their keys. */
@@ -288,7 +289,7 @@ export function allowedText(row: OptionRow): string {
     case "address":
       return "host:port with a port from 1 to 65535";
     case "listenAddress":
-      return "host:port, such as 127.0.0.1:5000";
+      return `host:port, such as 127.0.0.1:${row.examplePort}`;
     case "addresses":
       return `host:port, or up to ${String(listMax)} of them with commas in between`;
     case "origins":

@@ -32,17 +32,20 @@ const identity = {
   },
   httpAddr: {
     kind: "listenAddress",
+    examplePort: 5000,
     help: "Address to listen on for HTTP. Port 0 takes any free port.",
     default: "127.0.0.1:5000",
     isForGateways: true,
   },
   rpcAddr: {
     kind: "listenAddress",
+    examplePort: 8400,
     help: "Address to listen on for gRPC (clients and other nodes). Port 0 takes any free port.",
     default: "127.0.0.1:8400",
   },
   kafkaAddr: {
     kind: "listenAddress",
+    examplePort: 9092,
     help: "Address to listen on for Kafka's clients. Set it on every node, or on none.",
     default: undefined,
     defaultText: "off",
