@@ -10,17 +10,21 @@ import { read } from "../tidy/tree.js";
 
 const page = "docs/troubleshooting.md";
 
-/** The text below each heading of the second level, by the link to the heading. */
-const sections = new Map(
-  read(page)
-    .split(/^## /m)
-    .slice(1)
-    .map((section) => {
-      const [heading = "", ...lines] = section.split("\n");
-      const anchor = heading.toLowerCase().replaceAll("'", "").replaceAll(" ", "-");
-      return [`${page}#${anchor}`, lines.join("\n")];
-    }),
-);
+/** The text below each heading that `mark` starts, by the link to the heading. */
+function sectionsOf(path: string, mark: RegExp): Map<string, string> {
+  return new Map(
+    read(path)
+      .split(mark)
+      .slice(1)
+      .map((section) => {
+        const [heading = "", ...lines] = section.split("\n");
+        const anchor = heading.toLowerCase().replaceAll("'", "").replaceAll(" ", "-");
+        return [`${path}#${anchor}`, lines.join("\n")];
+      }),
+  );
+}
+
+const sections = sectionsOf(page, /^## /m);
 
 test("each finding is explained in a section", () => {
   const text = [...sections.values()].join("\n");
@@ -37,4 +41,39 @@ test("each alert links to a section that explains it", () => {
 test("the page names no alert that doesn't exist", () => {
   const named = new Set(read(page).match(/(?<=`)Proglog\w+/g));
   expect(named).toEqual(new Set(alertRules.map(({ alert }) => alert)));
+});
+
+/** Users still run the alert rules, charts and nodes that have these links. Never remove one. */
+const releasedLinks = [
+  "docs/operate/damage.md#an-entry-stops-every-node",
+  "docs/operate/damage.md#members-differ",
+  "docs/operate/kubernetes.md#if-a-pod-is-down",
+  "docs/troubleshooting.md#a-certificate-is-refused",
+  "docs/troubleshooting.md#a-member-is-behind",
+  "docs/troubleshooting.md#a-member-is-silent",
+  "docs/troubleshooting.md#a-node-doesnt-run",
+  "docs/troubleshooting.md#a-node-is-overloaded",
+  "docs/troubleshooting.md#a-reader-falls-behind",
+  "docs/troubleshooting.md#a-schedule-is-late",
+  "docs/troubleshooting.md#a-token-is-refused-or-a-removed-one-still-works",
+  "docs/troubleshooting.md#an-erasure-doesnt-end",
+  "docs/troubleshooting.md#compaction-falls-behind",
+  "docs/troubleshooting.md#data-is-damaged",
+  "docs/troubleshooting.md#jobs-dont-run",
+  "docs/troubleshooting.md#many-appends-fail",
+  "docs/troubleshooting.md#members-differ",
+  "docs/troubleshooting.md#repeats-are-appended-again",
+  "docs/troubleshooting.md#the-backup-is-in-doubt",
+  "docs/troubleshooting.md#the-bucket-fails",
+  "docs/troubleshooting.md#the-bucket-isnt-used",
+  "docs/troubleshooting.md#the-disk-is-full",
+  "docs/troubleshooting.md#there-is-no-leader",
+  "docs/troubleshooting.md#writes-time-out",
+];
+
+test("the links in released alerts and messages lead to a section", () => {
+  const broken = releasedLinks.filter(
+    (link) => !sectionsOf(link.replace(/#.*/, ""), /^#+ /m).has(link),
+  );
+  expect(broken).toEqual([]);
 });
