@@ -1,4 +1,4 @@
-/** The steps of docs/operate/machines.md for the loss of a region. */
+/** The steps of docs/operate/lost-majority.md for the loss of a region. */
 import { expect, onTestFinished, test } from "vitest";
 
 import { Client } from "../../../src/index.js";

@@ -29,7 +29,7 @@ const perSurface = 10;
 const streamsMax = 2 * perSurface + 2;
 const recordBytes = 1_000;
 const batchCount = 1_000;
-/** The memory for a reader that has stopped (docs/operate/start.md). */
+/** The memory for a reader that has stopped (docs/reference/resources.md). */
 const stoppedMebibytesMax = 2;
 /** Normal changes of the heap while 100 MB are appended and read. */
 const breathMebibytes = 160;

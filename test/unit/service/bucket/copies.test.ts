@@ -1,4 +1,4 @@
-/** Markers, and the way back after a copy has run (docs/operate/bucket.md). */
+/** Markers, and the way back after a copy has run (docs/reference/bucket.md). */
 import { expect, test } from "vitest";
 
 import { checkBucket } from "../../../../src/restore/bucket/check-bucket.js";
