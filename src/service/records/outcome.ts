@@ -48,8 +48,11 @@ export async function decidedOutcome(
   }
   const known = knownOutcome(replica, producer, log);
   if (known !== undefined) return known;
-  const isCertain = replica.state.settlementOf(producer, log) !== "uncertain";
-  if (isCertain && replica.mayForgetUnapplied) {
+  // A client never appends with the last sequence of a random id. It asks about that one to shut
+  // out all of the id's appends (ADR-0096).
+  const isUnused = producer.sequence === Number.MAX_SAFE_INTEGER && producer.id.startsWith("p/~");
+  const isCertain = isUnused || replica.state.settlementOf(producer, log) !== "uncertain";
+  if (isCertain && !isUnused && replica.mayForgetUnapplied) {
     throw new ProglogError(
       "overloaded",
       "Too many appends are waiting to be committed. Ask again.",
