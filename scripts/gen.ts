@@ -17,7 +17,6 @@ import {
 import { tmpdir } from "node:os";
 import { dirname, join, relative } from "node:path";
 
-import { apiPage, apiPath } from "./api-reference.js";
 import { assetsModule, assetsPath } from "./dashboard.js";
 import { descriptorsModule, descriptorsPath } from "./descriptors.js";
 import { useTools } from "./tools.js";
@@ -82,4 +81,5 @@ update([
 update(await (await import("./options.js")).optionFiles());
 update(await (await import("./monitoring.js")).monitoringFiles());
 update(await (await import("./kafka-offer.js")).kafkaFiles());
+const { apiPage, apiPath } = await import("./api-reference.js");
 update([[apiPath, apiPage()]]);

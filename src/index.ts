@@ -39,7 +39,10 @@ type Later =
   | "bucketBytesPerSecond"
   | "backupIntervalMs"
   | "backupKeepMs";
-/** The options of a node. docs/reference/options.md describes each of them. */
+/**
+ * The options of a node. `startNode` takes any of them, and the others have their defaults. Sizes
+ * are in bytes. docs/reference/options.md has the allowed values.
+ */
 export type NodeOptions = Omit<AllOptions, Later> & Partial<Pick<AllOptions, Later>>;
 export type { RunningNode } from "./agent/running-node.js";
 export { Client };

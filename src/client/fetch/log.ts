@@ -36,17 +36,17 @@ import { toJson } from "./servers.js";
 import type { FetchTransport } from "./transport.js";
 import { warnOfUndefined } from "../core/options/undefined-options.js";
 
-type StreamTerms = Omit<HttpProduceOptions, "key" | "expectedOffset">;
-type StreamValue = HttpValue | RecordInput;
+type HttpStreamTerms = Omit<HttpProduceOptions, "key" | "expectedOffset">;
+type HttpStreamValue = HttpValue | RecordInput;
 
 /** Reads and appends the records of one key. `log.stream(key)` returns one. */
-export type HttpRecordStream = KeyStream<HttpConsumedRecord, StreamValue, StreamTerms>;
+export type HttpRecordStream = KeyStream<HttpConsumedRecord, HttpStreamValue, HttpStreamTerms>;
 
 /** The types of this client's records, options and receipts. */
 export interface HttpKinds {
   readonly item: HttpConsumedRecord;
   readonly cursorItem: HttpCursorRecord;
-  readonly streamTerms: StreamTerms;
+  readonly streamTerms: HttpStreamTerms;
   readonly produceOptions: HttpProduceOptions;
   readonly batchOptions: HttpBatchOptions;
   readonly receipt: HttpReceipt;
@@ -73,8 +73,8 @@ const produceNames = ["key", "headers", ...termNames];
 export class HttpLog extends LogBase<
   HttpConsumedRecord,
   HttpCursorRecord,
-  StreamValue,
-  StreamTerms
+  HttpStreamValue,
+  HttpStreamTerms
 > {
   readonly #log: LogLookup;
   readonly #pending: HttpLogParts["pending"];

@@ -33,7 +33,7 @@ export interface AddedMember {
   readonly rpcAddr: string;
   /** Its HTTP address. */
   readonly httpAddr: string;
-  /** Its tags; undefined if a node of release 0.1.0 answers. */
+  /** Its tags, if the node that answers reports them. */
   readonly tags?: Tags;
 }
 

@@ -35,10 +35,7 @@ export interface MemberStatus {
   readonly aliveSince: string | null;
   /** When it joined (RFC 3339). Missing if that was before the reporting node started. */
   readonly joinedAt?: string | undefined;
-  /**
-   * Its `--tag` options, such as `{ zone: "eu-1" }`; undefined if the node that answered runs
-   * release 0.1.0.
-   */
+  /** Its `--tag` options, such as `{ zone: "eu-1" }`, if the node that answers reports them. */
   readonly tags?: Readonly<Record<string, string>> | undefined;
 }
 
@@ -66,7 +63,7 @@ export interface ClusterStatus {
   readonly startOffset: number;
   /** The offset after the last record in that log. */
   readonly endOffset: number;
-  /** A position for the `since` of an append. Missing before release 0.6.0. */
+  /** A position for the `since` of an append, if the node that answers reports one. */
   readonly position?: number;
   /** `local`: the node has no contact with a leader, and reports its own view. */
   readonly source: "leader" | "local";
