@@ -1,5 +1,5 @@
 /**
- * Which disk format each feature needs. docs/reference/formats.md describes the formats.
+ * Which disk format each feature needs. docs/internals/formats.md describes the formats.
  *
  * Never change the number of a released feature: members of all releases must agree on it.
  */

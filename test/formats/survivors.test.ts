@@ -24,7 +24,7 @@ function rewrite(batches: readonly (readonly string[])[], runs: readonly number[
   return frames.take();
 }
 
-test("a frame of survivors has the bytes that docs/reference/formats.md describes", () => {
+test("a frame of survivors has the bytes that docs/internals/formats.md describes", () => {
   const frames = rewrite([[..."abc"], [..."def"]], [0, 1, 2, 1, 1, 1]);
   const header = [
     "01180000", // version, kind, no preamble

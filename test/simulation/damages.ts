@@ -4,7 +4,7 @@
  *
  * The next damage waits until the cluster is healthy again. Only the last group of frames that a
  * node wrote to its Raft log is spared: damage there can't be told from a torn write
- * (docs/reference/formats.md).
+ * (docs/internals/formats.md).
  */
 import { SeededRandom } from "../../src/testing/seeded-random.js";
 import { SimulatedDirectory } from "../../src/testing/simulated/file-system.js";

@@ -140,7 +140,7 @@ function readFrames(bytes: Buffer): readonly HeldFrame[] {
 
 /**
  * Returns how much of a Raft log file had been durable before its last frame was written. Damage
- * before this position can't be mistaken for a torn tail (see docs/reference/formats.md).
+ * before this position can't be mistaken for a torn tail (see docs/internals/formats.md).
  */
 export function provenBytes(bytes: Buffer): number {
   if (bytes.length < raftFileHeaderBytes) return 0;

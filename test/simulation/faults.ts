@@ -643,7 +643,7 @@ export class Faults {
     const held = node.disk.durableBytes(path) ?? Buffer.alloc(0);
     // The newest Raft file is only prepared, and the one before it is being written. Damage to the
     // last synced write of that file can't be told from a torn tail (see
-    // docs/reference/formats.md).
+    // docs/internals/formats.md).
     const isSealed = !isRaft || rafts.indexOf(path) < rafts.length - 2;
     const bytes = isSealed ? held.length : provenBytes(held);
     const from = isRaft ? raftFileHeaderBytes : 0;

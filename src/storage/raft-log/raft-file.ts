@@ -21,7 +21,7 @@
  *
  * One risk remains: damage in the very last synced write looks like a torn tail. After a clean
  * stop, such damage is detected, because the file then ends with a frame whose barrier covers
- * everything (docs/reference/formats.md).
+ * everything (docs/internals/formats.md).
  */
 import { crc32 } from "node:zlib";
 

@@ -47,7 +47,7 @@ function isCompressed(bytes: Buffer): boolean {
   return bytes.toString("latin1", 0, 8) === "PLBROTLI";
 }
 
-/** The plain bytes of a compressed segment (docs/reference/formats.md). */
+/** The plain bytes of a compressed segment (docs/internals/formats.md). */
 function unpack(bytes: Buffer): Buffer {
   const count = Math.ceil(bytes.readUInt32BE(16) / bytes.readUInt32BE(12));
   const endOf = (block: number): number =>

@@ -6,7 +6,6 @@ import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
 import {
   cpSync,
-  existsSync,
   mkdirSync,
   mkdtempSync,
   readdirSync,
@@ -23,6 +22,7 @@ import { promisify } from "node:util";
 import { build } from "esbuild";
 import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
 
+import { brokenLinks } from "../../repo/tidy/links.js";
 import { read, root } from "../../repo/tidy/tree.js";
 import { report, until } from "../../support/cluster/poll.js";
 import { freePort } from "../../support/cluster/ports.js";
@@ -232,17 +232,17 @@ test("a node runs from one file that a bundler made, with only its native part b
 });
 
 test("the package holds the program, its types and its documents, and nothing else", () => {
-  const documents = ["CHANGELOG.md", "CONTRIBUTING.md", "LICENSE", "README.md", "deploy", "docs"];
+  const documents = ["CHANGELOG.md", "LICENSE", "README.md", "deploy", "docs"];
   const names = readdirSync(installed(".")).filter((name) => name !== "node_modules");
   expect(names.sort()).toEqual([...documents, "bin", "dist", "package.json", "proto"].sort());
 });
 
-test("the links of the installed README lead to installed files", () => {
-  const links = [...readFileSync(installed("README.md"), "utf8").matchAll(/\]\((?!\w+:)([^)#]+)/g)];
-  expect(links).not.toEqual([]);
-  expect(links.map(([, path = ""]) => path).filter((path) => !existsSync(installed(path)))).toEqual(
-    [],
-  );
+test("the installed manual has no internals, and its links lead to installed files", () => {
+  const paths = readdirSync(installed("."), { recursive: true, encoding: "utf8" });
+  expect(paths.filter((path) => /^docs\/(adr|internals)/.test(path))).toEqual([]);
+  const pages = paths.filter((path) => path.endsWith(".md") && !path.startsWith("node_modules"));
+  expect(pages).toEqual(expect.arrayContaining(["README.md", "CHANGELOG.md", "docs/README.md"]));
+  expect(brokenLinks(installed("."), pages).filter(({ isNamed }) => !isNamed)).toEqual([]);
 });
 
 test("the library imports each dependency and no other package", () => {

@@ -4,11 +4,12 @@
  * Forbidden texts are put together from parts here, so that this file doesn't report itself.
  */
 import { existsSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { join } from "node:path";
 
 import { describe, expect, test } from "vitest";
 
 import config from "../../../vitest.config.js";
+import { brokenLinks, linksOf } from "./links.js";
 import { filesUnder, read, root, sourceFiles } from "./tree.js";
 
 const columnsMax = 100;
@@ -96,45 +97,23 @@ describe("every file", () => {
 describe("documents", () => {
   const documents = ours.filter((path) => path.endsWith(".md"));
 
-  /** The anchor that GitHub gives a heading. */
-  function anchor(heading: string): string {
-    return heading
-      .toLowerCase()
-      .replace(/[`*]/g, "")
-      .replace(/\[([^\]]*)\]\([^)]*\)/g, "$1")
-      .replace(/[^\p{L}\p{N}\s_-]/gu, "")
-      .trim()
-      .replace(/\s/g, "-");
-  }
-
-  function withoutCode(text: string): string {
-    return text.replace(/^( *)(```|~~~)[\s\S]*?^\1\2/gm, "").replace(/`[^`\n]*`/g, "");
-  }
-
-  function anchorsOf(path: string): string[] {
-    const text = read(path).replace(/^( *)(```|~~~)[\s\S]*?^\1\2/gm, "");
-    return [...text.matchAll(/^#{1,6} +(.+)$/gm)].map((found) => anchor(found[1] ?? ""));
-  }
-
   test("have no broken links", () => {
-    const anchors = new Map(documents.map((path) => [path, anchorsOf(path)]));
-    const broken = documents.flatMap((path) =>
-      [...withoutCode(read(path)).matchAll(/\]\(<?([^)\s>]+)>?(?: "[^"]*")?\)/g)].flatMap(
-        (found) => {
-          const link = found[1] ?? "";
-          if (/^[a-z][a-z0-9+.-]*:/i.test(link)) return [];
-          const [file = "", heading] = link.split("#");
-          const target = file === "" ? path : join(dirname(path), file);
-          if (!existsSync(join(root, target))) return [`${path}: ${link}`];
-          const isMissing =
-            heading !== undefined &&
-            target.endsWith(".md") &&
-            anchors.get(target)?.includes(heading) !== true;
-          return isMissing ? [`${path}: ${link}`] : [];
-        },
-      ),
+    expect(brokenLinks(root, documents)).toEqual([]);
+  });
+
+  test("link only to the package's files, if they are in the package", () => {
+    const { files } = JSON.parse(read("package.json")) as { readonly files: string[] };
+    const rules = ["README.md", "LICENSE", "package.json", ...files];
+    const isPacked = (path: string): boolean =>
+      rules
+        .findLast((rule) => `${path}/`.startsWith(`${rule.replace("!", "")}/`))
+        ?.startsWith("!") === false;
+    const leaving = documents.filter(isPacked).flatMap((page) =>
+      linksOf(page, read(page))
+        .filter(({ path, isNamed }) => !isNamed && !isPacked(path))
+        .map(({ path }) => `${page}: ${path}`),
     );
-    expect(broken).toEqual([]);
+    expect(leaving, "Name the path in code style instead (CONTRIBUTING.md)").toEqual([]);
   });
 
   test("cite only decision records that exist", () => {
@@ -207,8 +186,8 @@ describe("the index of documents", () => {
   test("links to every page", () => {
     const pages = filesUnder("docs").filter((path) => path.endsWith(".md"));
     const unlisted = pages.filter((path) => {
-      // The decision records have an index of their own.
-      const folder = /^docs\/adr\/\d/.test(path) ? "docs/adr/" : "docs/";
+      // The folders that the package leaves out have indexes of their own.
+      const folder = /^docs\/(adr|internals)\//.exec(path)?.[0] ?? "docs/";
       const index = `${folder}README.md`;
       return path !== index && !read(index).includes(`](${path.slice(folder.length)})`);
     });

@@ -1,4 +1,4 @@
-/** Reads names and objects by docs/reference/formats.md, without the code under test. */
+/** Reads names and objects by docs/internals/formats.md, without the code under test. */
 import { crc32 } from "node:zlib";
 
 import type { BaseRow } from "../../../src/storage/checkpoint/checkpoint.js";

@@ -1,5 +1,5 @@
 /**
- * Compares the byte tables of docs/reference/formats.md with the bytes that the code writes. Each
+ * Compares the byte tables of docs/internals/formats.md with the bytes that the code writes. Each
  * row's position and type must give the value that was written.
  */
 import { readFileSync } from "node:fs";
@@ -30,10 +30,10 @@ import {
 } from "../../../src/storage/raft-log/raft-file.js";
 
 /** Prettier pads the cells of tables. One space is enough here. */
-const text = readFileSync(
-  new URL("../../../docs/reference/formats.md", import.meta.url),
-  "utf8",
-).replace(/ {2,}/g, " ");
+const text = ["internals/formats.md", "reference/record-batches.md"]
+  .map((page) => readFileSync(new URL(`../../../docs/${page}`, import.meta.url), "utf8"))
+  .join("")
+  .replace(/ {2,}/g, " ");
 
 interface Row {
   readonly at: number;
@@ -44,7 +44,7 @@ interface Row {
 /** The rows of the byte table under a heading that have a position and a type. */
 function rowsUnder(heading: string): Row[] {
   const start = text.indexOf(`\n${heading}\n`);
-  if (start < 0) throw new Error(`docs/reference/formats.md has no heading "${heading}"`);
+  if (start < 0) throw new Error(`docs/internals/formats.md has no heading "${heading}"`);
   const table = text.slice(text.indexOf("| at |", start));
   const rows: Row[] = [];
   for (const line of table.split("\n").slice(2)) {
@@ -79,11 +79,11 @@ function decodedBy(heading: string, bytes: Buffer): Record<string, number | stri
   );
 }
 
-describe("docs/reference/formats.md", () => {
+describe("docs/internals/formats.md", () => {
   test("describes a record as it is encoded", () => {
     const record = { value: Buffer.from('"v"'), key: "key", headers: { n: "w" }, json: true };
     const bytes = encodeRecords([record]);
-    expect(decodedBy("## Record", bytes)).toEqual({
+    expect(decodedBy("# The bytes of a record batch", bytes)).toEqual({
       "bytes that follow this field": bytes.length - 4,
       attributes: 7,
     });

@@ -55,7 +55,7 @@ function isWhole(buffer: Buffer, position = 0): boolean {
 }
 
 describe("a frame", () => {
-  test("has the bytes that docs/reference/formats.md describes", () => {
+  test("has the bytes that docs/internals/formats.md describes", () => {
     const frame = build({}, Buffer.from("pre"), Buffer.from("body"));
     const golden = [
       "9d0d683a", // CRC-32 of bytes 4..64 and of the preamble

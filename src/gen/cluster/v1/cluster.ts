@@ -275,7 +275,7 @@ export interface BackupRequest {
   format?: number | undefined;
 }
 
-/** The next bytes of the file that `proglog restore` reads (docs/reference/formats.md). */
+/** The next bytes of the file that `proglog restore` reads (docs/internals/formats.md). */
 export interface BackupResponse {
   data: Buffer;
 }

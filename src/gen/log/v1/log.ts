@@ -543,7 +543,7 @@ export interface Server {
 export interface ProduceBatchRequest {
   /** Chosen by the client. The answer has the same id. */
   id: bigint;
-  /** Encoded records, one after the other. docs/reference/formats.md describes the encoding ("Record"). */
+  /** Encoded records, one after the other. docs/reference/record-batches.md describes the encoding. */
   records: Buffer;
   /** Number of records in `records`. */
   count: number;
@@ -556,7 +556,7 @@ export interface ProduceBatchRequest {
   /**
    * Who appends, 1 to 126 bytes. A batch that is repeated with the same producer_id and sequence is
    * applied only once. In a call that another node relays, this is the producer's id in the log,
-   * with its prefix (docs/reference/formats.md, "Condition block").
+   * with its prefix (docs/internals/formats.md, "Condition block").
    */
   producerId?:
     | string
@@ -909,7 +909,7 @@ export interface ConsumeBatchesResponse {
   /** With a count but no `records`, the message is a hole: that many records were removed. */
   count: number;
   timestampMs: bigint;
-  /** Encoded records, one after the other. docs/reference/formats.md describes the encoding ("Record"). */
+  /** Encoded records, one after the other. docs/reference/record-batches.md describes the encoding. */
   records: Buffer;
   /**
    * Only if the request has `gaps`: for each record, its offset minus `offset`, as 2 bytes,

@@ -83,7 +83,7 @@ export interface AppendRequest {
   commitIndex: bigint;
   /** The leader's latest read round. The response repeats it. */
   round: bigint;
-  /** Entries as frames, one after the other. docs/reference/formats.md describes them. */
+  /** Entries as frames, one after the other. docs/internals/formats.md describes them. */
   frames: Buffer;
 }
 
@@ -155,7 +155,7 @@ export interface FetchSnapshotRequest {
 export interface FetchSnapshotResponse {
   part:
     | //
-    /** The checkpoint comes first, in as many pieces as necessary. docs/reference/formats.md describes it. */
+    /** The checkpoint comes first, in as many pieces as necessary. docs/internals/formats.md describes it. */
     { $case: "checkpoint"; value: Buffer }
     | { $case: "chunk"; value: SegmentChunk }
     | undefined;

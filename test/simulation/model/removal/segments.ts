@@ -1,5 +1,5 @@
 /**
- * Reads the files of rewritten segments, by docs/reference/formats.md, and compares them with the
+ * Reads the files of rewritten segments, by docs/internals/formats.md, and compares them with the
  * ledger. A file has exactly the records that no entry up to its rewrite has removed, with their
  * offsets, times and bytes. Its checksum is the same on all nodes, so one good copy is enough.
  */
