@@ -1,0 +1,78 @@
+/**
+ * The settings of VitePress. The pages are written for a git host, so these turn off the syntax
+ * that only VitePress has: Vue's tags, `{{ }}`, and attributes in braces.
+ */
+import { anchorOf } from "../../test/repo/tidy/links.js";
+import { indexes } from "./pages.js";
+import { sidebarOf } from "./sidebar.js";
+
+/** What we use of markdown-it, whose types are only installed with VitePress. */
+interface Markdown {
+  readonly renderer: {
+    readonly rules: Record<"text" | "code_inline", (...given: unknown[]) => string>;
+  };
+  render(text: string, page: object): string;
+}
+
+function keepText({ renderer: { rules } }: Markdown): void {
+  const { text, code_inline: code } = rules;
+  rules.text = (...given) =>
+    text(...given)
+      .replaceAll("{", "&#123;")
+      .replaceAll("&lt;br&gt;", "<br>");
+  rules.code_inline = (...given) => code(...given).replace("<code", "<code v-pre");
+}
+
+const search = {
+  detailedView: true,
+  _render: (text: string, page: { relativePath: string }, markdown: Markdown) =>
+    /^(files|test|docs\/adr)\//.test(page.relativePath) ? "" : markdown.render(text, page),
+  miniSearch: {
+    searchOptions: {
+      combineWith: "AND",
+      // As the start of a word, "a" would match nearly everything.
+      processTerm: (word: string) =>
+        /^(a|an|the|i|do|how|to|of|in|is|my)$/i.test(word) ? null : word.toLowerCase(),
+      // The guides come first. Otherwise the many short sections of the API would hide them.
+      boostDocument: (id: string) => (/internals|reference\/api|CHANGELOG/.test(id) ? 0.3 : 1),
+    },
+  },
+};
+
+/** Makes room for wide tables and programs. Pictures are drawn for a light page. */
+const style = `
+html:root { --vp-code-font-size: 0.8125em }
+#app .VPDoc .content-container { max-width: none }
+#app .VPDoc .content { padding-inline: 0 }
+#app .vp-doc :is(th, td) { padding: 6px 8px; vertical-align: top }
+#app .vp-doc img { background: white; border-radius: 8px }`;
+
+export const config = {
+  title: "proglog",
+  description: "A replicated commit log for Node.js",
+  head: [
+    // Keeps browsers from asking for an icon.
+    ["link", { rel: "icon", href: "data:," }],
+    ["style", {}, style],
+  ],
+  // Otherwise each page has a copy of the sidebar's data.
+  metaChunk: true,
+  markdown: {
+    html: false,
+    linkify: false,
+    attrs: { disable: true },
+    anchor: { slugify: anchorOf },
+    config: keepText,
+  },
+  themeConfig: {
+    nav: [
+      { text: "Manual", link: "/docs/" },
+      { text: "API", link: "/docs/reference/api" },
+      { text: "Changelog", link: "/CHANGELOG" },
+    ],
+    sidebar: indexes.flatMap(sidebarOf).map((group, nth) => ({ ...group, collapsed: nth > 0 })),
+    outline: [2, 3],
+    search: { provider: "local", options: search },
+  },
+  vite: { build: { chunkSizeWarningLimit: 4000 } },
+};

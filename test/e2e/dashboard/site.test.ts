@@ -1,0 +1,84 @@
+/** The site that `npm run docs` serves, in Chromium. */
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { join } from "node:path";
+
+import { expect, onTestFinished, test } from "vitest";
+
+import { collectPages } from "../../../scripts/site/pages.js";
+import { root } from "../../repo/tidy/tree.js";
+import { openBrowser, whyNoBrowser } from "../../support/browser.js";
+import { freePort } from "../../support/cluster/ports.js";
+import { skipWithout } from "../../support/needs.js";
+import { installOnDemand } from "../../support/on-demand.js";
+
+async function whyNoVitePress(): Promise<string | undefined> {
+  try {
+    await installOnDemand(join(root, "scripts/on-demand/site"));
+    return undefined;
+  } catch (error) {
+    if (!/\b(ENOTFOUND|EAI_AGAIN|ECONNREFUSED|ETIMEDOUT)\b/.test(String(error))) throw error;
+    return "no package registry can be reached";
+  }
+}
+
+/** Returns the site's address. */
+async function serve(): Promise<string> {
+  const words = ["--import", "tsx", "scripts/site/site.ts", "--port", String(await freePort())];
+  const child = spawn(process.execPath, words, { cwd: root });
+  const ended = once(child, "close");
+  onTestFinished(async () => {
+    child.kill();
+    await ended;
+  });
+  let printed = "";
+  child.stderr.on("data", (bytes) => (printed += String(bytes)));
+  for await (const bytes of child.stdout) {
+    printed += String(bytes);
+    const address = /The manual is at (\S+)\n/.exec(printed)?.[1];
+    if (address !== undefined) return address;
+  }
+  await ended;
+  throw new Error(printed);
+}
+
+/** The links of all pages that lead to no file or no anchor. */
+async function deadLinks(site: string): Promise<string[]> {
+  const targets = new Set<string>();
+  const links = new Set<string>();
+  for (const place of collectPages().keys()) {
+    const address = new URL(place.replace(/index\.md$/, "").replace(/\.md$/, ".html"), site).href;
+    if (!place.endsWith(".md")) continue;
+    const html = await (await fetch(address)).text();
+    expect(html, place).toContain("<h1");
+    targets.add(address);
+    for (const [, id = ""] of html.matchAll(/ id="([^"]+)"/g)) targets.add(`${address}#${id}`);
+    for (const [, link = ""] of html.matchAll(/<a [^>]*?href="([^":]+)"/g))
+      links.add(new URL(link, address).href);
+  }
+  return [...links].filter((link) => !targets.has(link));
+}
+
+test("the site has no dead links, and a reader finds pages on a desktop and a phone", async (context) => {
+  skipWithout(context, "browser", whyNoBrowser);
+  skipWithout(context, "registry", await whyNoVitePress());
+  const site = await serve();
+  expect(await deadLinks(site)).toEqual([]);
+
+  const { page, said, asked, close } = await openBrowser();
+  onTestFinished(close);
+  await page.goto(`${site}CONTRIBUTING.html`, { waitUntil: "networkidle" });
+  expect(await page.locator("main").innerText()).toContain("<x> and {{ y }} stay text");
+  await page.getByRole("button", { name: "Search" }).click();
+  await page.getByRole("searchbox").fill("NodeOptions");
+  await page.locator('a.result[href$="#nodeoptions"]').click();
+  await page.locator("h3#nodeoptions").waitFor();
+
+  await page.setViewportSize({ width: 375, height: 700 });
+  await page.getByRole("button", { name: "Menu" }).click();
+  await page.locator('.VPSidebar a[href$="/tutorial.html"]').click();
+  await page.locator(".vp-doc._docs_guide_tutorial").waitFor();
+  expect(await page.evaluate("document.documentElement.scrollWidth")).toBeLessThanOrEqual(375);
+  expect(said).toEqual([]);
+  expect(asked.filter((address) => !address.startsWith(site))).toEqual([]);
+}, 600_000);
