@@ -41,6 +41,7 @@ export function unpackForEach(format: string, hear: (answers: unknown) => void):
 
 export interface Addresses {
   readonly httpAddr: string;
+  readonly rpcAddr: string;
   readonly kafkaAddr: string;
 }
 
@@ -56,7 +57,7 @@ export async function withNode<T>(
   try {
     // This call waits until a leader has confirmed the end of the log.
     await node.client.endOffset();
-    return await work({ httpAddr: node.httpAddr, kafkaAddr });
+    return await work({ httpAddr: node.httpAddr, rpcAddr: node.rpcAddr, kafkaAddr });
   } finally {
     await node.close();
   }
