@@ -158,7 +158,7 @@ interface Placed extends Markable {
 }
 
 /**
- * Reads and appends the records of one key. `log.stream(key)` returns one. See docs/guide/logs.md.
+ * Reads and appends the records of one key. `log.stream(key)` returns one. See docs/guide/keys.md.
  */
 export class KeyStream<Item extends Placed, Value, Terms extends KeyTerms> {
   readonly key: string;

@@ -87,7 +87,7 @@ const busyMsMax = 20;
 
 /**
  * The newest record of each key, kept current. `await log.table()` returns one. See
- * docs/guide/typed-values.md.
+ * docs/guide/tables.md.
  */
 export class Table<Row> {
   readonly #parts: TableParts<Row>;
