@@ -13,8 +13,8 @@ const help = `npm run bench -- [options]
   --peer redis     instead, compare them with Redis streams
   --peer bullmq    instead, compare work queues with BullMQ on Redis
   --clients N      instead, measure N clients with one small call in flight each: alone, or with
-                   --peer etcd, --peer bullmq or --against. Its defaults are --warm-up 10,
-                   --seconds 5, --records 400000 and
+                   --peer etcd, --peer bullmq or --against. Its defaults are --warm-calls 20000,
+                   --warm-up 0.5, --seconds 1.5, --records 400000 and
                    --only jobs,last,update,commit,atomic,offset,compressed,append
   --idle N         with --clients: N more workers or cursors wait beside the busy ones
   --profiles DIR   with --clients: write CPU profiles of the leader and the client for each row
@@ -40,6 +40,7 @@ const help = `npm run bench -- [options]
   --delayed N      with --queues: jobs that are delayed, or wait by priority (default 1000000)
   --seconds N      measure each round for N seconds (default 2.5, with --cloud 8)
   --warm-up N      run each round for N seconds before it is measured (default 1.5)
+  --warm-calls N   each side makes at least N calls of a point before its rounds (default 5000)
   --run-in N       put the nodes under load for N seconds before the first point (default 25)
   --window N       divide the records in flight into N batches (default 2)
   --only TEXT      measure only points or rows whose names contain TEXT ("128 B", "http,sse")
@@ -77,6 +78,7 @@ const flags = {
   delayed: { type: "string" },
   seconds: { type: "string" },
   "warm-up": { type: "string" },
+  "warm-calls": { type: "string" },
   "run-in": { type: "string" },
   set: { type: "string", default: "usual" },
   window: { type: "string" },
@@ -114,6 +116,8 @@ export interface BenchOptions {
   readonly delayed: number | undefined;
   readonly window: number | undefined;
   readonly timing: Timing;
+  /** V8 compiles code after a number of calls. A fixed time would leave slow points cold. */
+  readonly warmCalls: number;
   /**
    * V8 needs about 25 s of load on two processors to compile the code of the nodes. In this time,
    * the Raft logs also start to recycle their files.
@@ -133,7 +137,7 @@ export function readOptions(): BenchOptions | string {
   const { set } = values;
   if (set !== "usual" && set !== "costs") throw new Error("--set must be usual or costs");
   const clients = countOf("--clients", values.clients);
-  const seconds = values.quick ? 1 : values.cloud ? 8 : clients === undefined ? 2.5 : 5;
+  const seconds = values.quick ? 1 : values.cloud ? 8 : clients === undefined ? 2.5 : 1.5;
   return {
     isJson: values.json,
     isQuick: values.quick,
@@ -162,8 +166,10 @@ export function readOptions(): BenchOptions | string {
     workers: numberOf(values.workers),
     delayed: numberOf(values.delayed),
     window: numberOf(values.window),
+    warmCalls:
+      countOf("--warm-calls", values["warm-calls"]) ?? (clients === undefined ? 5000 : 20_000),
     timing: {
-      warmUpMs: 1000 * (numberOf(values["warm-up"]) ?? (clients === undefined ? 1.5 : 10)),
+      warmUpMs: 1000 * (numberOf(values["warm-up"]) ?? (clients === undefined ? 1.5 : 0.5)),
       measureMs: 1000 * (numberOf(values.seconds) ?? seconds),
     },
     runInMs: 1000 * (numberOf(values["run-in"]) ?? 25),

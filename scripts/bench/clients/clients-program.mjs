@@ -13,7 +13,7 @@ process.on("disconnect", () => process.exit());
 process.on("message", async ({ task, row, leader }) => {
   if (task === "fill") await (await system).fill(row, leader);
   if (task === "start") await (await system).rows[row]((load = new Load()), leader);
-  if (task === "end") await load.end();
+  if (["rest", "resume", "end"].includes(task)) await load[task]();
   const { user, system: kernel } = process.cpuUsage();
   process.send({ count: load.count, ms: performance.now(), cpuMicroseconds: user + kernel });
 });

@@ -1,6 +1,6 @@
 /**
  * `npm run bench -- --clients N`: many clients, each with its own connection and one small call in
- * flight. All systems get their data first, and then take turns at each row.
+ * flight. All systems get their data first, and then take turns in the rounds of each row.
  */
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
@@ -64,7 +64,7 @@ function rowsOf({ peer, against, only, idle }: BenchOptions): Row[] {
 
 async function ask(
   { program }: Side,
-  task: "fill" | "start" | "count" | "end",
+  task: "fill" | "start" | "count" | "rest" | "resume" | "end",
   terms: object = {},
 ): Promise<Progress> {
   program.send({ task, ...terms });
@@ -86,26 +86,50 @@ async function watch(side: Side, leaderPid: number, { measureMs }: Timing): Prom
   };
 }
 
-async function measure(side: Side, row: Row, timing: Timing): Promise<Figures> {
+/** Starts the clients of a row, and lets them rest after `calls`. @returns The leader's process. */
+async function warmUp(side: Side, row: Row, calls: number): Promise<number> {
   await side.settle?.(row === "compressed");
   const leader = await side.leader();
   await ask(side, "start", { row, leader });
-  for (const endMs = Date.now() + patience.timeoutMs; (await ask(side, "count")).count === 0;) {
-    if (Date.now() > endMs) throw new Error(`${side.name} answers no call of the row ${row}`);
+  for (const endMs = Date.now() + patience.timeoutMs; (await ask(side, "count")).count < calls;) {
+    if (Date.now() > endMs) throw new Error(`${side.name} answers too few calls of the row ${row}`);
     await pause(100);
   }
+  await ask(side, "rest");
+  return leader.pid;
+}
+
+async function takeTurn(side: Side, row: Row, leaderPid: number, timing: Timing): Promise<Figures> {
+  await ask(side, "resume");
   await pause(timing.warmUpMs);
-  const run = async () => watch(side, leader.pid, timing);
+  const run = async () => watch(side, leaderPid, timing);
   const name = `${side.name}-${row}`;
-  const pids = { [`${name}-leader`]: leader.pid, [`${name}-client`]: side.program.pid };
+  const pids = { [`${name}-leader`]: leaderPid, [`${name}-client`]: side.program.pid };
   const figures = await (side.profiles === undefined
     ? run()
     : withProfiles(side.profiles, pids, run));
-  await ask(side, "end");
-  if ((await side.leader()).pid !== leader.pid) {
+  await ask(side, "rest");
+  if ((await side.leader()).pid !== leaderPid) {
     throw new Error(`the leader of ${side.name} has changed during the row ${row}`);
   }
   return figures;
+}
+
+/** @returns The rounds of each side, the slowest first. */
+async function measure(
+  sides: readonly Side[],
+  row: Row,
+  { warmCalls, rounds, timing }: BenchOptions,
+): Promise<Figures[][]> {
+  const all = [];
+  for (const side of sides) {
+    all.push({ side, pid: await warmUp(side, row, warmCalls), turns: new Array<Figures>() });
+  }
+  for (let round = 0; round < rounds; round += 1) {
+    for (const { side, pid, turns } of all) turns.push(await takeTurn(side, row, pid, timing));
+  }
+  for (const side of sides) await ask(side, "end");
+  return all.map(({ turns }) => turns.sort((a, b) => a.callsPerSecond - b.callsPerSecond));
 }
 
 const whole = (figure = Number.NaN): string => figure.toFixed(0);
@@ -157,20 +181,22 @@ export async function compareClients(
   options: BenchOptions,
   say: (line: string) => void,
 ): Promise<object> {
-  const { idle, records = 400_000, timing, within, profiles } = options;
+  const { idle, records = 400_000, warmCalls, rounds, timing, within, profiles } = options;
   const rows = rowsOf(options);
   // The load also runs while its clients and the profilers start.
-  const runMs = timing.warmUpMs + timing.measureMs + 2000;
-  const settings = { clients, idle, records, runMs, within, profiles };
+  const runMs = rounds * (timing.warmUpMs + timing.measureMs) + 2000;
+  const settings = { clients, idle, records, warmCalls, runMs, within, profiles };
   const fill = async (side: Side): Promise<void> => {
     const startMs = performance.now();
     for (const row of rows) await ask(side, "fill", { row, leader: await side.leader() });
     await side.settle?.(false);
     say(`${side.name} has its data after ${whole((performance.now() - startMs) / 1000)} s`);
   };
-  const turn = async (side: Side, row: Row): Promise<Figures> => {
-    const figures = await measure(side, row, timing);
-    say(lineOf(row, figures));
+  const medianOf = (row: Row, turns: readonly Figures[] = []): Figures => {
+    const figures = turns[Math.floor(turns.length / 2)];
+    if (figures === undefined) throw new Error("--rounds must be at least 1");
+    const rates = turns.map(({ callsPerSecond }) => whole(callsPerSecond));
+    say(`${lineOf(row, figures)}; all rounds: ${rates.join(" ")}`);
     return figures;
   };
   const results: Result[] = [];
@@ -178,7 +204,8 @@ export async function compareClients(
     withProglog(undefined, settings, async (own) => {
       await Promise.all([fill(own), peer && fill(peer)]);
       for (const row of rows) {
-        results.push({ row, own: await turn(own, row), peer: peer && (await turn(peer, row)) });
+        const [ours, theirs] = await measure(peer ? [own, peer] : [own], row, options);
+        results.push({ row, own: medianOf(row, ours), peer: theirs && medianOf(row, theirs) });
       }
     }),
   );

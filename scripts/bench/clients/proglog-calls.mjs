@@ -14,7 +14,7 @@ const only =
   () =>
     Client.connect({ ...options, servers: [address], discovery: false });
 /** Enough for 50 000 commits a second. */
-const feedRecords = Math.ceil((50 * settings.runMs) / settings.clients);
+const feedRecords = Math.ceil((settings.warmCalls + 50 * settings.runMs) / settings.clients);
 const idlePerClient = 10;
 /** The limit of a queue. Further idle workers wait at the queues of an empty log. */
 const workersMax = 1000;

@@ -19,7 +19,8 @@ export interface Settings {
   /** Workers or cursors that wait beside the busy ones. */
   readonly idle: number | undefined;
   readonly records: number;
-  /** How long the load of a row runs. */
+  readonly warmCalls: number;
+  /** How long the load of a row runs after these calls. */
   readonly runMs: number;
   readonly within: string;
   readonly profiles: string | undefined;

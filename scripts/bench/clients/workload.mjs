@@ -8,7 +8,7 @@ export const recordsPerKey = 4;
 const keyCount = Math.floor(settings.records / recordsPerKey);
 const jobMs = 10;
 /** More jobs than the workers can do, even if the queue takes no time. */
-export const backlog = Math.ceil((settings.clients * settings.runMs) / jobMs);
+export const backlog = settings.warmCalls + Math.ceil((settings.clients * settings.runMs) / jobMs);
 
 export const below = (count) => Math.floor(Math.random() * count);
 export const times = (count, make) => Array.from({ length: count }, (_, at) => make(at));
@@ -46,6 +46,13 @@ export class Load {
   #isOver = false;
   #loops = [];
   #opened = [];
+  /** Holds the clients while the other system has its turn. */
+  #rest;
+  resume = () => {};
+
+  rest() {
+    this.#rest = new Promise((resolve) => (this.resume = resolve));
+  }
 
   /** Opens things one after the other. `end` closes them. */
   async open(make, count = settings.clients, atOnce = 1) {
@@ -64,12 +71,14 @@ export class Load {
       while (!this.#isOver) {
         await call(client, at);
         this.count += 1;
+        await this.#rest;
       }
     });
   }
 
   /** The handler of every job. With `addNext`, each job is replaced as it ends. */
   async job(addNext) {
+    await this.#rest;
     await pause(jobMs);
     this.count += 1;
     if (!this.#isOver) void addNext?.();
@@ -77,6 +86,7 @@ export class Load {
 
   async end() {
     this.#isOver = true;
+    this.resume();
     await Promise.all(this.#loops);
     for (const made of this.#opened) await Promise.all(made.map((one) => one.close()));
   }
