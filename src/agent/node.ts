@@ -37,6 +37,7 @@ import { compressInPool } from "../storage/commit-log/compressed-file.js";
 import { isDamage, isRepairable } from "../storage/damage.js";
 import { DiskError } from "../storage/disk/disk.js";
 import { NodeDisk } from "../storage/disk/node-disk.js";
+import { ReadThread } from "../storage/disk/read-thread.js";
 import { refuseLostIdentity } from "../storage/identity.js";
 import { openBucket } from "./bucket/open-bucket.js";
 import type { OpenBucket } from "./bucket/open-bucket.js";
@@ -59,6 +60,9 @@ import { openSecurity, watchCertificate } from "./security.js";
 import type { Security } from "./security.js";
 import { StartError } from "./start-error.js";
 import { lastSpansMs, openTracer } from "./tracer.js";
+
+/** All nodes of a process share it. */
+const readThread = /* @__PURE__ */ new ReadThread(systemClock);
 
 /** The share of the remaining shutdown time that each server may wait for calls under way. */
 const drainTimeShare = 0.5;
@@ -190,7 +194,8 @@ class Node implements RunningNode {
     this.#options = options;
     this.#logger = logger;
     this.#ports = ports;
-    this.#disk = new NodeDisk(options.dataDir, "write", undefined, ports.clock);
+    const help = { now: () => ports.clock.now(), readThread };
+    this.#disk = new NodeDisk(options.dataDir, "write", undefined, help);
     const kafka = options.kafkaAddr === undefined ? 0 : options.kafkaConnectionsMax;
     const connections = { http: options.httpConnectionsMax, rpc: rpcConnectionsMax, kafka };
     this.#files = shareOpenFiles({ ...connections, logs: openLogsMax }, logger);

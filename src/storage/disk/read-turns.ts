@@ -25,6 +25,10 @@ export class ReadTurns {
     this.#freeCount = countMax;
   }
 
+  get isFull(): boolean {
+    return this.#freeCount === 0;
+  }
+
   /** Calls `start` once a turn is free. The turn lasts until `release`. */
   take(start: () => void): void {
     if (this.#freeCount === 0) {
