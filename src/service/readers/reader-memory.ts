@@ -69,6 +69,16 @@ export class ReaderMemory {
     }
   }
 
+  /** Runs a read that keeps too little to need a share. @throws ProglogError `overloaded` */
+  async briefly<T>(signal: AbortSignal, read: () => Promise<T>): Promise<T> {
+    const place = this.#isLimited ? await this.#places.take(1, signal) : undefined;
+    try {
+      return await read();
+    } finally {
+      this.#places.give(place);
+    }
+  }
+
   /** Passes a stream on, and counts what it holds. @throws ProglogError `overloaded` */
   stream(reader: MeteredReader, range: Range, source: Deliveries): Deliveries {
     return this.#isLimited ? this.#metered(reader, range, source) : source;

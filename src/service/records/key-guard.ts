@@ -378,7 +378,7 @@ class Confirmation {
 }
 
 function checksOf({ log, ifUnchanged = [] }: GuardedPart, part: number): Check[] {
-  const conditions = ifUnchanged.map((one) => ({ ...one, rawKey: rawKeyOf(one.key) }));
+  const conditions = ifUnchanged.map((one) => ({ rawKey: rawKeyOf(one.key), ...one }));
   const queue = conditions.find(({ unique }) => unique)?.unique?.queue;
   return conditions.length === 0 ? [] : [{ part, log, conditions, queue, voids: new Set() }];
 }

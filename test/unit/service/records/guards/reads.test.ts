@@ -5,6 +5,7 @@ import { holeOf } from "../../../../../src/common/holes.js";
 import { decodeBatch, encodeRecords } from "../../../../../src/common/record.js";
 import type { RecordBatch } from "../../../../../src/common/record.js";
 import type { StreamRequest } from "../../../../../src/service/api.js";
+import { ReaderMemory } from "../../../../../src/service/readers/reader-memory.js";
 import { readKey } from "../../../../../src/service/records/key-read.js";
 import { MatchReader } from "../../../../../src/service/records/match-reader.js";
 import { startOfNewest } from "../../../../../src/service/records/newest-of-key.js";
@@ -135,6 +136,75 @@ test.each([
   stored.read.mockImplementation(async (offset) => [{ ...place, offset, records }]);
   const { batches, isWhole } = await readKey(log, { key: "k" }, {});
   expect([batches.length, isWhole]).toEqual([count, count === endOffset]);
+});
+
+describe("a key with few records", () => {
+  /** The look-up finds two records, and a stream would find all ten. */
+  function few() {
+    const scene = scriptedLeader();
+    scene.index.newest.mockImplementation(async (_, count) => [2, 5].slice(-count));
+    return { ...scene, streamed: vi.spyOn(scene.log, "stream") };
+  }
+
+  test.each([
+    [undefined, [2, 5]],
+    [1, [5]],
+  ])("needs no stream (last: %s)", async (last, offsets) => {
+    const { log, stored, streamed } = few();
+    stored.read.mockImplementation(async (offset) => [batchAt(offset, "kx")]);
+    const batches = offsets.map((offset) => batchAt(offset));
+    expect(await readKey(log, { key: "k", last }, {})).toEqual({ batches, isWhole: true });
+    expect(streamed).not.toHaveBeenCalled();
+  });
+
+  test("is looked up to the confirmed end", async () => {
+    const { log, stored, replica, index } = few();
+    replica.confirm.mockImplementation(async () => turns().then(() => (stored.endOffset = 12)));
+    await readKey(log, { key: "k", last: 1 }, {});
+    expect(index.newest).toHaveBeenCalledWith("k", 1, { from: 0, to: 12 });
+  });
+
+  test("isn't whole if it's too large", async () => {
+    const { log, stored } = few();
+    const records = encodeRecords([{ key: "k", value: Buffer.alloc(9000) }]);
+    stored.read.mockImplementation(async (offset) => [{ ...place, offset, records }]);
+    const { batches, isWhole } = await readKey(log, { key: "k" }, {});
+    expect([batches.length, isWhole]).toEqual([1, false]);
+  });
+
+  test("waits for a place in the readers' memory", async () => {
+    const { log, stored, parts } = few();
+    const how = { signal: new AbortController().signal, readers: new ReaderMemory(parts.clock, 1) };
+    let go = () => {};
+    const held = new Promise<void>((resolve) => (go = resolve));
+    stored.read.mockImplementation(async (offset) => held.then(() => [batchAt(offset)]));
+    const both = [1, 2].map(async () => readKey(log, { key: "k" }, how));
+    await turns();
+    expect(stored.read).toHaveBeenCalledOnce();
+    go();
+    expect(await Promise.all(both)).toMatchObject([{ isWhole: true }, { isWhole: true }]);
+  });
+
+  test.each<[string, (scene: Scene) => unknown]>([
+    ["an index that lags", ({ index }) => index.newest.mockResolvedValue(undefined)],
+    ["a long history", ({ index }) => index.newest.mockResolvedValue([...Array(9).keys()])],
+    ["a hole", ({ stored }) => stored.read.mockResolvedValueOnce([holeOf(2, 1, 1)])],
+    ["another key", ({ stored }) => stored.read.mockResolvedValueOnce([batchAt(2, "x")])],
+    ["an error", ({ stored }) => stored.read.mockRejectedValueOnce(full)],
+    ["an eviction", ({ stored }) => Object.assign(stored.evicted, { at: () => ({}) })],
+    ["a trim", (scene) => during(scene, 5, () => (scene.stored.startOffset = 3))],
+    ["a rewrite", (scene) => during(scene, 5, () => (scene.stored.generation = 1))],
+    [
+      "a snapshot",
+      (scene) => during(scene, 5, () => (scene.replica.logs.at = () => ({ ...scene.stored }))),
+    ],
+  ])("leaves %s to a stream, which isn't confirmed again", async (_, prepare) => {
+    const scene = few();
+    prepare(scene);
+    const { batches } = await readKey(scene.log, { key: "k" }, {});
+    expect(batches).toHaveLength(10 - scene.stored.startOffset);
+    expect(scene.replica.confirm).toHaveBeenCalledOnce();
+  });
 });
 
 test.each([6, 7, 8, 9, 10, 11])(

@@ -32,6 +32,7 @@ export function indexOf(lastOffsets: Record<string, number>, to = 10) {
     isStuck: false,
     lastOffset: (key: string) => lastOffsets[key] ?? null,
     follow: async () => new Promise<void>(() => undefined),
+    newest: vi.fn<(key: string, count: number) => Promise<number[] | undefined>>(),
     firstFrom: async () => 3,
     find: async (_: unknown, offset: number) => ({ to: offset }),
   };
