@@ -211,7 +211,7 @@ export class ProducerLink {
       void this.#connect();
       return;
     }
-    if (servers.isOlderThan(this.#parts.limits.refreshMs)) void servers.refresh();
+    if (servers.isOlderThan(this.#parts.limits.refreshMs)) servers.refreshAt(this.#stream.address);
     if (!this.#stream.isAccepted) return;
     this.#sendAll(this.#stream);
   }

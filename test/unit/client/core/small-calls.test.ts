@@ -53,6 +53,17 @@ async function runJobs(takeJobs?: Detour) {
   return counts;
 }
 
+test("a busy producer renews its list of members at one node", async () => {
+  const { cluster, log } = await start({}, 3);
+  await log.produce("first");
+  const counts = watchCalls();
+  for (let second = 0; second < 7; second += 1) {
+    await cluster.advance(1000);
+    await log.produce("more");
+  }
+  expect(counts["status"]).toBe(1);
+});
+
 test("a worker with one slot finishes each job with the call for the next", async () => {
   expect(await runJobs()).not.toHaveProperty("settleJobs");
 });
