@@ -45,6 +45,8 @@ export class ClusterTime {
   #others: readonly NodeId[] = [];
   /** The cluster's time so far. undefined until this node has heard the time of another one. */
   #agreed: SteadyOffset | undefined;
+  /** The same object as `#agreed`, as long as only a voter has told it. */
+  #fromVoter: SteadyOffset | undefined;
 
   constructor(parts: ClusterTimeParts) {
     this.#parts = parts;
@@ -74,9 +76,15 @@ export class ClusterTime {
     return this.#agreed && Math.round(this.#elapsed.now() + this.#agreed.offsetMs);
   }
 
-  /** Notes the `agreedMs` of a voter. A candidate that has just started has none of its own. */
+  /**
+   * Notes the `agreedMs` of a voter. A candidate that has just started has none of its own. The
+   * first answer may have been held up, so a later one can move this time forward.
+   */
   hearAgreed(clusterMs: number): void {
-    this.#agreed ??= this.#heard(undefined, clusterMs);
+    const heard = this.#heard(undefined, clusterMs);
+    const gainMs = heard.offsetMs - (this.#agreed?.offsetMs ?? 0);
+    const isFresher = this.#agreed === this.#fromVoter && gainMs > 0 && gainMs < overtakenMsMax;
+    if (this.#agreed === undefined || isFresher) this.#agreed = this.#fromVoter = heard;
   }
 
   /** Call this when the members change. The lists don't include this node. */
@@ -95,6 +103,7 @@ export class ClusterTime {
   /** Notes the `nowMs` of the leader. */
   hearLeader(wallMs: number): void {
     this.#agreed = this.#heard(this.#agreed, wallMs);
+    this.#fromVoter = undefined;
     this.#members.clear();
   }
 

@@ -120,6 +120,22 @@ test("a leader that has just started takes the former leader's time from a voter
   expect(offMs()).toBe(0);
 });
 
+test("of the times that voters tell, the one counts that was held up least", () => {
+  const { real, time, offMs, hear } = node();
+  for (const aheadMs of [-3000, -100, -2000, hourMs]) time.hearAgreed(real.wallNow() + aheadMs);
+  expect(time.agreedMs()).toBe(real.wallNow() - 100);
+  hear("b", -hourMs);
+  expect(offMs()).toBe(0);
+});
+
+test("a voter doesn't change a time that the leader has told", () => {
+  const { real, time } = node();
+  time.hearAgreed(real.wallNow());
+  time.hearLeader(real.wallNow());
+  time.hearAgreed(real.wallNow() + 3000);
+  expect(time.agreedMs()).toBe(real.wallNow());
+});
+
 test("without a former leader, the earlier of two voters counts", () => {
   const { offMs, hear } = node(hourMs);
   hear("b", 0);
