@@ -14,7 +14,7 @@ const help = `npm run bench -- [options]
   --peer bullmq    instead, compare work queues with BullMQ on Redis
   --clients N      instead, measure N clients with one small call in flight each: alone, or with
                    --peer etcd, --peer bullmq or --against. Its defaults are --warm-calls 20000,
-                   --warm-up 0.5, --seconds 1.5, --records 400000 and
+                   --warm-up 2, --seconds 5, --rounds 3, --records 400000 and
                    --only jobs,last,update,commit,atomic,offset,compressed,append
   --idle N         with --clients: N more workers or cursors wait beside the busy ones
   --profiles DIR   with --clients: write CPU profiles of the leader and the client for each row
@@ -137,7 +137,7 @@ export function readOptions(): BenchOptions | string {
   const { set } = values;
   if (set !== "usual" && set !== "costs") throw new Error("--set must be usual or costs");
   const clients = countOf("--clients", values.clients);
-  const seconds = values.quick ? 1 : values.cloud ? 8 : clients === undefined ? 2.5 : 1.5;
+  const seconds = values.quick ? 1 : values.cloud ? 8 : clients === undefined ? 2.5 : 5;
   return {
     isJson: values.json,
     isQuick: values.quick,
@@ -148,7 +148,7 @@ export function readOptions(): BenchOptions | string {
     clients,
     idle: countOf("--idle", values.idle),
     profiles: values.profiles === undefined ? undefined : resolve(values.profiles),
-    rounds: numberOf(values.rounds) ?? roundCount,
+    rounds: numberOf(values.rounds) ?? (clients === undefined ? roundCount : 3),
     records: numberOf(values.records),
     logs: numberOf(values.logs),
     followers: numberOf(values.followers),
@@ -169,7 +169,7 @@ export function readOptions(): BenchOptions | string {
     warmCalls:
       countOf("--warm-calls", values["warm-calls"]) ?? (clients === undefined ? 5000 : 20_000),
     timing: {
-      warmUpMs: 1000 * (numberOf(values["warm-up"]) ?? (clients === undefined ? 1.5 : 0.5)),
+      warmUpMs: 1000 * (numberOf(values["warm-up"]) ?? (clients === undefined ? 1.5 : 2)),
       measureMs: 1000 * (numberOf(values.seconds) ?? seconds),
     },
     runInMs: 1000 * (numberOf(values["run-in"]) ?? 25),

@@ -4,7 +4,8 @@ import { spawnSync } from "node:child_process";
 import { markdownTable } from "../markdown-table.js";
 import type { Column } from "../markdown-table.js";
 import type { BenchOptions } from "../options.js";
-import { inFlight } from "./paces.js";
+import { warmUp } from "../points/rounds.js";
+import { arrivals, inFlight } from "./paces.js";
 import type { Result } from "./paces.js";
 import { cloudPoints, small } from "./points.js";
 import type { CloudPoint } from "./points.js";
@@ -31,7 +32,7 @@ const columns: readonly Column<Row>[] = [
 ];
 
 async function measureAt(roundTripMs: number, options: BenchOptions, say: Say): Promise<Row[]> {
-  const { within, timing, runInMs, peer, only = "" } = options;
+  const { within, timing, runInMs, warmCalls, peer, only = "" } = options;
   const points = cloudPoints.filter(({ name }) => name.toLowerCase().includes(only));
   const rows: Row[] = [];
   const note = (system: string, { name, floor, bytes }: CloudPoint, result: Result): void => {
@@ -41,15 +42,20 @@ async function measureAt(roundTripMs: number, options: BenchOptions, say: Say): 
     rows.push({ name, system, roundTripMs, floorMs, mebibytesPerRoundTrip, ...result });
     say(`${system}, ${name}: ${result.recordsPerSecond.toFixed(0)} per second`);
   };
+  // Calls at random times travel alone, so they warm up other code than a full batch does.
+  const warm = async (call: (nth: number) => Promise<unknown>): Promise<void> =>
+    warmUp(warmCalls, async (first) => arrivals(500, first, call));
   await withLinks(roundTripMs, async (via) => {
     await withProglog({ within, via }, async (connect) => {
       const client = connect();
       await inFlight(256, { warmUpMs: 0, measureMs: runInMs }, async () => client.produce(small));
+      await warm(async () => client.produce(small));
       for (const point of points)
         note("proglog", point, await point.proglog(client, timing, connect));
     });
     if (peer === undefined) return;
     await withEtcd({ within, via }, async (etcd) => {
+      await warm(async (nth) => etcd.ask(`${nth}`, small));
       for (const point of points) {
         if (point.etcd !== undefined) note("etcd", point, await point.etcd(etcd, timing));
       }

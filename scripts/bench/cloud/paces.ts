@@ -25,14 +25,14 @@ export class Stopwatch {
   }
 
   /** Never rejects. `result` does, if a call has failed. */
-  async time(call: () => Promise<unknown>): Promise<void> {
+  async time(call: () => Promise<unknown>, count = 1): Promise<void> {
     const sentMs = performance.now();
     const ended = call().catch((error: unknown) => (this.#failure ??= error as Error));
     this.#open.add(ended);
     await ended;
     this.#open.delete(ended);
     const nowMs = performance.now();
-    if (nowMs >= this.#startMs) this.#samples.add(nowMs - sentMs);
+    if (nowMs >= this.#startMs) this.#samples.add(nowMs - sentMs, count);
   }
 
   async result(): Promise<Result> {

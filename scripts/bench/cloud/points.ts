@@ -4,8 +4,9 @@ import { randomBytes } from "node:crypto";
 import type { Client } from "../../../src/index.js";
 import { measureEtcd } from "../etcd/point.js";
 import type { Timing } from "../points/measure.js";
-import { arrivals, inFlight, Stopwatch } from "./paces.js";
+import { arrivals, inFlight } from "./paces.js";
 import type { Result } from "./paces.js";
+import { pipelines } from "./pipelines.js";
 import type { Etcd } from "./systems.js";
 
 export interface CloudPoint {
@@ -23,19 +24,6 @@ const large = randomBytes(250_000);
 const largeCountMax = 4000;
 const commit = { syncs: 1, roundTrips: 1 };
 
-async function pipeline(client: Client, timing: Timing): Promise<Result> {
-  const source = client.log("source", { create: true });
-  const batch = Array.from({ length: 10_000 }, () => small);
-  for (let ms = 0; ms < timing.measureMs; ms += 250) await source.produceBatch(batch);
-  const watch = new Stopwatch({ ...timing, warmUpMs: 0 });
-  for await (const after of source.consume({ cursor: "pipeline" })) {
-    await client.ready();
-    void watch.time(async () => client.produce(small, { after }));
-    if (!watch.isRunning) break;
-  }
-  return watch.result();
-}
-
 export const cloudPoints: readonly CloudPoint[] = [
   ...[50, 1000].map((rate): CloudPoint => ({
     name: `appends, ${rate} a second`,
@@ -43,14 +31,6 @@ export const cloudPoints: readonly CloudPoint[] = [
     proglog: async (client, timing) => arrivals(rate, timing, async () => client.produce(small)),
     etcd: async ({ ask }, timing) => arrivals(rate, timing, async (nth) => ask(`${nth}`, small)),
   })),
-  {
-    name: "50 a second, appendsInFlightMax 5",
-    floor: commit,
-    async proglog(client, timing) {
-      const producer = client.producer({ appendsInFlightMax: 5 });
-      return arrivals(50, timing, async () => producer.produce(small));
-    },
-  },
   {
     name: "reads of a key, 200 a second",
     floor: { syncs: 0, roundTrips: 1 },
@@ -84,6 +64,20 @@ export const cloudPoints: readonly CloudPoint[] = [
       inFlight(256, timing, async (nth) => client.produce(small, { idempotencyKey: `${nth}` })),
   },
   {
+    name: "256, every second with idempotencyKey",
+    floor: commit,
+    proglog: async (client, timing) =>
+      inFlight(256, timing, async (nth) =>
+        client.produce(small, nth % 2 === 0 ? { idempotencyKey: `mixed-${nth}` } : {}),
+      ),
+  },
+  {
+    name: '256 with w: "all"',
+    floor: commit,
+    proglog: async (client, timing) =>
+      inFlight(256, timing, async () => client.produce(small, { w: "all" })),
+  },
+  {
     name: "256 with ifUnchanged",
     floor: commit,
     async proglog(client, timing) {
@@ -94,7 +88,7 @@ export const cloudPoints: readonly CloudPoint[] = [
       );
     },
   },
-  { name: "a pipeline with after", floor: commit, proglog: pipeline },
+  ...Object.entries(pipelines).map(([name, proglog]) => ({ name, floor: commit, proglog })),
   {
     name: "64 appends of 250 kB in flight",
     floor: commit,

@@ -5,6 +5,7 @@ import type { Column } from "../markdown-table.js";
 import type { BenchOptions } from "../options.js";
 import type { Measured } from "./measure.js";
 import type { Point } from "./points.js";
+import { warmUp } from "./rounds.js";
 import type { ClientStage } from "./stage.js";
 
 export interface Comparison extends Pick<Point, "name" | "figures" | "yardstick"> {
@@ -19,14 +20,17 @@ type Say = (line: string) => void;
 export async function compare<On extends ClientStage>(
   group: readonly Point<On>[],
   stages: readonly On[],
-  { rounds, timing, runInMs }: BenchOptions,
+  { rounds, timing, runInMs, warmCalls }: BenchOptions,
   say: Say,
 ): Promise<Comparison[]> {
   const rows = group.map((point) => ({ ...point, sides: stages.map((): Measured[] => []) }));
-  // Each point runs its own code, which V8 compiles in a first round that doesn't count.
+  // Each point runs its own code, which V8 must compile first.
   for (const { measure, needs } of group) {
-    const first = { warmUpMs: 0, measureMs: needs === "guarded" ? runInMs / 2 : runInMs / 8 };
-    await Promise.all(stages.map(async (stage) => measure(stage, first)));
+    const warm = async (stage: On): Promise<void> => {
+      if (needs === "guarded") await measure(stage, { warmUpMs: 0, measureMs: runInMs / 2 });
+      await warmUp(warmCalls, async (first) => measure(stage, first));
+    };
+    await Promise.all(stages.map(warm));
   }
   const order = [...stages.entries()];
   for (let round = 0; round < rounds; round += 1) {

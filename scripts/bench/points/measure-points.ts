@@ -9,7 +9,7 @@ import { pointGroups } from "./points.js";
 import type { Point } from "./points.js";
 import { pointLine } from "./results.js";
 import type { PointResult } from "./results.js";
-import { Rounds, takeTurns } from "./rounds.js";
+import { Rounds, takeTurns, warmUp } from "./rounds.js";
 import type { Stage } from "./stage.js";
 
 /** Number of syncs that are timed before each measured point, and again after it. */
@@ -20,6 +20,7 @@ interface Surroundings {
   readonly etcd: EtcdCluster | undefined;
   readonly roundTripMs: number;
   readonly timing: Timing;
+  readonly warmCalls: number;
 }
 
 export async function measurePoints(
@@ -31,9 +32,9 @@ export async function measurePoints(
   const roundTrip = { p50Ms: trip.percentile(0.5), p99Ms: trip.percentile(0.99) };
   const times = `p50 ${roundTrip.p50Ms.toFixed(3)} ms, p99 ${roundTrip.p99Ms.toFixed(3)} ms`;
   say(`round trip of 128 B, no disk: ${times}`);
-  const { timing, peer, within } = options;
+  const { timing, warmCalls, peer, within } = options;
   const etcd = peer === "etcd" ? await EtcdCluster.start(within) : undefined;
-  const surroundings = { stage, etcd, roundTripMs: roundTrip.p50Ms, timing };
+  const surroundings = { stage, etcd, roundTripMs: roundTrip.p50Ms, timing, warmCalls };
   try {
     const points: PointResult[] = [];
     for (const group of pointGroups(options)) {
@@ -55,9 +56,10 @@ async function measureGroup(
   group: readonly Point[],
   surroundings: Surroundings,
 ): Promise<PointResult[]> {
-  const { etcd, timing } = surroundings;
+  const { stage, etcd, timing, warmCalls } = surroundings;
   const all: { readonly own: Rounds<PointResult>; readonly puts?: Rounds<EtcdMeasured> }[] = [];
   for (const point of group) {
+    await warmUp(warmCalls, async (first) => point.measure(stage, first));
     const own = new Rounds(async () => measurePoint(point, surroundings));
     const inFlight = point.putsInFlight;
     if (etcd === undefined || inFlight === undefined) {
@@ -66,10 +68,11 @@ async function measureGroup(
     }
     const connections = await findConnections(etcd, inFlight, timing);
     const shape = { inFlight, connections };
+    await warmUp(warmCalls, async (first) => measureEtcd(etcd, shape, first));
     all.push({ own, puts: new Rounds(async () => measureEtcd(etcd, shape, timing)) });
   }
   await takeTurns(all.flatMap(({ own, puts }) => (puts === undefined ? [own] : [own, puts])));
-  await surroundings.stage.client.close();
+  await stage.client.close();
   return all.map(({ own, puts }) =>
     puts === undefined ? own.median : { ...own.median, etcd: puts.median },
   );

@@ -2,9 +2,21 @@
  * Repeats measurements that are compared with each other, in turn, so that all of them meet the
  * same disk and the same neighbours on a shared host.
  */
-import type { Measured } from "./measure.js";
+import type { Measured, Timing } from "./measure.js";
 
 export const roundCount = 5;
+
+/** Repeats a load until it has had this many records. So a slow side gets warm too. */
+export async function warmUp(
+  count: number,
+  measure: (timing: Timing) => Promise<Pick<Measured, "recordsPerSecond">>,
+): Promise<void> {
+  for (let left = count; left > 0;) {
+    const { recordsPerSecond } = await measure({ warmUpMs: 0, measureMs: 2000 });
+    // The point of an idle node has no records.
+    left -= recordsPerSecond > 0 ? 2 * recordsPerSecond : left;
+  }
+}
 
 /** A measurement and the results of its rounds. */
 export class Rounds<Result extends Measured> {
