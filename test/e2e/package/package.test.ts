@@ -133,7 +133,8 @@ test.each([
     cpSync(tarball, join(place, basename(tarball)));
     writeFileSync(join(place, "package.json"), "{}");
     writeFileSync(join(place, queue.name), queue.text);
-    await sh(place, new RegExp(`^${manager} add .*`, "m").exec(read("README.md"))?.[0] ?? "false");
+    const guide = read("docs/guide/install.md");
+    await sh(place, new RegExp(`^${manager} add .*`, "m").exec(guide)?.[0] ?? "false");
     expect(await sh(place, `${manager} proglog --version`)).toMatch(/^\d+\.\d+\.\d+/m);
     for (const runtime of runtimes) {
       expect(await sh(place, `${runtime} ${queue.name}`)).toBe(queue.shown);
