@@ -91,11 +91,20 @@ const restrictions: readonly Restriction[] = [
     reason: "only modules that speak a protocol open sockets",
   },
   {
+    imports: /^node:(child_process|cluster|vm)$/,
+    allowedIn: within("src/cli/"),
+    reason: "only a command starts processes",
+  },
+  {
     // The client starts no workers. It only marks its buffers, so that a program can't transfer
     // them to a worker.
-    imports: /^node:(child_process|worker_threads|cluster|vm)$/,
-    allowedIn: within("src/cli/", "src/client/grpc/consume/consumed-batch.ts"),
-    reason: "only a command starts processes",
+    imports: /^node:worker_threads$/,
+    allowedIn: within(
+      "src/cli/",
+      "src/client/grpc/consume/consumed-batch.ts",
+      "src/storage/disk/read-thread.ts",
+    ),
+    reason: "a node's only thread is the one for small reads (ADR-0098)",
   },
   {
     imports: /^@grpc\//,
