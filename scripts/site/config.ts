@@ -1,6 +1,6 @@
 /**
  * The settings of VitePress. The pages are written for a git host, so these turn off the syntax
- * that only VitePress has: Vue's tags, `{{ }}`, and attributes in braces.
+ * that only VitePress has: Vue's tags, `{{ }}`, attributes in braces, and smileys such as `:/`.
  */
 import { anchorOf } from "../../test/repo/tidy/links.js";
 import { indexes } from "./pages.js";
@@ -9,7 +9,7 @@ import { sidebarOf } from "./sidebar.js";
 /** What we use of markdown-it, whose types are only installed with VitePress. */
 interface Markdown {
   readonly renderer: {
-    readonly rules: Record<"text" | "code_inline", (...given: unknown[]) => string>;
+    readonly rules: Record<"text" | "code_inline" | "softbreak", (...given: unknown[]) => string>;
   };
   render(text: string, page: object): string;
 }
@@ -20,6 +20,8 @@ function keepText({ renderer: { rules } }: Markdown): void {
     text(...given)
       .replaceAll("{", "&#123;")
       .replaceAll("&lt;br&gt;", "<br>");
+  // Vue would drop a line break between two elements, and so join two words.
+  rules.softbreak = () => " ";
   rules.code_inline = (...given) => code(...given).replace("<code", "<code v-pre");
 }
 
@@ -43,7 +45,7 @@ const search = {
 const style = `
 html:root { --vp-code-font-size: 0.8125em }
 #app .VPDoc .content-container { max-width: none }
-#app .VPDoc .content { padding-inline: 0 }
+#app .VPDoc > .container > .content { padding-inline: 0 }
 #app .vp-doc :is(th, td) { padding: 6px 8px; vertical-align: top }
 #app .vp-doc img { background: white; border-radius: 8px }`;
 
@@ -60,6 +62,7 @@ export const config = {
   markdown: {
     html: false,
     linkify: false,
+    emoji: { shortcuts: {} },
     attrs: { disable: true },
     anchor: { slugify: anchorOf },
     config: keepText,

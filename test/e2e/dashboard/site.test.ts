@@ -51,10 +51,11 @@ async function deadLinks(site: string): Promise<string[]> {
     if (!place.endsWith(".md")) continue;
     const html = await (await fetch(address)).text();
     expect(html, place).toContain("<h1");
+    expect(html.match(/\p{Emoji_Presentation}/gu), place).toBeNull();
     targets.add(address);
     for (const [, id = ""] of html.matchAll(/ id="([^"]+)"/g)) targets.add(`${address}#${id}`);
     for (const [, link = ""] of html.matchAll(/<a [^>]*?href="([^":]+)"/g))
-      links.add(new URL(link, address).href);
+      links.add(new URL(link, address).href.replace("/index.html", "/"));
   }
   return [...links].filter((link) => !targets.has(link));
 }
