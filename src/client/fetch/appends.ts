@@ -317,14 +317,10 @@ export class HttpAppends {
     const { order, readiness } = parts.log;
     this.#lane = new Lane({ role, order, readiness, shared: parts.workload });
     this.#parts = parts;
-    this.#strays = new Strays(parts.log);
+    // The cluster keeps ids that start with ~ apart from those that programs have chosen.
+    this.#strays = new Strays(parts.log, () => `~${(this.#uuid ??= parts.random.uuid())}`);
     const fail = (sending: Sending, error: ProglogError): void => sending.fail(error);
     this.#series = new SeriesLine(parts.log, role === "ordered" ? fail : undefined);
-  }
-
-  /** The cluster keeps ids that start with ~ apart from those that programs have chosen. */
-  get #producerId(): string {
-    return `~${(this.#uuid ??= this.#parts.random.uuid())}`;
   }
 
   /**
@@ -435,7 +431,7 @@ export class HttpAppends {
         continue;
       }
       if (this.#startSeries()) await this.#sendSeries();
-      else await this.#send(new Sending(this.#take(), this.#producerId, this.#sequence++));
+      else await this.#send(new Sending(this.#take(), this.#strays.idOf(), this.#sequence++));
     }
     for (const append of this.#queue) {
       this.#leave(append);
@@ -460,13 +456,15 @@ export class HttpAppends {
     }
     if (left < 2 || !isNeeded) return false;
     // Appends with conditions overtake each other, so each needs a producer of its own, too.
-    let nth = this.#lane.isOrdered ? -1 : 0;
+    let nth = this.#lane.isOrdered ? 0 : 1;
     while (left > 0 && this.#series.items.length < seriesCountMax) {
-      const id = nth < 0 ? this.#producerId : `${this.#producerId}-${nth}`;
-      const sending = new Sending(this.#take(left), id, this.#sequence++);
+      const sending = new Sending(this.#take(left), this.#strays.idOf(nth), this.#sequence++);
       this.#series.add(sending);
       left -= sending.appends.length;
-      if (!sending.delivery.isNamed) nth += 1;
+      if (sending.delivery.isNamed) continue;
+      // The next id may be that of a stray, which is about to be used up.
+      if (!this.#strays.isEmpty) break;
+      nth += 1;
     }
     return true;
   }
@@ -476,7 +474,7 @@ export class HttpAppends {
     const series = this.#series;
     const hear = (sending: Sending, result: SeriesResult): void => {
       sending.delivery.ended(result.outcome);
-      if (result.outcome === "applied") sending.applied(result);
+      if (result.outcome === "applied") this.#applied(sending, result);
     };
     const { log, servers } = this.#parts;
     if (this.#lane.isOrdered && servers.position.isStale) await servers.position.renew();
@@ -608,7 +606,7 @@ export class HttpAppends {
       if (!servers.cluster.choice.mayCall()) await servers.cluster.choice.confirm(limits);
       await log.findForAppend({ ...limits, onFailure });
       if (this.#isBlocked(sending)) {
-        const error = await unlessAborted(this.#strays.shutOut(), limits.signal);
+        const error = await unlessAborted(this.#strays.shutOut(sending.producerId), limits.signal);
         if (error !== undefined) throw error;
       }
       if (sending.appends[0]?.needsCheck === true)
@@ -644,8 +642,13 @@ export class HttpAppends {
       return servers.ask(server, { ...request, ...limits, patienceMs, traceparent }, toJson);
     });
     this.#lastError = undefined;
-    sending.applied(receiptOf(answer));
-    if (!delivery.isNamed) this.#strays.passed({ id: sending.producerId, sequence });
+    this.#applied(sending, receiptOf(answer));
+  }
+
+  #applied(sending: Sending, receipt: Required<HttpReceipt>): void {
+    const { producerId: id, sequence, delivery } = sending;
+    sending.applied(receipt);
+    if (!delivery.isNamed) this.#strays.passed({ id, sequence });
   }
 
   /** Returns the calls of a request that wasn't applied to the front of the queue. */

@@ -100,8 +100,12 @@ export const bindings: { readonly [N in ClientName]: Binding<N> } = {
       `${log === 0 ? "/Data" : `${logPath(logName)}/data`}/outcome`,
       { producerId, sequence },
     ],
-    // Only a certain `never` matters to this client.
-    take: (json) => ({ type: Reflect.get(json, "outcome") === "never" ? "never" : "unknown" }),
+    take: (json) => {
+      const { outcome: type, offset, count, timestamp } = json as Readonly<Record<string, unknown>>;
+      if (type !== "applied") return { type: type === "never" ? "never" : "unknown" };
+      const timestampMs = Date.parse(String(timestamp));
+      return { type, offset: Number(offset), count: Number(count), timestampMs };
+    },
   },
   takeTicket: {
     send: (asked) => ["GET", "/ticket", asked],

@@ -66,8 +66,8 @@ const keptCodes: ReadonlySet<string> = new Set([
 ]);
 
 export class Delivery {
-  /** Only for an atomic append: what its newest try is called. */
-  name: AppendName | undefined;
+  /** Only for an atomic append: the name of its newest try, whose id no later call then gets. */
+  takeName: (() => AppendName) | undefined;
   readonly #terms: DeliveryTerms;
   #since = 0;
   #unsureCount = 0;

@@ -1,64 +1,106 @@
 /**
- * The appends of one producer whose calls have ended, but which may still arrive. A later append
- * with the same id shuts such a stray out. Before one with another id, as in a series, the stray's
- * sequence is used up. Otherwise, its records could come after those of later calls.
+ * The ids of one producer, and its appends whose calls have ended, but which may still arrive. A
+ * later append with the same id shuts such a stray out. Before one with another id, as in a series,
+ * the stray's sequence is used up. Otherwise, its records could come after those of later calls.
+ *
+ * Invariant: no new append gets an id that may have been used up to its last sequence.
  */
 import { ProglogError } from "../../../common/errors.js";
+import { notApplied } from "../errors.js";
 import type { LogLookup } from "../log-lookup.js";
 import type { AppendName, Delivery } from "./delivery.js";
 import { outcomeOf } from "./rule-out.js";
 
-/** If the cluster can't be asked for this long, later calls go on. */
-const patienceMs = 60_000;
+/**
+ * Before release 0.7.0, a leader can't use up an id that it may have forgotten. If it still can't
+ * after this time, it has forgotten newer ids, and so it refuses the stray for its `since`.
+ */
+const certaintyMs = 10 * 60 * 1000;
+
+interface Stray extends AppendName {
+  /** When a leader first failed to use up its id. */
+  doubtedMs?: number;
+}
 
 export class Strays {
   readonly #log: LogLookup;
-  /** The highest sequence of each id. A producer has a limited number of ids. */
-  readonly #sequences = new Map<string, number>();
-  #untilMs: number | undefined;
+  readonly #firstId: () => string;
+  #ids: (string | undefined)[] = [];
+  #idCount = 0;
+  /** The highest of each id. They are few, because they keep appends with other ids waiting. */
+  readonly #strays = new Map<string, Stray>();
 
-  constructor(log: LogLookup) {
+  constructor(log: LogLookup, firstId: () => string) {
     this.#log = log;
+    this.#firstId = firstId;
   }
 
   get isEmpty(): boolean {
-    return this.#sequences.size === 0;
+    return this.#strays.size === 0;
+  }
+
+  /** The id for a new append. Only a series needs more than the first. */
+  idOf(nth = 0): string {
+    return (this.#ids[nth] ??= this.#newId());
+  }
+
+  #newId(): string {
+    const count = this.#idCount++;
+    return count === 0 ? this.#firstId() : `${this.#firstId()}-${count}`;
   }
 
   add({ id, sequence }: AppendName): void {
-    this.#sequences.set(id, Math.max(sequence, this.#sequences.get(id) ?? 0));
+    if (sequence > (this.#strays.get(id)?.sequence ?? -1)) this.#strays.set(id, { id, sequence });
   }
 
   /** Notes that a call has failed, which may be part of a shared append. */
   addShared(shared: Delivery | undefined): void {
-    if (shared?.name !== undefined && shared.mayBeApplied) this.add(shared.name);
+    if (shared?.takeName !== undefined && shared.mayBeApplied) this.add(shared.takeName());
   }
 
   /** Notes that the log has an append, which shuts out lower sequences. */
   passed({ id, sequence }: AppendName): void {
-    if (sequence >= (this.#sequences.get(id) ?? Infinity)) this.#sequences.delete(id);
-    if (this.isEmpty) this.#untilMs = undefined;
+    if (sequence >= (this.#strays.get(id)?.sequence ?? Infinity)) this.#strays.delete(id);
   }
 
   /** True if an append with this id must wait for `shutOut`. */
   blocks(id: string): boolean {
-    return this.#sequences.size > (this.#sequences.has(id) ? 1 : 0);
+    return this.#strays.size > (this.#strays.has(id) ? 1 : 0);
   }
 
-  /** Never rejects. @returns The error, if it's worth another try. */
-  async shutOut(): Promise<ProglogError | undefined> {
-    const { clock } = this.#log.calls.parts;
-    const untilMs = (this.#untilMs ??= clock.now() + patienceMs);
-    const names = [...this.#sequences].map(([id, sequence]) => ({ id, sequence }));
+  /** Clears the way for an append with this id. Never rejects. @returns Why it still can't go. */
+  async shutOut(nextId: string): Promise<ProglogError | undefined> {
+    const strays = [...this.#strays.values()].filter(({ id }) => id !== nextId);
+    this.#ids = this.#ids.map((own) => (strays.some(({ id }) => id === own) ? undefined : own));
     try {
       // During an outage, only one question waits.
-      for (const some of [names.slice(0, 1), names.slice(1)])
-        await Promise.all(some.map(async (name) => outcomeOf(this.#log, name)));
+      for (const some of [strays.slice(0, 1), strays.slice(1)])
+        await Promise.all(some.map(async (stray) => this.#useUp(stray)));
+      return undefined;
     } catch (thrown) {
-      const error = ProglogError.from(thrown);
-      if ((error.retryable || error.outcome === "unknown") && clock.now() < untilMs) return error;
+      this.#log.note(thrown);
+      const cause = ProglogError.from(thrown);
+      const { code, fields } = notApplied(cause);
+      const detail = `The client first needs the outcome of an earlier append. ${cause.message}`;
+      const retryable = cause.retryable || cause.outcome === "unknown";
+      return new ProglogError(code, detail, { outcome: "not_applied", retryable, fields, cause });
     }
-    for (const name of names) this.passed(name);
-    return undefined;
+  }
+
+  /** @throws ProglogError */
+  async #useUp(stray: Stray): Promise<void> {
+    const isOpen = async (sequence: number): Promise<boolean> =>
+      (await outcomeOf(this.#log, { id: stray.id, sequence })) === "unknown";
+    // No append has the last sequence, so a leader can use that up whatever it has forgotten.
+    if ((await isOpen(stray.sequence)) && (await isOpen(Number.MAX_SAFE_INTEGER))) {
+      const nowMs = this.#log.calls.parts.clock.now();
+      // All of them were sent before now.
+      for (const each of this.#strays.values()) each.doubtedMs ??= nowMs;
+      if (nowMs - (stray.doubtedMs ?? -Infinity) < certaintyMs) {
+        const detail = "A leader before release 0.7.0 may need ten minutes to decide it.";
+        throw new ProglogError("overloaded", detail);
+      }
+    }
+    this.passed(stray);
   }
 }

@@ -75,6 +75,8 @@ const sharedMax = { records: 1000, bytes: 256 * 1024 };
 interface Producer {
   readonly id: string;
   sequence: number;
+  /** True once it has left a stray, because its id may then be used up (appends/strays.ts). */
+  isRetired?: true;
 }
 
 /** One call, with all its tries. */
@@ -272,12 +274,16 @@ export class AtomicProducer<Records extends { readonly length: number }> {
     limits: Deadline,
   ): Promise<AtomicReceipt> {
     return this.#turns.run(limits.signal, async () => {
+      while (this.#idle.at(-1)?.isRetired === true) this.#idle.pop();
       // The cluster keeps ids that start with ~ apart from those that programs have chosen.
       const own = this.#idle.pop() ?? { id: `~${this.#calls.parts.random.uuid()}`, sequence: 0 };
       try {
         for (;;) {
-          sending.delivery.name = { ...own };
           const named = { producerId: own.id, sequence: own.sequence++ };
+          sending.delivery.takeName = () => {
+            own.isRetired = true;
+            return { id: own.id, sequence: named.sequence };
+          };
           const producer = request.idempotencyKey === undefined && named;
           const receipt = await this.#send(sending, { ...producer, ...request }, limits);
           if (receipt !== undefined) return receipt;

@@ -137,7 +137,7 @@ export class ProducerLink {
     this.#parts = parts;
     this.#backlog = backlog;
     this.#settle = settle;
-    this.strays = new Strays(parts.log);
+    this.strays = new Strays(parts.log, () => parts.id);
     this.#series = new SeriesLine(parts.log, (batch, error) => {
       this.#release(batch);
       this.#fail(batch, error);
@@ -319,13 +319,18 @@ export class ProducerLink {
   #awaitsStrays(): boolean {
     if (this.strays.isEmpty || this.#isShuttingOut) return this.#isShuttingOut;
     const plain = [...this.#batches, ...this.#series.items].filter((one) => !one.delivery.isNamed);
-    const ids = [this.#parts.id, ...plain.map(({ producerId }) => producerId)];
-    if (!ids.some((id) => this.strays.blocks(id))) return false;
+    const ids = [this.strays.idOf(), ...plain.map(({ producerId }) => producerId)];
+    const blockedId = ids.find((id) => this.strays.blocks(id));
+    if (blockedId === undefined) return false;
     this.#isShuttingOut = true;
-    void this.strays.shutOut().then((error) => {
+    void this.strays.shutOut(blockedId).then((error) => {
       this.#isShuttingOut = false;
       if (error === undefined) this.wake();
-      else this.#retry(notApplied(error));
+      else if (error.retryable) this.#retry(error);
+      else {
+        this.#drop();
+        this.#refuseAll(error);
+      }
     });
     return true;
   }
@@ -353,7 +358,7 @@ export class ProducerLink {
   }
 
   /** Makes the next batch from the backlog; undefined if its first call must wait. */
-  #form(producerId = this.#parts.id, countMax?: number): ProduceBatch | undefined {
+  #form(producerId = this.strays.idOf(), countMax?: number): ProduceBatch | undefined {
     const calls = this.#backlog.take(this.#parts.limits, countMax);
     if (calls.length === 0) return undefined;
     const ordinal = this.#nextOrdinal++;
@@ -368,15 +373,18 @@ export class ProducerLink {
 
   /** Moves the first calls of the backlog into a series. @returns False if there aren't two. */
   #startSeries(): boolean {
-    const { id, limits } = this.#parts;
+    const { limits } = this.#parts;
     let left = this.#series.isPaused ? 0 : this.#backlog.seriesCount(limits);
     if (left < 2) return false;
     for (let plainCount = 0; left > 0 && this.#series.items.length < seriesCountMax;) {
-      const producerId = plainCount === 0 ? id : `${id}-${plainCount}`;
+      const producerId = this.strays.idOf(plainCount);
       const batch = present(this.#form(producerId, left), "a call of a series is never held");
       this.#series.add(batch);
       left -= batch.calls.length;
-      if (!batch.delivery.isNamed) plainCount += 1;
+      if (batch.delivery.isNamed) continue;
+      // This part shuts out a stray with its id. A further one would have to ask the cluster.
+      if (!this.strays.isEmpty) break;
+      plainCount += 1;
     }
     this.#isSingle = false;
     return true;
@@ -404,7 +412,7 @@ export class ProducerLink {
       if (result.outcome !== "applied") return;
       this.#failures = 0;
       this.#lastError = undefined;
-      this.#unsure.delete(nameOf(batch.calls[0]));
+      this.#noteApplied(batch);
       this.#backlog.release(batch.calls);
       const duplicate = result.duplicate && batch.delivery.isNamed;
       settleApplied(batch, { ...result, duplicate }, this.#settle);
@@ -528,7 +536,7 @@ export class ProducerLink {
     const id = this.#nextId++;
     if (this.#sent.size === 0) this.#beginToWait();
     batch.delivery.begin(this.#sinceFor(batch));
-    const fitsChain = batch.producerId === this.#parts.id && this.#fitsChain(batch.calls[0]);
+    const fitsChain = batch.producerId === this.strays.idOf() && this.#fitsChain(batch.calls[0]);
     batch.isChained = fitsChain ? batch !== this.#batches[0] : undefined;
     batch.tries += 1;
     this.#sent.set(id, batch);
@@ -560,8 +568,7 @@ export class ProducerLink {
     this.#remove(batch);
     const { offset, count, timestampMs, isDuplicate: duplicate = false } = response;
     const { isNamed } = batch.delivery;
-    if (isNamed) this.#unsure.delete(nameOf(batch.calls[0]));
-    else this.strays.passed({ id: batch.producerId, sequence: batch.sequence });
+    this.#noteApplied(batch);
     if (!isNamed && count !== batch.count) {
       const detail = "The log has another append with this producer's sequence.";
       this.#fail(batch, new ProglogError("internal", detail));
@@ -572,6 +579,11 @@ export class ProducerLink {
     // If the buffer was full, the next batch has nothing to wait for.
     if (wasFull) this.#pump();
     else this.wake();
+  }
+
+  #noteApplied({ producerId: id, sequence, delivery, calls }: ProduceBatch): void {
+    if (delivery.isNamed) this.#unsure.delete(nameOf(calls[0]));
+    else this.strays.passed({ id, sequence });
   }
 
   #failed(batch: ProduceBatch, error: ProglogError): void {
@@ -630,9 +642,9 @@ export class ProducerLink {
 
   /** Never rejects. */
   async #ruleOut(batch: ProduceBatch, error: ProglogError): Promise<void> {
-    const { log, id } = this.#parts;
+    const { producerId: id, sequence } = batch;
     this.#ruling.add(batch);
-    const isUsedUp = await ruleOut(log, { id, sequence: batch.sequence });
+    const isUsedUp = await ruleOut(this.#parts.log, { id, sequence });
     this.#ruling.delete(batch);
     this.#fail(batch, batch.delivery.ruledOut(error, isUsedUp));
   }

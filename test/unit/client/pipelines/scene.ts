@@ -35,7 +35,7 @@ export async function endsOf(calls: readonly Promise<unknown>[]): Promise<string
 export async function simulated({
   options = {},
   ...own
-}: { readonly format?: number; readonly options?: Partial<NodeCoreParts["options"]> } = {}) {
+}: NodeCoreParts["limits"] & { readonly options?: Partial<NodeCoreParts["options"]> } = {}) {
   const given: TestClusterOptions = { nodes: 3, seed: 3, network: { delayMs: [1, 1] } };
   insidesOf.set(given, () => (parts) => ({
     ...parts,
