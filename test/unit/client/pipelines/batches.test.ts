@@ -1,6 +1,8 @@
 /** `batches()` yields the records of `consume()` in lists, and reading ahead skips none. */
 import { describe, expect, test } from "vitest";
 
+import { HandNodes, watch } from "../grpc/hand-nodes.js";
+import { turns } from "../hand-clock.js";
 import { all } from "../queues/cluster.js";
 import { range, simulated, withHttp } from "./scene.js";
 
@@ -107,4 +109,16 @@ test("a projection from batches keeps a state for each of 256 keys in a few comm
   await totals.produce("last");
   expect(projectionMs / (cluster.nowMs - startMs - projectionMs)).toBeLessThanOrEqual(20);
   expect(await totals.endOffset()).toBe(258);
+});
+
+test("the time that the program spends on a list doesn't count towards timeoutMs", async () => {
+  const nodes = new HandNodes();
+  const loop = nodes.client().batches({ from: 0, max: 1, timeoutMs: 100 });
+  watch(loop.next());
+  await turns();
+  await nodes.reads.give(0, ["0"]);
+  await nodes.clock.advance(200);
+  const second = watch(loop.next());
+  await nodes.reads.give(1, ["1"]);
+  expect(second.end).toMatchObject({ value: [{ offset: 1 }] });
 });

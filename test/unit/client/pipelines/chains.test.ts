@@ -1,6 +1,7 @@
 /** Several appends are under way, and keep their order. */
 import { expect, test } from "vitest";
 
+import { Producers } from "../../../../src/machine/producers.js";
 import {
   decodeBatchRequest,
   decodeBatchResponse,
@@ -95,4 +96,13 @@ test("the codec tells a question from a chained append", () => {
   }
   const answer = { id: 1, offset: 2, count: 1, timestampMs: 3, canChain: true } as const;
   expect(decodeBatchResponse(encodeBatchResponse(answer))).toEqual(answer);
+});
+
+test("no append is chained to a sequence that was used up without records", () => {
+  const producers = new Producers([], { now: () => 0 });
+  const leavesGap = [0, 1].map((count) => {
+    producers.note("p/a", { sequence: count, offset: 0, count, timestampMs: 1 });
+    return producers.leavesGap({ id: "p/a", sequence: count + 1, isChained: true }, () => false);
+  });
+  expect(leavesGap).toEqual([true, false]);
 });
