@@ -48,7 +48,8 @@ export class Stopwatch {
 export async function arrivals(perSecond: number, timing: Timing, call: Call): Promise<Result> {
   const watch = new Stopwatch(timing);
   for (let nth = 0, dueMs = performance.now(); watch.isRunning; nth += 1) {
-    if (dueMs > performance.now()) await pause(dueMs - performance.now());
+    const leftMs = dueMs - performance.now();
+    if (leftMs > 0) await pause(leftMs);
     void watch.time(async () => call(nth));
     dueMs -= (1000 * Math.log(1 - Math.random())) / perSecond;
   }

@@ -32,11 +32,12 @@ export interface QueueOptions extends Settings, Pick<PutQueueRequest, "from"> {
 
 /**
  * Selects the jobs with these offsets and this key. By default, all jobs are selected. A call that
- * changes jobs refuses `undefined` for either of them, and for the filter itself.
+ * changes jobs throws if one of them is `undefined`, or the filter itself is. Otherwise, a missing
+ * `user.id` in `cancel({ key: user.id })` would cancel every job.
  */
 export interface JobFilter extends CallOptions, Pick<JobSelection, "offsets" | "key"> {}
 
-/** Selects dead jobs. A call that changes jobs refuses `undefined` for `error` too. */
+/** Selects dead jobs. A change throws if `error` is `undefined`, which would select them all. */
 export interface DeadFilter extends JobFilter, Pick<JobSelection, "error"> {}
 
 export const settingNames = Object.keys({
