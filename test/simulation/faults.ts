@@ -905,9 +905,15 @@ export class Faults {
       if (!isDamage && !isOfTheDisk(error)) {
         this.#world.violate("assertion", `${node.name}: ${error.message}\n${error.stack ?? ""}`);
       }
-      this.#restartLater(node);
+      // A node that hasn't joined yet has nobody to ask, so it can't replace itself.
+      if (isDamage && hasNoCluster(node)) this.#damaged.add(node);
+      else this.#restartLater(node);
     }
   }
+}
+
+function hasNoCluster({ disk }: SimulatedNode): boolean {
+  return /"clusterId":\s*null/.test(disk.snapshotBytes("identity.json")?.toString() ?? "");
 }
 
 const noMembers: Configuration = { voters: [], learners: [] };
