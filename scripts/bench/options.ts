@@ -14,7 +14,7 @@ const help = `npm run bench -- [options]
   --peer bullmq    instead, compare work queues with BullMQ on Redis
   --clients N      instead, measure N clients with one small call in flight each: alone, or with
                    --peer etcd, --peer bullmq or --against. Its defaults are --warm-calls 20000,
-                   --warm-up 2, --seconds 5, --rounds 3, --records 400000 and
+                   --warm-up 0.5, --seconds 5, --rounds 3, --records 400000 and
                    --only jobs,last,update,commit,atomic,offset,compressed,append
   --idle N         with --clients: N more workers or cursors wait beside the busy ones
   --profiles DIR   with --clients: write CPU profiles of the leader and the client for each row
@@ -169,7 +169,7 @@ export function readOptions(): BenchOptions | string {
     warmCalls:
       countOf("--warm-calls", values["warm-calls"]) ?? (clients === undefined ? 5000 : 20_000),
     timing: {
-      warmUpMs: 1000 * (numberOf(values["warm-up"]) ?? (clients === undefined ? 1.5 : 2)),
+      warmUpMs: 1000 * (numberOf(values["warm-up"]) ?? (clients === undefined ? 1.5 : 0.5)),
       measureMs: 1000 * (numberOf(values.seconds) ?? seconds),
     },
     runInMs: 1000 * (numberOf(values["run-in"]) ?? 25),

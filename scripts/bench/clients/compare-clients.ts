@@ -44,6 +44,9 @@ interface Result {
   readonly peer: Figures | undefined;
 }
 
+/** Clients that rest close their streams. So each round repeats this share of the warm-up. */
+const againShare = 1 / 5;
+
 type Progress = Readonly<Record<"count" | "ms" | "cpuMicroseconds", number>>;
 
 /** @throws Error if the options don't fit together. */
@@ -86,21 +89,30 @@ async function watch(side: Side, leaderPid: number, { measureMs }: Timing): Prom
   };
 }
 
+async function untilCount(side: Side, calls: number): Promise<void> {
+  for (const endMs = Date.now() + patience.timeoutMs; (await ask(side, "count")).count < calls;) {
+    if (Date.now() > endMs) throw new Error(`${side.name} answers too few calls`);
+    await pause(100);
+  }
+}
+
 /** Starts the clients of a row, and lets them rest after `calls`. @returns The leader's process. */
 async function warmUp(side: Side, row: Row, calls: number): Promise<number> {
   await side.settle?.(row === "compressed");
   const leader = await side.leader();
   await ask(side, "start", { row, leader });
-  for (const endMs = Date.now() + patience.timeoutMs; (await ask(side, "count")).count < calls;) {
-    if (Date.now() > endMs) throw new Error(`${side.name} answers too few calls of the row ${row}`);
-    await pause(100);
-  }
+  await untilCount(side, calls);
   await ask(side, "rest");
   return leader.pid;
 }
 
-async function takeTurn(side: Side, row: Row, leaderPid: number, timing: Timing): Promise<Figures> {
-  await ask(side, "resume");
+async function takeTurn(
+  side: Side,
+  row: Row,
+  leaderPid: number,
+  { warmCalls, timing }: BenchOptions,
+): Promise<Figures> {
+  await untilCount(side, (await ask(side, "resume")).count + againShare * warmCalls);
   await pause(timing.warmUpMs);
   const run = async () => watch(side, leaderPid, timing);
   const name = `${side.name}-${row}`;
@@ -119,14 +131,15 @@ async function takeTurn(side: Side, row: Row, leaderPid: number, timing: Timing)
 async function measure(
   sides: readonly Side[],
   row: Row,
-  { warmCalls, rounds, timing }: BenchOptions,
+  options: BenchOptions,
 ): Promise<Figures[][]> {
+  const { warmCalls, rounds } = options;
   const all = [];
   for (const side of sides) {
     all.push({ side, pid: await warmUp(side, row, warmCalls), turns: new Array<Figures>() });
   }
   for (let round = 0; round < rounds; round += 1) {
-    for (const { side, pid, turns } of all) turns.push(await takeTurn(side, row, pid, timing));
+    for (const { side, pid, turns } of all) turns.push(await takeTurn(side, row, pid, options));
   }
   for (const side of sides) await ask(side, "end");
   return all.map(({ turns }) => turns.sort((a, b) => a.callsPerSecond - b.callsPerSecond));
@@ -181,10 +194,11 @@ export async function compareClients(
   options: BenchOptions,
   say: (line: string) => void,
 ): Promise<object> {
-  const { idle, records = 400_000, warmCalls, rounds, timing, within, profiles } = options;
+  const { idle, records = 400_000, rounds, timing, within, profiles } = options;
   const rows = rowsOf(options);
   // The load also runs while its clients and the profilers start.
   const runMs = rounds * (timing.warmUpMs + timing.measureMs) + 2000;
+  const warmCalls = Math.ceil(options.warmCalls * (1 + rounds * againShare));
   const settings = { clients, idle, records, warmCalls, runMs, within, profiles };
   const fill = async (side: Side): Promise<void> => {
     const startMs = performance.now();
