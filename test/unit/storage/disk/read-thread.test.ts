@@ -102,7 +102,10 @@ test("a real thread reads what the pool does, up to the end of the file", async 
   const real = new ReadThread(systemClock);
   let filledCount = 0;
   const take: typeof real.take = (read, isPoolFull) => {
-    const done = (isFilled: boolean) => ((filledCount += Number(isFilled)), read.done(isFilled));
+    const done = (isFilled: boolean) => {
+      filledCount += Number(isFilled);
+      read.done(isFilled);
+    };
     return real.take({ ...read, done }, isPoolFull);
   };
   const help = { now: () => 0, readThread: { take } };
