@@ -212,7 +212,14 @@ export class Restores {
     untilMs = Infinity,
     goal?: Goal,
   ): string | undefined {
-    if (goal !== undefined && index < goal.index) return `not at ${goal.index}`;
+    // The goal doesn't know of damage. The last time before a damaged object is the one that an
+    // error recommends, so it must work, although that object may have entries of the same time.
+    const isBeforeDamage =
+      this.history.slice(0, index + 1).some(({ stampMs }) => stampMs === untilMs) &&
+      [...site.spoiled].some(
+        (key) => journalEntriesOf(key.slice(state.clusterId.length + 1))?.[0] === index + 1,
+      );
+    if (goal !== undefined && index < goal.index && !isBeforeDamage) return `not at ${goal.index}`;
     // After a leader with a fast clock, a base may have entries that are stamped later than it is.
     const { areTrusted, slackMs } = this.#world.wallClocks;
     const bases = areTrusted && slackMs === 0 ? [] : site.store.keys(`${state.clusterId}/bases/`);
