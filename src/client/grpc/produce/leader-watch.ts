@@ -63,6 +63,11 @@ export class LeaderWatch {
     return this.#streamEpoch;
   }
 
+  /** The number of producers and requests that wait for an answer. */
+  get waitingCount(): number {
+    return this.#waits.size;
+  }
+
   /** Called when a node begins to owe an answer. */
   begin(waiter: Waiter): void {
     const { leader, term } = this.#servers;

@@ -74,6 +74,8 @@ const promptTries = 3;
 
 /** An idle stream is closed after this time, because a node serves a limited number of streams. */
 const idleMs = 10_000;
+/** With more busy producers, appends are small already, and chains would only make them smaller. */
+const chainingProducersMax = 32;
 
 /** Errors of a node that works, but refuses writes at the moment. */
 const pressure: ReadonlySet<string> = new Set(["overloaded", "disk-full"]);
@@ -465,6 +467,7 @@ export class ProducerLink {
 
   /** True if the next batch would continue a chain whose batches are all under way. */
   #mayChain(): boolean {
+    if (this.#parts.watch.waitingCount > chainingProducersMax) return false;
     if (!this.#canChain || !this.#fitsChain(this.#backlog.first)) return false;
     if (this.#batches.at(-1)?.sequence !== this.#nextSequence - 1) return false;
     return this.#batches.every((one) => one.isChained !== undefined && one.delivery.isUnderWay);

@@ -38,6 +38,21 @@ test("at most five appends are under way, and at most four follow one without an
   expect(sent()).toMatch(/ 5@6 6@7\+ 7@8\+$/);
 });
 
+test.each([
+  [31, true],
+  [32, false],
+])("beside %i other busy producers, appends are chained: %s", async (count, isChained) => {
+  const nodes = new HandNodes();
+  const client = nodes.client({ batchRecordsMax: 1 });
+  await nodes.allowChains(client);
+  for (const text of range(count)) watch(client.producer().produce(text));
+  await turns();
+  for (const text of ["a", "b"]) watch(client.produce(text));
+  await turns();
+  expect(nodes.appends.texts.flat()).toContain("a");
+  expect(nodes.appends.texts.flat().includes("b")).toBe(isChained);
+});
+
 test("on a new stream, appends keep their sequences, and go alone until a node allows more", async () => {
   const { nodes, sent } = await chained(8);
   await nodes.appends.end("broken");
