@@ -26,7 +26,7 @@ interface SmallRead {
 type Trip = number[];
 
 const tripMax = { reads: 64, readBytes: 32 * 1024, ms: 100 };
-/** The thread takes about 10 MB. So it starts only after this many reads have had to queue. */
+/** The thread takes about 20 MB. So it starts only after this many reads have had to queue. */
 const demandMin = 1000;
 
 /** The page cache answers in microseconds. One or two slow reads may only have been preempted. */
