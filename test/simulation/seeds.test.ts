@@ -55,6 +55,7 @@ const rareCases = {
   "a schedule is declared after the faults": runOf("schedules", 2834847303),
   "an index opens while it is closed": runOf("model", 4010037986),
   "a lease ends between two milliseconds": runOf("crashes", 4010038001),
+  "an erasure is done in the events before the jobs' log": runOf("events", 193292715),
   "a trim overtakes a read-back": runOf("backup", 3713834033),
   "keys share a hash through an election": runOf("bad-day", 3713833956),
 };

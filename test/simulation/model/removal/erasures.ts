@@ -12,7 +12,7 @@ import type { Scene } from "../feature.js";
 import type { Handle } from "../handle.js";
 import type { TrueLog, TrueRecord } from "../ledger.js";
 import type { Program } from "../program.js";
-import { eventLogOf } from "../queues/plan.js";
+import { eventLogOf, isEventLog } from "../queues/plan.js";
 import type { Traces } from "./traces.js";
 
 type State = Erasure["state"];
@@ -119,7 +119,8 @@ export class Erasures {
     const deleted = [...ledger.logs.values()].filter(({ deletedAt }) => deletedAt < tombstone.at);
     const records = [...gone, ...deleted.flatMap((each) => each.records)];
     const values = records.map(({ value }) => value);
-    const isKeyGone = state === "done" && ofKey.at(-1) === tombstone;
+    // The jobs' log has an event's key too, until its own erasure is done. That waits for this one.
+    const isKeyGone = state === "done" && ofKey.at(-1) === tombstone && !isEventLog(log);
     this.#traces.forbid(isKeyGone ? [...values, key] : values, tombstone);
     for (const node of world.nodes) {
       const trace = this.#traces.find(node, (each) => ledger.removals.isMemberSince(node.id, each));
