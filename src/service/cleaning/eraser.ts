@@ -9,6 +9,9 @@
  * Invariant: only its own erasure removes a tombstone, because nothing else has the key.
  * Tested in `test/unit/service/cleaning/erasure.test.ts`: "neither compaction nor a later erasure
  * removes an erasure's tombstone".
+ *
+ * So a key's tombstones go in their order. Otherwise, an erasure would be done while an earlier
+ * tombstone still has its key.
  */
 import { present } from "../../common/assert.js";
 import type { Clock } from "../../common/clock.js";
@@ -123,16 +126,19 @@ export class Eraser {
       );
     const fresh = (): ErasureRow[] => this.#freshIn(log);
     const pass: Pass = { log, faults: [] };
+    let tried = new Set<number>();
     try {
       if (this.#startOf(fresh()) <= dates.nowMs()) await this.#removeRecords(pass, fresh());
-      const expired = open().filter((row) => this.expiryOf(row) <= dates.nowMs());
-      if (expired.length > 0) await this.#removeTombstones(pass, expired.slice(0, erasuresMax));
+      tried = await this.#removeTombstones(pass, open());
       if (pass.faults.length > 0) throw pass.faults[0];
     } catch (error) {
       if (!(error instanceof SettingsChanged) && replica.logs.has(log)) throw error;
     }
     const startMs = this.#startOf(fresh());
-    const nextMs = open().reduce((first, row) => Math.min(first, this.expiryOf(row)), startMs);
+    // A tombstone that was tried and is still there waits for an earlier one.
+    const nextMs = open()
+      .filter(({ offset }) => !tried.has(offset))
+      .reduce((first, row) => Math.min(first, this.expiryOf(row)), startMs);
     return Math.max(0, nextMs - dates.nowMs());
   }
 
@@ -186,10 +192,12 @@ export class Eraser {
     return { settings: {}, judge };
   }
 
-  /** The erasures that certainly have no record in a segment. */
-  async #unaffectedBy(segment: SegmentRef, { offsets, keyAt }: Wanted): Promise<number[]> {
+  /** The erasures that certainly have no record in a range of offsets. */
+  async #unaffectedBy(
+    { log, baseOffset, endOffset }: Pick<SegmentRef, "log" | "baseOffset" | "endOffset">,
+    { offsets, keyAt }: Wanted,
+  ): Promise<number[]> {
     const { replica } = this.#parts;
-    const { log, baseOffset, endOffset } = segment;
     const index = keepsKeys(replica, log) ? await replica.keys.open(log) : undefined;
     const unaffected: number[] = [];
     for (const offset of offsets) {
@@ -271,22 +279,40 @@ export class Eraser {
     return [trimmed, ...found.values()].sort((one, other) => one.from - other.from);
   }
 
-  async #removeTombstones(pass: Pass, rows: readonly ErasureRow[]): Promise<void> {
-    const { replica, rewriter } = this.#parts;
+  /** Removes the expired ones of these erasures' tombstones. @returns Those that it has tried. */
+  async #removeTombstones(pass: Pass, open: readonly ErasureRow[]): Promise<Set<number>> {
+    const { replica, rewriter, dates } = this.#parts;
     const { log } = pass;
-    const expired = new Set(rows.map(({ offset }) => offset));
-    const places = rows.map(({ offset }) => ({ from: offset, to: offset + 1 }));
     const { tombstoneMs } = replica.state.cleaning.settingsOf(log);
-    const judge = (offset: number): Verdict => (expired.has(offset) ? "purge" : "keep");
+    const expired = open.filter((row) => this.expiryOf(row) <= dates.nowMs());
+    let offsets = expired.slice(0, erasuresMax).map(({ offset }) => offset);
+    const tried = new Set(offsets);
+    const staying = open.find(({ offset }) => !tried.has(offset))?.offset;
+    if (staying !== undefined)
+      offsets = await this.#passing(pass, offsets, { from: staying, to: staying + 1 });
     for (let from = 0; ;) {
+      const going = new Set(offsets);
+      const places = offsets.map((offset) => ({ from: offset, to: offset + 1 }));
+      const judge = (offset: number): Verdict => (going.has(offset) ? "purge" : "keep");
       const failed = await this.#rewrite(pass, places, { settings: { tombstoneMs }, judge }, from);
       if (failed === undefined) break;
       from = failed.endOffset;
-      for (const offset of expired) {
-        if (failed.baseOffset <= offset && offset < from) expired.delete(offset);
-      }
+      offsets = await this.#passing(pass, offsets, { from: failed.baseOffset, to: from });
     }
-    if (expired.size > 0) await rewriter.change({ type: "purged", log, offsets: [...expired] });
+    if (offsets.length > 0) await rewriter.change({ type: "purged", log, offsets });
+    return tried;
+  }
+
+  /**
+   * The tombstones that may go while those at a place stay: the earlier ones, and each later one
+   * that is the first record of its key from that place on.
+   */
+  async #passing(pass: Pass, offsets: readonly number[], { from, to }: Place): Promise<number[]> {
+    const earlier = offsets.filter((offset) => offset < from);
+    const later = offsets.filter((offset) => offset >= to);
+    if (later.length === 0) return earlier;
+    const rest = { log: pass.log, baseOffset: from, endOffset: Infinity };
+    return earlier.concat(await this.#unaffectedBy(rest, await this.#readTombstones(pass, later)));
   }
 
   /**

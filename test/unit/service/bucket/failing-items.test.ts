@@ -3,6 +3,7 @@ import { expect, onTestFinished, test, vi } from "vitest";
 
 import { present } from "../../../../src/common/assert.js";
 import { Turns } from "../../../../src/service/bucket/turns.js";
+import { Eraser } from "../../../../src/service/cleaning/eraser.js";
 import { BucketError, KeptObjects } from "../../../../src/storage/bucket/bucket.js";
 import { segmentPath } from "../../../../src/storage/commit-log/segment.js";
 import { SimulatedBucket } from "../../../../src/testing/simulated/bucket.js";
@@ -90,4 +91,48 @@ test.each(["file", "object"])("a bad %s holds up only the erasures of its keys",
   else world.store.plant(key, bytes);
   await world.untilErased();
   expect([await world.filesWith("ann-value"), world.objectsWith("ann-value")]).toEqual([[], []]);
+});
+
+test("an erasure isn't done while a bad object has an earlier tombstone of its key", async () => {
+  const world = await startWithBucket({ keys: true, tombstoneMs: 20_000, localBytes: 1 }, noBackup);
+  for (const key of ["ann", "ann", "bob"]) {
+    await world.fill(1, key);
+    await world.erase(key);
+    await world.fill(7, "x");
+  }
+  const states = async () => (await world.erasures()).map(({ state }) => state);
+  for (let left = 10; left > 0; left -= 1) await states().then(() => world.cluster.advance(1000));
+  const key = world.keyOf(
+    world.segments().find(({ endOffset }) => endOffset > 1)?.stored?.name ?? "",
+  );
+  const bytes = present(world.store.bytesOf(key), "it's uploaded");
+  world.store.lose(key);
+  for (let left = 90; left > 0 && (await states())[2] !== "done"; left -= 1)
+    await world.cluster.advance(1000);
+  expect(await states()).toEqual(["values-removed", "values-removed", "done"]);
+  world.store.plant(key, bytes);
+  await world.untilErased();
+});
+
+test("a tombstone that expires before an earlier one of its key waits for it", async () => {
+  const world = await startWithBucket(erasable, noBackup);
+  const lateMs = world.core().replica.nowMs() + 60_000;
+  const { expiryOf } = Eraser.prototype;
+  const asking = vi.spyOn(Eraser.prototype, "expiryOf").mockImplementation(function (
+    this: Eraser,
+    row,
+  ) {
+    return Math.max(expiryOf.call(this, row), row.offset === 0 ? lateMs : 0);
+  });
+  onTestFinished(() => asking.mockRestore());
+  for (const key of ["ann", "ann", "bob"]) await world.erase(key);
+  const states = async () => (await world.erasures()).map(({ state }) => state);
+  for (let left = 30; left > 0 && (await states())[2] !== "done"; left -= 1)
+    await world.cluster.advance(1000);
+  expect(await states()).toEqual(["values-removed", "values-removed", "done"]);
+  asking.mockClear();
+  await world.cluster.advance(10_000);
+  expect(asking.mock.calls.length, "the leader rests meanwhile").toBeLessThan(100);
+  await world.cluster.advance(60_000);
+  await world.untilErased();
 });
