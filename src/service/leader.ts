@@ -65,6 +65,33 @@ export function notApplied(cause: unknown): never {
   throw new ProglogError("unavailable", cause.message, { cause });
 }
 
+/**
+ * Calls back once a proposal with this answer or error can no longer take effect in this term.
+ * After an unknown outcome, that is when all that the log has now is applied, or the term is over.
+ */
+export function whenSettled(replica: Replica, result: unknown, settle: () => void): void {
+  if (!(result instanceof ProglogError) || result.outcome !== "unknown") {
+    settle();
+    return;
+  }
+  const { lastIndex, term } = replica.status();
+  const stop = replica.onApplied(() => {
+    if (replica.appliedIndex < lastIndex && replica.term === term) return;
+    stop();
+    settle();
+  });
+}
+
+/** Returns a change's answer, and calls `free` when it no longer needs a place below a limit. */
+export async function holdingPlace<T>(
+  replica: Replica,
+  change: Promise<T>,
+  free: () => void,
+): Promise<T> {
+  whenSettled(replica, await change.catch((error: unknown) => error), free);
+  return change;
+}
+
 export function notLeaderError(leader: LeaderHint): ProglogError {
   const where = `${leader.name} at ${leader.rpcAddr} (HTTP ${leader.httpAddr})`;
   return new ProglogError("not-leader", `Another node is the leader: ${where}.`, {

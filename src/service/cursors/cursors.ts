@@ -18,7 +18,7 @@ import { cursorError } from "../../replica/refusals.js";
 import type { Replica } from "../../replica/replica.js";
 import type { CursorRow } from "../../storage/checkpoint/rows.js";
 import type { CursorDescription, CursorRequest, CursorsService } from "../api.js";
-import { leaderHint, noLeaderError, notApplied } from "../leader.js";
+import { holdingPlace, leaderHint, noLeaderError, notApplied } from "../leader.js";
 import { checkName } from "../logs/replicated-logs.js";
 import type { ReplicatedLogs } from "../logs/replicated-logs.js";
 import { pageAfter } from "../paging.js";
@@ -57,8 +57,8 @@ export class Cursors implements CursorsService {
   readonly #heard = new Map<number, { readonly epoch: number; readonly endMs: number }>();
   /** By the number of a cursor: the callers that wait to claim it. The first one is next. */
   readonly #lines = new Map<number, object[]>();
-  /** Creations that are proposed but not answered, by log and name. */
-  readonly #creating = new Map<string, Promise<CursorRow>>();
+  /** By log and name: how many creations are proposed, and may still be applied. */
+  readonly #creating = new Map<string, number>();
   #leadsSinceMs: number | undefined;
   #timer: Timer | undefined;
   readonly #unsubscribe: () => void;
@@ -222,20 +222,19 @@ export class Cursors implements CursorsService {
     const { replica, cursorsMax = cursorCountMax } = this.#parts;
     if (groupOf(change.name) === undefined) checkName(change.name, "cursor");
     const key = `${String(change.log)}/${change.name}`;
-    const other = this.#creating.get(key);
+    const others = this.#creating.get(key) ?? 0;
     const creatingCount = this.#creating.size + this.groups.creatingCount;
-    if (other === undefined && replica.state.cursors.size + creatingCount >= cursorsMax) {
+    if (others === 0 && replica.state.cursors.size + creatingCount >= cursorsMax) {
       const detail = `The cluster has reached its limit of ${String(cursorsMax)} cursors.`;
       const retryable = replica.state.cursors.size < cursorsMax;
       throw new ProglogError("overloaded", `${detail} Delete some first.`, { retryable });
     }
-    const creating = this.#apply(change);
-    this.#creating.set(key, creating);
-    try {
-      return await creating;
-    } finally {
-      if (this.#creating.get(key) === creating) this.#creating.delete(key);
-    }
+    this.#creating.set(key, others + 1);
+    return holdingPlace(replica, this.#apply(change), () => {
+      const left = (this.#creating.get(key) ?? 0) - 1;
+      if (left > 0) this.#creating.set(key, left);
+      else this.#creating.delete(key);
+    });
   }
 
   /** Claims a cursor as soon as nobody else holds it, in the order of the calls. */

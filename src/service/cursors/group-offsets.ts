@@ -12,7 +12,7 @@ import { isUnused } from "../../machine/cursor-table.js";
 import type { Commit, CommitFault, CursorChange } from "../../machine/cursor-table.js";
 import type { Replica } from "../../replica/replica.js";
 import type { CursorRow } from "../../storage/checkpoint/rows.js";
-import { noLeaderError } from "../leader.js";
+import { holdingPlace, noLeaderError } from "../leader.js";
 import type { ReplicatedLogs } from "../logs/replicated-logs.js";
 import { GroupMembers, bytesPerWeight } from "./group-members.js";
 import { cursorNameOf, groupOf, isGroupName } from "./group-names.js";
@@ -60,7 +60,7 @@ export class GroupOffsets {
   /** The members of the same groups. */
   readonly members: GroupMembers;
   readonly #parts: GroupOffsetsParts;
-  /** Commits that are proposed but not answered. */
+  /** Commits that are proposed, and may still be applied. */
   readonly #underWay = new Map<Commit, Promise<unknown>>();
 
   constructor(parts: GroupOffsetsParts) {
@@ -117,7 +117,7 @@ export class GroupOffsets {
     const commit: Commit = { type: "commit", name, offsets: rows, canMoveAny, cursorsMax };
     const applying = replica.change("cursors", commit, rows.length + bytes / bytesPerWeight);
     this.#underWay.set(commit, applying);
-    const answer = await applying.finally(() => this.#underWay.delete(commit));
+    const answer = await holdingPlace(replica, applying, () => this.#underWay.delete(commit));
     const applied = present(answer.faults, "a commit has an answer for each offset").values();
     return faults.map((fault) => fault ?? applied.next().value);
   }

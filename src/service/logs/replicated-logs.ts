@@ -31,7 +31,7 @@ import type {
   LogsService,
   PutLog,
 } from "../api.js";
-import { confirmLead, noLeaderError, notApplied } from "../leader.js";
+import { confirmLead, holdingPlace, noLeaderError, notApplied } from "../leader.js";
 import { AtomicAppends } from "../records/atomic-appends.js";
 import { KeyGuard } from "../records/key-guard.js";
 import { ReplicatedLog } from "../records/replicated-log.js";
@@ -54,7 +54,7 @@ export class ReplicatedLogs implements LogsService, LogChanges {
   readonly #default: ReplicatedLog;
   /** Creations that are proposed but not answered, by the log's name. */
   readonly #creating = new Map<string, Promise<void>>();
-  /** The number of logs that they add. */
+  /** The number of logs that they add, and that creations with an unknown outcome may add. */
   #creatingCount = 0;
 
   constructor(parts: ReplicatedLogsParts) {
@@ -269,7 +269,7 @@ export class ReplicatedLogs implements LogsService, LogChanges {
    *
    * @param count Says how many logs are still missing.
    * @returns False if none were missing.
-   * @throws ProglogError `too-many-logs`; what `make` throws.
+   * @throws ProglogError `too-many-logs`, `overloaded`; what `make` throws.
    */
   async add(
     name: string,
@@ -280,6 +280,10 @@ export class ReplicatedLogs implements LogsService, LogChanges {
       replica.state.logTable.size + this.#creatingCount + count() <= logsMax;
     while (count() > 0 && (this.#creating.has(name) || !fits())) {
       if (this.#creating.size === 0) {
+        if (this.#creatingCount > 0) {
+          const detail = "Logs that are still being created may fill the cluster. Retry.";
+          throw new ProglogError("overloaded", detail);
+        }
         const full = `The cluster would exceed its limit of ${String(logsMax)} named logs.`;
         throw new ProglogError("too-many-logs", `${full} Delete one, or raise --logs-max.`);
       }
@@ -288,10 +292,9 @@ export class ReplicatedLogs implements LogsService, LogChanges {
     }
     const added = count();
     if (added <= 0) return false;
-    const creating = make().finally(() => {
-      this.#creating.delete(name);
+    const creating = holdingPlace(replica, make(), () => {
       this.#creatingCount -= added;
-    });
+    }).finally(() => this.#creating.delete(name));
     this.#creating.set(name, creating);
     this.#creatingCount += added;
     await creating;

@@ -39,6 +39,7 @@ import { jobError, refusalError, unknownLog } from "../../replica/refusals.js";
 import type { Replica } from "../../replica/replica.js";
 import { isDamage } from "../../storage/damage.js";
 import type { KeyIndex } from "../../storage/keys/key-index.js";
+import { whenSettled } from "../leader.js";
 import { waitFor, waitForCall } from "../waiting.js";
 import { stillIndexing } from "./newest-of-key.js";
 import { proposeVoid } from "./outcome.js";
@@ -337,25 +338,10 @@ export class KeyGuard {
       for (const end of ends) end();
     };
     return (result, times) => {
-      const isUncertain = result instanceof ProglogError && result.outcome === "unknown";
-      if (isUncertain) this.#whenApplied(settle);
-      else settle();
+      // In a new term, `#underway` starts empty.
+      whenSettled(this.#replica, result, settle);
       done(result, times);
     };
-  }
-
-  /**
-   * Calls back once everything that is in the log now is applied, or once the term has changed. In
-   * a new term, `#underway` starts empty.
-   */
-  #whenApplied(settle: () => void): void {
-    const replica = this.#replica;
-    const { lastIndex, term } = replica.status();
-    const stop = replica.onApplied(() => {
-      if (replica.appliedIndex < lastIndex && replica.term === term) return;
-      stop();
-      settle();
-    });
   }
 }
 

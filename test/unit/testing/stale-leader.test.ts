@@ -2,12 +2,16 @@
  * What a leader says without an entry is true, even if it has been replaced without knowing it, or
  * has proposed changes that aren't applied yet.
  */
-import { describe, expect, onTestFinished, test } from "vitest";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
 
 import type { NodeCore } from "../../../src/agent/node-core.js";
+import { present } from "../../../src/common/assert.js";
+import { ProglogError } from "../../../src/common/errors.js";
 import { encodeRecords } from "../../../src/common/record.js";
+import { Cursors } from "../../../src/service/cursors/cursors.js";
 import { TestCluster } from "../../../src/testing/index.js";
 import type { TestNode } from "../../../src/testing/index.js";
+import { manualClock } from "../storage/simulated.js";
 
 async function start(): Promise<TestCluster> {
   const cluster = await TestCluster.start({ nodes: 3, seed: 1 });
@@ -129,6 +133,48 @@ test("logs that are created at once don't exceed the limit", async () => {
     { status: "fulfilled" },
     { reason: { code: "too-many-logs" } },
   ]);
+});
+
+describe("a creation that is in the log keeps the last place", () => {
+  async function nearlyFull() {
+    const cluster = await TestCluster.start({ nodes: 1 });
+    onTestFinished(async () => cluster.close());
+    const node = present(cluster.leader(), "the node leads");
+    const { logs, replica } = coreOf(node);
+    await answerOf(cluster, logs.put("shop", {}));
+    const cursors = new Cursors({ replica, logs, clock: manualClock(), cursorsMax: 1 });
+    const put = async (name: string) =>
+      cursors.change({ type: "put", log: "shop", name, offset: 0 });
+    const terms = { canMoveAny: true, allow: () => undefined };
+    const commit = async (group: string) =>
+      cursors.groups.commit(group, [{ log: "shop", offset: 0, note: "" }], terms);
+    const addLogs = async (name: string) => logs.create(name, {}, { partitions: 500 });
+    node.slowDisk({ ms: 12_000 });
+    return { cluster, node, replica, put, commit, addLogs };
+  }
+
+  test("if its repeat is refused", async () => {
+    const { cluster, replica, put } = await nearlyFull();
+    put("a").catch(() => undefined);
+    await cluster.advance(100);
+    vi.spyOn(replica, "change").mockRejectedValueOnce(new ProglogError("overloaded", "Busy."));
+    expect(await answerOf(cluster, put("a"))).toMatchObject({ message: "Busy." });
+    expect(await answerOf(cluster, put("b"))).toMatchObject({ code: "overloaded" });
+  });
+
+  test.each([
+    ["put", "put"],
+    ["commit", "put"],
+    ["addLogs", "addLogs"],
+  ] as const)("after %s has timed out", async (first, second) => {
+    const { cluster, node, ...calls } = await nearlyFull();
+    expect(await answerOf(cluster, calls[first]("a"))).toMatchObject({ outcome: "unknown" });
+    const refused = { code: "overloaded", retryable: true };
+    expect(await answerOf(cluster, calls[second]("b"))).toMatchObject(refused);
+    node.healDisk();
+    await cluster.advance(30_000);
+    expect(await answerOf(cluster, calls[second]("b"))).toMatchObject({ retryable: false });
+  });
 });
 
 test("a setting of the default log is stored even if the node's option has that value", async () => {
