@@ -30,6 +30,7 @@ export const bucketMutants: readonly Mutant[] = [
     file: "src/service/bucket/offloading.ts",
     find: "if (!(await this.#isIntact(ref.stored))) {",
     replace: "if (false) {",
+    needs: ({ bucket }) => bucket?.spoilRate !== 0,
   },
   {
     name: "bucket-journal-goes-on-after-a-failed-put",
