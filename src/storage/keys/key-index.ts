@@ -198,7 +198,8 @@ export class KeyIndex {
    * Like `follow`, but it ends at an offset, even if the log keeps growing. It may end too early,
    * so the caller must check `to`.
    *
-   * @throws ProglogError `unavailable` if the log doesn't reach the offset any more.
+   * @throws ProglogError `unavailable` if the log doesn't reach the offset any more, or if the
+   *   disk is full.
    */
   async reach(offset: number): Promise<void> {
     if (offset > this.#parts.log.endOffset) throw logReplaced();
@@ -209,6 +210,10 @@ export class KeyIndex {
         this.#reaching.set(reached, offset);
         this.follow().then(resolve, reject);
       });
+    } catch (cause) {
+      if (!(cause instanceof DiskError) || cause.fault !== "full") throw cause;
+      const detail = "This node's disk is full, so it can't complete the log's index by key.";
+      throw new ProglogError("unavailable", detail, { cause });
     } finally {
       this.#reaching.delete(reached);
     }

@@ -279,6 +279,11 @@ describe("an index by key", () => {
     appendSome(100, 1, index);
     await settled();
     await expect(index.follow()).rejects.toMatchObject({ fault: "full" });
+    // A request that needs the index can go to another node.
+    await expect(index.reach(log.endOffset)).rejects.toMatchObject({
+      code: "unavailable",
+      message: expect.stringContaining("disk is full"),
+    });
     expect(index.memoryCount).toBeLessThan(60);
     disk.capacityBytes = Number.MAX_SAFE_INTEGER;
     await index.follow();
