@@ -64,6 +64,8 @@ export class HttpServers {
   readonly #features: Features;
   /** By server: until when calls avoid it. */
   readonly #avoidedUntilMs = new Map<string, number>();
+  /** Servers that have left a request without an answer, and have served none since. */
+  readonly #unanswering = new Set<string>();
   readonly lookout: Lookout;
   #at = 0;
 
@@ -123,7 +125,7 @@ export class HttpServers {
   #allUntried(failed: Set<string>): readonly string[] {
     const { current } = this;
     const nowMs = this.#clock.now();
-    const all = [current, ...this.othersThan(current)];
+    const all = [current, ...this.#successorsOf(current)];
     const fit = this.#ours(all).filter(
       (server) =>
         (this.#avoidedUntilMs.get(server) ?? nowMs) <= nowMs &&
@@ -145,6 +147,15 @@ export class HttpServers {
   }
 
   /**
+   * The other servers, in the order in which to try them. A node that its peers can't reach shows
+   * signs of life, so it isn't avoided. It comes last, or a refusal elsewhere would cost a timeout.
+   */
+  #successorsOf(server: string): readonly string[] {
+    const rank = (other: string): number => Number(this.#unanswering.has(other));
+    return [...this.othersThan(server)].sort((one, other) => rank(one) - rank(other));
+  }
+
+  /**
    * Moves on from a server that failed, unless another call has already done that.
    *
    * @param failed The call's set for `untried`.
@@ -152,7 +163,7 @@ export class HttpServers {
   failed(server: string, failed?: Set<string>): void {
     failed?.add(server);
     this.readTimes.failed(server);
-    const [next] = this.othersThan(server);
+    const [next] = this.#successorsOf(server);
     if (next !== undefined) this.leave(server, next);
   }
 
@@ -199,7 +210,10 @@ export class HttpServers {
     const limit = { timeoutMs: asked.timeoutMs, deadlineMs, receivedBytes: () => bytes };
     const late = new AbortController();
     const call = linkedAbort(signal, late.signal);
-    const giveUp = (): void => late.abort(silent(server));
+    const giveUp = (): void => {
+      this.#unanswering.add(server);
+      late.abort(silent(server));
+    };
     const timer = setSilenceTimer(this.#clock, limit, giveUp);
     const { patienceMs, heldMs } = asked;
     const kind = `${init?.method ?? "GET"} ${path.replace(/\?.*/, "")}`;
@@ -214,6 +228,7 @@ export class HttpServers {
         unwatch?.();
         this.lookout.hear(server, signIn(answer));
       });
+      this.#unanswering.delete(server);
       return await take(withCountedBody(response, (more) => (bytes += more)));
     } finally {
       unwatch?.();

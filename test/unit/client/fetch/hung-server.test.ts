@@ -44,6 +44,30 @@ test("an append leaves a server that hangs, keeps its sequence, and doesn't come
   expect(append.value).toMatchObject({ offset: 7 });
 });
 
+test("a server that is alive but lets requests time out comes last, until it serves one", async () => {
+  const { client, next, pass } = start();
+  const answer = { offset: 0, value: "", timestamp };
+  /** Reads a record, and returns the servers that were asked. */
+  const read = async (refusalCount: number): Promise<string> => {
+    watch(client.read(0));
+    let asked = "";
+    for (let nth = 0; nth <= refusalCount; nth += 1) {
+      const request = await next(nth === 0 ? 0 : 200);
+      asked += request.line.slice(0, 1);
+      await (nth < refusalCount
+        ? request.refuse("overloaded")
+        : request.respond(inTerm(1, answer)));
+    }
+    return asked;
+  };
+  watch(client.read(0));
+  await next();
+  await pass(1100, { a: 1, b: 1, c: 1 });
+  await (await next()).respond(inTerm(1, answer));
+  expect([await read(1), await read(1), await read(2)]).toEqual(["bc", "cb", "bca"]);
+  expect([await read(1), await read(1)]).toEqual(["bc", "ca"]);
+});
+
 test("an append that a server has relayed is sent again after an election", async () => {
   const { client, next, pass, requests } = start();
   watch(client.produce("before"));
