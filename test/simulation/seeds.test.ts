@@ -56,6 +56,7 @@ const rareCases = {
   "an index opens while it is closed": runOf("model", 4010037986),
   "a lease ends between two milliseconds": runOf("crashes", 4010038001),
   "an erasure is done in the events before the jobs' log": runOf("events", 193292715),
+  "a result fails while earlier rows wait": runOf("pipelines", 2033105447),
   "a trim overtakes a read-back": runOf("backup", 3713834033),
   "keys share a hash through an election": runOf("bad-day", 3713833956),
 };

@@ -105,6 +105,11 @@ export class CursorReader {
     this.#floor = Math.max(this.#floor ?? 0, offset + 1);
   }
 
+  /** Stops the loop as soon as this call fails, even if `finish` still waits for other calls. */
+  stopIfFailed(call: Call): void {
+    void call.ended.then(() => (this.#hasFailed ||= call.answer === undefined));
+  }
+
   /** Commits a record, and checks that a success is true. */
   async commit(record: CursorRecord): Promise<Call> {
     const { ledger, moves, world } = this.#scene;

@@ -44,6 +44,7 @@ export function results(scene: Scene): Feature {
       const step = reader.stepPast(after);
       for (const call of write.calls) {
         moves.all.push({ type: "after", handle, name, call, copies, ...step });
+        reader.stopIfFailed(call);
       }
       reader.passed(after);
       return sent;
