@@ -114,25 +114,31 @@ test("an erasure isn't done while a bad object has an earlier tombstone of its k
   await world.untilErased();
 });
 
-test("a tombstone that expires before an earlier one of its key waits for it", async () => {
-  const world = await startWithBucket(erasable, noBackup);
-  const lateMs = world.core().replica.nowMs() + 60_000;
-  const { expiryOf } = Eraser.prototype;
-  const asking = vi.spyOn(Eraser.prototype, "expiryOf").mockImplementation(function (
-    this: Eraser,
-    row,
-  ) {
-    return Math.max(expiryOf.call(this, row), row.offset === 0 ? lateMs : 0);
-  });
-  onTestFinished(() => asking.mockRestore());
-  for (const key of ["ann", "ann", "bob"]) await world.erase(key);
-  const states = async () => (await world.erasures()).map(({ state }) => state);
-  for (let left = 30; left > 0 && (await states())[2] !== "done"; left -= 1)
-    await world.cluster.advance(1000);
-  expect(await states()).toEqual(["values-removed", "values-removed", "done"]);
-  asking.mockClear();
-  await world.cluster.advance(10_000);
-  expect(asking.mock.calls.length, "the leader rests meanwhile").toBeLessThan(100);
-  await world.cluster.advance(60_000);
-  await world.untilErased();
-});
+test.each([true, false])(
+  "a tombstone waits for an earlier one of its key (keys: %s)",
+  async (keys) => {
+    const world = await startWithBucket(erasable, noBackup);
+    const lateMs = world.core().replica.nowMs() + 60_000;
+    const { expiryOf } = Eraser.prototype;
+    const asking = vi.spyOn(Eraser.prototype, "expiryOf").mockImplementation(function (
+      this: Eraser,
+      row,
+    ) {
+      return Math.max(expiryOf.call(this, row), row.offset === 0 ? lateMs : 0);
+    });
+    onTestFinished(() => asking.mockRestore());
+    for (const key of ["ann", "ann", "bob"]) await world.erase(key);
+    await world.set({ keys });
+    const states = async () => (await world.erasures()).map(({ state }) => state);
+    for (let left = 30; left > 0 && (await states())[2] !== "done"; left -= 1)
+      await world.cluster.advance(1000);
+    // Without an index, any earlier tombstone may have the key.
+    const ofBob = keys ? "done" : "values-removed";
+    expect(await states()).toEqual(["values-removed", "values-removed", ofBob]);
+    asking.mockClear();
+    await world.cluster.advance(10_000);
+    expect(asking.mock.calls.length, "the leader rests meanwhile").toBeLessThan(100);
+    await world.cluster.advance(60_000);
+    await world.untilErased();
+  },
+);
