@@ -25,7 +25,11 @@ export function withFillingDisks(plan: Plan): Plan {
   return { ...plan, fillsDisks: true, options: { ...plan.options, ...sizes } };
 }
 
-const hasRoom = ({ disk }: SimulatedNode): boolean => disk.roomBytes() > reserveBytes + ampleBytes;
+/** Records that wait in memory need room too. After a full disk, they can exceed `ampleBytes`. */
+function hasRoom({ disk, life }: SimulatedNode): boolean {
+  const unwrittenBytes = life?.core.replica.logs.unwrittenBytes ?? 0;
+  return disk.roomBytes() - unwrittenBytes > reserveBytes + ampleBytes;
+}
 
 /** Runs on a cluster that is whole and at rest, and whose nodes all vote. */
 export async function fillDisks(world: World, clock: SimulatedProcess): Promise<void> {
