@@ -1,6 +1,6 @@
 /**
  * Reads the records of jobs that have leases, and notes each job's own options on its lease. It
- * never waits long for the bucket, because leases expire meanwhile.
+ * never waits long for the disk or the bucket, because leases expire meanwhile.
  */
 import { rulesOf } from "../../common/api/job-options.js";
 import type { LeasedJob } from "../../common/api/queues.js";
@@ -14,13 +14,16 @@ import type { Lease, ReadJob } from "./leases.js";
 
 type Sources = Pick<BacklogParts, "reader" | "clock" | "queue">;
 
-/** How long jobs that have their leases wait for the bucket: at most, and as a share of a lease. */
-const coldWait = { ms: 500, share: 1 / 4 };
+/** The share of their lease for which jobs wait for the records of others. */
+const waitShare = 1 / 4;
+const coldWaitMsMax = 500;
 
 /**
  * The records of as many of the leases as fit into an answer. It leaves out those that the bucket
  * doesn't deliver soon, because a lease that expired meanwhile would cost its job an attempt. The
  * read goes on, so a later call finds them in the cache.
+ *
+ * A slow disk cuts the answer short too. Otherwise, all leases of every answer could expire.
  */
 export async function jobsOf(
   sources: Sources,
@@ -32,10 +35,11 @@ export async function jobsOf(
   let bytesLeft = answerBytesMax;
   // Urgent jobs must start first, and stay in an answer that is cut short.
   const ordered = sources.queue.settings.priorities === true ? leases : byOffset(leases);
-  await read(sources, ordered, leaseMs, (record, { attempt, text }) => {
+  const untilMs = sources.clock.now() + waitShare * leaseMs;
+  await read(sources, ordered, leaseMs, (record, { attempt, text }, isLastOfRead) => {
     if (bytesLeft >= 0) jobs.push({ record, attempt, lease: text });
     bytesLeft -= recordBytes(record);
-    return bytesLeft >= 0;
+    return bytesLeft >= 0 && (!isLastOfRead || sources.clock.now() < untilMs);
   });
   bytesLeft = -1;
   return jobs;
@@ -57,7 +61,7 @@ async function read<Job extends ReadJob>(
   { reader, clock, queue }: Sources,
   leases: readonly Job[],
   leaseMs: number,
-  use: (record: LogRecord, lease: Job) => boolean,
+  use: (record: LogRecord, lease: Job, isLastOfRead: boolean) => boolean,
 ): Promise<void> {
   const known = new Map(leases.map((lease) => [lease.offset, lease]));
   const runs = risingRuns(known.keys());
@@ -69,13 +73,13 @@ async function read<Job extends ReadJob>(
           lease.rules = rulesOf(record.headers);
           const key = record.key ?? (record.keyBytes && null);
           lease.origin = { key, addedAtMs: record.timestampMs };
-          if (!use(record, lease)) return;
+          if (!use(record, lease, record === records.at(-1))) return;
         }
       }
     }
   };
   if (runs.some(([first = 0]) => reader.isCold(queue.log, first))) {
-    await waitFor(clock, readAll(), { timeoutMs: Math.min(coldWait.ms, coldWait.share * leaseMs) });
+    await waitFor(clock, readAll(), { timeoutMs: Math.min(coldWaitMsMax, waitShare * leaseMs) });
   } else await readAll();
 }
 

@@ -1,6 +1,8 @@
 /** Queues and retention with wrong clocks, old leases and workers that are cut off. */
-import { describe, expect, test } from "vitest";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
 
+import { sleep } from "../../../../src/common/clock.js";
+import { JobReader } from "../../../../src/service/queues/job-reader.js";
 import { delayed, hourMs, named, start } from "./world.js";
 
 describe("a wrong clock", () => {
@@ -49,6 +51,29 @@ describe("a wrong clock", () => {
     expect(await take("a", { waitMs: 2000 })).toEqual(["1/1"]);
   });
 });
+
+test.each([
+  { readMs: 100, count: 3 },
+  { readMs: 600, count: 1 },
+])(
+  "a disk that can't read all jobs within a lease gives out some: %j",
+  async ({ readMs, count }) => {
+    const { cluster, add, take } = await start({ leaseMs: 1000 });
+    await add(...Array<null>(20).fill(null));
+    const { records } = JobReader.prototype;
+    const reading = vi.spyOn(JobReader.prototype, "records");
+    onTestFinished(() => reading.mockRestore());
+    reading.mockImplementation(async function* (this: JobReader, log, offsets) {
+      for (const offset of offsets) {
+        await sleep(cluster.clock, readMs);
+        yield [];
+        yield* records.call(this, log, [offset]);
+      }
+    });
+    const taken = [...(await take("a", { max: 20 })), ...(await take("b", { max: 20 }))];
+    expect(taken).toEqual(Array.from({ length: 2 * count }, (_, offset) => `${offset}/1`));
+  },
+);
 
 describe("after an election", () => {
   test("a queue waits only for its present lease, once no longer one can exist", async () => {
