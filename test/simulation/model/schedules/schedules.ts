@@ -113,9 +113,11 @@ class Planner {
     return live.length === 0;
   }
 
-  /** A call that was under way during the probe can declare a schedule again. */
+  /** A call or a late request that was under way during the probe can declare a schedule again. */
   async finish(program: Program): Promise<string | undefined> {
     if (this.#settings.calls.some(({ call }) => call.endedAt === Infinity)) return "a call is open";
+    const { simulation, lateRequests } = this.#scene.world;
+    if (simulation.nowMs < lateRequests.lastMs) return "a request is late";
     return (await this.probe(program)) ? undefined : "a schedule is left";
   }
 
