@@ -1,6 +1,6 @@
 /**
  * Reads the records of jobs that have leases, and notes each job's own options on its lease. It
- * never waits long for the disk or the bucket, because leases expire meanwhile.
+ * never waits long for the bucket, because leases expire meanwhile.
  */
 import { rulesOf } from "../../common/api/job-options.js";
 import type { LeasedJob } from "../../common/api/queues.js";
@@ -21,9 +21,10 @@ const coldWaitMsMax = 500;
 /**
  * The records of as many of the leases as fit into an answer. It leaves out those that the bucket
  * doesn't deliver soon, because a lease that expired meanwhile would cost its job an attempt. The
- * read goes on, so a later call finds them in the cache.
+ * read that is under way goes on, so a later call finds its records in the cache.
  *
- * A slow disk cuts the answer short too. Otherwise, all leases of every answer could expire.
+ * A slow disk cuts the answer short too, between two reads. Otherwise, all leases of every answer
+ * could expire.
  */
 export async function jobsOf(
   sources: Sources,

@@ -1,4 +1,4 @@
-/** Queues and retention with wrong clocks, old leases and workers that are cut off. */
+/** Queues and retention with wrong clocks, slow disks, old leases and workers that are cut off. */
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 
 import { sleep } from "../../../../src/common/clock.js";
