@@ -59,6 +59,8 @@ const rareCases = {
   "a result fails while earlier rows wait": runOf("pipelines", 2033105447),
   "a trim overtakes a read-back": runOf("backup", 3713834033),
   "keys share a hash through an election": runOf("bad-day", 3713833956),
+  "unwritten records take the room": runOf("liveness", 2033105510),
+  "a request to declare a schedule arrives late": runOf("schedules", 1331181201),
 };
 
 // One test and one process, because a process takes twice as long for its first ten runs.
