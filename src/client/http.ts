@@ -327,7 +327,7 @@ export class HttpClient extends HttpLog {
    *   change that needs `force`, before it changes anything; the errors of `createLog`.
    */
   async apply(spec: ClusterSpec, options: ApplyOptions = {}): Promise<SpecChange[]> {
-    return applySpec(this.#calls, spec, options, (log) => this.#logs.note(log));
+    return applySpec(this.#calls, spec, options, this.#logs.beginChange());
   }
 
   /**

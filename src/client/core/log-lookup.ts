@@ -37,6 +37,13 @@ interface Finder extends Omit<Deadline, "deadlineMs"> {
   refusal?: ProglogError;
 }
 
+interface LogChange {
+  readonly id: number;
+  readonly isDeleted: boolean;
+  /** When the call began. */
+  readonly askedMs: number;
+}
+
 export class LogLookup {
   readonly name: string;
   readonly calls: Calls;
@@ -52,6 +59,9 @@ export class LogLookup {
   /** From the last error `tombstones-purged`. */
   #purgeCount = 0;
   #id: number | undefined;
+  #foundMs: number | undefined;
+  /** How often this client has deleted a log of this name. */
+  #deletionCount = 0;
   /** True once the leader has confirmed that the log exists. */
   #isConfirmed = false;
   readonly #listeners: (() => void)[] = [];
@@ -100,9 +110,13 @@ export class LogLookup {
     };
   }
 
-  /** True if the log has been found, and its id differs from `id`. */
-  isOther(id: number): boolean {
-    return this.#id !== undefined && this.#id !== id;
+  /** Hears the leader's answer to a change of the log with this name. */
+  changed({ id, isDeleted, askedMs }: LogChange): void {
+    if (isDeleted) this.#deletionCount += 1;
+    if (this.#id === undefined || (id === this.#id && !isDeleted)) return;
+    // A lower id is from a new cluster, unless the answer is late and means an earlier log.
+    const isLate = id < this.#id && askedMs < (this.#foundMs ?? askedMs);
+    if (!isLate) this.#miss();
   }
 
   /** Calls a function each time it turns out that the log was deleted. */
@@ -110,16 +124,26 @@ export class LogLookup {
     this.#listeners.push(listener);
   }
 
-  /** Tells the listeners that the log was deleted. */
-  miss(): void {
+  /** Only for a log that is gone, because later calls get new producers, with a new order. */
+  #miss(): void {
     if (this.#id !== 0) for (const listener of this.#listeners) listener();
   }
 
   /** Hears the error of a call. A log that was never found isn't missing: it may yet be created. */
   note(error: unknown): void {
-    const isOwn = hasCode(error, "unknown-log") && (error.fields["log"] ?? this.name) === this.name;
-    if (this.#id !== undefined && isOwn) this.miss();
+    if (this.#id !== undefined && hasCode(error, "unknown-log")) {
+      const { log = this.name, logId = this.#id } = error.fields;
+      if (log === this.name && logId === this.#id) this.#miss();
+    }
     if (hasCode(error, "tombstones-purged")) this.#purgeCount = Number(error.fields["purgeCount"]);
+  }
+
+  /** Names this log in an error, so that a call to another log doesn't take that for deleted. */
+  owned(cause: ProglogError): ProglogError {
+    const { code, message, outcome } = cause;
+    if (code !== "unknown-log") return cause;
+    const fields = { ...cause.fields, log: this.name, logId: this.id };
+    return new ProglogError(code, message, { outcome, fields, cause });
   }
 
   /** Notes the error of a call about this log. */
@@ -151,6 +175,7 @@ export class LogLookup {
     if (this.isSure || (isLocal && this.#id !== undefined)) return this.#idFor(use);
     const { name, calls } = this;
     const wasFound = this.#id !== undefined;
+    const deletionCount = this.#deletionCount;
     try {
       const found = await calls.parts.transport
         .idOf(name, consistency, limits, (count, settings) => {
@@ -158,9 +183,7 @@ export class LogLookup {
           this.#unused.seen = settings;
         })
         .catch(async (error: unknown) => {
-          if (wasFound || !hasCode(error, "unknown-log")) throw error;
-          // Another call may have created the log since this one asked.
-          if (this.#id !== undefined) return this.#id;
+          if (this.#id !== undefined || !hasCode(error, "unknown-log")) throw error;
           const settings = this.#newSettings;
           if (settings === undefined) throw error;
           // Somebody else may create the log meanwhile, with other settings.
@@ -168,9 +191,18 @@ export class LogLookup {
           const { log } = await calls.ask("putLog", { log: name, settings, ...ifNew }, limits);
           this.#unused.seen = log;
           return log.id;
+        })
+        .catch((error: unknown) => {
+          if (wasFound || this.#id === undefined || !hasCode(error, "unknown-log")) throw error;
+          // Another call has found the log since this one asked.
+          return this.#id;
         });
+      // The answer may name a log that the program already knows to be deleted.
+      if (this.#id === undefined && deletionCount < this.#deletionCount)
+        return await this.find(limits, consistency, use);
       // Another call may have found the log first.
       this.#id ??= found;
+      this.#foundMs ??= calls.parts.clock.now();
       // Ids only rise, so a lower one is a late answer about an earlier log of this name.
       if (!wasFound && found < this.#id) return this.#id;
       if (found !== this.#id) throw this.#replaced();

@@ -2,7 +2,7 @@
  * Opens, lists, creates and deletes the logs of a client.
  *
  * Invariant: once a log is known to be deleted, its name gives a new object, because a new log may
- * get the name.
+ * get the name. Until then it gives the same object, which keeps the appends in order.
  */
 import { topicOf } from "../../common/api/log-description.js";
 import type {
@@ -134,26 +134,28 @@ export class Logs<K extends Kinds, Log extends PlainLog<K>> {
     return this.#calls.change(options, settingNames, async (limits) => {
       checkName(name);
       const settings = settingsOf(options);
+      const note = this.beginChange();
       const { log } = await this.#calls.ask("putLog", { log: name, settings }, limits);
-      this.note({ name, id: log.id });
+      note({ name, id: log.id });
       return log;
     });
   }
 
-  /** The leader has named this log, so an earlier one with its name is deleted. */
-  note({ name, id }: Pick<LogDescription, "name" | "id">): void {
-    const known = this.#open.get(name)?.lookup;
-    if (known?.isOther(id) === true) known.miss();
+  /** Returns a function for each log that the leader names. Earlier ones of its name are gone. */
+  beginChange({ isDeleted = false } = {}): (log: Pick<LogDescription, "name" | "id">) => void {
+    const askedMs = this.#calls.parts.clock.now();
+    return ({ name, id }) => this.#open.get(name)?.lookup.changed({ id, isDeleted, askedMs });
   }
 
   async delete(name: string, options: CallOptions): Promise<void> {
     await this.#calls.change(options, [], async (limits) => {
       checkName(name);
+      const note = this.beginChange({ isDeleted: true });
       // With the log's id, a request that arrives late can't delete a later log. The lookup also
       // finds a server that answers, because an unanswered deletion can't be repeated.
       const logId = await beforeChange(new LogLookup(name, this.#calls).find(limits));
       await this.#calls.ask("deleteLog", { log: name, logId }, limits);
-      this.#open.get(name)?.lookup.miss();
+      note({ name, id: logId });
     });
   }
 }

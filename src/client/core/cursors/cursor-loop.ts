@@ -444,7 +444,9 @@ export class CursorLoop {
       return move;
     };
     return this.#moves.append(offset, (stretch, turn) => {
-      const move = moveOf(stretch).catch((error: unknown) => Promise.reject(notApplied(error)));
+      const move = moveOf(stretch).catch((error: unknown) =>
+        Promise.reject(this.#log.owned(notApplied(error))),
+      );
       // If the append fails early, nothing awaits the move, so nothing else handles its error.
       move.catch(() => undefined);
       const call = produce(Object.assign(move, { turn }));

@@ -2,11 +2,13 @@
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { setTimeout } from "node:timers/promises";
 
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 
 import type { ClientLog } from "../../../../src/client/grpc/client-log.js";
 import type { CursorRecord } from "../../../../src/client/core/cursors/cursor-record.js";
+import { restoreMsMin } from "../../../../src/client/core/loops/bookmark.js";
 import { HttpClient } from "../../../../src/client/http.js";
 import { Client, json, startNode } from "../../../../src/index.js";
 import type { EmbeddedNode } from "../../../../src/index.js";
@@ -271,6 +273,18 @@ describe.each(clientKinds)("over %s", (kind) => {
       expect(await codeOf(calls[nth]?.(old) ?? Promise.resolve())).toBe("unknown-log");
       expect(await clients[nth]?.log(name).cursors()).toEqual([cursor]);
     }
+  });
+
+  test("a log keeps its object, and so its order, if the log of `after` is deleted", async () => {
+    const { client, name, log, out, outName } = await start("a");
+    await out.produce("first");
+    const after = await nextOf(log.consume({ cursor: "c" }));
+    await node.client.deleteLog(name);
+    // After this time, the loop reads its log again before a move.
+    await setTimeout(restoreMsMin + 10);
+    const error: unknown = await out.produce("result", { after }).catch((one: unknown) => one);
+    expect(client.log(outName)).toBe(out);
+    expect(error).toMatchObject({ code: "unknown-log", fields: { log: name } });
   });
 
   test("every value comes back unchanged through both clients", async () => {

@@ -8,7 +8,10 @@ import { ProglogError } from "../../../../src/common/errors.js";
 test.each(["append", undefined] as const)("a late answer for %s finds the new log", async (use) => {
   const refusals: ((error: Error) => void)[] = [];
   const idOf = async (): Promise<number> => new Promise((_, reject) => refusals.push(reject));
-  const calls = { parts: { transport: { idOf } }, ask: async () => ({ log: { id: 7 } }) };
+  const calls = {
+    parts: { clock: { now: () => 0 }, transport: { idOf } },
+    ask: async () => ({ log: { id: 7 } }),
+  };
   const log = new LogLookup("mails", calls as unknown as Calls);
   log.allowCreation({});
   log.onMissing(() => expect.unreachable("the log counts as deleted"));
@@ -23,7 +26,9 @@ test.each(["append", undefined] as const)("a late answer for %s finds the new lo
 test("a late answer about an earlier log of the name leaves the live log alone", async () => {
   const answers: ((id: number) => void)[] = [];
   const idOf = async (): Promise<number> => new Promise((resolve) => answers.push(resolve));
-  const log = new LogLookup("mails", { parts: { transport: { idOf } } } as unknown as Calls);
+  const log = new LogLookup("mails", {
+    parts: { clock: { now: () => 0 }, transport: { idOf } },
+  } as unknown as Calls);
   log.onMissing(() => expect.unreachable("the log counts as deleted"));
   const limits = { signal: new AbortController().signal, deadlineMs: Infinity };
   const [late, first] = [log.find(limits), log.find(limits)];
@@ -31,4 +36,25 @@ test("a late answer about an earlier log of the name leaves the live log alone",
   expect(await first).toBe(3);
   answers[0]?.(2);
   expect(await late).toBe(3);
+});
+
+test("late errors about an earlier log of the name leave the live log alone", async () => {
+  const gone = new ProglogError("unknown-log", "The log was deleted right after it was created.");
+  let refuse = (_: unknown): void => undefined;
+  const creation = new Promise((_, reject) => (refuse = reject));
+  const ids = [6, undefined, 7];
+  const idOf = async () => ids.shift() ?? Promise.reject(gone);
+  const parts = { clock: { now: () => 0 }, transport: { idOf } };
+  const calls = { parts, ask: async () => creation } as unknown as Calls;
+  const limits = { signal: new AbortController().signal, deadlineMs: Infinity };
+  const [earlier, log] = [new LogLookup("mails", calls), new LogLookup("mails", calls)];
+  await earlier.find(limits);
+  log.allowCreation({});
+  log.onMissing(() => expect.fail("the log exists"));
+  const creating = log.find(limits);
+  await new Promise(setImmediate);
+  expect(await log.find(limits)).toBe(7);
+  refuse(gone);
+  expect(await creating).toBe(7);
+  log.note(earlier.owned(gone));
 });

@@ -282,3 +282,76 @@ test("an append is sent although its lookup gets a late answer about an earlier 
   await nodes.clock.advance(200);
   expect(nodes.appends.requests.map((request) => request.log)).toEqual([2]);
 });
+
+/** Holds back the answer to the next call of a kind. Returns a function that delivers it. */
+function delay(nodes: HandNodes, name: "findLog" | "putLog" | "deleteLog"): () => void {
+  const { calls } = nodes;
+  let deliver = (): void => undefined;
+  const delays = [new Promise<void>((resolve) => (deliver = resolve))];
+  nodes.calls = (address) => ({
+    ...calls(address),
+    [name]: async (request: unknown) => {
+      const call = calls(address)[name] as (request: unknown) => Promise<unknown>;
+      return (await Promise.all([call(request), delays.pop()]))[0];
+    },
+  });
+  return deliver;
+}
+
+test("a name keeps its object through a deletion, if that hadn't found its log", async () => {
+  const { client } = start(1);
+  const log = client.log("orders");
+  await client.deleteLog("orders");
+  expect(client.log("orders")).toBe(log);
+});
+
+test("appends that wait for a lookup during a deletion go to the next log, in order", async () => {
+  const { nodes, orders, client } = start(1);
+  const deliver = delay(nodes, "findLog");
+  const log = client.log("orders");
+  watch(log.produce("a"));
+  await turns();
+  await client.deleteLog("orders");
+  orders.id = 2;
+  watch(log.produce("b"));
+  watch(client.log("orders").produce("c"));
+  deliver();
+  await turns();
+  expect(nodes.appends.texts).toEqual([["a", "b", "c"]]);
+  expect(nodes.appends.requests).toMatchObject([{ log: 2 }]);
+});
+
+test.each([
+  ["deleteLog", "deleteLog"],
+  ["createLog", "putLog"],
+] as const)("a late answer to %s keeps the order in a later log", async (method, call) => {
+  const { nodes, orders, client } = start(1);
+  const deliver = delay(nodes, call);
+  const change = client[method]("orders");
+  await nodes.clock.advance(10);
+  orders.id = 2;
+  const log = client.log("orders");
+  watch(log.produce("a"));
+  await turns();
+  deliver();
+  await change;
+  watch(log.produce("b"));
+  watch(client.log("orders").produce("c"));
+  await turns();
+  expect(nodes.appends.texts).toEqual([["a"]]);
+  await nodes.appends.apply(0);
+  expect(nodes.appends.texts).toEqual([["a"], ["b", "c"]]);
+});
+
+test.each(["deleteLog", "createLog"] as const)(
+  "%s in a new cluster replaces the object of a log with a higher id",
+  async (method) => {
+    const { nodes, orders, client } = start(5);
+    const log = client.log("orders");
+    await log.endOffset();
+    await nodes.clock.advance(10);
+    orders.id = 1;
+    await client[method]("orders");
+    expect(client.log("orders")).not.toBe(log);
+  },
+);
