@@ -58,3 +58,12 @@ test("late errors about an earlier log of the name leave the live log alone", as
   expect(await creating).toBe(7);
   log.note(earlier.owned(gone));
 });
+
+test("a lookup asks again if its client has deleted the log meanwhile", async () => {
+  const ids = [1, 2];
+  const parts = { clock: { now: () => 0 }, transport: { idOf: async () => ids.shift() } };
+  const log = new LogLookup("mails", { parts } as unknown as Calls);
+  const finding = log.find({ signal: new AbortController().signal, deadlineMs: Infinity });
+  log.changed({ id: 1, isDeleted: true, askedMs: 0 });
+  expect(await finding).toBe(2);
+});
