@@ -71,7 +71,7 @@ async function appendUntilFull(world: World, client: Client): Promise<void> {
       await client.log("filler").produceBatch(values);
     }
   } catch (error) {
-    if (!(error instanceof ProglogError) || error.code !== "disk-full") throw error;
+    if (!isRefusedAsFull(error)) throw error;
   }
   const leader = world.leader();
   const level = leader?.life?.core.replica.appliedIndex;
@@ -80,6 +80,17 @@ async function appendUntilFull(world: World, client: Client): Promise<void> {
   );
   if (fit.some((node) => node === leader) && 2 * fit.length > world.nodes.length)
     world.violate("R-E15", "A leader with room refuses appends, although a majority has room.");
+}
+
+/**
+ * The client retries a refused append until its deadline. If a retry is in flight at that moment,
+ * the client must report an unknown outcome, with the last refusal as the cause.
+ */
+function isRefusedAsFull(error: unknown): boolean {
+  if (!(error instanceof ProglogError)) return false;
+  return error.code === "outcome-unknown"
+    ? isRefusedAsFull(error.cause)
+    : error.code === "disk-full";
 }
 
 async function backUp(world: World, clock: SimulatedProcess): Promise<void> {
