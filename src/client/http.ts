@@ -319,10 +319,10 @@ export class HttpClient extends HttpLog {
   }
 
   /**
-   * Creates the described logs, queues and schedules, and changes the fields that differ. It never
-   * deletes anything. See docs/guide/settings-as-code.md.
+   * Creates the described logs, queues and schedules, and changes the fields that differ. Only
+   * with `prune` does it delete queues and schedules. See docs/guide/settings-as-code.md.
    *
-   * @returns The changes. If nothing differs, the list is empty, and nothing is written.
+   * @returns The changes. If nothing differs, the list is empty.
    * @throws ProglogError `invalid-request` with the place of a mistake, or `unsafe-change` for a
    *   change that needs `force`, before it changes anything; the errors of `createLog`.
    */

@@ -28,6 +28,7 @@ export function logToWire(log: LogDescription): WireLog {
     keys: log.keys === true,
     indexedOffset: log.indexedOffset === undefined ? undefined : BigInt(log.indexedOffset),
     partitions: log.partitions,
+    eventsOf: log.eventsOf,
     erasing: log.erasing,
     ...converted(log, (value: number) => BigInt(value)),
   };
@@ -72,6 +73,7 @@ export function logFromWire(wire: WireLog | undefined): LogDescription {
       indexedOffset: offsetFrom(wire.indexedOffset, "indexed_offset"),
     }),
     ...(wire.partitions !== undefined && { partitions: wire.partitions }),
+    ...(wire.eventsOf !== undefined && { eventsOf: wire.eventsOf }),
     ...(wire.erasing !== undefined && { erasing: wire.erasing }),
     ...converted(wire, offsetFrom),
   };

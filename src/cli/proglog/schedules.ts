@@ -21,7 +21,7 @@ import { durationOf, integerOf, isOn, logFlag, pairsOf, textFlag, textOf } from 
 import { isJson } from "./json-lines.js";
 import { notePartition } from "./topics/partition-notes.js";
 import { harmless, valueText } from "./queue-lines.js";
-import { fewAtOnce } from "./records/partitions.js";
+import { fewAtOnce } from "../../common/few-at-once.js";
 import { tableLines } from "./table.js";
 
 const setFlags = {

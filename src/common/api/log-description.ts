@@ -60,6 +60,8 @@ export interface LogDescription {
   readonly indexedOffset?: number;
   /** If the log is one of several partitions of a Kafka topic: how many the topic has. */
   readonly partitions?: number;
+  /** Once the log has events of queues: the id of their log, which is the only one it can serve. */
+  readonly eventsOf?: number;
   /** True if the log keeps only the newest record of each key; otherwise missing. */
   readonly compact?: true;
   /** Only if the log is compacted, or has been given this setting. */

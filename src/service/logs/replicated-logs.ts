@@ -123,6 +123,7 @@ export class ReplicatedLogs implements LogsService, LogChanges {
     const indexed = indexedOffset === undefined ? {} : { indexedOffset };
     const partitions = this.partitionsOf(name);
     const shared = partitions === undefined ? {} : { partitions };
+    const eventsOf = logTable.sourceOf(id);
     const removal = this.#removalOf(id);
     return {
       name,
@@ -133,6 +134,7 @@ export class ReplicatedLogs implements LogsService, LogChanges {
       ...describedSettings(settings),
       ...indexed,
       ...shared,
+      ...(eventsOf !== undefined && { eventsOf }),
       ...removal,
       ...this.#localPartOf(id),
     };

@@ -7,8 +7,13 @@ import { createReadStream } from "node:fs";
 import { addAbortSignal } from "node:stream";
 
 import { parseSettings, unreadable } from "../../../agent/options/settings-file.js";
+import { applySpec } from "../../../client/core/apply/apply.js";
 import type { ApplyOptions, ClusterSpec, SpecChange } from "../../../client/core/apply/spec.js";
+import type { Supervisor } from "../../../client/core/apply/writes.js";
 import { hasCode } from "../../../client/core/errors.js";
+import { partsOf } from "../../../client/core/log-base.js";
+import { onAbort } from "../../../common/abort.js";
+import type { Timer } from "../../../common/clock.js";
 import { UsageError } from "../../../common/usage-error.js";
 import { counted } from "../../../service/explain/types.js";
 import type { Session } from "../command.js";
@@ -16,7 +21,10 @@ import { exitCodes } from "../exit-codes.js";
 import { asUtf8 } from "../records/utf16.js";
 import { withUnit } from "./with-unit.js";
 
-const mebibytesMax = 64;
+/** The largest file that `apply` reads. */
+export const mebibytesMax = 64;
+/** How long the requests under way may take after a signal, so that their outcomes are known. */
+const graceMs = 2000;
 
 interface Plan {
   readonly path: string;
@@ -24,28 +32,58 @@ interface Plan {
   readonly isJson: boolean;
 }
 
-export async function applyFile(
-  { path, options, isJson }: Plan,
-  session: Session,
-): Promise<number> {
-  const { client, output, timeoutMs, stopping: signal, surroundings } = session;
-  const spec = parse(path, await textIn(path, session));
-  const changes = await client
-    .apply(spec as ClusterSpec, { ...options, timeoutMs, signal })
-    .catch((error: unknown) => {
-      const isMistake = hasCode(error, "invalid-request") && error.outcome !== "unknown";
-      if (isMistake) throw new UsageError(`${path}: ${error.message}`);
-      if (hasCode(error, "unsafe-change"))
-        error.message = error.message.replace("with force", "with --force");
-      throw error;
-    });
-  for (const line of isJson ? [JSON.stringify(changes)] : changes.flatMap(linesOf))
-    await output.line(line);
-  await output.flush();
+export async function applyFile(plan: Plan, session: Session): Promise<number> {
+  const { path, options, isJson } = plan;
+  const { output, surroundings } = session;
+  const spec = parse(path, await textIn(path, session)) as ClusterSpec;
+  const print = async (changes: readonly SpecChange[]): Promise<void> => {
+    for (const line of isJson ? [JSON.stringify(changes)] : changes.flatMap(linesOf))
+      await output.line(line);
+    await output.flush();
+  };
+  const changes = await applyUntilStopped(spec, plan, session, async ({ made, unsure, all }) => {
+    await print(made);
+    for (const change of unsure)
+      surroundings.complain(`Begun, but not confirmed: ${titleOf(change)}.`);
+    surroundings.complain(`Stopped after ${made.length} of ${counted(all.length, "change")}.`);
+  });
+  await print(changes);
   const count = counted(changes.length, "change");
   if (changes.length === 0) surroundings.complain("Nothing changed: the cluster fits the file.");
   else if (options.dryRun === true) surroundings.complain(`This dry run would make ${count}.`);
   return exitCodes.done;
+}
+
+async function applyUntilStopped(
+  spec: ClusterSpec,
+  { path, options }: Plan,
+  { client, clock, timeoutMs, stopping, surroundings }: Session,
+  onCutShort: Supervisor["onCutShort"],
+): Promise<SpecChange[]> {
+  stopping.throwIfAborted();
+  const late = new AbortController();
+  let timer: Timer | undefined;
+  const forget = onAbort(stopping, () => {
+    timer = clock.setTimer(graceMs, () => late.abort(stopping.reason));
+  });
+  const warn = (message: string): void => surroundings.complain(withFlags(message));
+  const limited = { ...options, timeoutMs, signal: late.signal };
+  const supervisor = { stopping, warn, onCutShort };
+  try {
+    return await applySpec(partsOf(client).calls, spec, limited, () => undefined, supervisor);
+  } catch (error) {
+    const isMistake = hasCode(error, "invalid-request") && error.outcome !== "unknown";
+    if (isMistake) throw new UsageError(`${path}: ${error.message}`);
+    if (hasCode(error, "unsafe-change")) error.message = withFlags(error.message);
+    throw error;
+  } finally {
+    forget();
+    timer?.cancel();
+  }
+}
+
+function withFlags(message: string): string {
+  return message.replace(/apply with (force|prune)/, "apply with --$1");
 }
 
 /** @throws UsageError */
@@ -94,16 +132,21 @@ async function textIn(path: string, { surroundings, stopping }: Session): Promis
   throw new UsageError(`The file ${path} is neither UTF-8 nor UTF-16. Save it as UTF-8.`);
 }
 
-function linesOf({ log, queue, schedule, action, fields, danger }: SpecChange): string[] {
+function titleOf({ log, queue, schedule, action }: SpecChange): string {
   const name = queue ?? schedule;
   const part =
     name === undefined ? "" : `${queue === undefined ? "schedule" : "queue"} ${name} of `;
+  return `${action} ${part}log ${log}`;
+}
+
+function linesOf(change: SpecChange): string[] {
+  const { action, fields, danger } = change;
   const lines = Object.entries(fields).map(([field, { from, to }]) => {
-    const values = action === "create" ? [to] : [from, to];
+    const values = { create: [to], change: [from, to], delete: [from] }[action];
     return `  ${field}: ${values.map((value) => shown(field, value)).join(" -> ")}`;
   });
   if (danger !== undefined) lines.push(`  danger, needs --force: ${danger}`);
-  return [`${action} ${part}log ${log}`, ...lines];
+  return [titleOf(change), ...lines];
 }
 
 function shown(field: string, value: unknown): string {

@@ -13,18 +13,24 @@ export const applyCommand: ProglogCommand = {
   examples: [
     ["proglog apply logs.yaml --dry-run", "show what would change"],
     ["proglog apply logs.yaml", "create and change; never delete"],
+    ["proglog apply logs.yaml --prune", "also delete unlisted queues, schedules"],
   ],
   addFlags: (yargs) =>
     yargs
       .positional("file", { type: "string", describe: "YAML or JSON; - is standard input" })
       .nargs("file", 1)
       .option("dry-run", { boolean: true, describe: "Only show the changes" })
-      .option("force", { boolean: true, describe: "Even if it deletes records or runs old jobs" })
+      .option("prune", { boolean: true, describe: "Delete or reset what its logs don't list" })
+      .option("force", { boolean: true, describe: "Even if it deletes data or runs old jobs" })
       .option("json", { boolean: true, describe: "Print the changes as JSON" }),
   plan: (split) => {
     const path = textOf(split, "file") ?? "";
     if (path === "") throw new UsageError("apply needs a file. proglog describe prints one.");
-    const options = { dryRun: isOn(split, "dry-run"), force: isOn(split, "force") };
+    const options = {
+      dryRun: isOn(split, "dry-run"),
+      force: isOn(split, "force"),
+      prune: isOn(split, "prune"),
+    };
     const plan = { path, options, isJson: isOn(split, "json") };
     return async (session) => (await import("./apply-file.js")).applyFile(plan, session);
   },

@@ -5,16 +5,26 @@
  */
 import { Document, visit } from "yaml";
 
-import { logDefaults } from "../../../client/core/apply/differences.js";
+import { conflictsOf } from "../../../client/core/apply/conflicts.js";
+import {
+  logDefaults,
+  logDifference,
+  queueDifference,
+} from "../../../client/core/apply/differences.js";
+import { readSpec } from "../../../client/core/apply/read-spec.js";
 import { scheduleFields } from "../../../client/core/apply/schedule-fields.js";
-import { Stored } from "../../../client/core/apply/stored.js";
+import type { SpecChange } from "../../../client/core/apply/spec.js";
+import { byLog, Stored } from "../../../client/core/apply/stored.js";
+import { hasCode } from "../../../client/core/errors.js";
 import { partsOf } from "../../../client/core/log-base.js";
 import { settingNames as queueNames } from "../../../client/core/queues/queue-checks.js";
 import { topicOf } from "../../../common/api/log-description.js";
 import { settingNames } from "../../../common/api/log-settings.js";
 import { newerQueueDefaults } from "../../../common/api/queues.js";
+import { fewAtOnce } from "../../../common/few-at-once.js";
 import type { Session } from "../command.js";
 import { exitCodes } from "../exit-codes.js";
+import { mebibytesMax } from "./apply-file.js";
 import { withUnit } from "./with-unit.js";
 
 type Entries = (readonly [string, unknown])[];
@@ -29,19 +39,23 @@ export async function describe(session: Session, isJson: boolean): Promise<numbe
   const stored = new Stored(partsOf(client).calls, limits);
   const written = (fields: Entries): object =>
     Object.fromEntries(isJson ? fields : fields.map(([name, one]) => [name, withUnit(name, one)]));
-  const allQueues = await stored.allQueues();
+  const [allQueues, allLogs] = [await stored.queues(), await stored.logs()];
+  const listed = (await fewAtOnce(allLogs, async (log) => stored.schedules(log))).flat();
+  const allSchedules = await fewAtOnce(listed, async ({ log, name }) => {
+    const schedule = await stored.schedule(log, name);
+    return schedule ? { log, name, fields: Object.entries(scheduleFields(name, schedule)) } : [];
+  });
+  const [queuesByLog, schedulesByLog] = [byLog(allQueues), byLog(allSchedules.flat())];
   const logs: Entries = [];
-  for (const log of await client.logs(limits)) {
+  for (const log of allLogs) {
     const isPartition = topicOf(log.name) !== log.name;
     const fields = isPartition ? [] : settingsIn(log, settingNames);
-    const queues = allQueues
-      .filter((queue) => queue.log === log.name)
-      .map((queue) => [queue.name, written(settingsIn(queue, queueNames))] as const);
-    const schedules: Entries = [];
-    for (const { name } of await client.log(log.name).schedules(limits)) {
-      const schedule = await stored.schedule(log.name, name);
-      if (schedule) schedules.push([name, written(Object.entries(scheduleFields(name, schedule)))]);
-    }
+    const queues = (queuesByLog.get(log.name) ?? []).map(
+      (queue) => [queue.name, written(settingsIn(queue, queueNames))] as const,
+    );
+    const schedules = (schedulesByLog.get(log.name) ?? []).map(
+      (one) => [one.name, written(one.fields)] as const,
+    );
     if (queues.length > 0) fields.push(["queues", Object.fromEntries(queues)]);
     if (schedules.length > 0) fields.push(["schedules", Object.fromEntries(schedules)]);
     if (fields.length > 0) logs.push([log.name, written(fields)]);
@@ -53,8 +67,38 @@ export async function describe(session: Session, isJson: boolean): Promise<numbe
   for (const { log, name } of allQueues.filter(({ paused }) => paused))
     complain(`The queue ${name} of ${log} is paused. Applying this will pause it again.`);
   const spec = { logs: Object.fromEntries(logs) };
-  await output.line(isJson ? JSON.stringify(spec, undefined, 2) : yamlOf(spec));
+  const text = isJson ? JSON.stringify(spec, undefined, 2) : yamlOf(spec);
+  for (const obstacle of await obstaclesOf(spec))
+    complain(`Edit this before you apply it to an empty cluster: ${obstacle}`);
+  if (Buffer.byteLength(text) >= mebibytesMax * 2 ** 20)
+    complain(
+      `Split this before you apply it, because a file can have at most ${mebibytesMax} MiB.`,
+    );
+  await output.line(text);
   return exitCodes.done;
+}
+
+/** Why `apply` would refuse a description in an empty cluster. */
+async function obstaclesOf(spec: object): Promise<string[]> {
+  const changes: SpecChange[] = [];
+  try {
+    for (const [log, { settings, queues }] of readSpec(spec)) {
+      const ofLog = logDifference(undefined, settings);
+      if (ofLog) changes.push({ log, ...ofLog });
+      for (const [queue, wanted] of queues ?? []) {
+        const ofQueue = queueDifference(undefined, undefined, wanted);
+        if (ofQueue) changes.push({ log, queue, ...ofQueue });
+      }
+    }
+  } catch (error) {
+    if (hasCode(error, "invalid-request")) return [error.message];
+    throw error;
+  }
+  const none = async (): Promise<never[]> => Promise.resolve([]);
+  return conflictsOf(
+    { log: async () => Promise.resolve(undefined), logs: none, queues: none },
+    changes,
+  );
 }
 
 function settingsIn(source: object, names: readonly string[]): Entries {

@@ -36,7 +36,8 @@ import { integerOf, isOn, logFlag, textFlag, textOf } from "../flags.js";
 import { Progress } from "../progress.js";
 import { byArrival, byTime } from "./merge.js";
 import type { Found } from "./merge.js";
-import { fewAtOnce, logsWithHoles, partitionsOf, tellOfPartitions } from "./partitions.js";
+import { fewAtOnce } from "../../../common/few-at-once.js";
+import { logsWithHoles, partitionsOf, tellOfPartitions } from "./partitions.js";
 import { Patience } from "./patience.js";
 import {
   bounded,

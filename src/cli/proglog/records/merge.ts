@@ -6,7 +6,7 @@
  */
 import type { RecordLoop } from "../../../client/grpc/client-log.js";
 import type { ConsumedRecord } from "../../../client/grpc/record.js";
-import { fewAtOnce } from "./partitions.js";
+import { fewAtOnce } from "../../../common/few-at-once.js";
 
 /** A record, and the position of its loop in the list. */
 export interface Found {

@@ -9,26 +9,6 @@ import { mayHaveHoles } from "../../../common/api/record-count.js";
 import { ProglogError } from "../../../common/errors.js";
 import type { Session } from "../command.js";
 
-/** With hundreds of calls at once, each would wait so long that the node seems to be down. */
-const callsMax = 32;
-
-/** Does some work for each partition, a few at a time. Starts no more after a failure. */
-export async function fewAtOnce<Item, Result>(
-  items: readonly Item[],
-  work: (item: Item, at: number) => Promise<Result>,
-): Promise<Result[]> {
-  const results: Result[] = [];
-  // The workers share this generator, and a loop that fails closes it for all of them.
-  const left = (function* () {
-    yield* items.entries();
-  })();
-  const worker = async (): Promise<void> => {
-    for (const [at, item] of left) results[at] = await work(item, at);
-  };
-  await Promise.all(Array.from({ length: callsMax }, worker));
-  return results;
-}
-
 /** Returns the names of a topic's logs, by partition. @throws ProglogError `unknown-log` */
 export async function partitionsOf(
   topic: string,

@@ -3,74 +3,125 @@
  * but it would refuse only after the earlier changes were made.
  */
 import { topicOf } from "../../../common/api/log-description.js";
-import type { LogSettings } from "../../../common/api/log-description.js";
-import { invalid } from "../errors.js";
+import type { LogDescription, LogSettings } from "../../../common/api/log-description.js";
+import { fewAtOnce } from "../../../common/few-at-once.js";
 import { newValues } from "./differences.js";
 import { placeOf } from "./spec.js";
-import type { SpecChange } from "./spec.js";
+import type { SpecChange, Subject } from "./spec.js";
 import type { Stored } from "./stored.js";
 
-interface Queue {
+/** Says that the log `events` gets the events of the queues of `log`. */
+interface Link {
   readonly log: string;
-  readonly name: string;
-  readonly only?: string;
-  readonly events?: string | null;
+  readonly events?: string | null | undefined;
 }
 
-type SettingsOf = (log: string) => Promise<LogSettings | undefined>;
+interface Queue extends Link {
+  readonly name: string;
+  readonly only?: string;
+}
 
-/** @throws ProglogError `invalid-request` */
-export async function refuseConflicts(
-  stored: Stored,
-  changes: readonly SpecChange[],
-): Promise<void> {
-  const planned = new Map(changes.map((change) => [placeOf(change), newValues(change)]));
-  const isNarrowed = (log: string): boolean => {
-    const { compact, keys } = planned.get(placeOf({ log: topicOf(log) })) ?? {};
-    return compact === true || keys === false;
-  };
-  if (!changes.some(({ log, queue }) => queue !== undefined || isNarrowed(log))) return;
-  const settingsOf: SettingsOf = async (log) => {
-    const old = await stored.log(log);
-    const exists = old !== undefined || planned.has(placeOf({ log }));
-    return exists ? { ...old, ...planned.get(placeOf({ log: topicOf(log) })) } : undefined;
-  };
-  const queues = new Map<string, Queue>();
-  const named = changes.flatMap(({ log, queue: name }) =>
-    name === undefined ? [] : { log, name },
-  );
-  for (const queue of [...named, ...(await stored.allQueues())]) {
-    const place = placeOf({ log: queue.log, queue: queue.name });
-    queues.set(place, { ...queue, ...planned.get(place) });
+/** A log of events serves only one log, and its own queues have no events. */
+export class EventLinks {
+  readonly #sourcesByTarget = new Map<string, Set<string>>();
+  readonly #sources = new Set<string>();
+
+  constructor(links: Iterable<Link> = []) {
+    for (const link of links) this.add(link);
   }
-  const withEvents = [...queues.values()].filter(({ events }) => events != null);
-  for (const [place, queue] of queues) {
-    const { log, events } = queue;
-    const change = planned.get(place);
+
+  add({ log, events }: Link): void {
+    if (events == null) return;
+    this.#sources.add(log);
+    this.#sourcesByTarget.set(
+      events,
+      (this.#sourcesByTarget.get(events) ?? new Set<string>()).add(log),
+    );
+  }
+
+  /** Why a link can't exist beside these. */
+  conflictWith({ log, events }: Link): string | undefined {
+    if (events == null) return undefined;
+    if (this.#sources.has(events) || this.#sourcesByTarget.has(log))
+      return "The queues of a log of events can't have events";
+    for (const rival of this.#sourcesByTarget.get(events) ?? []) {
+      if (rival !== log)
+        return `events names the log ${events}, which already serves the queues of ${rival}`;
+    }
+    return undefined;
+  }
+}
+
+/** @returns A message for each queue that wouldn't fit. */
+export async function conflictsOf(
+  stored: Pick<Stored, "log" | "logs" | "queues">,
+  changes: readonly SpecChange[],
+): Promise<string[]> {
+  const planned = new Map(changes.map((change) => [keyOf(change), newValues(change)]));
+  const plannedFor = (log: string): LogSettings => planned.get(keyOf({ log: topicOf(log) })) ?? {};
+  const isNarrowed = (log: string): boolean =>
+    plannedFor(log).compact === true || plannedFor(log).keys === false;
+  if (!changes.some(({ log, queue }) => queue !== undefined || isNarrowed(log))) return [];
+  const settingsOf = async (log: string): Promise<LogSettings | undefined> => {
+    const old = await stored.log(log);
+    const exists = old !== undefined || planned.has(keyOf({ log }));
+    return exists ? { ...old, ...plannedFor(log) } : undefined;
+  };
+  const before = await stored.queues();
+  const queues = queuesAfter(before, changes);
+  const links = new EventLinks(queues);
+  const setsEvents = changes.some(({ fields }) => fields["events"]?.to != null);
+  const bonds = new EventLinks(setsEvents ? bondsOf(await stored.logs(), before) : []);
+  const eventsConflict = async (queue: Queue, events: string): Promise<string | undefined> => {
+    const [start, target] = [`events names the log ${events}`, await settingsOf(events)];
+    if (target === undefined) return `${start}, which neither exists nor is described`;
+    if (target.keys !== true) return `${start}, which needs keys`;
+    const lasting = bonds.conflictWith(queue);
+    const reason = "Once a log has events, that holds even if they are turned off";
+    return links.conflictWith(queue) ?? (lasting && `${lasting}. ${reason}`);
+  };
+  const conflicts = await fewAtOnce(queues, async (queue) => {
+    const { log, name, events } = queue;
+    const change = planned.get(keyOf({ log, queue: name }));
     // A queue may outlive the log of its events, and that mustn't block other changes.
     const hasNewEvents = events != null && (change?.["events"] === events || isNarrowed(events));
     const conflict =
       (change || isNarrowed(log) ? logConflict(queue, await settingsOf(log)) : undefined) ??
-      (hasNewEvents ? eventsConflict(queue, await settingsOf(events), withEvents) : undefined);
-    if (conflict !== undefined) throw invalid(`${place}: ${conflict}.`);
+      (hasNewEvents ? await eventsConflict(queue, events) : undefined);
+    return conflict === undefined ? [] : `${placeOf({ log, queue: name })}: ${conflict}.`;
+  });
+  return conflicts.flat();
+}
+
+/** A place would be ambiguous, because names can have dots. */
+function keyOf({ log, queue = "", schedule = "" }: Subject): string {
+  return `${log}/${queue}/${schedule}`;
+}
+
+function queuesAfter(before: readonly Queue[], changes: readonly SpecChange[]): Queue[] {
+  const queues = new Map(before.map((one) => [keyOf({ log: one.log, queue: one.name }), one]));
+  for (const change of changes) {
+    const [{ log, queue: name, action }, key] = [change, keyOf(change)];
+    if (name === undefined) continue;
+    if (action === "delete") queues.delete(key);
+    else queues.set(key, { ...queues.get(key), log, name, ...newValues(change) });
   }
+  return [...queues.values()];
+}
+
+/** The links that no setting can undo, because the first event has bound the two logs. */
+function bondsOf(logs: readonly LogDescription[], queues: readonly Queue[]): Link[] {
+  const names = new Map(logs.map(({ id, name }) => [id, name]));
+  const users = new Map(queues.map(({ log, events }) => [events, log]));
+  return logs.flatMap(({ name: events, eventsOf, endOffset }) => {
+    if (eventsOf !== undefined) return { log: names.get(eventsOf) ?? "another log", events };
+    // Release 0.7.0 doesn't show `eventsOf`, so records count as events while a queue names the log.
+    const log = endOffset > 0 ? users.get(events) : undefined;
+    return log === undefined ? [] : { log, events };
+  });
 }
 
 function logConflict({ only }: Queue, { compact, keys }: LogSettings = {}): string | undefined {
   if (compact === true) return "A log with queues can't have compact, which would remove jobs";
   return only === "newest" && keys !== true ? "With only: newest, its log needs keys" : undefined;
-}
-
-function eventsConflict(
-  { log, events }: Queue,
-  target: LogSettings | undefined,
-  withEvents: readonly Queue[],
-): string | undefined {
-  const start = `events names the log ${String(events)}`;
-  if (target === undefined) return `${start}, which neither exists nor is described`;
-  if (target.keys !== true) return `${start}, which needs keys`;
-  if (withEvents.some((other) => other.log === events || other.events === log))
-    return "The queues of a log of events can't have events";
-  const rival = withEvents.find((other) => other.events === events && other.log !== log);
-  return rival && `${start}, which already serves the queues of ${rival.log}`;
 }

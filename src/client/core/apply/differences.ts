@@ -3,14 +3,20 @@
  * dangerous. Nothing here asks the cluster.
  */
 import type { LogDescription, LogSettings } from "../../../common/api/log-description.js";
-import { newerQueueDefaults } from "../../../common/api/queues.js";
+import { newerQueueDefaults, queueDefaults } from "../../../common/api/queues.js";
 import type { QueueStatus } from "../../../common/api/queues.js";
 import { removalDefaults } from "../../../common/api/removal.js";
+import type { Schedule } from "../../../common/api/schedules.js";
+import { ProglogError } from "../../../common/errors.js";
 import { defaultLogName } from "../log-lookup.js";
 import type { WantedQueue } from "./read-spec.js";
+import { ruleIn } from "./schedule-fields.js";
+import { placeOf } from "./spec.js";
 import type { ScheduleSpec, SpecChange } from "./spec.js";
 
 export type Difference = Pick<SpecChange, "action" | "fields" | "danger">;
+
+const shownDangersMax = 10;
 
 /** What a log has if a node doesn't mention the setting. */
 export const logDefaults = {
@@ -20,6 +26,11 @@ export const logDefaults = {
   localBytes: 0,
   localMs: 0,
 };
+
+/** What `prune` gives a queue whose description omits the setting. An operator's pause stays. */
+export const prunedDefaults: WantedQueue = Object.fromEntries(
+  Object.entries({ ...queueDefaults, ...newerQueueDefaults }).filter(([name]) => name !== "paused"),
+);
 
 export function logDifference(
   old: LogDescription | undefined,
@@ -66,6 +77,41 @@ export function scheduleDifference(
 ): Difference | undefined {
   const unset = Object.fromEntries(Object.keys(old ?? {}).map((name) => [name, null]));
   return differenceOf(old, { ...unset, ...next });
+}
+
+/** Its fields are the settings that differ from their defaults. */
+export function queueDeletion(old: QueueStatus): Difference {
+  const own = Object.entries(old).filter(
+    ([name, value]) => name in prunedDefaults && value !== Reflect.get(prunedDefaults, name),
+  );
+  const counts = (["waiting", "active", "delayed", "dead"] as const)
+    .filter((state) => old[state] > 0)
+    .map((state) => `${old[state]} ${state}`);
+  const danger = `Deleting the queue drops its jobs: ${counts.join(", ")}.`;
+  return { ...deletionOf(own), ...(counts.length > 0 && { danger }) };
+}
+
+/** Its fields are those of the rule. */
+export function scheduleDeletion(old: Schedule): Difference {
+  return deletionOf(Object.entries(ruleIn(old)));
+}
+
+function deletionOf(old: readonly [string, unknown][]): Difference {
+  const fields = old.map(([name, from]) => [name, { from, to: null }] as const);
+  return { action: "delete", fields: Object.fromEntries(fields) };
+}
+
+/** @throws ProglogError `unsafe-change` if one of the changes needs `force`. */
+export function refuseDangers(changes: readonly (Difference | SpecChange)[]): void {
+  const dangers = changes.flatMap((one) => {
+    if (one.danger === undefined) return [];
+    return "log" in one ? `${placeOf(one)}: ${one.danger}` : one.danger;
+  });
+  if (dangers.length === 0) return;
+  const moreCount = dangers.splice(shownDangersMax).length;
+  if (moreCount > 0) dangers.push(`A dry run shows ${moreCount} more.`);
+  const detail = `${dangers.join(" ")} If you mean that, apply with force.`;
+  throw new ProglogError("unsafe-change", detail, { retryable: false });
 }
 
 function differenceOf(

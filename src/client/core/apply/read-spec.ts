@@ -22,11 +22,12 @@ import { unitOf } from "./spec.js";
 
 export type WantedQueue = PutQueueRequest["settings"] & Pick<PutQueueRequest, "from">;
 
-/** A checked `LogSpec`. No field is `undefined`, and times and sizes are numbers. */
+/** A checked `LogSpec`. No setting is `undefined`, and times and sizes are numbers. */
 export interface WantedLog {
   readonly settings: LogSettings;
-  readonly queues: ReadonlyMap<string, WantedQueue>;
-  readonly schedules: ReadonlyMap<string, WantedSchedule>;
+  /** Undefined if the description lacks the field. */
+  readonly queues: ReadonlyMap<string, WantedQueue> | undefined;
+  readonly schedules: ReadonlyMap<string, WantedSchedule> | undefined;
 }
 
 type Fields = Record<string, unknown>;
@@ -44,10 +45,28 @@ const scheduleNames = [
 ];
 
 /** @throws ProglogError `invalid-request` */
-export function readSpec(spec: unknown): ReadonlyMap<string, WantedLog> {
+export function readSpec(spec: unknown, prune = false): ReadonlyMap<string, WantedLog> {
   const { logs } = fieldsOf(spec, "", ["logs"]);
   if (logs === undefined) throw invalid("The description needs the field logs.");
-  return byName(logs, "logs", readLog);
+  return byName(logs, "logs", (given, place) => {
+    const log = readLog(given, place);
+    if (prune) refuseUndefined(given ?? {}, place);
+    return log;
+  });
+}
+
+/** Otherwise, a misspelt property in `{ schedules: settings.shedules }` would delete them all. */
+function refuseUndefined(log: object, place: string): void {
+  const refuse = (field: string): never => {
+    const remedy = "If you mean that, leave it out.";
+    throw invalid(`${place}.${field} is undefined, so prune would delete it. ${remedy}`);
+  };
+  for (const kind of ["queues", "schedules"].filter((name) => name in log)) {
+    const items: unknown = Reflect.get(log, kind);
+    if (items === undefined) refuse(kind);
+    for (const [name, item] of Object.entries(items ?? {}))
+      if (item === undefined) refuse(`${kind}.${name}`);
+  }
 }
 
 /** Puts a place before the message of one of our errors. */
@@ -77,8 +96,9 @@ function readLog(given: unknown, place: string): WantedLog {
   }
   return {
     settings,
-    queues: byName(queues, `${place}.queues`, readQueue),
-    schedules: byName(schedules, `${place}.schedules`, readSchedule),
+    queues: queues === undefined ? undefined : byName(queues, `${place}.queues`, readQueue),
+    schedules:
+      schedules === undefined ? undefined : byName(schedules, `${place}.schedules`, readSchedule),
   };
 }
 

@@ -74,6 +74,15 @@ export function merged(
   return { ...rule, message, json, key, headers };
 }
 
+/** Resets the fields that have defaults. A zone stays if its cron expression isn't described. */
+export function withDefaults(
+  name: string,
+  old: WholeSchedule,
+  { cron }: WantedSchedule,
+): WholeSchedule {
+  return { ...old, key: name, headers: {}, ...(cron !== undefined && { timeZone: undefined }) };
+}
+
 /** Describes a schedule, without the fields that have their defaults. */
 export function scheduleFields(name: string, schedule: WholeSchedule): ScheduleSpec {
   const rules = scheduleRulesOf(schedule.headers);
@@ -90,7 +99,8 @@ export function scheduleFields(name: string, schedule: WholeSchedule): ScheduleS
   };
 }
 
-function ruleIn({ cron, timeZone, everyMs }: ScheduleRule): ScheduleRule {
+/** The fields of the rule that are set. */
+export function ruleIn({ cron, timeZone, everyMs }: ScheduleRule): ScheduleRule {
   return defined({ cron, timeZone, everyMs });
 }
 

@@ -45,8 +45,13 @@ export interface ScheduleSpec extends WithUnits<
 export interface ApplyOptions extends CallOptions {
   /** True: only list the changes, even dangerous ones. */
   readonly dryRun?: boolean | undefined;
-  /** True: also make changes that can delete records or run old jobs. */
+  /** True: also make changes that can delete records, drop jobs or run old jobs. */
   readonly force?: boolean | undefined;
+  /**
+   * True: delete the queues and schedules that a described log has but doesn't list, and reset the
+   * settings that the listed ones omit, except `paused`.
+   */
+  readonly prune?: boolean | undefined;
 }
 
 /** How a log, or one of its queues or schedules, differs from its description. */
@@ -54,7 +59,8 @@ export interface SpecChange {
   readonly log: string;
   readonly queue?: string;
   readonly schedule?: string;
-  readonly action: "create" | "change";
+  /** `delete` occurs only with `prune`. */
+  readonly action: "create" | "change" | "delete";
   /** By name. null stands for a field that isn't set. */
   readonly fields: Readonly<Record<string, { readonly from: unknown; readonly to: unknown }>>;
   /** Only if the change needs `force`: what it can do. */

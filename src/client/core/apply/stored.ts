@@ -5,42 +5,60 @@
 import type { LogDescription } from "../../../common/api/log-description.js";
 import type { In, Out } from "../../../common/api/operations.js";
 import type { QueueStatus } from "../../../common/api/queues.js";
+import type { Schedule } from "../../../common/api/schedules.js";
 import { ProglogError } from "../../../common/errors.js";
+import type { ErrorCode } from "../../../common/errors.js";
 import type { CallOptions, Calls, ClientName } from "../calls.js";
 import { hasCode } from "../errors.js";
-import { queuesOf } from "../queues/queue.js";
 import type { WholeSchedule } from "./schedule-fields.js";
 
 export class Stored {
   readonly #calls: Calls;
   readonly #options: CallOptions;
+  readonly #logs = new Map<string, LogDescription | undefined>();
 
   constructor(calls: Calls, options: CallOptions) {
     this.#calls = calls;
     this.#options = options;
   }
 
-  async ask<N extends ClientName>(name: N, request: In<N>): Promise<Out<N>> {
+  async ask<N extends ClientName>(
+    name: N,
+    request: In<N>,
+    own?: { readonly repeat: "safe" },
+  ): Promise<Out<N>> {
     const calls = this.#calls;
-    return calls.run(this.#options, [], async (limits) => calls.ask(name, request, limits));
+    return calls.run(this.#options, [], async (limits) => calls.ask(name, request, limits, own));
   }
 
+  /** The log as it was when it was first asked for. */
   async log(log: string): Promise<LogDescription | undefined> {
-    return this.ask("findLog", { log }).catch((error: unknown) => {
-      if (hasCode(error, "unknown-log")) return undefined;
-      throw error;
+    if (!this.#logs.has(log))
+      this.#logs.set(log, await unless("unknown-log", this.ask("findLog", { log })));
+    return this.#logs.get(log);
+  }
+
+  async logs(): Promise<LogDescription[]> {
+    return allPages(async (after) => {
+      const request = { limit: 1000, ...(after !== undefined && { after }) };
+      const { logs, hasMore } = await this.ask("listLogs", request);
+      return [logs, hasMore ? (logs.at(-1)?.name ?? null) : null];
     });
   }
 
-  async queue(log: string, name: string): Promise<QueueStatus | undefined> {
-    return this.ask("findQueue", { log, name }).catch((error: unknown) => {
-      if (hasCode(error, "unknown-queue")) return undefined;
-      throw error;
+  /** The queues of a log, or of all logs. */
+  async queues(log?: LogDescription): Promise<QueueStatus[]> {
+    return allPages(async (after) => {
+      const page = await this.ask("listQueues", { log: log?.name, logId: log?.id, after });
+      return [page.queues, page.next];
     });
   }
 
-  async allQueues(): Promise<QueueStatus[]> {
-    return this.#calls.run(this.#options, [], async (limits) => queuesOf(this.#calls, limits));
+  async schedules({ name: log, id: logId }: LogDescription): Promise<Schedule[]> {
+    return allPages(async (after) => {
+      const page = await this.ask("listSchedules", { log, logId, after });
+      return [page.schedules, page.next];
+    });
   }
 
   async schedule(log: string, name: string): Promise<WholeSchedule | undefined> {
@@ -52,6 +70,39 @@ export class Stored {
     if (found === undefined) return undefined;
     if (found.content !== undefined) return { ...found, ...found.content };
     throw tooOld();
+  }
+}
+
+/** Resolves with undefined if the call fails with this code. */
+export async function unless<T>(code: ErrorCode, call: Promise<T>): Promise<T | undefined> {
+  return call.catch((error: unknown) => {
+    if (hasCode(error, code)) return undefined;
+    throw error;
+  });
+}
+
+export function isDenied(error: unknown): boolean {
+  return hasCode(error, "permission-denied") || hasCode(error, "unauthenticated");
+}
+
+/** Groups queues or schedules by the name of their log. */
+export function byLog<Item extends { readonly log: string }>(
+  items: readonly Item[],
+): Map<string, Item[]> {
+  const groups = new Map(items.map(({ log }): [string, Item[]] => [log, []]));
+  for (const item of items) groups.get(item.log)?.push(item);
+  return groups;
+}
+
+async function allPages<Item>(
+  read: (after: string | undefined) => Promise<[items: readonly Item[], next: string | null]>,
+): Promise<Item[]> {
+  const all: Item[] = [];
+  for (let after: string | undefined; ;) {
+    const [items, next] = await read(after);
+    all.push(...items);
+    if (next === null) return all;
+    after = next;
   }
 }
 

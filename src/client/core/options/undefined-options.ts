@@ -3,7 +3,7 @@
  * usually a slip, as in `{ key: user.id }` without an id. But programs may mean it, so the call
  * goes on, and a client warns only once of each option.
  */
-import { callSafely, printError, printWarning } from "../../../common/callbacks.js";
+import { warnerOf } from "../../../common/callbacks.js";
 import type { Calls } from "../calls.js";
 import { noOptions } from "./known-options.js";
 
@@ -37,10 +37,12 @@ const effects = {
   log: { schema: "values aren't checked" },
   logs: { prefix: "all logs are listed" },
   damage: { dryRun: "the records are really given up" },
+  prune: { dryRun: "unlisted queues and schedules are really deleted" },
 };
 
 /** The warnings that each client has given. */
 const warned = new WeakMap<Calls, Set<string>>();
+const warnedMax = 10_000;
 
 export function warnOfUndefined(calls: Calls, kind: keyof typeof effects, options: unknown): void {
   if (options === noOptions || typeof options !== "object" || options === null) return;
@@ -48,14 +50,15 @@ export function warnOfUndefined(calls: Calls, kind: keyof typeof effects, option
   for (const name in options) {
     if (Reflect.get(options, name) !== undefined || !Object.hasOwn(ofKind, name)) continue;
     const remedy = "If you mean that, leave it out.";
-    const message = `Option ${name} is undefined, so ${ofKind[name]}. ${remedy}`;
-    const known = warned.get(calls) ?? new Set();
-    if (known.has(message)) continue;
-    warned.set(calls, known.add(message));
-    const { onWarning = printWarning } = calls.parts;
-    callSafely(
-      () => onWarning(message),
-      (error) => printError("onWarning", error),
-    );
+    warnOnce(calls, `Option ${name} is undefined, so ${ofKind[name]}. ${remedy}`);
   }
+}
+
+/** Warns, unless the client has already given this warning. */
+export function warnOnce(calls: Calls, message: string): void {
+  const known = warned.get(calls) ?? new Set();
+  if (known.has(message)) return;
+  if (known.size >= warnedMax) known.clear();
+  warned.set(calls, known.add(message));
+  warnerOf(calls.parts.onWarning)(message);
 }

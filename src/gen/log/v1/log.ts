@@ -277,7 +277,11 @@ export interface LogDescription {
    * on the nodes' disks, and the part of `bytes` that is there.
    */
   localOffset?: bigint | undefined;
-  localBytesUsed?: bigint | undefined;
+  localBytesUsed?:
+    | bigint
+    | undefined;
+  /** Once it has events of queues: the id of their log, which is the only one that it can serve. */
+  eventsOf?: number | undefined;
 }
 
 export interface GetLogRequest {
@@ -2892,6 +2896,7 @@ function createBaseLogDescription(): LogDescription {
     localMs: undefined,
     localOffset: undefined,
     localBytesUsed: undefined,
+    eventsOf: undefined,
   };
 }
 
@@ -3004,6 +3009,9 @@ export const LogDescription: MessageFns<LogDescription> = {
         throw new globalThis.Error("value provided for field message.localBytesUsed of type uint64 too large");
       }
       writer.uint32(248).uint64(message.localBytesUsed);
+    }
+    if (message.eventsOf !== undefined) {
+      writer.uint32(256).uint32(message.eventsOf);
     }
     return writer;
   },
@@ -3187,6 +3195,14 @@ export const LogDescription: MessageFns<LogDescription> = {
             }
 
             message.localBytesUsed = reader.uint64() as bigint;
+            continue;
+          }
+          case 32: {
+            if (tag !== 256) {
+              break;
+            }
+
+            message.eventsOf = reader.uint32();
             continue;
           }
         }

@@ -3,19 +3,25 @@ import { Readable } from "node:stream";
 
 import { expect, onTestFinished, test } from "vitest";
 
-import { json, JsonValue } from "../../../../src/index.js";
+import { json, JsonValue, ProglogError } from "../../../../src/index.js";
 import { TestCluster } from "../../../../src/testing/index.js";
+import { intercept } from "../../client/core/apply-world.js";
 import { runWith } from "./run-with.js";
 
 async function start() {
   const cluster = await TestCluster.start({ nodes: 1 });
   onTestFinished(async () => cluster.close());
-  const run = async (line: string, input: string | Buffer = "") =>
+  const run = async (
+    line: string,
+    input: string | Buffer = "",
+    parts: Parameters<typeof runWith>[2] = {},
+  ) =>
     runWith({}, line.split(" "), {
       connect: async () => cluster.client(),
       stdin: Readable.from([Buffer.from(input)]),
+      ...parts,
     });
-  return { client: cluster.client(), run };
+  return { client: cluster.client(), run, cluster };
 }
 
 test.each(["describe", "describe --json"])(
@@ -80,6 +86,54 @@ test("a dangerous change is shown, and needs --force", async () => {
     complaints: [expect.stringContaining("--force")],
   });
   expect((await run("apply - --force", file)).code).toBe(0);
+});
+
+test("an unlisted queue gets a warning, and --prune deletes it", async () => {
+  const { client, run } = await start();
+  await run("apply -", "logs: { a: { queues: { q: { leaseMs: 1s } } } }");
+  const file = "logs: { a: { queues: {} } }";
+  expect((await run("apply -", file)).complaints[0]).toMatch(/1 queue \(q\).* --prune/);
+  for (const line of ["apply - --prune --dry-run", "apply - --prune"])
+    expect((await run(line, file)).printed).toBe("delete queue q of log a\n  leaseMs: 1s\n");
+  expect(await client.log("a").queues()).toEqual([]);
+});
+
+test.each([
+  ["a signal", 130],
+  ["a failure", 3],
+])("after %s, apply lists exactly what it has changed", async (cause, code) => {
+  const { client, run, cluster } = await start();
+  const own = cluster.client();
+  let count = 0;
+  const asked = new Promise<"SIGINT">((resolve) => {
+    intercept(own, async (name, send) => {
+      if (name !== "putLog" || ++count !== 3) return send();
+      if (cause === "a failure") throw new ProglogError("too-many-logs", "Full.");
+      resolve("SIGINT");
+      return send();
+    });
+  });
+  const file = `logs: { ${Array.from({ length: 50 }, (_, at) => `a${10 + at}: {}`).join()} }`;
+  const ended = await run("apply - --json", file, {
+    connect: async () => own,
+    listenForStop: () => ({ asked, forced: new Promise<never>(() => undefined) }),
+  });
+  const made = await client.logs({ prefix: "a" });
+  expect(made.length).toBeLessThan(50);
+  expect(JSON.parse(ended.printed)).toMatchObject(made.map(({ name }) => ({ log: name })));
+  expect([ended.code, ended.complaints[0]]).toEqual([
+    code,
+    `Stopped after ${made.length} of 50 changes.`,
+  ]);
+});
+
+test("describe warns if an empty cluster would refuse its output", async () => {
+  const { client, run } = await start();
+  await run("apply -", "logs: { gone: { keys: true }, a: { queues: { q: { events: gone } } } }");
+  await client.deleteLog("gone");
+  expect((await run("describe")).complaints).toEqual([
+    expect.stringContaining("logs.a.queues.q: events names the log gone"),
+  ]);
 });
 
 test("a mistake in the file is a usage error", async () => {

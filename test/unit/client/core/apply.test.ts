@@ -1,52 +1,19 @@
 /** `apply()` of both clients, on a real node. */
-import { mkdtemp, rm, writeFile } from "node:fs/promises";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-
-import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
+import { describe, expect, test } from "vitest";
 
 import { applySpec } from "../../../../src/client/core/apply/apply.js";
 import { partsOf } from "../../../../src/client/core/log-base.js";
-import { HttpClient } from "../../../../src/client/http.js";
-import { Client, json, startNode } from "../../../../src/index.js";
-import type { ClusterSpec, EmbeddedNode, LogSpec } from "../../../../src/index.js";
+import { json } from "../../../../src/index.js";
+import type { ClusterSpec } from "../../../../src/index.js";
+import { intercept, useNode } from "./apply-world.js";
 import { clientKinds } from "./cursor-world.js";
 
-const tokenOf = (right: string): string => right.padEnd(16, "0");
+const connect = useNode();
 const daily = { cron: "0  7 1 6 *", value: { kind: "digest" } };
-let directory: string;
-let node: EmbeddedNode;
-
-beforeAll(async () => {
-  directory = await mkdtemp(join(tmpdir(), "proglog-apply-"));
-  const accessFile = join(directory, "access.json");
-  const tokens = ["read", "write", "admin", "node"].map((right) => ({
-    name: right,
-    right,
-    token: tokenOf(right),
-  }));
-  await writeFile(accessFile, JSON.stringify({ tokens }));
-  const ports = { httpAddr: "127.0.0.1:0", rpcAddr: "127.0.0.1:0" };
-  node = await startNode({ dataDir: join(directory, "data"), accessFile, ...ports });
-});
-
-afterAll(async () => {
-  await node.close();
-  await rm(directory, { recursive: true, force: true });
-});
+const sendingTo = (events: string | null) => ({ keys: true, queues: { q: { events, from: 0 } } });
 
 describe.each(clientKinds)("a client (%s)", (kind) => {
-  function open(topic: string, right = "admin") {
-    const options = { token: tokenOf(right), readTimeoutMs: 60_000 };
-    const client =
-      kind === "gRPC"
-        ? new Client({ servers: [node.rpcAddr], ...options })
-        : (new HttpClient({ servers: [`http://${node.httpAddr}`], ...options }) as never as Client);
-    onTestFinished(async () => client.close());
-    const log = `${topic}-${kind}`;
-    const apply = async (spec: LogSpec, more = {}) => client.apply({ logs: { [log]: spec } }, more);
-    return { client, log, apply };
-  }
+  const open = (topic: string, right?: string) => connect(kind, topic, right);
 
   test("creates what is missing, and changes only the fields that are given", async () => {
     const { client, log, apply } = open("mails");
@@ -185,6 +152,72 @@ describe.each(clientKinds)("a client (%s)", (kind) => {
     await expect(open("rival").apply({ queues })).rejects.toThrow("already serves");
     expect(await apply({ queues: { q: { events: null } } })).toHaveLength(1);
     expect(await apply({ queues: { q: { events: null } } })).toEqual([]);
+  });
+
+  test("knows before its first change that a used log of events stays bound", async () => {
+    const { client, log, apply } = open("bound");
+    const [events, next] = [`${log}-events`, `${log}-next`];
+    await client.apply({ logs: { [events]: { keys: true }, [log]: sendingTo(events) } });
+    const queue = client.log(log).queue("q");
+    queue.work(() => undefined);
+    await queue.job((await queue.add("x")).offset, { waitMs: 60_000 });
+    const older = open("bound").client;
+    intercept(older, async (name, send) => {
+      const answer = await send();
+      if (name !== "listLogs") return answer;
+      return JSON.parse(JSON.stringify(answer).replace(/,"eventsOf":\d+/g, "")) as unknown;
+    });
+    const move = { [log]: sendingTo(null), [next]: sendingTo(events) };
+    await expect(older.apply({ logs: move }, { dryRun: true })).rejects.toThrow("already serves");
+    await apply(sendingTo(null));
+    for (const logs of [
+      move,
+      { [next]: sendingTo(log) },
+      { [next]: { keys: true }, [events]: sendingTo(next) },
+    ])
+      await expect(client.apply({ logs }, { dryRun: true })).rejects.toThrow("turned off");
+    expect(await apply(sendingTo(events))).toHaveLength(1);
+  });
+
+  test("lets two logs swap their unused logs of events", async () => {
+    const { client, log } = open("swap");
+    const [other, a, b] = [`${log}-other`, `${log}-a`, `${log}-b`];
+    const targets = { [a]: { keys: true }, [b]: { keys: true } };
+    await client.apply({ logs: { ...targets, [log]: sendingTo(a), [other]: sendingTo(b) } });
+    const logs = { [log]: sendingTo(b), [other]: sendingTo(a) };
+    expect(await client.apply({ logs })).toHaveLength(2);
+    expect(await client.apply({ logs })).toEqual([]);
+  });
+
+  test("closes a provisional queue to options, even if no setting differs", async () => {
+    const { client, log, apply } = open("provisional");
+    await client.log(log, { create: true }).queue("q").add("x");
+    const spec = { queues: { q: { attempts: 5 } } };
+    expect(await open("provisional", "read").apply(spec)).toEqual([]);
+    await apply(spec, { dryRun: true });
+    expect(await client.log(log).queues()).toMatchObject([{ provisional: true }]);
+    expect(await apply(spec)).toEqual([]);
+    expect(await client.log(log).queue("q", { attempts: 1 }).status()).toMatchObject({
+      attempts: 5,
+      waiting: 1,
+    });
+  });
+
+  test("overlaps its requests up to a limit, and lists the changes in order", async () => {
+    const { client, apply } = open("overlap");
+    let [count, peak] = [0, 0];
+    intercept(client, async (_, send) => {
+      peak = Math.max(peak, ++count);
+      return send().finally(() => (count -= 1));
+    });
+    const names = Array.from({ length: 40 }, (_, at) => `s${at}`);
+    const changes = await apply({
+      schedules: Object.fromEntries(names.map((name) => [name, daily])),
+    });
+    expect([peak, changes.flatMap(({ schedule }) => schedule ?? [])]).toEqual([32, names]);
+    peak = 0;
+    await apply({}, { prune: true });
+    expect(peak).toBe(32);
   });
 
   test("takes keys away only after the queue has stopped needing them", async () => {

@@ -1,0 +1,203 @@
+/**
+ * Turns the differences between a description and the cluster into writes, without making them.
+ *
+ * Invariants: only `prune` deletes, and only queues and schedules of the described logs. Each write
+ * can be repeated, by this program or by another.
+ */
+import { hasRules } from "../../../common/api/job-options.js";
+import { topicOf } from "../../../common/api/log-description.js";
+import type { LogDescription, LogSettings } from "../../../common/api/log-description.js";
+import type { InQueue, QueueStatus } from "../../../common/api/queues.js";
+import type { Schedule } from "../../../common/api/schedules.js";
+import { fewAtOnce } from "../../../common/few-at-once.js";
+import { beforeChange, hasCode, invalid } from "../errors.js";
+import { EventLinks } from "./conflicts.js";
+import {
+  logDifference,
+  newValues,
+  prunedDefaults,
+  queueDeletion,
+  queueDifference,
+  refuseDangers,
+  scheduleDeletion,
+  scheduleDifference,
+} from "./differences.js";
+import { checkAt, placed } from "./read-spec.js";
+import type { WantedQueue } from "./read-spec.js";
+import { bytesOf, merged, scheduleFields, withDefaults } from "./schedule-fields.js";
+import type { WantedSchedule } from "./schedule-fields.js";
+import { placeOf } from "./spec.js";
+import { isDenied, unless } from "./stored.js";
+import type { Stored } from "./stored.js";
+import { unlisted } from "./survey.js";
+import type { Surveyed } from "./survey.js";
+import type { Step } from "./writes.js";
+
+/** No log has this id. */
+const noLogId = 2 ** 32 - 1;
+
+interface PlannerParts {
+  readonly stored: Stored;
+  readonly dryRun: boolean;
+  readonly force: boolean;
+  readonly prune: boolean;
+  readonly onLog: (log: LogDescription) => void;
+}
+
+export class Planner {
+  readonly #parts: PlannerParts;
+  readonly #wantedLinks = new EventLinks();
+
+  constructor(parts: PlannerParts) {
+    this.#parts = parts;
+  }
+
+  /** @returns The steps in the order of the description. @throws ProglogError */
+  async plan(logs: readonly Surveyed[]): Promise<Step[]> {
+    const tasks: (() => Step | undefined | Promise<Step | undefined>)[] = [];
+    for (const found of logs) {
+      const { queues, schedules } = found.wanted;
+      tasks.push(() => this.#log(found));
+      for (const [name, wanted] of queues ?? []) {
+        this.#wantedLinks.add({ log: found.log, events: wanted.events });
+        tasks.push(() => this.#queue(found, name, wanted));
+      }
+      for (const [name, wanted] of schedules ?? [])
+        tasks.push(async () => this.#schedule(found, name, wanted));
+      if (!this.#parts.prune) continue;
+      for (const old of unlisted(found.queues, queues))
+        tasks.push(() => this.#unlistedQueue(found, old));
+      for (const old of unlisted(found.schedules, schedules))
+        tasks.push(() => this.#unlistedSchedule(found, old));
+    }
+    return (await fewAtOnce(tasks, async (task) => task())).filter((step) => step !== undefined);
+  }
+
+  #log({ log, old, wanted }: Surveyed): Step | undefined {
+    const difference = logDifference(old, wanted.settings);
+    if (difference === undefined) return undefined;
+    const [subject, change] = [{ log }, { log, ...difference }];
+    if (topicOf(log) !== log) {
+      const remedy = old ? "Give its settings to" : "First use a Kafka client to create";
+      throw invalid(`${placeOf(subject)} is a partition. ${remedy} the topic ${topicOf(log)}.`);
+    }
+    if (old === undefined)
+      return { subject, change, writes: { logs: async () => this.#create(log, wanted.settings) } };
+    const writes: Step["writes"] = {};
+    const put = (phase: keyof typeof writes, settings: LogSettings): void => {
+      if (Object.keys(settings).length > 0)
+        writes[phase] = async () => this.#parts.stored.ask("putLog", { log, settings });
+    };
+    const { keys, compact, ...others } = newValues(difference);
+    put("logs", {
+      ...others,
+      ...(keys === true && { keys }),
+      ...(compact === false && { compact }),
+    });
+    put("narrowedLogs", { ...(keys === false && { keys }), ...(compact === true && { compact }) });
+    return { subject, change, writes };
+  }
+
+  async #create(log: string, settings: LogSettings): Promise<void> {
+    const { stored, force, onLog } = this.#parts;
+    const made = (await stored.ask("putLog", { log, settings, ifNew: true })).log;
+    onLog(made);
+    // Somebody else may have just created it with other settings.
+    const difference = logDifference(made, settings);
+    if (difference === undefined) return;
+    if (!force) refuseDangers([difference]);
+    await stored.ask("putLog", { log, settings });
+  }
+
+  #queue(found: Surveyed, name: string, given: WantedQueue): Step | undefined {
+    const { stored, prune } = this.#parts;
+    const { log, old: ofLog } = found;
+    const [subject, old] = [{ log, queue: name }, found.queues.get(name)];
+    const wanted = prune && old !== undefined ? { ...prunedDefaults, ...given } : given;
+    const difference = queueDifference(ofLog, old, wanted);
+    const queue = { log, logId: ofLog?.id, name, id: old?.id };
+    // With `from`, a queue is no longer provisional, so a program's options can't replace these.
+    const { from = "earliest" } = wanted;
+    const { from: newFrom, ...settings } = difference ? newValues(difference) : {};
+    const put = async (): Promise<unknown> => stored.ask("putQueue", { ...queue, settings, from });
+    if (difference === undefined) {
+      if (old?.provisional !== true) return undefined;
+      const queues = async (): Promise<unknown> =>
+        put().catch((error: unknown) => {
+          // If no setting differs, the right to read is enough.
+          if (!isDenied(error)) throw error;
+        });
+      return { subject, change: undefined, writes: { queues } };
+    }
+    const end = ofLog?.endOffset ?? 0;
+    if (typeof newFrom === "number" && newFrom > end)
+      throw invalid(`${placeOf(subject)}: from is beyond the end of the log, which is ${end}.`);
+    const hasNewEvents = typeof settings["events"] === "string";
+    const writes = hasNewEvents ? { ...this.#release(queue, old), events: put } : { queues: put };
+    return { subject, change: { ...subject, ...difference }, writes };
+  }
+
+  /** Turns a queue's events off in advance, if the leader would otherwise refuse those of another. */
+  #release(queue: InQueue, old: QueueStatus | undefined): Step["writes"] {
+    if (old === undefined || this.#wantedLinks.conflictWith(old) === undefined) return {};
+    const request = { ...queue, settings: { events: null } };
+    return {
+      queues: async () => unless("unknown-queue", this.#parts.stored.ask("putQueue", request)),
+    };
+  }
+
+  #unlistedQueue({ log, old: ofLog }: Surveyed, old: QueueStatus): Step {
+    const { stored, force } = this.#parts;
+    const subject = { log, queue: old.name };
+    const queue = { log, logId: ofLog?.id, name: old.name, id: old.id };
+    const remove = async (): Promise<void> => {
+      // Jobs may have arrived since the plan was made.
+      if (!force)
+        refuseDangers([queueDeletion(await beforeChange(stored.ask("findQueue", queue)))]);
+      // With the id, a repeat can't delete a later queue of the same name.
+      await stored.ask("deleteQueue", queue, { repeat: "safe" });
+    };
+    const unlistedQueues = async (): Promise<unknown> => unless("unknown-queue", remove());
+    const writes = { ...this.#release(queue, old), unlistedQueues };
+    return { subject, change: { ...subject, ...queueDeletion(old) }, writes };
+  }
+
+  async #schedule(
+    found: Surveyed,
+    name: string,
+    wanted: WantedSchedule,
+  ): Promise<Step | undefined> {
+    const { stored, dryRun, prune } = this.#parts;
+    const { log, old: ofLog } = found;
+    const subject = { log, schedule: name };
+    const old = found.schedules.has(name) ? await stored.schedule(log, name) : undefined;
+    const kept = prune && old !== undefined ? withDefaults(name, old, wanted) : old;
+    const next = checkAt(placeOf(subject), () => merged(name, kept, wanted));
+    const difference = scheduleDifference(
+      old && scheduleFields(name, old),
+      scheduleFields(name, next),
+    );
+    if (difference === undefined) return undefined;
+    const { message, ...fields } = next;
+    const request = { ...fields, log, logId: ofLog?.id, name, value: bytesOf(message) };
+    // Only the leader can judge a rule and a size. It does so before it looks for the log.
+    await stored.ask("putSchedule", { ...request, logId: noLogId }).catch((error: unknown) => {
+      if (!hasCode(error, "unknown-log") && !(dryRun && isDenied(error)))
+        throw placed(placeOf(subject), error);
+    });
+    const schedules = async (): Promise<void> => {
+      if (hasRules(wanted)) await beforeChange(stored.ask("checkJobOptions", { log }));
+      await stored.ask("putSchedule", request);
+    };
+    return { subject, change: { ...subject, ...difference }, writes: { schedules } };
+  }
+
+  #unlistedSchedule({ log, old: ofLog }: Surveyed, old: Schedule): Step {
+    const subject = { log, schedule: old.name };
+    const request = { log, logId: ofLog?.id, name: old.name };
+    const unlistedSchedules = async (): Promise<unknown> =>
+      unless("unknown-schedule", this.#parts.stored.ask("deleteSchedule", request));
+    const change = { ...subject, ...scheduleDeletion(old) };
+    return { subject, change, writes: { unlistedSchedules } };
+  }
+}
