@@ -39,6 +39,18 @@ function buf(...words: readonly string[]): void {
   });
 }
 
+/**
+ * Reads a file that buf has made. ts-proto fills a map by assignment, which silently drops the key
+ * `__proto__`. A header may have that name, so the decoders define it before they assign it.
+ */
+function contentOf(path: string): Buffer {
+  if (!path.endsWith(".ts")) return readFileSync(path);
+  const assignment = /^( *)(message\.headers)\[(entry\d+)\.key\] = \3\.value;$/gm;
+  const property = "{ writable: true, enumerable: true, configurable: true }";
+  const definition = `if ($3.key === "__proto__") globalThis.Object.defineProperty($2, $3.key, ${property});`;
+  return Buffer.from(readFileSync(path, "utf8").replace(assignment, `$1${definition}\n$&`));
+}
+
 /** What buf makes of proto/: the descriptors, and the directories of src/gen. */
 function protoFiles(): Files {
   const draft = mkdtempSync(join(tmpdir(), "proglog-gen-"));
@@ -50,7 +62,7 @@ function protoFiles(): Files {
     const old = filesUnder("src/gen").filter((path) => dirname(path) !== join("src", "gen"));
     return new Map<string, Buffer | undefined>([
       ...old.map((path) => [path, undefined] as const),
-      ...filesUnder(draft).map((path) => [relative(draft, path), readFileSync(path)] as const),
+      ...filesUnder(draft).map((path) => [relative(draft, path), contentOf(path)] as const),
     ]);
   } finally {
     rmSync(draft, { recursive: true, force: true });

@@ -3884,6 +3884,7 @@ export const Record: MessageFns<Record> = {
 
             const entry6 = Record_HeadersEntry.decode(reader, reader.uint32());
             if (entry6.value !== undefined) {
+              if (entry6.key === "__proto__") globalThis.Object.defineProperty(message.headers, entry6.key, { writable: true, enumerable: true, configurable: true });
               message.headers[entry6.key] = entry6.value;
             }
             continue;
@@ -11035,6 +11036,7 @@ export const ScheduleContent: MessageFns<ScheduleContent> = {
 
             const entry3 = ScheduleContent_HeadersEntry.decode(reader, reader.uint32());
             if (entry3.value !== undefined) {
+              if (entry3.key === "__proto__") globalThis.Object.defineProperty(message.headers, entry3.key, { writable: true, enumerable: true, configurable: true });
               message.headers[entry3.key] = entry3.value;
             }
             continue;
@@ -11258,6 +11260,7 @@ export const PutScheduleRequest: MessageFns<PutScheduleRequest> = {
 
             const entry10 = PutScheduleRequest_HeadersEntry.decode(reader, reader.uint32());
             if (entry10.value !== undefined) {
+              if (entry10.key === "__proto__") globalThis.Object.defineProperty(message.headers, entry10.key, { writable: true, enumerable: true, configurable: true });
               message.headers[entry10.key] = entry10.value;
             }
             continue;
