@@ -230,6 +230,8 @@ export class NodeCore {
   readonly call: Call<Context>;
   /** The name of the log with this number, if this node knows the log. */
   readonly logNameOf = (log: number): string | undefined => this.replica.state.logTable.nameOf(log);
+  /** The option `maxRecordBytes`. */
+  readonly recordBytesMax: number;
   /** Sends snapshots to peers. */
   readonly snapshots: SnapshotSending;
   /** The members, the time at which each got its role, and the latest membership events. */
@@ -291,6 +293,7 @@ export class NodeCore {
     const queueLimits = parts.limits?.queues;
     this.queues = new Queues({ ...parts, replica, logs: this.logs, queueLimits });
     const recordBytesMax = parts.options.maxRecordBytes;
+    this.recordBytesMax = recordBytesMax;
     const onRun = (lateMs: number): void => parts.observer.scheduleRan?.(lateMs);
     this.schedules = new Schedules({ ...parts, replica, logs: this.logs, recordBytesMax, onRun });
     this.cleaning = this.#openCleaning();

@@ -7,7 +7,6 @@ import { lookup } from "node:dns";
 import { isIP } from "node:net";
 
 import { ProglogError } from "../../common/errors.js";
-import { formatFor } from "../../common/formats.js";
 import type { LogRecord } from "../../common/record.js";
 import { LogService as logMethods } from "../../gen/log/v1/log.js";
 import { formatAddress, requireAddress } from "../../wire/addresses.js";
@@ -17,7 +16,7 @@ import { missingBytesOf } from "../../wire/link/client-internals.js";
 import { decodeConsumedBatch, produceBatchMethod } from "../../wire/log-codec.js";
 import { NodeConnection, setTrace } from "../../wire/node-connection.js";
 import type { ConnectionParts } from "../../wire/node-connection.js";
-import { recordFromWire, wireConsistency } from "../../wire/records.js";
+import { batchesRequestToWire, readRequestToWire, recordIn } from "./consume/read-messages.js";
 import type {
   BatchesRequest,
   CallLimits,
@@ -77,19 +76,9 @@ class NodeChannel implements NodeCalls {
   }
 
   consumeBatches(asked: BatchesRequest): ConsumeBatchesCall {
-    const { offset, consistency, follow, match, purgeCount, log, logName } = asked;
     const traceparent = asked.traceparent ?? this.#traceparent?.();
     const { path, requestSerialize } = logMethods.consumeBatches;
-    const request = {
-      offset: BigInt(offset),
-      consistency: wireConsistency(consistency),
-      follow,
-      log,
-      logName,
-      format: formatFor.holes,
-      purgeCount: purgeCount === undefined ? undefined : BigInt(purgeCount),
-      ...match,
-    };
+    const request = batchesRequestToWire(asked);
     return this.#readers.start((client, metadata, { isBacklogged }) => {
       setTrace(metadata, traceparent);
       const call = client.makeServerStreamRequest(
@@ -101,14 +90,9 @@ class NodeChannel implements NodeCalls {
   }
 
   async read(asked: ReadRequest, limits: CallLimits): Promise<LogRecord> {
-    const { offset, log, logName } = asked;
-    const consistency = wireConsistency(asked.consistency);
-    const sinceMs = asked.sinceMs === undefined ? undefined : BigInt(asked.sinceMs);
-    const request = { offset: BigInt(offset), consistency, log, logName, sinceMs };
+    const request = readRequestToWire(asked);
     const terms = { ...limits, kind: "read" } as const;
-    const { record } = await this.#connection.ask(logMethods.consume, request, terms);
-    if (record !== undefined) return recordFromWire(record);
-    throw new ProglogError("internal", "The node answered without a record.", { outcome: null });
+    return recordIn(await this.#connection.ask(logMethods.consume, request, terms));
   }
 
   readonly call: NodeCalls["call"] = async (...asked) => this.#connection.call(...asked);

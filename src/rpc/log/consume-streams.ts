@@ -219,7 +219,10 @@ class Reader<Response> {
  *
  * @throws ProglogError any error of the log except `offset-out-of-range`.
  */
-async function waitForRecord(parts: ConsumeParts, request: FromOffset): Promise<void> {
+export async function waitForRecord(
+  clock: Clock,
+  request: Pick<FromOffset, "log" | "offset" | "consistency" | "signal">,
+): Promise<void> {
   const { offset, signal } = request;
   for (;;) {
     try {
@@ -229,7 +232,7 @@ async function waitForRecord(parts: ConsumeParts, request: FromOffset): Promise<
       signal.throwIfAborted();
       if (!(error instanceof ProglogError) || error.code !== "offset-out-of-range") throw error;
     }
-    await sleep(parts.clock, pauseMs, signal);
+    await sleep(clock, pauseMs, signal);
   }
 }
 
@@ -254,7 +257,7 @@ async function* batchesFrom(
   const { which, log, offset, cut, ...terms } = request;
   const turn = parts.lane.take(openWork);
   if (turn !== undefined) await turn;
-  if (follow && offset > log.bounds().endOffset) await waitForRecord(parts, request);
+  if (follow && offset > log.bounds().endOffset) await waitForRecord(parts.clock, request);
   const from = { kind: "offset", offset } as const;
   const range = { from, follow, ...terms };
   const reader = { log, signal: terms.signal, cut };
@@ -300,6 +303,18 @@ export function consumeStream(parts: ConsumeParts) {
   };
 }
 
+/** Reads and checks which records a request asks for. @throws ProglogError `invalid-request` */
+export function rangeFrom(
+  request: ConsumeBatchesRequest,
+): Pick<FromOffset, "offset" | "consistency" | "match" | "purgeCount"> {
+  return {
+    offset: offsetFrom(request.offset, "offset"),
+    consistency: consistencyFrom(request.consistency),
+    match: matchFrom(request),
+    purgeCount: optionalFrom(request.purgeCount, "purge_count"),
+  };
+}
+
 /** @throws ProglogError `invalid-request` */
 function matchFrom(request: ConsumeBatchesRequest): RecordMatch | undefined {
   const { contains, gaps, format = 0 } = request;
@@ -336,13 +351,9 @@ export function consumeBatches(parts: ConsumeParts) {
     { signal, scope, span, cut }: CallContext,
   ): Promise<void> => {
     const request = requireDecoded(call.request);
-    const offset = offsetFrom(request.offset, "offset");
-    const consistency = consistencyFrom(request.consistency);
     const reader = new Reader<RecordBatch>(call, signal, parts);
     const log = parts.recordsIn(request, scope);
-    const match = matchFrom(request);
-    const purgeCount = optionalFrom(request.purgeCount, "purge_count");
-    const from = { which: request, log, offset, consistency, match, purgeCount, signal, span, cut };
+    const from = { which: request, log, signal, span, cut, ...rangeFrom(request) };
     try {
       await sendBatches(parts, reader, from, request);
     } finally {

@@ -8,6 +8,7 @@ import { checkDetails } from "../../common/api/whole-record.js";
 import { ProglogError } from "../../common/errors.js";
 import {
   checkEncodable,
+  countRecords,
   encodeRecords,
   recordBytes,
   recordHeaderBytes,
@@ -99,17 +100,33 @@ export function concernFrom({ copies, allCopies = false }: CopyFields): {
   throw new ProglogError("invalid-request", "Give either copies or all_copies, not both.");
 }
 
+/** @throws ProglogError `invalid-request`, `record-too-large`. */
+function checkBatch(request: BatchRequest, recordBytesMax: number): void {
+  const { records, count, hasDetails = false } = request;
+  // The log's own limit leaves room for details, as it does for the records of Kafka's producers.
+  const counted = countRecords(records, hasDetails ? Infinity : recordBytesMax, hasDetails);
+  if (counted === 0) throw new ProglogError("invalid-request", "The batch has no records.");
+  if (counted === count) return;
+  const detail = `The count of the batch is ${count}, but it has ${counted} records.`;
+  throw new ProglogError("invalid-request", detail);
+}
+
 /**
- * Reads the append of a ProduceBatchRequest.
+ * Reads and checks the append of a ProduceBatchRequest.
  *
  * @param isForwarded True if another node relays the append. Then the producer's id already has its
  *   prefix.
- * @throws ProglogError `invalid-request`.
+ * @throws ProglogError `invalid-request`, `record-too-large`.
  */
-export function batchAppendFrom(request: BatchRequest, isForwarded: boolean): AppendRequest {
+export function batchAppendFrom(
+  request: BatchRequest,
+  isForwarded: boolean,
+  recordBytesMax: number,
+): AppendRequest {
   const { records, timeoutMs, hasDetails = false } = request;
   if (hasDetails) checkDetails(records);
   const producer = producerFrom(request, isForwarded ? relayedProducer : namedProducer);
+  checkBatch(request, recordBytesMax);
   return {
     records,
     ...(hasDetails ? { hasDetails } : {}),

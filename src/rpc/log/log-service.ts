@@ -101,10 +101,11 @@ async function produce(
   }
 }
 
-async function consume(
+/** Handles Consume. */
+export async function consume(
   log: LogService,
   request: ConsumeRequest,
-  { signal, span, cut }: CallContext,
+  { signal, span, cut }: Pick<CallContext, "signal" | "span" | "cut">,
   memory: ReaderMemory,
 ): Promise<ConsumeResponse> {
   const offset = offsetFrom(request.offset, "offset");

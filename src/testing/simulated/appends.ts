@@ -2,11 +2,12 @@
  * Streams of appends over the simulated network, for clients and between nodes. They replace only
  * the gRPC call. The client's producers and the nodes' relay are production code.
  *
- * A node handles a message as its gRPC service does, with the same conversions, so the caller gets
+ * A node handles a message as its gRPC service does, with the same codec and checks, so the caller gets
  * the same error codes and outcomes.
  */
 import { EventEmitter } from "node:events";
 
+import { peerMessageBytesMax } from "../../agent/node-core.js";
 import type { NodeCore } from "../../agent/node-core.js";
 import type { ProduceBatchCall } from "../../client/grpc/node-calls.js";
 import { ProglogError } from "../../common/errors.js";
@@ -14,9 +15,11 @@ import { batchAppendFrom, concernFrom } from "../../rpc/log/log-messages.js";
 import { RelayStream } from "../../rpc/peer/relay-stream.js";
 import type { RelayLimits } from "../../rpc/peer/relay-stream.js";
 import { produceErrorFrom } from "../../rpc/server/grpc-errors.js";
+import { everyLog } from "../../security/log-scope.js";
 import { isPatient } from "../../service/api.js";
 import type { AppendAnswer, AppendRequest } from "../../service/api.js";
-import { separate } from "../../wire/log-codec.js";
+import { recordsOf } from "../../service/log-sources.js";
+import { decodeBatchRequest, encodeBatchRequest, separate } from "../../wire/log-codec.js";
 import type { BatchId, BatchRequest, BatchResponse, Together } from "../../wire/log-codec.js";
 import { hostOf } from "./network.js";
 import { clusterRefusal, SimulatedStream } from "./stream.js";
@@ -27,7 +30,7 @@ const limits: RelayLimits = {
   relayBytesMax: 64 * 1024 * 1024,
   relayConnectMsMax: 1000,
   relayTimeoutMs: 2000,
-  messageBytesMax: 8 * 1024 * 1024,
+  messageBytesMax: peerMessageBytesMax,
 };
 /** Maximum number of messages that a connection takes at once. More have to wait for `drain`. */
 const bufferedMax = 4;
@@ -109,11 +112,11 @@ export class SimulatedAppends extends EventEmitter implements ProduceBatchCall {
       this.#withdraw([id]);
       return true;
     }
-    const copy = { ...request, records: Buffer.from(request.records) };
+    const wire = encodeBatchRequest(request);
     const wait = new AbortController();
     if (isPatient(concernFrom(request).writeConcern)) this.#patient.set(id, wait);
     const answer = this.#stream.ask(
-      async (core) => this.#append(core, copy, wait.signal),
+      async (core) => this.#append(core, { id, wire }, wait.signal),
       "append",
     );
     void this.#follow(
@@ -133,15 +136,15 @@ export class SimulatedAppends extends EventEmitter implements ProduceBatchCall {
 
   /** Handles an append at the node, as rpc/log/produce-batch.ts does. */
   async #append(
-    { logs }: NodeCore,
-    request: BatchRequest,
+    core: NodeCore,
+    { id, wire }: { readonly id: BatchId; readonly wire: Buffer },
     signal: AbortSignal,
   ): Promise<BatchResponse> {
     const isForwarded = this.#isForwarded;
-    const { id } = request;
     try {
-      const log = logs.records(request.log ?? 0, request.logName);
-      const append = batchAppendFrom(request, isForwarded);
+      const request = decodeBatchRequest(wire);
+      const append = batchAppendFrom(request, isForwarded, core.recordBytesMax);
+      const log = recordsOf(core, request, everyLog);
       const answer = await log.produce(append, { relay: !isForwarded, signal });
       return { id, ...answer };
     } catch (error) {

@@ -2,11 +2,15 @@
  * The client's channels over the simulated network. They replace the gRPC channels and offer only
  * what the production client uses.
  *
- * A call goes straight to the services behind the node's gRPC server, so a program gets the same
- * error codes and outcomes. Reads of records skip the gRPC conversions, but appends don't
- * (appends.ts).
+ * Requests go through their gRPC messages and the checks of the node's gRPC server, so a program
+ * gets the same error codes and outcomes. Only that server's limits on its load are left out.
  */
 import type { NodeCore } from "../../agent/node-core.js";
+import {
+  batchesRequestToWire,
+  readRequestToWire,
+  recordIn,
+} from "../../client/grpc/consume/read-messages.js";
 import type {
   BatchesRequest,
   ClientChannels,
@@ -20,19 +24,19 @@ import type { Limits, Name, Operation } from "../../common/api/operations.js";
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import type { LogRecord, RecordBatch } from "../../common/record.js";
+import { LogService as methods } from "../../gen/log/v1/log.js";
+import { rangeFrom, waitForRecord } from "../../rpc/log/consume-streams.js";
+import { consume } from "../../rpc/log/log-service.js";
+import { everyLog } from "../../security/log-scope.js";
+import { recordsOf } from "../../service/log-sources.js";
+import { ReaderMemory } from "../../service/readers/reader-memory.js";
+import { encodeConsumeResponse } from "../../wire/many-headers.js";
 import { SimulatedAppends } from "./appends.js";
 import { hostOf } from "./network.js";
 import { callOver, unanswered } from "./operations.js";
 import { PulledBatches } from "./pulled-batches.js";
 import { clusterRefusal, SimulatedStream } from "./stream.js";
 import type { StreamParts } from "./stream.js";
-
-/**
- * How long one read waits at the node for a record beyond the end of the log. Then the read is
- * repeated.
- */
-const waitMs = 60_000;
-const pauseMs = 100;
 
 interface ChannelParts extends StreamParts {
   /** Hears of each unary call before it is sent. */
@@ -64,22 +68,24 @@ function valueOf<T>(answer: Answer<T>): T {
 async function* batchesFrom(
   core: NodeCore,
   clock: Clock,
-  { offset, follow, consistency, match, purgeCount, log: number = 0, logName }: BatchesRequest,
+  wire: Buffer,
   signal: AbortSignal,
 ): AsyncGenerator<RecordBatch, void, undefined> {
-  const log = core.logs.records(number, logName);
-  while (follow && offset > log.bounds().endOffset && !signal.aborted) {
-    try {
-      await log.read(offset, { consistency, waitMs, signal });
-    } catch (error) {
-      if (!(error instanceof ProglogError) || error.code !== "offset-out-of-range") throw error;
-      await new Promise<void>((resolve) => {
-        clock.setTimer(pauseMs, resolve);
-      });
-    }
-  }
-  const from = { kind: "offset", offset } as const;
-  yield* log.stream({ from, follow, consistency, match, purgeCount, signal });
+  const request = methods.consumeBatches.requestDeserialize(wire);
+  const { follow } = request;
+  const log = recordsOf(core, request, everyLog);
+  const { offset, ...terms } = { ...rangeFrom(request), signal };
+  if (follow && offset > log.bounds().endOffset)
+    await waitForRecord(clock, { log, offset, ...terms });
+  yield* log.stream({ from: { kind: "offset", offset }, follow, ...terms });
+}
+
+/** Returns the encoded answer to a call of Consume. */
+async function recordFrom(core: NodeCore, clock: Clock, wire: Buffer): Promise<Buffer> {
+  const request = methods.consume.requestDeserialize(wire);
+  const log = recordsOf(core, request, everyLog);
+  const context = { signal: new AbortController().signal, span: undefined, cut: () => undefined };
+  return encodeConsumeResponse(await consume(log, request, context, new ReaderMemory(clock)));
 }
 
 /** The connection to one node. */
@@ -99,11 +105,12 @@ class SimulatedChannel implements NodeCalls {
   }
 
   consumeBatches(request: BatchesRequest): ConsumeBatchesCall {
+    const wire = methods.consumeBatches.requestSerialize(batchesRequestToWire(request));
     const stream = this.#open();
     const stopping = new AbortController();
     let batches: AsyncGenerator<RecordBatch, void, undefined> | undefined;
     const next = async (core: NodeCore): Promise<IteratorResult<RecordBatch, void>> => {
-      batches ??= batchesFrom(core, this.#parts.process, request, stopping.signal);
+      batches ??= batchesFrom(core, this.#parts.process, wire, stopping.signal);
       const taken = await batches.next();
       if (taken.done === true) return taken;
       return { value: { ...taken.value, records: Buffer.from(taken.value.records) } };
@@ -120,11 +127,11 @@ class SimulatedChannel implements NodeCalls {
   }
 
   async read(request: ReadRequest, limits: Limits): Promise<LogRecord> {
-    const { offset, consistency, log = 0, logName } = request;
-    return this.#ask({ kind: "read", name: "read" }, limits, async ({ logs }) => {
-      const record = await logs.records(log, logName).read(offset, { consistency });
-      return { ...record, value: Buffer.from(record.value) };
-    });
+    const wire = methods.consume.requestSerialize(readRequestToWire(request));
+    const answer = await this.#ask({ kind: "read", name: "read" }, limits, async (core) =>
+      recordFrom(core, this.#parts.process, wire),
+    );
+    return recordIn(methods.consume.responseDeserialize(answer));
   }
 
   readonly call: NodeCalls["call"] = async (name, request, limits) => {

@@ -1,0 +1,38 @@
+/** The messages of Consume and ConsumeBatches, for real and simulated channels. */
+import { ProglogError } from "../../../common/errors.js";
+import { formatFor } from "../../../common/formats.js";
+import type { LogRecord } from "../../../common/record.js";
+import type {
+  ConsumeBatchesRequest,
+  ConsumeRequest,
+  ConsumeResponse,
+} from "../../../gen/log/v1/log.js";
+import { recordFromWire, wireConsistency } from "../../../wire/records.js";
+import type { BatchesRequest, ReadRequest } from "../node-calls.js";
+
+export function batchesRequestToWire(asked: BatchesRequest): ConsumeBatchesRequest {
+  const { offset, consistency, follow, match, purgeCount, log, logName } = asked;
+  return {
+    offset: BigInt(offset),
+    consistency: wireConsistency(consistency),
+    follow,
+    log,
+    logName,
+    format: formatFor.holes,
+    purgeCount: purgeCount === undefined ? undefined : BigInt(purgeCount),
+    ...match,
+  };
+}
+
+export function readRequestToWire(asked: ReadRequest): ConsumeRequest {
+  const { offset, log, logName } = asked;
+  const consistency = wireConsistency(asked.consistency);
+  const sinceMs = asked.sinceMs === undefined ? undefined : BigInt(asked.sinceMs);
+  return { offset: BigInt(offset), consistency, log, logName, sinceMs };
+}
+
+/** @throws ProglogError `internal` if the answer has no record. */
+export function recordIn({ record }: ConsumeResponse): LogRecord {
+  if (record !== undefined) return recordFromWire(record);
+  throw new ProglogError("internal", "The node answered without a record.", { outcome: null });
+}
