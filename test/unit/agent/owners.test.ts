@@ -6,8 +6,11 @@ import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
 
 import { denialIn, keepingOwner } from "../../../src/agent/owners.js";
+import { issue } from "../../../src/cli/proglog-node/certs/certificate-files.js";
+import { nodeRequest } from "../../../src/cli/proglog-node/certs/certificate-names.js";
 import { ensureCertificates } from "../../../src/cli/proglog-node/certs/cluster-certificates.js";
 import { ownerAdvice } from "../../../src/common/denied-file.js";
+import { systemRandom } from "../../../src/common/system.js";
 
 const user = 4321;
 
@@ -55,6 +58,12 @@ describe.runIf(process.geteuid?.() === 0)("as root", () => {
     const top = scratch(user);
     await keepingOwner(top, async () => write(top, "log", "lock/LOCK"));
     expect(ownedByRoot(top)).toEqual(["log"]);
+  });
+
+  test("the authority's key stays with root", async () => {
+    const place = { directory: scratch(user), nowMs: Date.UTC(2030, 0), random: systemRandom };
+    await issue(place, nodeRequest(["a.example"]));
+    expect(ownedByRoot(place.directory)).toEqual(["ca-key.pem"]);
   });
 
   test("certificates get their directory's owner, and a renewal keeps owner and mode", async () => {

@@ -65,6 +65,11 @@ export interface CertificatePlace {
   readonly directory: string;
   readonly nowMs: number;
   readonly random: Random;
+  /**
+   * True if root also gives the authority's key to the directory's owner, because a local cluster
+   * renews its own certificates. Otherwise, that key stays with whoever made it.
+   */
+  readonly isSelfRenewing?: boolean;
 }
 
 /** Certificates are public, so that any user on the machine can run a client that reads them. */
@@ -108,7 +113,7 @@ export async function issue(place: CertificatePlace, request: CertificateRequest
     throw new Error(`${paths.cert} is a certificate for something else. ${remedy}.`);
   }
   const found = readKey(paths.key);
-  const publicKey = createPublicKey(found ?? writeKey(paths));
+  const publicKey = createPublicKey(found ?? writeKey(paths.key, heirOf(paths.cert)));
   const names = [...new Set([...namesIn(former), ...request.names])];
   const pem = await makeSigned({ ...request, names, authorityKey, publicKey, nowMs: place.nowMs });
   const certificate = replaceCertificate(paths.cert, pem, place);
@@ -159,7 +164,8 @@ async function openAuthority(
     const remedy = "Run the command where the authority was made, or choose another directory";
     throw new Error(`There is no ${paths.key}, which signs new certificates. ${remedy}.`);
   }
-  const authorityKey = found ?? writeKey(paths);
+  const heir = place.isSelfRenewing === true ? heirOf(paths.cert) : undefined;
+  const authorityKey = found ?? writeKey(paths.key, heir);
   const isOwn = former === undefined || former.subject === `CN=${authorityName(authorityKey)}`;
   if (!isOwn || !isAuthorityKey(authorityKey)) {
     const what = `${paths.key} doesn't belong to ${paths.cert}, or another program made them`;
@@ -209,8 +215,7 @@ function readKey(path: string): KeyObject | undefined {
   }
 }
 
-function writeKey({ key: path, cert }: CertificatePaths): KeyObject {
-  const heir = heirOf(cert);
+function writeKey(path: string, heir: ReturnType<typeof heirOf>): KeyObject {
   const key = makeKey();
   const pem = key.export({ type: "pkcs8", format: "pem" });
   try {
