@@ -17,7 +17,9 @@ import type { Rules } from "../security/rules.js";
 import type { SignedTokens } from "../security/signed-tokens.js";
 import type { AccessFacts } from "../service/explain/access-findings.js";
 import { readKeySet } from "./key-sets.js";
+import { withEntryLine } from "./options/access-file.js";
 import { readSettings } from "./options/settings-file.js";
+import type { SettingsFile } from "./options/settings-file.js";
 
 const lookEveryMs = 1000;
 
@@ -78,14 +80,16 @@ export class AccessWatch {
       if (typeof read !== "string") throw read;
       return read;
     };
+    let file: SettingsFile | undefined;
     try {
-      const rules = access.nextRules(readSettings("access file", path, text));
+      file = readSettings("access file", path, text);
+      const rules = access.nextRules(file.content);
       if (rules.digest === access.rules.digest && this.#problem === undefined) return;
       await this.#use(rules);
       this.#problem = undefined;
       logger.info({ path }, "access-replaced");
     } catch (error) {
-      this.#problem = (error as Error).message;
+      this.#problem = withEntryLine((error as Error).message, file);
       logger.warn({ reason: this.#problem }, "access-not-replaced");
     }
   }

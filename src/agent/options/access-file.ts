@@ -10,6 +10,7 @@ import { Access } from "../../security/access.js";
 import type { AccessTerms } from "../../security/rules.js";
 import type { NodeOptions } from "./options.js";
 import { readSettings } from "./settings-file.js";
+import type { SettingsFile } from "./settings-file.js";
 import { UsageError } from "../../common/usage-error.js";
 
 export type SecurityOptions = Pick<
@@ -32,11 +33,18 @@ export function accessOf(options: SecurityOptions): Access | undefined {
 export function readAccess(path: string | undefined, terms?: AccessTerms): Access | undefined {
   if (path === undefined) return terms === undefined ? undefined : new Access(undefined, terms);
   if (mayHoldSecret(path)) throw new UsageError("Give the access file's path, not its content.");
-  const content = readSettings("access file", path, (file) => readFileSync(file, "utf8"));
+  const file = readSettings("access file", path, (name) => readFileSync(name, "utf8"));
   try {
-    return new Access(content, terms);
+    return new Access(file.content, terms);
   } catch (error) {
     if (!(error instanceof ProglogError)) throw error;
-    throw new UsageError(`${path}: ${error.message}`);
+    throw new UsageError(`${path}: ${withEntryLine(error.message, file)}`);
   }
+}
+
+/** Adds the line of the entry or the issuer that a message is about. */
+export function withEntryLine(message: string, file: SettingsFile | undefined): string {
+  const [, kind, nth] = /\b(entry|issuer) (\d+)/.exec(message) ?? [];
+  if (kind === undefined || file === undefined) return message;
+  return file.withLine(message, `${kind === "entry" ? "tokens" : "issuers"}.${Number(nth) - 1}`);
 }

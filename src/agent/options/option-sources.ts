@@ -90,9 +90,9 @@ export function resolveOptions(inputs: OptionInputs): ResolvedOptions {
   }
   const path = given.config;
   if (typeof path === "string") {
-    for (const [key, value] of fileValues(path, readFile)) {
+    eachFileValue(path, readFile, (key, value) => {
       take(key, value, { kind: "file", name: key, path }, `${key} in ${path}`);
-    }
+    });
   }
   const warnings = warningsOf(env);
   for (const key of optionKeys) {
@@ -179,19 +179,28 @@ function isServiceLink(name: string, value: string): boolean {
   return value.startsWith("tcp://") || serviceLinks.some((pattern) => pattern.test(name));
 }
 
-function fileValues(path: string, readFile: OptionInputs["readFile"]): [OptionKey, unknown][] {
-  const content = readSettings("options file", path, readFile);
-  if (content === null || content === undefined) return [];
+function eachFileValue(
+  path: string,
+  readFile: OptionInputs["readFile"],
+  take: (key: OptionKey, value: unknown) => void,
+): void {
+  const { content, withLine } = readSettings("options file", path, readFile);
+  if (content === null || content === undefined) return;
   if (typeof content !== "object" || Array.isArray(content)) {
     throw new UsageError(
       `The options file ${path} must consist of keys and values, such as voters: 3.`,
     );
   }
-  return Object.entries(content).map(([key, value]) => {
+  for (const [key, value] of Object.entries(content)) {
     if (!isOptionKey(key) || "isNotInFile" in optionTable[key]) {
       const shown = mayHoldSecret(key) ? "whose name is PEM text" : key;
-      throw new UsageError(`There is no option ${shown}, but the options file ${path} sets it.`);
+      const message = `There is no option ${shown}, but the options file ${path} sets it.`;
+      throw new UsageError(withLine(message, key));
     }
-    return [key, value];
-  });
+    try {
+      take(key, value);
+    } catch (error) {
+      throw error instanceof UsageError ? new UsageError(withLine(error.message, key)) : error;
+    }
+  }
 }

@@ -1,17 +1,29 @@
 /**
- * Reads the small JSON or YAML files that people write for a node.
+ * Reads the JSON or YAML files that people write: options, access files and descriptions.
  *
  * Errors never quote the file, because it can contain secrets.
  */
 import { statSync } from "node:fs";
 
-import { parse as parseYaml, YAMLParseError } from "yaml";
-import type { ParseOptions, SchemaOptions, ToJSOptions } from "yaml";
+import { isMap, isScalar, isSeq, LineCounter, parseDocument } from "yaml";
+import type { YAMLError } from "yaml";
 
 import { ownerAdvice } from "../../common/denied-file.js";
 import { UsageError } from "../../common/usage-error.js";
+import { Misreadings, startOf } from "./misreadings.js";
+import type { Dialect, Refuse } from "./misreadings.js";
 
 const bytesMax = 1024 * 1024;
+const nodeDialect: Dialect = { isDescription: false, isData: (keys) => keys.at(-1) === "claims" };
+/** Without `stringKeys`, a log named 007 would become 7. Thousands of logs may share settings. */
+const descriptionOptions = { stringKeys: true, merge: true, maxAliasCount: 100_000 };
+
+/** A parsed file. */
+export interface SettingsFile {
+  readonly content: unknown;
+  /** Adds the line of a place such as `tokens.0.name`, or of its nearest parent, to a message. */
+  readonly withLine: (message: string, place: string) => string;
+}
 
 /**
  * Reads and parses a file.
@@ -24,7 +36,7 @@ export function readSettings(
   what: string,
   path: string,
   readFile: (path: string) => string,
-): unknown {
+): SettingsFile {
   let content: string;
   try {
     content = readFile(path);
@@ -35,7 +47,7 @@ export function readSettings(
     throw new UsageError(`The ${what} ${path} isn't UTF-8. Save it again as UTF-8, not as UTF-16.`);
   }
   if (content.length > bytesMax) throw new UsageError(`The ${what} ${path} is larger than 1 MiB.`);
-  return parseSettings(`${what} ${path}`, content);
+  return parseSettings(`${what} ${path}`, content, nodeDialect);
 }
 
 /** Says why a file can't be read. */
@@ -47,26 +59,68 @@ export function unreadable(what: string, path: string, error: unknown): UsageErr
 }
 
 /** @param title The kind and the path of the file. @throws UsageError */
-export function parseSettings(
-  title: string,
-  content: string,
-  options: ParseOptions & SchemaOptions & ToJSOptions = {},
-): unknown {
-  try {
-    // JSON is YAML too, so one parser reads both. Warnings are off, because they quote the file.
-    return parseYaml(content, { ...options, logLevel: "error" }) as unknown;
-  } catch (error) {
-    if (!(error instanceof YAMLParseError)) {
-      // The parser's own message would quote the alias.
-      throw new UsageError(`The ${title} has an alias (*) that can't be resolved.`);
-    }
-    const [at = { line: 1, col: 1 }] = error.linePos ?? [];
-    const where = `line ${String(at.line)}, column ${String(at.col)}`;
-    const why = `${error.code.toLowerCase().replaceAll("_", " ")} at ${where}`;
-    if (error.code === "MULTIPLE_DOCS")
-      throw new UsageError(`The ${title} has a second document at ${where}. Make them one.`);
-    const hasStar = /:\s+\*/.test(content.split("\n")[at.line - 1] ?? "");
-    const advice = hasStar ? " Put a text that starts with * in quotes." : "";
+export function parseSettings(title: string, given: string, dialect: Dialect): SettingsFile {
+  // The parser doesn't end a line at a lone CR, so a comment would hide the rest of the file.
+  const text = given.replace(/\r(?!\n)/g, "\n");
+  const lineCounter = new LineCounter();
+  const where = (offset: number): string => {
+    const { line, col } = lineCounter.linePos(offset);
+    return `line ${line}, column ${col}`;
+  };
+  const refuse: Refuse = (offset, what, remedy) => {
+    throw new UsageError(`The ${title} has ${what} at ${where(offset)}. ${remedy}`);
+  };
+  const own = dialect.isDescription ? descriptionOptions : {};
+  // JSON is YAML too, so one parser reads both. Its own messages would quote the file.
+  const quiet = { logLevel: "error", prettyErrors: false } as const;
+  const document = parseDocument(text, { ...own, ...quiet, lineCounter, uniqueKeys: false });
+  if (/^\s*\/[/*]/.test(text)) refuse(text.indexOf("/"), "a comment", "Start it with # instead.");
+  const [error] = document.errors;
+  if (error?.code === "MULTIPLE_DOCS") refuse(error.pos[0], "a second document", "Make them one.");
+  if (error !== undefined) {
+    const why = `${error.code.toLowerCase().replaceAll("_", " ")} at ${where(error.pos[0])}`;
+    const advice = adviceFor(text, lineCounter.linePos(error.pos[0]).line);
     throw new UsageError(`The ${title} is neither valid JSON nor YAML: ${why}.${advice}`);
   }
+  for (const { pos } of document.warnings.filter(isAboutTag))
+    refuse(pos[0], "an unknown tag (!)", "Write the value itself, in quotes if it starts with !.");
+  new Misreadings(text, dialect, refuse).check(document.contents);
+  const withLine = (message: string, place: string): string => {
+    const offset = offsetOf(document.contents, `${place}.`);
+    return offset === undefined
+      ? message
+      : `${message} See line ${lineCounter.linePos(offset).line}.`;
+  };
+  try {
+    return { content: document.toJS(own), withLine };
+  } catch {
+    const what = "aliases (*) that expand too often, or a merge (<<) of something without fields";
+    throw new UsageError(`The ${title} has ${what}.`);
+  }
+}
+
+function isAboutTag({ code }: YAMLError): boolean {
+  return code === "TAG_RESOLVE_FAILED" || code === "BAD_COLLECTION_TYPE";
+}
+
+/** The parser may notice a comment only in the next line. */
+function adviceFor(text: string, line: number): string {
+  const near = text.split("\n", line).slice(-2);
+  if (/:\s+\*/.test(near.at(-1) ?? "")) return " Put a text that starts with * in quotes.";
+  return near.some((one) => /(?:^|[\s,])\/[/*]/.test(one)) ? " Start a comment with #." : "";
+}
+
+/** @param place Each name ends with a dot. A name may contain dots too, so the longest one wins. */
+function offsetOf(node: unknown, place: string): number | undefined {
+  const children = isMap(node)
+    ? node.items.map(({ key, value }) => ({
+        name: `${isScalar(key) ? key.source : ""}.`,
+        key,
+        value,
+      }))
+    : (isSeq(node) ? node.items : []).map((value, at) => ({ name: `${at}.`, key: value, value }));
+  const [child] = children
+    .filter(({ name }) => place.startsWith(name))
+    .sort((one, other) => other.name.length - one.name.length);
+  return child && (offsetOf(child.value, place.slice(child.name.length)) ?? startOf(child.key));
 }

@@ -60,6 +60,8 @@ test.each([
   ["needs tokens", ""],
   ["doesn't exist", undefined],
   ["neither valid JSON nor YAML", `tokens: [{ token: ${added.token}`],
+  ["unknown tag", `tokens: [{ name: a, right: admin, token: !ENV ${added.token} }]`],
+  ["See line 2", "tokens:\n- name: a"],
   ["turns enforce off", { tokens, enforce: false }],
   ["lacks the token that this server shows", { tokens: [{ ...added, right: "node" }] }],
 ])("a bad file changes no right, and is reported once: %s", async (why, content) => {

@@ -6,7 +6,9 @@ import { isUtf8 } from "node:buffer";
 import { createReadStream } from "node:fs";
 import { addAbortSignal } from "node:stream";
 
+import type { Dialect } from "../../../agent/options/misreadings.js";
 import { parseSettings, unreadable } from "../../../agent/options/settings-file.js";
+import type { SettingsFile } from "../../../agent/options/settings-file.js";
 import { applySpec } from "../../../client/core/apply/apply.js";
 import type { ApplyOptions, ClusterSpec, SpecChange } from "../../../client/core/apply/spec.js";
 import type { Supervisor } from "../../../client/core/apply/writes.js";
@@ -25,6 +27,10 @@ import { withUnit } from "./with-unit.js";
 export const mebibytesMax = 64;
 /** How long the requests under way may take after a signal, so that their outcomes are known. */
 const graceMs = 2000;
+const dialect: Dialect = {
+  isDescription: true,
+  isData: ([, , kind, , field]) => kind === "schedules" && field === "value",
+};
 
 interface Plan {
   readonly path: string;
@@ -35,13 +41,13 @@ interface Plan {
 export async function applyFile(plan: Plan, session: Session): Promise<number> {
   const { path, options, isJson } = plan;
   const { output, surroundings } = session;
-  const spec = parse(path, await textIn(path, session)) as ClusterSpec;
+  const file = parseSettings(`file ${path}`, await textIn(path, session), dialect);
   const print = async (changes: readonly SpecChange[]): Promise<void> => {
     for (const line of isJson ? [JSON.stringify(changes)] : changes.flatMap(linesOf))
       await output.line(line);
     await output.flush();
   };
-  const changes = await applyUntilStopped(spec, plan, session, async ({ made, unsure, all }) => {
+  const changes = await applyUntilStopped(file, plan, session, async ({ made, unsure, all }) => {
     await print(made);
     for (const change of unsure)
       surroundings.complain(`Begun, but not confirmed: ${titleOf(change)}.`);
@@ -55,12 +61,13 @@ export async function applyFile(plan: Plan, session: Session): Promise<number> {
 }
 
 async function applyUntilStopped(
-  spec: ClusterSpec,
+  { content, withLine }: SettingsFile,
   { path, options }: Plan,
   { client, clock, timeoutMs, stopping, surroundings }: Session,
   onCutShort: Supervisor["onCutShort"],
 ): Promise<SpecChange[]> {
   stopping.throwIfAborted();
+  const spec = content as ClusterSpec;
   const late = new AbortController();
   let timer: Timer | undefined;
   const forget = onAbort(stopping, () => {
@@ -73,7 +80,8 @@ async function applyUntilStopped(
     return await applySpec(partsOf(client).calls, spec, limited, () => undefined, supervisor);
   } catch (error) {
     const isMistake = hasCode(error, "invalid-request") && error.outcome !== "unknown";
-    if (isMistake) throw new UsageError(`${path}: ${error.message}`);
+    if (isMistake)
+      throw new UsageError(`${path}: ${withLine(error.message, placeIn(error.message))}`);
     if (hasCode(error, "unsafe-change")) error.message = withFlags(error.message);
     throw error;
   } finally {
@@ -86,29 +94,10 @@ function withFlags(message: string): string {
   return message.replace(/apply with (force|prune)/, "apply with --$1");
 }
 
-/** @throws UsageError */
-function parse(path: string, content: string): unknown {
-  const rounded: string[] = [];
-  const resolve = (digits: string): number => {
-    if (String(Number(digits)) !== digits) rounded.push(digits);
-    return Number(digits);
-  };
-  const longInteger = {
-    tag: "tag:yaml.org,2002:int",
-    default: true,
-    test: /^-?[1-9]\d{15,}$/,
-    resolve,
-  };
-  const spec = parseSettings(`file ${path}`, content, {
-    // Otherwise, a log named 007 would become 7.
-    stringKeys: true,
-    // Thousands of logs may share their settings.
-    merge: true,
-    maxAliasCount: 100_000,
-    customTags: (tags) => [longInteger, ...tags],
-  });
-  if (rounded[0] === undefined) return spec;
-  throw new UsageError(`${path}: The number ${rounded[0]} would lose digits. Put it in quotes.`);
+/** The place that a message names. A field may follow it, as in `logs.a.queues.q: attempts`. */
+function placeIn(message: string): string {
+  const [place = ""] = /^[\w.~-]+(?:: \w+)?/.exec(message.replace("There is no field ", "")) ?? [];
+  return place.replace(": ", ".");
 }
 
 /** @throws UsageError */

@@ -145,6 +145,10 @@ test("a mistake in the file is a usage error", async () => {
     ["logs: {}\n---\nlogs: {}", "second document at line 2"],
     ["cron: */5 * * * *", "starts with * in quotes"],
     ["value: { id: 1234567890123456789 }", "would lose digits"],
+    ["logs: { a: { schedules: { s: { <<: { value: { zip: 01067 } } } } } }", "would lose digits"],
+    ["logs: !include logs.yaml", "unknown tag"],
+    ["logs:\n a:\n a.b:\n  queues:\n   q:\n    attempts: 0", "See line 6"],
+    ["logs:\n a:\n  key: true", "See line 3"],
     ["logs: { a~1: {} }", "Kafka client"],
     [Buffer.from("logs: {} # é", "latin1"), "neither UTF-8 nor"],
   ] as const) {
