@@ -227,13 +227,14 @@ export class TestCluster implements AsyncDisposable {
 
   #newNode(name: string, names: readonly string[], given: TestClusterOptions): TestNode {
     const isFounder = name === names[0];
+    const segmentBytes = Math.max(1024 * kibibyte, given.options?.maxRecordBytes ?? 0);
     const options = nodeOptions(
       {
         voters: nodeCountMax,
         requestTimeoutMs: 5000,
         // Files are small, because a simulated disk holds them in memory.
-        segmentBytes: 1024 * kibibyte,
-        raftLogFileBytes: 2048 * kibibyte,
+        segmentBytes,
+        raftLogFileBytes: 2 * segmentBytes,
         raftLogKeepBytes: 1024 * kibibyte,
         checkpointBytes: 1024 * kibibyte,
         tailCacheBytes: 1024 * kibibyte,

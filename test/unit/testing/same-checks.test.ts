@@ -26,3 +26,12 @@ test("every kind of append is refused from one byte above maxRecordBytes", async
     await expect(append("x".repeat(2001))).rejects.toMatchObject(error);
   }
 });
+
+test("a follower relays a record of 8 MiB if maxRecordBytes allows it", async () => {
+  const maxRecordBytes = 8 * 1024 * 1024;
+  const cluster = await start({ nodes: 2, options: { maxRecordBytes, followerWrites: "forward" } });
+  const { servers } = await cluster.client().status();
+  const followers = servers.filter(({ isLeader }) => !isLeader).map(({ rpcAddr }) => rpcAddr);
+  const client = cluster.client({ servers: followers, discovery: false });
+  expect(await client.produce(Buffer.alloc(maxRecordBytes))).toMatchObject({ offset: 0 });
+});
