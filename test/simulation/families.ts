@@ -4,6 +4,7 @@ import { withBadDay, withBlackouts } from "./bad-day.js";
 import { withBucket, withMishap } from "./bucket/plan.js";
 import { withLastingFaults } from "./liveness/lasting-faults.js";
 import { withAtomic } from "./model/atomic/plan.js";
+import { withCareless } from "./model/careless/plan.js";
 import { withKafka } from "./model/kafka/plan.js";
 import { withPipelines } from "./model/pipelines.js";
 import { modelPlan } from "./model/plan.js";
@@ -64,6 +65,7 @@ const families = {
     (plan, random) => withPipelines(random.chance(0.5) ? withBadDay(plan) : plan),
     5000,
   ),
+  careless: { salt: 24_000_000, steps: 1000, extend: carelessPlan },
   removal: ofModel(9_000_000, removalPlan),
   bucket: ofModel(9_010_000, (plan, random) => withBucket(anyFeatures(plan, random))),
   restore: ofModel(10_000_000, restorePlan, 4000),
@@ -133,6 +135,15 @@ function eventPlan(usual: Plan, random: SeededRandom): Plan {
 /** Most of these clusters have one node, as a program with an embedded node has. */
 function crashPlan(plan: Plan, random: SeededRandom, nodeCount = random.pick([1, 1, 1, 3])): Plan {
   return withCrashes(withControls(withQueues(modelPlan(plan, nodeCount))));
+}
+
+/** A single node is the cheapest, and can lose answers too. */
+function carelessPlan(
+  plan: Plan,
+  random: SeededRandom,
+  nodeCount = random.pick([1, 1, 1, 3]),
+): Plan {
+  return withCareless(modelPlan(plan, nodeCount));
 }
 
 /** A new leader must learn which jobs still run, and what time it is. */

@@ -7,7 +7,7 @@ import type { Call } from "./call.js";
 import type { Scene } from "./feature.js";
 import type { Handle } from "./handle.js";
 import type { Claim } from "./ledger.js";
-import { cursorFilters } from "./moves.js";
+import { filterOf } from "./moves.js";
 import type { Step } from "./moves.js";
 import type { Program } from "./program.js";
 import { Reading } from "./reading.js";
@@ -31,7 +31,7 @@ export class CursorReader {
     this.name = program.random.pick(program.plan.cursorNames);
     this.#scene = scene;
     this.#program = program;
-    this.#reading = new Reading(scene, this.handle, cursorFilters[this.name] ?? {}, (log, since) =>
+    this.#reading = new Reading(scene, this.handle, filterOf(this.name), (log, since) =>
       ledger.statesSince(log, this.name, since).map(({ offset }) => offset),
     );
   }
@@ -59,7 +59,7 @@ export class CursorReader {
     const [awaitRate, finishRate] = [random.pick([0, 0.5, 1]), random.pick([0.2, 0.7])];
     let left = random.integer(1, 16);
     const isEager = this.#program.plan.hasPipelines === true;
-    const filter = cursorFilters[this.name];
+    const filter = filterOf(this.name);
     for await (const record of this.handle.api.consume({ ...options, ...filter, signal })) {
       this.#reading.got(record);
       if (options.exclusive) this.#checkClaim(record);

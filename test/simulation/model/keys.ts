@@ -151,7 +151,8 @@ function checkRefusal(
   world.violate("stale-refusal", `${nameOf(write)} is refused for no reason: ${error.message}`);
 }
 
-function checkConditions({ world, writes }: Scene, write: Write): void {
+/** Checks that an append with `ifUnchanged` follows the records that it names. */
+export function checkConditions({ world, writes }: Scene, write: Write): void {
   for (const { log, offset, startOffset, index } of writes.copiesOf(write)) {
     for (const [key, expected] of Object.entries(write.ifUnchanged ?? {})) {
       const last = log.last(key, offset);

@@ -9,6 +9,7 @@ import type { World } from "../world.js";
 import { appends } from "./appends.js";
 import { atomic } from "./atomic/atomic.js";
 import { isRefused } from "./call.js";
+import { careless } from "./careless/careless.js";
 import { cursors } from "./cursors.js";
 import type { Action, Feature, Scene } from "./feature.js";
 import { kafka } from "./kafka/kafka.js";
@@ -81,7 +82,9 @@ export class Model {
     this.plan = plan;
     this.ledger = ledger;
     this.#scene = scene;
-    this.#features = Object.entries(features).map(([name, make]) => [name, make(scene)]);
+    this.#features = plan.careless
+      ? [["careless", careless(scene, plan.careless)]]
+      : Object.entries(features).map(([name, make]) => [name, make(scene)]);
     // Each seed leaves out some actions and prefers others, as it does with faults.
     this.#actions = this.#features
       .flatMap(([, { actions }]) => Object.values(actions))

@@ -10,11 +10,10 @@ import type { Call } from "./call.js";
 import type { Handle } from "./handle.js";
 import type { CursorState, Filter, Ledger, TrueCursor, TrueRecord } from "./ledger.js";
 
-/** The cursors that programs use. All loops with a cursor have the same filter. */
-export const cursorFilters: Readonly<Record<string, Filter>> = {
-  all: {},
-  some: { keyPrefix: "a" },
-};
+/** The filter of all loops with a cursor. It follows from the cursor's name. */
+export function filterOf(name: string): Filter {
+  return name.startsWith("some") ? { keyPrefix: "a" } : {};
+}
 
 /** Moves a cursor to `to`, if it has passed all wanted records below `floor`. */
 export interface Step {
@@ -117,7 +116,7 @@ function isMoved(
   moves: readonly Move[],
 ): boolean {
   const wantedFrom = (offset: number): number =>
-    log.next(cursorFilters[name] ?? {}, offset, after.at)?.offset ?? Infinity;
+    log.next(filterOf(name), offset, after.at)?.offset ?? Infinity;
   // A former holder may move the cursor until somebody else claims it.
   const fences = [before, after].flatMap(({ holder, epoch }) =>
     holder === "" ? [0, epoch - 1] : [epoch],

@@ -7,6 +7,7 @@ import type { LogSettings } from "../../../src/common/api/log-description.js";
 import { SeededRandom } from "../../../src/testing/seeded-random.js";
 import type { FaultClass, Plan } from "../plan.js";
 import type { AtomicPlan } from "./atomic/plan.js";
+import type { CarelessPlan } from "./careless/plan.js";
 import type { KafkaPlan } from "./kafka/plan.js";
 import type { QueuePlan } from "./queues/plan.js";
 import type { RemovalPlan } from "./removal/plan.js";
@@ -44,6 +45,8 @@ export interface ModelPlan {
   readonly schedules?: SchedulePlan;
   readonly removal?: RemovalPlan;
   readonly atomic?: AtomicPlan;
+  /** A run with careless programs has no other feature. */
+  readonly careless?: CarelessPlan;
 }
 
 /** Turns a plan into one for the model, which has no other clients. */

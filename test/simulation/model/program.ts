@@ -17,6 +17,7 @@ import { SimulatedChannels } from "../../../src/testing/simulated/channel.js";
 import { SimulatedProcess } from "../../../src/testing/simulated/process.js";
 import { simulatedFetch } from "../http/fetch.js";
 import type { Call } from "./call.js";
+import { GatewayChannels } from "./careless/gateways.js";
 import type { Scene } from "./feature.js";
 import { Handle } from "./handle.js";
 import type { ModelPlan } from "./plan.js";
@@ -72,13 +73,14 @@ export class Program {
       const servers = hosts.map((host) => `http://${host}:5000`);
       const fetch = simulatedFetch(world, from);
       return withoutProcess(
-        () => new HttpClient({ ...options, servers, fetch }),
+        () => new HttpClient({ ...options, ...plan.careless?.http, servers, fetch }),
       ) as unknown as Client;
     }
     const hold = new Hold();
     hold.release();
     const shares = new SeededRandom(seed, `streams of ${name}`).chance(0.5);
-    const channels = shares ? new SharingChannels(from) : new SimulatedChannels(from);
+    const direct = shares ? SharingChannels : SimulatedChannels;
+    const channels = new (plan.careless?.hasGateways === true ? GatewayChannels : direct)(from);
     return new PartedClient(
       {
         ...options,
@@ -87,6 +89,7 @@ export class Program {
         requestTimeoutMs: clients.timeoutMs,
         appendsInFlightMax: this.#appendsInFlightMax,
         batchRecordsMax: this.random.pick([plan.hasPipelines === true ? 4096 : 1, 3, 4096]),
+        ...plan.careless?.grpc,
       },
       { channels, hold, attend: async (work) => work },
     );

@@ -13,9 +13,9 @@ import type { Program } from "./program.js";
 import { nameOf } from "./writes.js";
 import type { Write } from "./writes.js";
 
-interface Result {
+export interface Result {
   readonly write: Write;
-  readonly reader: CursorReader;
+  readonly reader: Pick<CursorReader, "handle" | "name">;
   /** Offset of the record that it was made from. */
   readonly source: number;
 }
@@ -60,7 +60,8 @@ export function results(scene: Scene): Feature {
   };
 }
 
-function checkResults({ ledger, world, writes }: Scene, made: readonly Result[]): void {
+/** Checks that each result in a log has moved its cursor past its record. */
+export function checkResults({ ledger, world, writes }: Scene, made: readonly Result[]): void {
   const seen = new Set<string>();
   for (const { write, reader, source } of made) {
     const index = writes.copiesOf(write)[0]?.index;

@@ -32,13 +32,13 @@ const verdicts = new Set(["key-changed", "expected-offset-mismatch", "cursor-mov
 
 export class Writes {
   readonly all: Write[] = [];
+  readonly order = new Order();
   /** Lets a feature send an append in its own way. Returns undefined if it leaves it alone. */
   reroute?: (program: Program, write: Write, options: AppendOptions) => Promise<Call> | undefined;
   readonly #world: World;
   readonly #ledger: Ledger;
   readonly #namedMax: number;
   readonly #otherValues: string[] = [];
-  readonly #order = new Order();
   #valueCount = 0;
 
   /** @param namedMax How many producers with an id the cluster remembers. */
@@ -48,12 +48,13 @@ export class Writes {
     this.#namedMax = namedMax;
   }
 
-  /** Makes an append with one record for each key. */
-  make(handle: Handle, keys: readonly (string | undefined)[], terms: Terms = {}): Write {
+  /** Makes an append with one record for each key. Spaces fill the last value up to `bytes`. */
+  make(handle: Handle, keys: readonly (string | undefined)[], terms: Terms = {}, bytes = 0): Write {
     const isMarked = this.#world.plan.model?.removal !== undefined;
-    const records = keys.map((key) => {
+    const records = keys.map((key, nth) => {
       this.#valueCount += 1;
-      const value = isMarked ? markedValue(this.#valueCount) : `v${this.#valueCount}`;
+      const name = isMarked ? markedValue(this.#valueCount) : `v${this.#valueCount}`;
+      const value = nth === keys.length - 1 ? name.padEnd(bytes) : name;
       return { value, ...(key === undefined ? {} : { key }) };
     });
     const write = { ...terms, handle, records, madeMs: this.#ledger.wallMs, calls: [] };
@@ -75,9 +76,9 @@ export class Writes {
     const rows = Array.from({ length: rowCount }, async () =>
       this.send(program, this.make(handle, [undefined])),
     );
-    this.#order.note(write, options);
+    this.order.note(write, options);
     const rerouted = this.reroute?.(program, write, options);
-    if (rerouted !== undefined) this.#order.setApart(write);
+    if (rerouted !== undefined) this.order.setApart(write);
     const sent = rerouted ?? this.follow(program, write, handle.api.produceBatch(records, terms));
     const [call] = await Promise.all([sent, ...rows]);
     // With `after`, the missing log may be the cursor's.
@@ -100,7 +101,7 @@ export class Writes {
   }
 
   judge(): void {
-    const pair = this.#order.findOvertaking(this);
+    const pair = this.order.findOvertaking(this);
     if (pair !== undefined)
       this.#violate("producer-order", pair[0], `has passed ${nameOf(pair[1])}`);
     for (const write of this.all) this.check(write);
@@ -192,6 +193,8 @@ export class Writes {
 
 /** Describes an append for the trace and for failures. */
 export function nameOf({ handle, records, calls: _, madeMs: _madeMs, ...terms }: Write): string {
-  const values = records.map(({ key, value }) => (key === undefined ? value : `${key}=${value}`));
+  const values = records.map(({ key, value }) =>
+    (key === undefined ? value : `${key}=${value}`).trimEnd(),
+  );
   return `append of ${values.join(" ")} ${JSON.stringify(terms)} through ${String(handle)}`;
 }

@@ -1,0 +1,71 @@
+/**
+ * Channels whose streams of appends pass busy gateways during an upgrade. Each stream soon breaks,
+ * some batches are refused, and a gateway of an older release drops the field that chains batches.
+ */
+import type { NodeCalls } from "../../../../src/client/grpc/node-calls.js";
+import { ProglogError } from "../../../../src/common/errors.js";
+import { produceErrorFrom } from "../../../../src/rpc/server/grpc-errors.js";
+import { SimulatedAppends } from "../../../../src/testing/simulated/appends.js";
+import { SimulatedChannels } from "../../../../src/testing/simulated/channel.js";
+import type { StreamParts } from "../../../../src/testing/simulated/stream.js";
+import { separate } from "../../../../src/wire/log-codec.js";
+import type { BatchRequest, Together } from "../../../../src/wire/log-codec.js";
+
+const overloaded = produceErrorFrom(new ProglogError("overloaded", "The gateway is busy."));
+
+class GatewayAppends extends SimulatedAppends {
+  readonly #parts: StreamParts;
+  readonly #isOlder: boolean;
+  readonly #refusalRate: number;
+  #isCancelled = false;
+
+  constructor(parts: StreamParts, address: string) {
+    super(parts, address, {});
+    const { random } = parts.network;
+    this.#parts = parts;
+    this.#isOlder = random.chance(0.5);
+    this.#refusalRate = random.pick([0, 0.3]);
+    this.once("status", () => this.cancel());
+    this.#later(random.exponential(200), () => {
+      this.emit("error", new ProglogError("outcome-unknown", "The gateway has stopped."));
+      this.emit("status");
+    });
+  }
+
+  override write(message: BatchRequest | Together<BatchRequest>): boolean {
+    const { random, faults } = this.#parts.network;
+    const together = separate(message).flatMap((batch) => {
+      if (batch.isWithdrawn === true || !random.chance(this.#refusalRate))
+        return this.#isOlder ? { ...batch, isChained: undefined } : batch;
+      const answer = { id: batch.id, error: overloaded };
+      this.#later(2 * faults.delayMsMax, () => this.emit("data", answer));
+      return [];
+    });
+    return super.write({ together });
+  }
+
+  override cancel(): void {
+    this.#isCancelled = true;
+    super.cancel();
+  }
+
+  #later(delayMs: number, run: () => void): void {
+    this.#parts.process.setTimer(delayMs, () => {
+      if (!this.#isCancelled) run();
+    });
+  }
+}
+
+export class GatewayChannels extends SimulatedChannels {
+  readonly #parts: StreamParts;
+
+  constructor(parts: StreamParts) {
+    super(parts);
+    this.#parts = parts;
+  }
+
+  override to(address: string): NodeCalls {
+    const produceBatch = (): GatewayAppends => new GatewayAppends(this.#parts, address);
+    return Object.assign(super.to(address), { produceBatch });
+  }
+}

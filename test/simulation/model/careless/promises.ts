@@ -1,0 +1,163 @@
+/**
+ * Compares each call of a careless program with the logs: its order, its receipt, its deadline, and
+ * the reason for its failure. `Writes` has checked its outcome, and that it was applied only once.
+ */
+import type { ProglogError } from "../../../../src/common/errors.js";
+import type { Scene } from "../feature.js";
+import type { Write } from "../writes.js";
+import { describe } from "./caller.js";
+import type { Caller, CarelessCall } from "./caller.js";
+import type { CarelessPlan } from "./plan.js";
+
+/** A client looks at its deadlines only every few milliseconds. */
+const slackMs = 15;
+
+export class Promises {
+  readonly #scene: Scene;
+  readonly #plan: CarelessPlan;
+  readonly #caller: Caller;
+
+  constructor(scene: Scene, plan: CarelessPlan, caller: Caller) {
+    this.#scene = scene;
+    this.#plan = plan;
+    this.#caller = caller;
+  }
+
+  judge(): void {
+    for (const call of this.#caller.calls) {
+      this.#checkRecords(call);
+      this.#checkReceipts(call);
+      const lateMs = call.endedMs - Math.min(call.abortedMs, this.#deadlineOf(call));
+      if (lateMs > slackMs) this.#violate("deadline", call, `ended ${lateMs} ms late`);
+      const { error } = call;
+      if (error !== undefined && !this.#mayFail(call, error))
+        this.#violate(
+          "innocent",
+          call,
+          `failed at step ${call.endedAt} with ${error.code}: ${error.message}`,
+        );
+    }
+    for (const name of this.#caller.program.plan.logNames) this.#checkOrder(name);
+  }
+
+  #deadlineOf({ beganMs, options }: CarelessCall): number {
+    return beganMs + (options.timeoutMs ?? this.#plan.grpc.deliveryTimeoutMs);
+  }
+
+  #checkRecords(call: CarelessCall): void {
+    const indexes = new Set(call.parts.map((part) => this.#scene.writes.copiesOf(part)[0]?.index));
+    if (indexes.size > 1) this.#violate("torn-batch", call, "wasn't applied in one entry");
+    if (call.flaw !== undefined && !indexes.has(undefined))
+      this.#violate("rejected-applied", call, "is in the log");
+  }
+
+  #checkReceipts(call: CarelessCall): void {
+    for (const [nth, part] of call.parts.entries()) {
+      const receipt = call.receipts?.[nth];
+      const [copy] = this.#scene.writes.copiesOf(part);
+      if (receipt === undefined || copy === undefined) continue;
+      const { timestampMs = copy.timestampMs, count = 1, duplicate } = receipt;
+      // The client's own retry counts as a duplicate too. A stream's receipt has no such flag.
+      const isFlagRight =
+        duplicate === true
+          ? call.isRepeat || !this.#plan.isCalm
+          : copy.at >= call.beganAt || call.route === "stream";
+      if (isFlagRight && timestampMs === copy.timestampMs && count === part.records.length)
+        continue;
+      this.#violate("receipt", call, `got ${JSON.stringify(receipt)}`);
+    }
+  }
+
+  #mayFail(call: CarelessCall, error: ProglogError): boolean {
+    const { code } = error;
+    if (code === call.flaw) return true;
+    if (code === "expected-offset-mismatch" || code === "key-changed")
+      return call.parts.some((part) =>
+        [call.beganAt, call.endedAt + 1].some((at) => isUnmet(part, code, at)),
+      );
+    if (code === "cursor-moved") return call.earlier.some((other) => other.error !== undefined);
+    if (code === "overloaded" && this.#mayBeFull(call)) return true;
+    // A series fails an append rather than reorder it (client/core/series-line.ts).
+    if (this.#mayForget && error.message.includes("forgets appends too quickly")) return true;
+    if (code === "write-concern-timeout")
+      return call.options.w !== undefined && this.#hasGivenUp(call);
+    if (error.outcome === "unknown" && this.#mayBeUnsure(call)) return true;
+    if (!error.retryable && code !== "outcome-unknown" && code !== "unavailable") return false;
+    // With faults, a call with `after` also fails if an earlier call wasn't delivered.
+    return this.#hasGivenUp(call) || (!this.#plan.isCalm && call.options.after !== undefined);
+  }
+
+  #hasGivenUp(call: CarelessCall): boolean {
+    if (call.abortedMs <= call.endedMs) return true;
+    if (this.#plan.isCalm && call.options.timeoutMs === undefined) return false;
+    return call.endedMs >= this.#deadlineOf(call) - slackMs;
+  }
+
+  /** After a try without an answer, a refusal proves nothing, and the cluster may forget the try. */
+  #mayBeUnsure({ isRepeat }: CarelessCall): boolean {
+    return isRepeat || !this.#plan.isCalm;
+  }
+
+  get #mayForget(): boolean {
+    const { clients = Infinity, keys = Infinity } = this.#scene.world.plan.limits.producers ?? {};
+    return Math.min(clients, keys) < 1000;
+  }
+
+  #mayBeFull({ route }: CarelessCall): boolean {
+    const { grpc, http } = this.#plan;
+    if (this.#caller.program.usesHttp) return http.appendsWaitingMax < 100;
+    return grpc.bufferedBytesMax < 10_000 && (grpc.whenFull === "reject" || route === "atomic");
+  }
+
+  #checkOrder(name: string): void {
+    const applied = this.#caller.calls.flatMap((call) => {
+      const part = call.parts.find(({ handle }) => handle.name === name);
+      const offset = part && this.#scene.writes.copiesOf(part)[0]?.offset;
+      // Nobody knows which of several failed calls has appended the records.
+      const isKnown = part?.calls.length === 1 || call.receipts?.[0]?.duplicate === false;
+      return offset !== undefined && isKnown ? { call, offset } : [];
+    });
+    for (const [nth, { call, offset }] of applied.entries()) {
+      const passed = applied.find(
+        (one, at) => at < nth && one.offset > offset && precedes(one.call, call),
+      );
+      if (passed) this.#violate("producer-order", call, `has passed ${describe(passed.call)}`);
+    }
+  }
+
+  #violate(promise: string, call: CarelessCall, what: string): never {
+    const { name, usesHttp } = this.#caller.program;
+    const who = `${name} (${usesHttp ? "HTTP" : "gRPC"}, ${this.#plan.isCalm ? "no " : ""}faults)`;
+    return this.#scene.world.violate(promise, `${who}: ${describe(call)} ${what}`);
+  }
+}
+
+/** True if the condition that an error code names was false just before a step. */
+function isUnmet(
+  { handle, expectedOffset, ifUnchanged = {} }: Write,
+  code: string,
+  at: number,
+): boolean {
+  const log = handle.likelyLog;
+  const end = (log?.records.findLastIndex((record) => record.at < at) ?? -1) + 1;
+  if (code === "expected-offset-mismatch") return (expectedOffset ?? end) !== end;
+  return Object.entries(ifUnchanged).some(
+    ([key, last]) => (log?.last(key, end)?.offset ?? null) !== last,
+  );
+}
+
+function travelsSeparately({ route, options, parts: [first] }: CarelessCall): boolean {
+  return route === "atomic" || route === "queue" || (options.w ?? first.ifUnchanged) !== undefined;
+}
+
+/** The rules under "Order" in docs/reference/appends.md. */
+function precedes(earlier: CarelessCall, later: CarelessCall): boolean {
+  const both = [earlier, later];
+  const isPlain = (call: CarelessCall): boolean =>
+    call.options.idempotencyKey === undefined && !travelsSeparately(call);
+  if (earlier.error?.outcome === "unknown" && !both.every(isPlain)) return false;
+  if (both.some(({ route }) => route === "producer")) return earlier.route === later.route;
+  return (
+    !travelsSeparately(earlier) && (!travelsSeparately(later) || later.options.after !== undefined)
+  );
+}
