@@ -6,7 +6,7 @@
  *    than a minute. Meanwhile it counts on with its monotonic clock.
  * 2. The leader takes the median of the voters' times, so a minority of wrong clocks changes
  *    nothing. If there is no single median, it stays as close as it can to the time so far, unless
- *    that is before the newest record.
+ *    that is before the newest record, or seems to come from a delayed message.
  * 3. Other nodes take the leader's time.
  *
  * Times are kept as offsets: the wall time minus this node's monotonic time. That time includes
@@ -47,6 +47,7 @@ export class ClusterTime {
   #agreed: SteadyOffset | undefined;
   /** The same object as `#agreed`, as long as only a voter has told it. */
   #fromVoter: SteadyOffset | undefined;
+  #hasHeardLeader = false;
 
   constructor(parts: ClusterTimeParts) {
     this.#parts = parts;
@@ -104,6 +105,7 @@ export class ClusterTime {
   hearLeader(wallMs: number): void {
     this.#agreed = this.#heard(this.#agreed, wallMs);
     this.#fromVoter = undefined;
+    this.#hasHeardLeader = true;
     this.#members.clear();
   }
 
@@ -138,12 +140,26 @@ export class ClusterTime {
     const low = offsets[offsets.length - 1 - half] ?? own;
     const high = offsets[half] ?? own;
     // Without a time so far, the earlier one is safer: it fires and deletes nothing too soon.
-    const median = Math.min(Math.max(this.#agreed?.offsetMs ?? low, low), high);
+    const median = Math.min(Math.max(this.#offsetSoFar(offsets) ?? low, low), high);
     // But a time before the newest record is wrong, or else the record's time was.
     const least = this.#parts.timestampMs() - now - toleranceMs;
     const later = offsets.find((offset) => median < least && least <= offset && offset <= high);
     this.#agreed = new SteadyOffset(later ?? median, now);
     return this.#agreed.offsetMs;
+  }
+
+  /**
+   * A leader repeats its time, which corrects a delayed message. A vote comes only once, so its
+   * delay would stay in the cluster's time. If no clock agrees with such a time, a slightly later
+   * clock replaces it.
+   *
+   * @param clocks The voters' offsets, in ascending order.
+   */
+  #offsetSoFar(clocks: readonly number[]): number | undefined {
+    const told = this.#agreed?.offsetMs;
+    if (told === undefined || this.#hasHeardLeader) return told;
+    if (clocks.some((clock) => isNear(clock, told))) return told;
+    return clocks.find((clock) => told < clock && clock <= told + delayMsMax) ?? told;
   }
 }
 

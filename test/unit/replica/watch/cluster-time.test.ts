@@ -128,6 +128,31 @@ test("of the times that voters tell, the one counts that was held up least", () 
   expect(offMs()).toBe(0);
 });
 
+test.each([
+  { aheadMs: -hourMs, isTold: true, isUsed: false },
+  { aheadMs: -hourMs, isTold: true, isUsed: true },
+  { aheadMs: hourMs, isTold: true, isUsed: true },
+  { aheadMs: hourMs, isTold: false, isUsed: true },
+])("the delay of a vote doesn't stay in the time: %j", ({ aheadMs, isTold, isUsed }) => {
+  const { real, time, offMs, hear } = node(aheadMs);
+  if (isTold) time.hearAgreed(real.wallNow() - 2300);
+  hear("b", -2300);
+  if (isUsed) expect(offMs()).toBe(-2300);
+  hear("b", 0);
+  expect(offMs()).toBe(0);
+});
+
+test.each([
+  ["another clock agrees with the time", "hearAgreed", 3000, 0],
+  ["no delay explains the difference", "hearAgreed", 6000, -2000],
+  ["a leader has told the time", "hearLeader", 3000, -2000],
+] as const)("a clock that is ahead doesn't count if %s", (_, tell, ownMs, otherMs) => {
+  const { real, time, offMs, hear } = node(ownMs);
+  time[tell](real.wallNow());
+  hear("b", otherMs);
+  expect(offMs()).toBe(0);
+});
+
 test("a voter doesn't change a time that the leader has told", () => {
   const { real, time } = node();
   time.hearAgreed(real.wallNow());
