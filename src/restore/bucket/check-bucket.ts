@@ -221,7 +221,7 @@ class Checker {
       if (need) this.#needs.set(change.name, { ...need, local: undefined });
     }
     for (const stored of rewrittenIn(entry)) {
-      // Only a later base can show that a rewrite had no effect.
+      // Only a later base can show that a rewrite had no effect. The leader keeps its object too.
       const isUsed = base === this.#bases.at(-1) || this.#retired.has(stored.name);
       if (base && isUsed && !this.#needs.has(stored.name)) {
         this.#needs.set(stored.name, { base, stored });

@@ -206,7 +206,7 @@ export class Deletion {
     await this.#forget(due.filter((name) => !kept.has(name)));
     const isClean = orphans.length === fates.due.length && fates.unknown.length === 0;
     const cleanIndex = [
-      ...fates.early.map((name) => markOf(name)?.index ?? 0),
+      ...[...fates.early, ...backup.unused].map((name) => markOf(name)?.index ?? 0),
       ...Array.from(kept, (name) => this.#cleanIndexWith(name)),
     ].reduce((least, index) => Math.min(least, index), reachable);
     const swept = {

@@ -41,6 +41,8 @@ export function pendingSegments(logs: CommitLogs): SegmentRef[] {
 export class Offloading {
   /** The names of the objects that may still get an entry. */
   readonly underWay = new Set<string>();
+  /** The objects of rewrites that had no effect, by name, with an index at or after that entry. */
+  readonly #unused = new Map<string, number>();
   /** The logs whose last object couldn't be read before its eviction. */
   readonly #unreadableLogs = new Set<number | undefined>();
   readonly #parts: OffloadingParts;
@@ -126,10 +128,22 @@ export class Offloading {
         throw new BucketError("unavailable", `The bucket didn't keep ${name} intact.`);
       }
       signal.throwIfAborted();
-      return await propose(stored);
+      const hasEffect = await propose(stored);
+      if (!hasEffect && ref.isEvicted === true) this.#unused.set(name, replica.appliedIndex);
+      return hasEffect;
     } finally {
       this.underWay.delete(name);
     }
+  }
+
+  /**
+   * The objects of this term's rewrites that had no effect, and whose entries come after `floor`.
+   * No restore reads them. But `bucket check` doesn't apply the journal, so it would miss them.
+   * Later leaders keep them as leftovers.
+   */
+  unusedAfter(floor: number): string[] {
+    for (const [name, index] of this.#unused) if (index <= floor) this.#unused.delete(name);
+    return [...this.#unused.keys()];
   }
 
   async #evictDue(log: number): Promise<void> {

@@ -23,7 +23,7 @@ import type { TermParts } from "./term.js";
 import { inForeignBases } from "./unrecorded-bases.js";
 
 export interface SurveyParts extends TermParts {
-  readonly offloading: Pick<Offloading, "underWay">;
+  readonly offloading: Pick<Offloading, "underWay" | "unusedAfter">;
   readonly journal: Pick<Journal, "index" | "isForeign">;
 }
 
@@ -38,6 +38,8 @@ interface Unneeded {
 
 export interface Survey extends Unneeded {
   readonly leftovers: Leftover[];
+  /** Objects that stay because the journal names them, although no state does. */
+  readonly unused: readonly string[];
   /** The cluster's time and its last entry, before the first request. */
   readonly beganMs: number;
   readonly index: number;
@@ -98,7 +100,9 @@ export async function survey(parts: SurveyParts): Promise<Survey> {
   // After this entry, whatever was proposed for these objects is applied, or never will be. And
   // none of them is from a later leader, because this one has led since before the listing.
   await change(parts, { type: "barrier" });
+  const unused = offloading.unusedAfter(floor);
   const known = new Set([
+    ...unused,
     ...storedSegments(replica.logs).keys(),
     ...replica.state.bucket.retired.keys(),
   ]);
@@ -113,7 +117,7 @@ export async function survey(parts: SurveyParts): Promise<Survey> {
   const backup = { plan: { ...plan, holes }, baseIndexes, missingRetired, firstIndex };
   found.foreign.push(...(await inForeignBases(parts, unrecorded, inventory)));
   await parts.notes.keepFormerWriters(listed.filter((name) => entryOfMarker(name) !== undefined));
-  return { ...began, ...found, ...backup, leftovers };
+  return { ...began, ...found, ...backup, leftovers, unused };
 }
 
 /** @returns The objects of the bases whose names don't show who wrote them. */

@@ -162,8 +162,15 @@ export class ClusterObjects {
     });
   }
 
-  /** An upload of an earlier term stays as long as if the cluster had named it. */
+  /**
+   * An upload of an earlier term stays as long as if the cluster had named it. So does that of a
+   * rewrite without effect, because the journal names it.
+   */
   #mayStay(name: string, keepsRetired: boolean): boolean {
+    const id = segmentOfObject(name);
+    const isUnused =
+      id !== undefined && (id.generation ?? 0) > 0 && !this.#versions.has(segmentPath(id));
+    if (isUnused && keepsRetired) return true;
     const [, stem, term] = /^(segments\/\d+\/\d+-\d+-|bases\/\d+-)(\d+)/.exec(name) ?? [];
     if (stem === undefined || Number(term) === this.state.appliedTerm) return false;
     return (

@@ -108,6 +108,42 @@ test.each(["journal/", "segments/"])(
   },
 );
 
+test.each(["deletion", "trim"])(
+  "the object of a rewrite that a %s overtakes stays until its journal expires",
+  async (change) => {
+    const bucketLimits = { sweepMs: 1000, retiredMs: 500 };
+    const source = await startSource(offloaded, {
+      bucketLimits,
+      options: { backupKeepMs: 20_000 },
+    });
+    const { cluster, client, store } = source;
+    for (const key of ["a", "b", "c", "d"]) await source.fill(1, key);
+    let unused = "";
+    store.onRequest = ({ operation, keys: [key = ""] }) => {
+      const { generation = 0 } = segmentOfObject(key.slice(source.clusterId.length + 1)) ?? {};
+      if (operation !== "put" || generation === 0) return undefined;
+      unused ||= key;
+      return { delayMs: 1000 };
+    };
+    await client.log("orders").erase("a");
+    await cluster.until(() => unused !== "");
+    if (change === "deletion") await client.deleteLog("orders");
+    else await source.time.wait(source.core().replica.changeLogs({ trim: [[1, 3, 3]] }));
+    await cluster.advance(5000);
+    const { faults } = await source.time.wait(checkBucket(source.calls, source.clusterId));
+    expect(faults).toEqual([]);
+
+    const bytes = store.read(unused);
+    store.lose(unused);
+    expect(await source.restore()).toMatchObject({ isNewest: true, lost: [], holes: [] });
+    store.plant(unused, bytes);
+
+    const oldest = source.bases()[0];
+    await cluster.until(() => !source.keys().includes(unused), { timeoutMs: 70_000 });
+    expect(source.bases()).not.toContainEqual(oldest);
+  },
+);
+
 test("erasures leave no version of a segment that a restore makes again", async () => {
   const source = await startSource({ keys: true });
   for (const key of ["a", "b", "c", "d"]) await source.fill(1, key);
