@@ -89,10 +89,9 @@ const createdMax = 100;
 
 /** Metadata and DescribeCluster. */
 export function metadataApis(parts: AdminParts): readonly Api[] {
-  let hasBeenCurrent = false;
   const look: Look = async () => {
     const isCurrent = await catchUp(parts);
-    hasBeenCurrent ||= isCurrent;
+    const hasBeenCurrent = isCurrent || parts.services.catchUp.hasBeenDone;
     // The ids of brokers depend on the disk format, which this node may not have heard of yet.
     return hasBeenCurrent || parts.brokers.isUpgraded ? { isCurrent, hasBeenCurrent } : undefined;
   };

@@ -19,6 +19,7 @@ import { uuid } from "../wire/types.js";
 export interface AdminServices {
   readonly topics: Topics;
   readonly logs: Pick<ReplicatedLogs, "confirm" | "list">;
+  readonly catchUp: { readonly hasBeenDone: boolean };
   readonly call: Call<Context>;
 }
 

@@ -36,12 +36,24 @@ export class CatchUp {
   readonly #startMs: number;
   /** The end of the Raft log at the start. */
   readonly #foundIndex: number;
+  #wasDone = false;
 
   constructor(parts: CatchUpParts) {
     this.#parts = parts;
     this.#patienceMs = patienceTimeouts * parts.electionTimeoutMs;
     this.#startMs = parts.clock.now();
     this.#foundIndex = parts.replica.status().lastIndex;
+    // The replica calls back before it has noted the leader's commit index in the same message.
+    const note = (): void => {
+      if (!this.#wasDone) queueMicrotask(() => (this.#wasDone ||= this.isDone));
+    };
+    parts.replica.onApplied(note);
+    parts.replica.onChange(note);
+  }
+
+  /** True if this node has caught up at any time since its start. */
+  get hasBeenDone(): boolean {
+    return this.#wasDone || this.isDone;
   }
 
   /** The committed entries that this node knows of, and hasn't applied. */

@@ -152,6 +152,8 @@ export class ClusterWorld {
       contact: () => ({ hasQuorum: this.hasQuorum }),
       confirm: async () => this.onConfirm(),
       hearAddress: (member: Member) => void this.heard.set(member.id, member),
+      onApplied: () => () => undefined,
+      onChange: () => () => undefined,
       changeConfiguration: async (change: ConfigurationChange) => this.#change(change),
       transfer: async (id: string | undefined) => this.#transfer(id),
     };
