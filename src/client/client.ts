@@ -281,6 +281,7 @@ export class Client extends ClientLog implements AsyncDisposable {
     this.#shared.reads.parts.servers.choice.close();
     await Promise.all([...producers].map(async (producer) => producer.close()));
     await Promise.all(this.#calls.leaving);
+    this.#shared.reads.parts.servers.lookout.close();
     await new Promise<void>((resolve) => {
       const timer = options.clock.setTimer(closeMsMax, resolve);
       void this.#channels.close().then(() => {

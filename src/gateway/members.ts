@@ -134,6 +134,7 @@ export class GatewayMembers {
     this.#isClosed = true;
     this.#timer?.cancel();
     this.servers.choice.close();
+    this.servers.lookout.close();
   }
 
   get clusterId(): string | null {

@@ -12,12 +12,17 @@
  * them hangs, each try may reach it again. The time then grows slowly, and reads are hedged: they
  * get copies, and the first answer counts (ADR-0086).
  *
+ * A server that is out of reach gets calls again only after it has answered a probe in the
+ * background. Otherwise, a cut link would stall a call each time that the client tried it again.
+ *
  * Invariants: requests to the same server share the questions, so a busy server gets few more. The
  * questions end with the last request that waits for them.
  */
-import { linkedAbort } from "../../common/abort.js";
+import { linkedAbort, withTimeout } from "../../common/abort.js";
 import { sleep } from "../../common/clock.js";
 import type { Clock } from "../../common/clock.js";
+import { ProglogError } from "../../common/errors.js";
+import { hasCode } from "./errors.js";
 
 /** What any answer of a node shows. */
 export interface Sign {
@@ -81,6 +86,8 @@ const balanced = { questionCount: 3, leastMs: 500, mostMs: 30_000, kindsMax: 256
 const hedges = { countMax: 8, trustMs: 1000 };
 /** How long a node behind a load balancer counts as hanging, and how limits grow meanwhile. */
 const hanging = { forMs: 10_000, growth: 1.25 };
+/** For a server that is out of reach: the timeout of a probe, and the pause after a failed one. */
+const probes = { timeoutMs: 2000, pauseMs: 500 };
 
 export class Lookout {
   readonly #parts: LookoutParts;
@@ -92,6 +99,8 @@ export class Lookout {
   readonly #limitsMs = new Map<string, number>();
   /** By load balancer: when a node was last quick, and when another one was silent meanwhile. */
   readonly #seen = new Map<string, { readonly spareMs: number; readonly hangingMs: number }>();
+  /** The servers that are out of reach, each with the earliest time for its next probe. */
+  readonly #lost = new Map<string, { probeMs: number; probe?: AbortController }>();
   #roundMs = roundMs.leastMs;
   /** The term in the last answer. Terms fall after a restore, so it isn't the highest one. */
   #term: number | undefined;
@@ -106,6 +115,45 @@ export class Lookout {
     if (sign?.node === undefined) return;
     const isSame = !this.#nodes.has(server) || this.#nodes.get(server) === sign.node;
     this.#nodes.set(server, isSame ? sign.node : null);
+  }
+
+  /** Notes that a server may be out of reach. */
+  lose(server: string): void {
+    if (!this.#lost.has(server)) this.#lost.set(server, { probeMs: -Infinity });
+  }
+
+  /** Stops probing a server, because it has answered or isn't used any more. */
+  forget(server: string): void {
+    this.#lost.get(server)?.probe?.abort();
+    this.#lost.delete(server);
+  }
+
+  /** True if calls should avoid a server. Starts a probe if one is due, so idle clients send none. */
+  isOutOfReach(server: string): boolean {
+    const lost = this.#lost.get(server);
+    // Behind a load balancer, a failure says little about the next call.
+    if (lost === undefined || this.isBalanced(server)) return false;
+    const { clock, ask } = this.#parts;
+    if (clock.now() < lost.probeMs) return true;
+    lost.probeMs = clock.now() + probes.timeoutMs + probes.pauseMs;
+    const timeoutError = (): Error => new ProglogError("unavailable", `${server} is silent.`);
+    lost.probe = new AbortController();
+    const limit = { ...probes, clock, timeoutError, signal: lost.probe.signal };
+    withTimeout(limit, async (signal) => ask(server, signal)).then(
+      () => this.forget(server),
+      (error: unknown) => {
+        lost.probeMs = clock.now() + probes.pauseMs;
+        delete lost.probe;
+        // A proxy may refuse the probe, and serve other requests.
+        if (!hasCode(error, "unavailable") && !limit.signal.aborted) this.forget(server);
+      },
+    );
+    return true;
+  }
+
+  /** Ends the probes. */
+  close(): void {
+    for (const server of this.#lost.keys()) this.forget(server);
   }
 
   /** True if several nodes have answered at this address. */

@@ -133,7 +133,10 @@ export class HttpServers {
     );
     const choices = fit.length > 0 ? fit : all;
     if (choices.every((server) => failed.has(server))) failed.clear();
-    return choices.filter((server) => !failed.has(server));
+    const untried = choices.filter((server) => !failed.has(server));
+    if (untried.length === 1) return untried;
+    const reachable = untried.filter((server) => !this.lookout.isOutOfReach(server));
+    return reachable.length > 0 ? reachable : untried;
   }
 
   #ours(servers: readonly string[]): readonly string[] {
@@ -212,6 +215,7 @@ export class HttpServers {
     const call = linkedAbort(signal, late.signal);
     const giveUp = (): void => {
       this.#unanswering.add(server);
+      this.lookout.lose(server);
       late.abort(silent(server));
     };
     const timer = setSilenceTimer(this.#clock, limit, giveUp);
@@ -226,6 +230,7 @@ export class HttpServers {
       const sent = { ...init, ...(traceparent === null ? {} : { headers }), signal: call.signal };
       const response = await this.cluster.send(server, { path, init: sent }, (answer) => {
         unwatch?.();
+        this.lookout.forget(server);
         this.lookout.hear(server, signIn(answer));
       });
       this.#unanswering.delete(server);

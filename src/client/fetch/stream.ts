@@ -56,7 +56,10 @@ export class HttpStream {
 
   async #open(parts: HttpStreamParts, signal: AbortSignal): Promise<void> {
     const { server, servers, clock, path, openMs } = parts;
-    const giveUp = (): void => this.#finish({ error: silent(server) });
+    const giveUp = (): void => {
+      servers.lookout.lose(server);
+      this.#finish({ error: silent(server) });
+    };
     const timer = clock.setTimer(openMs, giveUp);
     let unwatch: (() => void) | undefined;
     try {

@@ -7,8 +7,8 @@
  * Only lists of the chosen cluster count (core/cluster-choice.ts).
  *
  * Invariants: the seeds are never forgotten. A list of members is never replaced by an older one of
- * the same cluster. A node that failed is avoided for a limited time, and used anyway if all others
- * failed too.
+ * the same cluster. A node that failed is avoided until it answers a probe (core/lookout.ts), and
+ * used anyway if all others failed too.
  */
 import { linkedAbort, unlessAborted } from "../../common/abort.js";
 import type { ClusterStatus } from "../../common/api/cluster-status.js";
@@ -250,6 +250,7 @@ export class Servers {
     if (this.choice.isOutvoted(address)) return;
     this.choice.noteFailure();
     this.readTimes.failed(address);
+    if (this.addresses().length > 1) this.lookout.lose(address);
     const { clock, random } = this.#parts;
     const count = (this.#failing.get(address)?.count ?? 0) + 1;
     const delayMs = coolDown.baseMs / 2 + backoffMs(random, count - 1, coolDown);
@@ -271,16 +272,18 @@ export class Servers {
 
   succeeded(address: string): void {
     this.#failing.delete(address);
+    this.lookout.forget(address);
   }
 
   #isCooling(address: string): boolean {
-    return this.#untilOf(address) > this.#parts.clock.now();
+    return this.#untilOf(address) > this.#parts.clock.now() || this.lookout.isOutOfReach(address);
   }
 
   /** Returns the node to send writes to: the leader, or a node that will relay them. */
   writeTarget(relay?: string): string {
-    const leader = this.#leader ?? this.#leadingSeed ?? relay;
+    const leader = this.#leader ?? this.#leadingSeed;
     if (leader !== undefined && !this.#isCooling(leader)) return leader;
+    if (relay !== undefined && !this.#isCooling(relay)) return relay;
     return this.#oneOf(this.addresses());
   }
 
@@ -500,7 +503,7 @@ export class Servers {
         });
       const addresses = new Set([...this.#told(), ...this.#parts.seeds]);
       for (const address of this.#failing.keys()) {
-        if (!addresses.has(address)) this.#failing.delete(address);
+        if (!addresses.has(address)) this.succeeded(address);
       }
       this.readTimes.keepOnly(addresses);
       this.#parts.onMembers(addresses);

@@ -71,7 +71,7 @@ export class GrpcTransport implements Transport {
         this.#answered = error === undefined ? { address, atMs: clock.now() } : undefined;
         if (error === undefined) servers.succeeded(address);
         else if (error.leader !== undefined) servers.learnLeader(error.leader);
-        else if (error.code === "unavailable") servers.failed(address, error);
+        else if (isUnanswered(error)) servers.failed(address, error);
       },
       pauseMs: (attempt) => (attempt === 0 ? 0 : backoffMs(random, attempt, backoff)),
     };
@@ -148,6 +148,11 @@ export class GrpcTransport implements Transport {
       }
     });
   }
+}
+
+/** A write that the connection leaves without an answer has an unknown outcome, with a cause. */
+function isUnanswered({ code, cause }: ProglogError): boolean {
+  return code === "unavailable" || (code === "outcome-unknown" && cause !== undefined);
 }
 
 /** A proxy that lists the methods of an earlier release counts as a server of that release. */

@@ -68,6 +68,42 @@ test("a server that is alive but lets requests time out comes last, until it ser
   expect([await read(1), await read(1)]).toEqual(["bc", "ca"]);
 });
 
+test("reads avoid a silent server until it answers a probe, even if the others are slow", async () => {
+  const { client, clock, next, pass } = start();
+  const answer = { offset: 0, value: "", timestamp };
+  const readsWith = async (terms: Readonly<Record<string, number>>): Promise<string> => {
+    let asked = "";
+    for (let nth = 0; nth < 12; nth += 1) {
+      watch(client.read(0));
+      const request = await next();
+      asked += request.line.slice(0, 1);
+      await pass(300, terms);
+      await request.respond(inTerm(1, answer));
+    }
+    return asked;
+  };
+  watch(client.read(0));
+  await next();
+  await pass(1000, { b: 1, c: 1 });
+  await (await next()).respond(inTerm(1, answer));
+  await clock.advance(61_000);
+  expect(await readsWith({ b: 1, c: 1 })).not.toContain("a");
+  expect(await readsWith({ a: 1, b: 1, c: 1 })).toContain("a");
+});
+
+test("closing the client ends its probe of a silent server", async () => {
+  const { client, clock, next, pass, probes } = start();
+  watch(client.produce("a"));
+  await next();
+  await pass(1000, { b: 1, c: 1 });
+  await (await next()).accept(0);
+  await clock.advance(6000);
+  watch(client.read(0));
+  await next();
+  await client.close();
+  expect(probes.map(({ line, init }) => [line[0], init.signal?.aborted])).toEqual([["a", true]]);
+});
+
 test("an append that a server has relayed is sent again after an election", async () => {
   const { client, next, pass, requests } = start();
   watch(client.produce("before"));

@@ -1,6 +1,7 @@
 /** Which nodes a client asks, and what it learns from those that fail, refuse or answer late. */
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 
+import type { NodeCalls } from "../../../../src/client/grpc/node-calls.js";
 import { Servers } from "../../../../src/client/grpc/servers.js";
 import type { ServerList, ServersParts } from "../../../../src/client/grpc/servers.js";
 import { ProglogError } from "../../../../src/common/errors.js";
@@ -51,24 +52,56 @@ test("a late refusal doesn't undo the answer of another node", async () => {
   expect(servers.leader).toBe("a:1");
 });
 
-test("a node that failed is avoided for a while, and for longer only if it fails again and again", () => {
+test("a node that failed is avoided for a while, and for longer only if it fails again and again", async () => {
   const clock = manualClock();
   const answers = { "a:1": Promise.resolve(status), "b:1": Promise.resolve(status) };
   const servers = serversOf(answers, { clock, random: randomFrom(1) });
   const isUsed = (address: string): boolean =>
     Array.from({ length: 40 }, () => servers.writeTarget()).includes(address);
+  const passAndProbe = async (ms: number): Promise<void> => {
+    clock.advance(ms);
+    servers.writeTarget();
+    await new Promise(setImmediate);
+  };
   for (let round = 0; round < 5; round += 1) {
     servers.failed("a:1");
     expect([isUsed("a:1"), isUsed("b:1")]).toEqual([false, true]);
-    clock.advance(300);
+    await passAndProbe(300);
     expect(isUsed("a:1")).toBe(true);
     servers.succeeded("a:1");
   }
   for (const address of ["a:1", "b:1"]) for (let at = 0; at < 20; at += 1) servers.failed(address);
   // If all have failed, one of them is used anyway.
   expect(isUsed("a:1") || isUsed("b:1")).toBe(true);
-  clock.advance(5100);
+  await passAndProbe(5100);
   expect([isUsed("a:1"), isUsed("b:1")]).toEqual([true, true]);
+});
+
+test.each([
+  ["an answer", async () => Promise.resolve(status)],
+  ["a refusal", async () => Promise.reject(refused)],
+])("writes stay with a follower until a probe of the leader gets %s", async (_, answer) => {
+  const clock = manualClock();
+  const call = vi.fn(async () => new Promise<ServerList>(() => undefined));
+  const channels = { to: () => ({ call }) as unknown as NodeCalls };
+  const servers = serversOf({}, { clock, channels });
+  const list = listOf(["a:1", "b:1", "c:1"], "a:1");
+  servers.take(list);
+  servers.failed("a:1");
+  servers.take(list);
+  const targetsIn = async (ms: number): Promise<string[]> => {
+    const targets = new Set<string>();
+    for (let passedMs = 0; passedMs < ms; passedMs += 100) {
+      clock.advance(100);
+      await new Promise(setImmediate);
+      targets.add(servers.writeTarget("b:1"));
+    }
+    return [...targets];
+  };
+  expect(await targetsIn(10_000)).toEqual(["b:1"]);
+  expect(call).toHaveBeenCalledTimes(4);
+  call.mockImplementation(answer);
+  expect(await targetsIn(3000)).toEqual(["b:1", "a:1"]);
 });
 
 test("waits longer for silent nodes with each round, until one answers", async () => {
