@@ -80,6 +80,7 @@ test("seeds with all faults, features and tiny limits pass", async () => {
     ...first(4, "schedules"),
     ...first(4, "slow"),
     ...first(5, "pipelines"),
+    ...first(20, "careless"),
     ...first(9, "removal"),
     ...first(5, "bucket"),
     ...first(10, "restore"),

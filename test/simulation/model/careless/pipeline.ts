@@ -49,7 +49,10 @@ export class Pipeline {
     const options = { cursor: name, ...filterOf(name), onProgress: this.#checkProgress };
     const loop = random.chance(0.3)
       ? handle.api.consume(options)
-      : handle.api.batches({ ...options, max: random.pick([2, 7, 100]) });
+      : handle.api.batches({
+          ...options,
+          ...random.pick([{ max: 2 }, { max: 7 }, { waitMs: 20 }]),
+        });
     const [commitRate, readyRate, pauseRate] = [
       random.pick([0, 0.3, 0.8]),
       random.pick([0, 1]),

@@ -79,18 +79,32 @@ export class Promises {
     if (code === "overloaded" && this.#mayBeFull(call)) return true;
     // A series fails an append rather than reorder it (client/core/series-line.ts).
     if (this.#mayForget && error.message.includes("forgets appends too quickly")) return true;
+    // A node stops waiting for copies early, so that its answer arrives in time.
     if (code === "write-concern-timeout")
-      return call.options.w !== undefined && this.#hasGivenUp(call);
+      return call.options.w !== undefined && this.#hasGivenUp(call, 0.7);
     if (error.outcome === "unknown" && this.#mayBeUnsure(call)) return true;
     if (!error.retryable && code !== "outcome-unknown" && code !== "unavailable") return false;
-    // With faults, a call with `after` also fails if an earlier call wasn't delivered.
-    return this.#hasGivenUp(call) || (!this.#plan.isCalm && call.options.after !== undefined);
+    return this.#hasGivenUp(call) || this.#followsLoss(call);
   }
 
-  #hasGivenUp(call: CarelessCall): boolean {
+  /** A call with `after` fails if an earlier call can't be delivered. */
+  #followsLoss({ options, beganAt, endedAt }: CarelessCall): boolean {
+    if (options.after === undefined) return false;
+    const isLost = (other: CarelessCall): boolean =>
+      other.isRepeat &&
+      other.error?.outcome === "unknown" &&
+      !this.#hasGivenUp(other) &&
+      other.beganAt <= beganAt &&
+      beganAt <= other.endedAt &&
+      other.endedAt <= endedAt;
+    return !this.#plan.isCalm || this.#caller.calls.some(isLost);
+  }
+
+  /** True if the call was aborted, or has used this share of its time. */
+  #hasGivenUp(call: CarelessCall, share = 1): boolean {
     if (call.abortedMs <= call.endedMs) return true;
     if (this.#plan.isCalm && call.options.timeoutMs === undefined) return false;
-    return call.endedMs >= this.#deadlineOf(call) - slackMs;
+    return call.endedMs - call.beganMs >= share * (this.#deadlineOf(call) - call.beganMs) - slackMs;
   }
 
   /** After a try without an answer, a refusal proves nothing, and the cluster may forget the try. */
