@@ -50,10 +50,10 @@ const surroundings: ProglogSurroundings = {
   ...standardOutput(),
   terminals: { stdin: isatty(0), stderr: isatty(2) },
   complain,
-  writeError: (text) => {
+  writeError: (text, done) => {
     const own = text.startsWith(clearLine) ? clearLine : "";
-    process.stderr.write(own);
-    writeText(process.stderr, text.slice(own.length));
+    if (own !== "") process.stderr.write(own);
+    writeText(process.stderr, text.slice(own.length), done);
   },
   listenForStop: () => {
     isCommand = true;

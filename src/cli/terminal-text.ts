@@ -29,6 +29,10 @@ export function harmlessInColor(text: string): string {
 }
 
 /** Writes text, with escapes if it goes to a terminal. */
-export function writeText(stream: NodeJS.WriteStream, text: string): void {
-  stream.write(stream.isTTY ? harmlessLines(text) : text);
+export function writeText(
+  stream: NodeJS.WriteStream,
+  text: string,
+  done?: (error?: Error | null) => void,
+): void {
+  stream.write(stream.isTTY ? harmlessLines(text) : text, done);
 }

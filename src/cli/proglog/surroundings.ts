@@ -23,7 +23,7 @@ export interface ProglogSurroundings extends StandardOutput {
   /** Prints a line on standard error, with the prefix `proglog: `. */
   readonly complain: (line: string) => void;
   /** Writes text to standard error without a prefix. Progress starts with `clearLine`. */
-  readonly writeError: (text: string) => void;
+  readonly writeError: (text: string, done?: (error?: Error | null) => void) => void;
   /** Makes signals ask the command to stop, instead of ending the process. */
   readonly listenForStop: () => StopRequest;
   readonly exit: (code: number) => void;

@@ -72,7 +72,8 @@ test("a program's end decides its job, whatever it does with its pipes", async (
   expect((await run("kill -9 $$")).error).toContain("SIGKILL");
   expect((await run("yes")).error).toContain("too large");
   expect((await run("true", "a\0b")).error).toContain("NUL");
-  const pid = (await run(stubborn)).record?.text().trim() ?? "";
+  expect((await run(stubborn)).error).toContain("may be incomplete");
+  const pid = (await run(stubborn.replace("&", ">&2 &"))).record?.text().trim() ?? "";
   expect(pid).toMatch(/^\d+$/);
   await untilGone(pid);
   child.kill();
@@ -81,16 +82,19 @@ test("a program's end decides its job, whatever it does with its pipes", async (
 });
 
 test("a timeout kills the program with its children", async () => {
-  const { run, pid } = await start("timeout", ["--job-timeout", "2s"]);
-  expect((await run(`${stubborn}; wait`)).error).toContain("longer than");
-  await untilGone(await pid());
+  const { run, printed } = await start("timeout", ["--job-timeout", "2s"]);
+  const apart = "timeout 100 sleep 100 & echo $!; setsid sleep 100 & echo $!";
+  expect((await run(`${apart}; ${stubborn}; wait`)).error).toContain("longer than");
+  const pids = printed.out.trim().split("\n");
+  expect(pids).toHaveLength(3);
+  for (const pid of pids) await untilGone(pid);
 });
 
 test("after the grace, a job is given back, and loses no attempt", async () => {
   const { queue, child, ended, pid } = await start("grace", ["--grace", "100ms"]);
   await queue.add(`${stubborn}; wait`);
   await pid();
-  child.kill();
+  child.kill("SIGQUIT");
   expect(await ended).toBe(0);
   await untilGone(await pid());
   expect(await queue.status()).toMatchObject({ waiting: 1, dead: 0 });
@@ -115,9 +119,37 @@ test("a missing program or a mistyped queue costs no job an attempt", async () =
   const path = join(directory, "script");
   expect(await (await start("missing", [], [path])).ended).toBe(2);
   await writeFile(path, "#!/no/interpreter\n", { mode: 0o755 });
-  const { queue, ended, printed } = await start("missing", [], [path]);
+  expect(await (await start("missing", [], [path])).ended).toBe(2);
+  await writeFile(path, "#!/bin/sh\nrm $0\n");
+  const { queue, ended, printed, run } = await start("missing", [], [path]);
+  await run("removes the program");
   await queue.add("job");
-  expect([await ended, printed.errors]).toEqual([1, expect.stringContaining("ENOENT")]);
+  expect([await ended, printed.errors]).toEqual([1, expect.stringContaining("Can't start")]);
   expect(await (await start("missing", [], ["true"], "bakup")).ended).toBe(1);
   expect(await node.client.log("missing").queues()).toMatchObject([{ waiting: 1, dead: 0 }]);
+});
+
+test.each(["stdout", "stderr"] as const)("a job waits for the reader of %s", async (name) => {
+  const { queue, child, ended, run } = await start(name, []);
+  const line = `yes | head -c 30000 >> /dev/${name}`;
+  await run(line);
+  child[name].pause();
+  await queue.addBatch(Array.from({ length: 30 }, () => ({ data: line })));
+  expect(await queue.job(30, { waitMs: 1500 })).toMatchObject({ state: "waiting" });
+  child[name].resume();
+  expect(await queue.job(30, { waitMs })).toMatchObject({ outcome: "done" });
+  child[name].destroy();
+  await queue.add(line);
+  expect(await ended).toBe(1);
+  expect(await queue.status()).toMatchObject({ done: 31, waiting: 1, dead: 0 });
+});
+
+test("a stalled reader lets only the running job time out", async () => {
+  const { queue, child, run } = await start("stalled", ["--job-timeout", "1s"]);
+  child.stdout.pause();
+  expect((await run("yes")).error).toContain("longer than");
+  await queue.add("echo next");
+  expect(await queue.job(1, { waitMs: 500 })).toMatchObject({ state: "waiting" });
+  child.stdout.resume();
+  expect(await queue.job(1, { waitMs })).toMatchObject({ outcome: "done" });
 });

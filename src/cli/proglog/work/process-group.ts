@@ -1,22 +1,25 @@
 /**
- * A program together with the processes that it starts. They have a process group of their own, so
- * one signal reaches them all, and Ctrl-C on the terminal doesn't.
+ * A program together with the processes that it starts. They have a session of their own, so they
+ * can all be found, and Ctrl-C on the terminal doesn't reach them.
  *
- * Invariant: `ended` settles soon after the program's end, whoever still holds its pipes.
+ * Invariant: no signal is sent after a stop has ended, because the ids may be in use again.
  */
 import { spawnSync } from "node:child_process";
 import type { ChildProcess } from "node:child_process";
 import { once } from "node:events";
-import type { Readable } from "node:stream";
-import { finished } from "node:stream/promises";
 
-import { nextTurn } from "../../../common/callbacks.js";
 import { sleep } from "../../../common/clock.js";
 import type { Clock } from "../../../common/clock.js";
+import { failureOf, shellFor } from "./exit-status.js";
+import { Pipe } from "./pipe.js";
+import { groupsIn, sharedProcessTable } from "./process-table.js";
+import type { ProcessTable } from "./process-table.js";
 import { spawnWithInput } from "./spawn-with-input.js";
 
 const times = {
-  /** After the program's end, a child such as `tee` may still be passing on its output. */
+  /** After a program has succeeded, a child such as `gzip` may still be passing on its output. */
+  filterMs: 5000,
+  /** The same after a failure, and for standard error. */
   drainMs: 200,
   /** From SIGTERM to SIGKILL. A second after an abort, the next job of the key may start. */
   killMs: 800,
@@ -24,66 +27,89 @@ const times = {
 };
 const isWindows = process.platform === "win32";
 
+interface Ending {
+  /** As `failureOf` returns it. */
+  readonly failure: string | undefined;
+  /** False if a child still had standard output open. */
+  readonly isWhole: boolean;
+}
+
 export class ProcessGroup {
   readonly child: ChildProcess;
-  readonly stdout: Readable;
-  readonly stderr: Readable;
-  /** Resolves when all processes are gone. Rejects if the program can't be started. */
-  readonly ended: Promise<void>;
+  readonly stdout: Pipe;
+  readonly stderr: Pipe;
+  /** Resolves when all processes are gone, and the pipes are read. Rejects if none has started. */
+  readonly ended: Promise<Ending>;
   readonly #clock: Clock;
+  readonly #sessions = new Set<number>();
+  readonly #stopping = new AbortController();
   #stopped: Promise<void> | undefined;
 
   constructor(words: readonly string[], input: Uint8Array, env: NodeJS.ProcessEnv, clock: Clock) {
     this.#clock = clock;
     const options = { env, detached: !isWindows, windowsHide: true };
-    const { child, stdout, stderr } = spawnWithInput(words, input, options);
+    const { child, stdout, stderr } = spawnWithInput([...shellFor(env), ...words], input, options);
     this.child = child;
-    this.stdout = stdout;
-    this.stderr = stderr;
+    if (child.pid !== undefined && !isWindows) this.#sessions.add(child.pid);
+    this.stdout = new Pipe(stdout, clock);
+    this.stderr = new Pipe(stderr, clock);
     this.ended = this.#watch().finally(() => {
-      for (const pipe of [child.stdin, stdout, stderr]) pipe?.destroy();
+      child.stdin?.destroy();
+      this.stdout.close();
+      this.stderr.close();
     });
   }
 
   /** Sends SIGTERM, and then SIGKILL. */
   async stop(): Promise<void> {
+    this.#stopping.abort();
     return (this.#stopped ??= this.#stop());
   }
 
-  /** @returns False if no process is left. */
-  signal(name: "SIGTERM" | "SIGKILL" | 0): boolean {
+  /** @returns The groups that still had a process. */
+  signal(name: "SIGTERM" | "SIGKILL", table: ProcessTable): number[] {
     const { pid, exitCode } = this.child;
-    if (pid === undefined) return false;
-    if (isWindows) {
+    if (isWindows && pid !== undefined) {
       if (exitCode === null) spawnSync("taskkill", ["/pid", `${pid}`, "/t", "/f"]);
       this.child.kill();
-      return false;
     }
-    try {
-      return process.kill(-pid, name);
-    } catch {
-      return false;
-    }
+    return groupsIn(table, this.#sessions).filter((group) => send(group, name));
   }
 
   async #stop(): Promise<void> {
-    const killAtMs = this.#clock.now() + times.killMs;
-    for (let isAlive = this.signal("SIGTERM"); isAlive; isAlive = this.signal(0)) {
-      if (this.#clock.now() >= killAtMs) return void this.signal("SIGKILL");
-      await sleep(this.#clock, times.pollMs);
-    }
+    const clock = this.#clock;
+    const killAtMs = clock.now() + times.killMs;
+    const groups = this.signal("SIGTERM", await sharedProcessTable(clock));
+    while (clock.now() < killAtMs && groups.some((group) => send(group, 0)))
+      await sleep(clock, times.pollMs);
+    // Even a process that has ended may have started another group first.
+    if (groups.length > 0) this.signal("SIGKILL", await sharedProcessTable(clock));
+    this.#sessions.clear();
   }
 
-  async #watch(): Promise<void> {
+  async #watch(): Promise<Ending> {
     const { child, stdout, stderr } = this;
-    const closed = Promise.allSettled([finished(stdout), finished(stderr)]);
-    const drain = async (): Promise<unknown> =>
-      Promise.race([closed, sleep(this.#clock, times.drainMs)]);
+    const drain = async (outputMs: number, signal?: AbortSignal) =>
+      Promise.all([stdout.drain(outputMs, signal), stderr.drain(times.drainMs, signal)]);
     await once(child, "exit");
-    await drain();
-    await this.stop();
-    await drain();
-    // In a busy worker, both timers can fire before the pipes are read.
-    await nextTurn(this.#clock);
+    const failure = failureOf(child);
+    const outputMs = failure === undefined ? times.filterMs : times.drainMs;
+    const draining = drain(outputMs, this.#stopping.signal);
+    // A reader can stall for days, and the id of an empty session is soon used again.
+    const groups = groupsIn(await sharedProcessTable(this.#clock), this.#sessions);
+    if (!groups.some((group) => send(group, 0))) this.#sessions.clear();
+    const [isWhole] = await draining;
+    if (this.#sessions.size > 0) await this.stop();
+    await drain(times.drainMs);
+    return { failure, isWhole };
+  }
+}
+
+/** @returns False if the group has no process left. */
+function send(group: number, signal: "SIGTERM" | "SIGKILL" | 0): boolean {
+  try {
+    return process.kill(-group, signal);
+  } catch {
+    return false;
   }
 }

@@ -2,17 +2,23 @@
  * The program of `queues work`: starts it for a job, and turns its end into the job's.
  *
  * Invariants: the program's environment has none of the worker's credentials. No job pays for a
- * program that can't be started.
+ * program that can't be started. No job is done before its output is written.
  */
-import { accessSync, constants, statSync } from "node:fs";
-import { delimiter, resolve } from "node:path";
-
 import { GiveUp } from "../../../client/core/queues/job.js";
 import { onAbort } from "../../../common/abort.js";
-import { UsageError } from "../../../common/usage-error.js";
 import type { Session } from "../command.js";
-import { keepOutput, passErrors, passOutput, resultBytesMax } from "./job-output.js";
+import { refuseMissing } from "./executable.js";
+import { startFaultIn } from "./exit-status.js";
+import { ErrorText, keep, passBytes, passLines, resultBytesMax } from "./job-output.js";
+import type { Outlets } from "./outlet.js";
 import { ProcessGroup } from "./process-group.js";
+import { processTable } from "./process-table.js";
+
+/** How long the last output of a stopped program may wait for its reader. */
+const lastOutputMs = 1000;
+const cutOutput =
+  "The output may be incomplete, because a child of the program kept standard output open. " +
+  "Wait for that child, or redirect its output.";
 
 interface Job {
   readonly offset: number;
@@ -25,7 +31,10 @@ interface Job {
 interface ProgramParts {
   readonly words: readonly string[];
   readonly hasResults: boolean;
+  readonly isConcurrent: boolean;
   readonly session: Session;
+  readonly outlets: Outlets;
+  readonly warn: (line: string) => void;
   /** Must close the worker, which aborts its jobs and gives them back. */
   readonly onUnstartable: (error: Error) => void;
 }
@@ -36,7 +45,8 @@ export class Program {
   readonly #running = new Set<ProcessGroup>();
   /** A second signal ends the worker's process at once. */
   readonly #killAll = (): void => {
-    for (const group of this.#running) group.signal("SIGKILL");
+    const table = processTable();
+    for (const group of this.#running) group.signal("SIGKILL", table);
   };
 
   /** @throws UsageError if there is no such program. */
@@ -49,28 +59,47 @@ export class Program {
 
   /** @returns The job's result. @throws what fails the attempt. */
   async run(job: Job): Promise<Buffer | undefined> {
-    const { session, hasResults } = this.#parts;
-    const group = await this.#start(job);
-    const { child } = group;
-    const outputOf = hasResults ? keepOutput(group) : undefined;
-    if (!hasResults) passOutput(group, session);
-    const errorsOf = passErrors(group, session);
-    const forget = onAbort(job.signal, () => void group.stop());
-    if (job.signal.aborted) void group.stop();
-    await group.ended.finally(() => {
-      forget();
-      this.#running.delete(group);
-    });
-    const result = outputOf?.();
+    const { hasResults, warn } = this.#parts;
+    const errors = new ErrorText();
+    const { failure, isWhole, result } = await this.#follow(await this.#start(job), errors, job);
     if (hasResults && result === undefined)
       throw new GiveUp(`The output is too large for a result: over ${resultBytesMax} bytes.`);
-    if (child.exitCode === 0) return result;
-    const code = child.signalCode ?? `exit code ${String(child.exitCode)}`;
-    // The worker's stack says nothing about the program.
-    throw Object.assign(new Error(errorsOf() || `The program ended with ${code}.`), {
-      code,
-      stack: "",
-    });
+    job.signal.throwIfAborted();
+    if (failure !== undefined) {
+      const fault = startFaultIn(errors.tail);
+      if (fault !== undefined) await this.#giveBack(job.signal, fault);
+      // The worker's stack says nothing about the program.
+      throw Object.assign(new Error(errors.messageAfter(failure)), { code: failure, stack: "" });
+    }
+    if (!isWhole && hasResults)
+      throw Object.assign(new Error(`exit code 0: ${cutOutput}`), { stack: "" });
+    if (!isWhole) warn(`Job ${job.offset}: ${cutOutput}`);
+    return result;
+  }
+
+  /** Resolves when the processes are gone, and their output is kept or written. */
+  async #follow(group: ProcessGroup, errors: ErrorText, { signal }: Job) {
+    const { session, outlets, hasResults, isConcurrent } = this.#parts;
+    const pass = isConcurrent ? passLines : passBytes;
+    const late = new AbortController();
+    const stop = (): void => {
+      void group.stop();
+      session.clock.setTimer(lastOutputMs, () => late.abort(signal.reason));
+    };
+    const forget = onAbort(signal, stop);
+    if (signal.aborted) stop();
+    const readOutput = async (): Promise<Buffer | undefined> => {
+      const chunks = group.stdout.chunks();
+      if (!hasResults) return pass(chunks, outlets.stdout, late.signal).then(() => undefined);
+      return (await keep(chunks)) ?? group.stop().then(() => undefined);
+    };
+    const passing = pass(errors.read(group.stderr.chunks()), outlets.stderr, late.signal);
+    const steps = [group.ended, readOutput(), passing] as const;
+    await Promise.allSettled(steps);
+    forget();
+    this.#running.delete(group);
+    const [ending, result] = await Promise.all(steps);
+    return { ...ending, result };
   }
 
   /** Stops what still runs. */
@@ -80,7 +109,7 @@ export class Program {
   }
 
   async #start({ offset, attempt, key = "", value, signal }: Job): Promise<ProcessGroup> {
-    const { words, session, onUnstartable } = this.#parts;
+    const { words, session } = this.#parts;
     // With a part of the key, the program could act on something else.
     if (key.includes("\0")) throw new GiveUp("PROGLOG_JOB_KEY can't hold a key with a NUL byte.");
     const env = {
@@ -97,12 +126,16 @@ export class Program {
     } catch (cause) {
       const { code = "unknown error" } = cause as NodeJS.ErrnoException;
       // A huge key is the job's fault, and would otherwise end every worker.
-      if (code === "E2BIG") throw cause;
-      const aborted = new Promise<void>((done) => onAbort(signal, done));
-      onUnstartable(new Error(`Can't start ${JSON.stringify(words[0])}: ${code}.`, { cause }));
-      if (!signal.aborted) await aborted;
+      if (code !== "E2BIG") await this.#giveBack(signal, code);
       throw cause;
     }
+  }
+
+  /** Ends the worker, and waits until that has aborted the job. */
+  async #giveBack(signal: AbortSignal, fault: string): Promise<void> {
+    const { words, onUnstartable } = this.#parts;
+    onUnstartable(new Error(`Can't start ${JSON.stringify(words[0])}: ${fault}.`));
+    if (!signal.aborted) await new Promise<void>((done) => onAbort(signal, done));
   }
 }
 
@@ -119,24 +152,4 @@ function withoutSecrets({ surroundings, secrets: { token, tlsKey } }: Session): 
   return Object.fromEntries(
     Object.entries(surroundings.env).filter((entry) => !isSecret(...entry)),
   );
-}
-
-/** The first job may come at night, so a mistyped name is reported now. @throws UsageError */
-function refuseMissing(file: string, { PATH = "/usr/bin:/bin" }: NodeJS.ProcessEnv): void {
-  const folders = file.includes("/") ? [""] : PATH.split(delimiter);
-  // Windows has its own rules for finding a program.
-  if (process.platform === "win32" || folders.some((one) => canRun(resolve(one, file)))) return;
-  const remedy = "For a line of shell, use -- sh -c 'LINE'.";
-  throw new UsageError(
-    `The program ${JSON.stringify(file)} isn't found, or isn't executable. ${remedy}`,
-  );
-}
-
-function canRun(path: string): boolean {
-  try {
-    accessSync(path, constants.X_OK);
-    return statSync(path).isFile();
-  } catch {
-    return false;
-  }
 }

@@ -2,8 +2,10 @@
  * `proglog queues work`: a worker that runs a program for each job (ADR-0095).
  * The first signal closes it as `worker.close()` does, and it then ends with the exit code 0.
  */
+import type { RunningWorker } from "../../../client/core/queues/worker.js";
 import { onAbort } from "../../../common/abort.js";
 import { queueRanges } from "../../../common/api/queues.js";
+import { sleep } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
 import { UsageError } from "../../../common/usage-error.js";
 import type { SplitArguments } from "../../proglog-node/node-flags.js";
@@ -12,6 +14,8 @@ import { errorLineOf } from "../error-line.js";
 import { exitCodes } from "../exit-codes.js";
 import { durationOf, integerOf, textFlag, textOf, textsOf } from "../flags.js";
 import { notePartition } from "../topics/partition-notes.js";
+import { outletsOf } from "./outlet.js";
+import type { Outlets } from "./outlet.js";
 import { Program } from "./program.js";
 
 export const workFlags = {
@@ -23,6 +27,8 @@ export const workFlags = {
 
 /** A timer can't wait much longer. */
 const timeMsMax = 24 * 86_400_000;
+/** How long the worker's last messages may wait for their reader. */
+const lastWordsMs = 1000;
 
 /** @throws UsageError */
 export function planWork(name: string, split: SplitArguments): RunCommand {
@@ -44,12 +50,21 @@ function planOf(name: string, split: SplitArguments) {
 }
 
 async function work(plan: ReturnType<typeof planOf>, session: Session): Promise<number> {
-  const { name, words, concurrency, timeoutMs, graceMs, results } = plan;
+  const { name, words, concurrency = 1, timeoutMs, graceMs, results } = plan;
   const { client, logName, stopping, surroundings } = session;
   if (results === logName) throw new UsageError("--results needs another log than the jobs have.");
   const broken = new AbortController();
-  const onUnstartable = (error: Error): void => broken.abort(error);
-  const program = new Program({ words, session, hasResults: results !== undefined, onUnstartable });
+  const onBroken = (error: Error): void => broken.abort(error);
+  const outlets = outletsOf(surroundings, onBroken);
+  let worker: RunningWorker | undefined;
+  const warn = (line: string): void => {
+    void pauseWhileBusy(outlets, worker, concurrency);
+    void outlets.stderr.write(Buffer.from(`proglog: ${line}\n`));
+  };
+  const modes = { hasResults: results !== undefined, isConcurrent: concurrency > 1 };
+  const program = new Program({ ...modes, words, session, outlets, warn, onUnstartable: onBroken });
+  const quit = (): void => void process.emit("SIGTERM", "SIGTERM");
+  process.on("SIGQUIT", quit);
   try {
     const create = await isFirstQueue(name, session);
     await notePartition(session);
@@ -57,19 +72,22 @@ async function work(plan: ReturnType<typeof planOf>, session: Session): Promise<
     const options = { create, ...(results !== undefined && { results: client.log(results) }) };
     const queue = client.log(logName).queue(name, options);
     let reported: unknown;
-    const worker = queue.work(async (job) => program.run(job), {
+    worker = queue.work(async (job) => program.run(job), {
       concurrency,
       timeoutMs,
       onError: (error, job) => {
         const start = job ? `Attempt ${job.attempt} of job ${job.offset} failed: ` : "";
         if (job === undefined) reported = error;
-        surroundings.complain(start + errorLineOf(error).replace("(timeoutMs)", "(--job-timeout)"));
+        // The further lines repeat the program's standard error.
+        const shown =
+          error instanceof Error && error.stack === "" ? error.message.split("\n", 1)[0] : error;
+        warn(start + errorLineOf(shown).replace("(timeoutMs)", "(--job-timeout)"));
       },
     });
-    onAbort(broken.signal, () => void worker.close({ graceMs: 0 }));
+    onAbort(broken.signal, () => void worker?.close({ graceMs: 0 }));
     onAbort(stopping, () => {
-      surroundings.complain("Stopping after the running jobs. A second signal kills them.");
-      void worker.close({ graceMs });
+      warn("Stopping after the running jobs. A second signal kills them.");
+      void worker?.close({ graceMs });
     });
     try {
       await worker.closed;
@@ -77,11 +95,26 @@ async function work(plan: ReturnType<typeof planOf>, session: Session): Promise<
       if (error === reported) return exitCodes.couldNot;
       throw error;
     }
-    broken.signal.throwIfAborted();
+    // The command line reports that failure itself.
+    if (session.output.failure === undefined) broken.signal.throwIfAborted();
     return exitCodes.done;
   } finally {
     await program.close();
+    await Promise.race([outlets.stderr.written(), sleep(session.clock, lastWordsMs)]);
+    process.off("SIGQUIT", quit);
   }
+}
+
+/** Behind a stalled reader, one job after another would time out, and their errors pile up. */
+async function pauseWhileBusy(
+  { stdout, stderr }: Outlets,
+  worker: RunningWorker | undefined,
+  concurrency: number,
+): Promise<void> {
+  if (!stdout.isBusy && !stderr.isBusy) return;
+  worker?.set({ concurrency: 0 });
+  await Promise.all([stdout.written(), stderr.written()]);
+  worker?.set({ concurrency });
 }
 
 /**
