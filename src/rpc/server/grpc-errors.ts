@@ -27,10 +27,26 @@ import type { TextFields } from "../../wire/described-error.js";
 const retryAfterMsDefault = 1000;
 /** Maximum number of characters of an error's text in a header, because HTTP/2 limits headers. */
 const textLengthMax = 2048;
+/**
+ * For the message and the details, as they are sent. The clients for Java, Python and C++ accept
+ * 8 KiB, including the other headers.
+ */
+const trailerBytesMax = 7 * 1024;
+/** Ever shorter forms of an error. Programs compare its fields, so the message goes first. */
+const shortForms = [
+  { message: 512, field: textLengthMax },
+  { message: 64, field: textLengthMax },
+  { message: 64, field: 256 },
+  { message: 64, field: 64 },
+];
 
 /** Shortens a text and replaces lone surrogates, which a header can't contain. */
 function headerText(text: string): string {
   return Buffer.from(text.slice(0, textLengthMax)).toString();
+}
+
+function shortened(text: string, lengthMax: number): string {
+  return text.length > lengthMax ? headerText(`${text.slice(0, lengthMax)}…`) : text;
 }
 
 function fieldsToText(fields: ErrorFields): TextFields {
@@ -42,8 +58,8 @@ function fieldsToText(fields: ErrorFields): TextFields {
   return text;
 }
 
-function errorInfo(error: ProglogError): ErrorInfo {
-  const metadata = { ...fieldsToText(error.fields), ...takenToText(error, 2048) };
+function errorInfo(error: ProglogError, lengthMax: number): ErrorInfo {
+  const metadata = fieldsToText(error.fields);
   metadata["retryable"] = String(error.retryable);
   if (error.outcome !== null) metadata["outcome"] = error.outcome;
   const { leader } = error;
@@ -52,6 +68,8 @@ function errorInfo(error: ProglogError): ErrorInfo {
       metadata[leaderKeys[name]] = headerText(leader[name]);
     }
   }
+  for (const [name, text] of Object.entries(metadata)) metadata[name] = shortened(text, lengthMax);
+  Object.assign(metadata, takenToText(error, 2048));
   return { reason: error.code, domain: errorDomain, metadata };
 }
 
@@ -71,9 +89,20 @@ export function statusCode(error: ProglogError): status {
 
 /** Converts an error to what a gRPC server sends. */
 export function statusFrom(error: ProglogError): StatusObject {
-  const code = statusCode(error);
-  const message = headerText(error.message);
-  const details = [any("ErrorInfo", ErrorInfo.encode(errorInfo(error)).finish())];
+  let message = headerText(error.message);
+  let wire = detailsOf(error, message, textLengthMax);
+  for (const form of shortForms) {
+    if (encodeURI(message).length + (wire.length * 4) / 3 <= trailerBytesMax) break;
+    message = shortened(message, form.message);
+    wire = detailsOf(error, message, form.field);
+  }
+  const metadata = new Metadata();
+  metadata.set(statusDetailsKey, Buffer.from(wire));
+  return { code: statusCode(error), details: message, metadata };
+}
+
+function detailsOf(error: ProglogError, message: string, fieldLengthMax: number): Uint8Array {
+  const details = [any("ErrorInfo", ErrorInfo.encode(errorInfo(error, fieldLengthMax)).finish())];
   if (error.retryable) {
     const delayMs = Math.max(0, error.retryAfterMs ?? retryAfterMsDefault);
     const seconds = Math.floor(delayMs / 1000);
@@ -81,10 +110,7 @@ export function statusFrom(error: ProglogError): StatusObject {
     const retryDelay = { seconds: BigInt(seconds), nanos };
     details.push(any("RetryInfo", RetryInfo.encode({ retryDelay }).finish()));
   }
-  const metadata = new Metadata();
-  const wire = Status.encode({ code, message, details }).finish();
-  metadata.set(statusDetailsKey, Buffer.from(wire));
-  return { code, details: message, metadata };
+  return Status.encode({ code: statusCode(error), message, details }).finish();
 }
 
 /** True if an error points to a bug, so that it must be logged with its stack. */

@@ -8,7 +8,7 @@ import type { ProduceBatchResponse, ProduceResponse } from "../../../../src/gen/
 import { produceErrorFrom, statusFrom } from "../../../../src/rpc/server/grpc-errors.js";
 import { checkConcern } from "../../../../src/service/records/write-concern.js";
 import { fromServiceError } from "../../../../src/wire/call-errors.js";
-import { fromProduceError } from "../../../../src/wire/described-error.js";
+import { describedError, fromProduceError } from "../../../../src/wire/described-error.js";
 import { refusedWith } from "../../../support/refused.js";
 import {
   ask,
@@ -235,4 +235,23 @@ test("malformed error details are ignored", () => {
   metadata.set("grpc-status-details-bin", Buffer.from("0aff", "hex"));
   const error = Object.assign(new Error("x"), { code: 3, details: "x", metadata });
   expect(fromServiceError(error)).toMatchObject({ code: "invalid-request" });
+});
+
+test.each([
+  ["订", 1200, true],
+  [" ", 2048, true],
+  ["订", 20_000, false],
+  ["😀", 20_000, false],
+])("trailers fit into 8 KiB with a key of '%s' × %i", (letter, count, isWhole) => {
+  const key = letter.repeat(count);
+  const taken = isWhole ? [] : [{ key: "k".repeat(2000), offset: 1 }];
+  const kept = { lastOffset: 7, leader, taken };
+  const sent = statusFrom(
+    new ProglogError("key-changed", `"${key}"`, { fields: { key, ...kept } }),
+  );
+  const trailers = JSON.stringify(sent.metadata.toHttp2Headers()) + encodeURI(sent.details);
+  expect(trailers.length).toBeLessThan(7500);
+  const error = describedError(Object.assign(new Error(), sent));
+  expect(error).toMatchObject({ code: "key-changed", outcome: "not_applied", fields: kept });
+  expect(error?.fields["key"] === key).toBe(isWhole);
 });
