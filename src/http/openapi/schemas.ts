@@ -1,7 +1,8 @@
 /**
  * The schemas of the OpenAPI document, which the descriptions of the routes refer to by name.
  *
- * Limits and lists of codes come from the modules that enforce them.
+ * Limits and lists of codes come from the modules that enforce them. No property has a `default`,
+ * because generators then make it required.
  */
 import { keyConditionsMax } from "../../common/api/keys.js";
 import { eventOutcomes } from "../../common/api/job-events.js";
@@ -125,7 +126,10 @@ export const schemas = {
           "A position that the cluster had reached before the first try, or 0. With it, a repeat " +
           "is refused if the cluster may have forgotten the first try",
       },
-      timeoutMs: { ...timeoutMs, default: 10_000 },
+      timeoutMs: {
+        ...timeoutMs,
+        description: "How long to wait for the commit; by default, 10000",
+      },
       w: {
         ...writeConcern,
         description: "How many members must have the records on disk; by default, a majority",

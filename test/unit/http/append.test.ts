@@ -162,6 +162,12 @@ describe("an append", () => {
     }
   });
 
+  test("describes no field with a default, which generated clients would require", async () => {
+    const { components } = await jsonOf(await call(await startGateway(), "/openapi.json"));
+    expect(JSON.stringify(components)).toContain('"timeoutMs":');
+    expect(JSON.stringify(components)).not.toContain('"default":');
+  });
+
   test("returns 412 and the actual offset if expectedOffset differs", async () => {
     const gateway = await startGateway();
     expect((await post(gateway, { message: 1, expectedOffset: 0 })).status).toBe(201);
