@@ -5,12 +5,14 @@
  * Nothing shows what a promise waits for. So a handler counts as waiting for real I/O if it has no
  * call to the cluster under way, and has started something real, such as a read or a timer. A query
  * on an open connection starts nothing, so it also counts if the process has sent bytes since the
- * handler started. An idle connection never counts.
+ * handler started. An idle connection never counts. A message to a thread counts like a query.
  *
  * Invariant: this file only watches. It never changes the order of promise callbacks.
  */
 import { AsyncLocalStorage, createHook } from "node:async_hooks";
 import { isPromise } from "node:util/types";
+
+import { watchMessages } from "./thread-messages.js";
 
 interface Handler {
   /** Its calls to the cluster that are under way. */
@@ -53,6 +55,9 @@ export class Handlers {
   /** Shared by the handlers that one event starts, because one may wait behind another's query. */
   #sent: Handler["sent"] | undefined;
   #isWatching = false;
+  #unwatchMessages: (() => void) | undefined;
+  /** True if a handler has sent a message to a thread since the last event. */
+  #hasPosted = false;
   readonly #hook = createHook({
     init: (_id, type) => {
       const handler = instantTypes.has(type) ? undefined : this.#current;
@@ -86,6 +91,7 @@ export class Handlers {
     if (!this.isAnyAway) return false;
     const sent = this.#unchecked.size > 0 ? [...sentBytes()] : [];
     for (const handler of this.#unchecked) {
+      handler.hasRealWork ||= this.#hasPosted;
       // A pool may hide its idle connections. They appear when they're used.
       handler.hasRealWork ||= sent.some(([one, bytes]) => bytes > (handler.sent.get(one) ?? 0));
       if (handler.hasRealWork) this.#unchecked.delete(handler);
@@ -154,6 +160,7 @@ export class Handlers {
   beforeEvent(): void {
     this.#woken = undefined;
     this.#sent = undefined;
+    this.#hasPosted = false;
     this.#unchecked.clear();
     if (this.#isWatching && this.#running.size === 0) this.clear();
   }
@@ -164,13 +171,22 @@ export class Handlers {
     this.#away.clear();
     this.#unchecked.clear();
     this.#isWatching = false;
+    this.#unwatchMessages?.();
     this.#hook.disable();
     this.#context.disable();
   }
 
-  #start(): Handler {
-    if (!this.#isWatching) this.#hook.enable();
+  #watch(): void {
     this.#isWatching = true;
+    this.#hook.enable();
+    this.#unwatchMessages = watchMessages(() => {
+      const handler = this.#current;
+      if (handler) handler.hasRealWork = this.#hasPosted = true;
+    });
+  }
+
+  #start(): Handler {
+    if (!this.#isWatching) this.#watch();
     const sent = (this.#sent ??= sentBytes());
     const handler = { callCount: 0, hasRealWork: false, sent, holdsLeft: holdsMax };
     this.#running.add(handler);

@@ -4,6 +4,7 @@ import { readFile } from "node:fs/promises";
 import { connect, createServer } from "node:net";
 import type { AddressInfo } from "node:net";
 import { setTimeout as realSleep } from "node:timers/promises";
+import { MessagePort, Worker } from "node:worker_threads";
 
 import { expect, onTestFinished, test } from "vitest";
 
@@ -39,6 +40,21 @@ test.each(["job", "advance", "until"])("real I/O takes no virtual time during %s
   const plain = await runJobs(nothing, wait);
   expect(plain[0]).toBe("finished");
   expect(await runJobs(real, wait)).toEqual(plain);
+});
+
+test("time waits for a thread's answer, but not for an idle thread", async () => {
+  const code = `const { parentPort } = require("node:worker_threads");
+    parentPort.on("message", () => setTimeout(() => parentPort.postMessage(0), 50));`;
+  const thread = new Worker(code, { eval: true });
+  onTestFinished(() => void thread.terminate());
+  const original = Reflect.get(MessagePort.prototype, "postMessage");
+  const ask: Work = async () => {
+    thread.postMessage(0);
+    return once(thread, "message");
+  };
+  expect(await runJobs(ask)).toEqual(await runJobs(nothing));
+  expect(await runJobs(never)).toContain("waiting");
+  expect(Reflect.get(MessagePort.prototype, "postMessage")).toBe(original);
 });
 
 test("a handler without real I/O never holds up time", async () => {
