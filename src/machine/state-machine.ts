@@ -249,6 +249,7 @@ export class StateMachine {
     | "outcomeOf"
     | "firstKept"
     | "countOf"
+    | "eventsOf"
     | "size"
     | "parkedCount"
     | "pageCount"

@@ -2,6 +2,7 @@
  * The events of a queue: one record in another log for the end of each attempt. An event has the
  * key and the header that the job's result would have (job-results.ts).
  */
+import { parseJson } from "../text/parse-json.js";
 import type { InQueue } from "./queues.js";
 
 export const eventOutcomes = ["done", "retry", "dead", "postponed"] as const;
@@ -26,6 +27,21 @@ export interface JobEvent {
   readonly error?: string;
   /** The first record of the append that has finished the job, if there was one. */
   readonly result?: { readonly log: string; readonly offset: number };
+}
+
+/** The disk format fixes the order of an event's fields. */
+const eventStart = /^\{"queue":"[^"]+","offset":\d+,"attempt":\d+,"outcome":"\w+","addedAtMs":\d/;
+
+/** The event that a record's value holds. Undefined for any other value, such as a result. */
+export function eventIn(text: string): JobEvent | undefined {
+  if (!eventStart.test(text)) return undefined;
+  try {
+    const event = parseJson(text) as JobEvent;
+    const hasTimes = [event.addedAtMs, event.endedAtMs].every(Number.isInteger);
+    return hasTimes && eventOutcomes.includes(event.outcome) ? event : undefined;
+  } catch {
+    return undefined;
+  }
 }
 
 /** Asks for the events of the job at an offset. */

@@ -12,7 +12,7 @@ import { resultHeader } from "../../common/api/job-results.js";
 import { writeRecord } from "../../common/record.js";
 import type { CleaningTable } from "../cleaning-table.js";
 import type { LogTable } from "../log-table.js";
-import type { Ending, Queue } from "./queue-table.js";
+import type { Ending, Queue, QueueTable } from "./queue-table.js";
 
 /** Stands for an error that an erasure couldn't find, because its event lacks the job's key. */
 const withheldError = "The error isn't stored, because the event can't have the job's key.";
@@ -34,6 +34,16 @@ export function eventLogFor(table: Logs, jobsLog: number, name: string): number 
   if (source !== undefined) return source === jobsLog ? log : "taken";
   const isChained = table.sourceOf(jobsLog) !== undefined || table.eventLogsOf(log).length > 0;
   return isChained ? "chained" : log;
+}
+
+/** The logs that may have events of a log's jobs: bound to it, or named by its queues. */
+export function eventLogsIn(
+  { logTable, queues }: { readonly logTable: Logs; readonly queues: Pick<QueueTable, "eventsOf"> },
+  jobsLog: number,
+): number[] {
+  const named = queues.eventsOf(jobsLog).map((name) => eventLogFor(logTable, jobsLog, name));
+  const all = new Set([...logTable.eventLogsOf(jobsLog), ...named]);
+  return [...all].filter((log) => typeof log === "number");
 }
 
 /** Records that an entry adds to a log of events. */

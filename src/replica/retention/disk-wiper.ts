@@ -10,6 +10,7 @@
  */
 import { unlessAborted } from "../../common/abort.js";
 import { sleep } from "../../common/clock.js";
+import { eventLogsIn } from "../../machine/queues/events.js";
 import type { RaftStatus } from "../../raft/index.js";
 import { DiskError, readWholeFile, replaceFile } from "../../storage/disk/disk.js";
 import { asideDirectory } from "../../storage/damage.js";
@@ -84,7 +85,11 @@ export class DiskWiper {
       }
       await this.#clearRaftLog(index);
       await this.#clearSegments(index);
-      await this.#keys.wipe(this.#loop.applier.machine.cleaning.erasedLogs());
+      const { machine } = this.#loop.applier;
+      const erased = machine.cleaning
+        .erasedLogs()
+        .flatMap((log) => [log, ...eventLogsIn(machine, log)]);
+      await this.#keys.wipe([...new Set(erased)]);
       await this.#clearIncoming();
       await replaceFile(disk, fileName, Buffer.from(`${index}\n`));
       this.#index = index;

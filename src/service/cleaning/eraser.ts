@@ -19,6 +19,7 @@ import { ProglogError } from "../../common/errors.js";
 import { eachKey, isHole, nextRecordPosition } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
 import { Semaphore } from "../../common/semaphore.js";
+import { eventLogsIn } from "../../machine/queues/events.js";
 import type { Logger } from "../../observability/logger.js";
 import type { Task } from "../../replica/background.js";
 import { BucketError } from "../../storage/bucket/bucket.js";
@@ -29,6 +30,7 @@ import { isDamage } from "../../storage/damage.js";
 import { keepsKeys } from "../records/key-guard.js";
 import { Chores } from "./chores.js";
 import type { PassParts } from "./compaction-pass.js";
+import { isEventBefore, jobNameAt, namesakesIn, sharedWith } from "./erased-events.js";
 import { hasKeyAt, KeyOffsets } from "./key-offsets.js";
 import { SettingsChanged } from "./rewriter.js";
 import type { Choice, Verdict } from "./rewriter.js";
@@ -76,6 +78,8 @@ export class Eraser {
   readonly #planning = new Semaphore({ placesMax: 2, waitingMax: passesMax });
   /** For each log: what passes in close succession have rewritten, and when the last one ended. */
   readonly #recent = new Map<number, { readonly bytes: number; readonly endMs: number }>();
+  /** By log of events and log of jobs: the last missed erasure that was carried out. */
+  readonly #caughtUp = new Map<string, number>();
 
   constructor(parts: EraserParts) {
     this.#parts = parts;
@@ -129,6 +133,9 @@ export class Eraser {
     let tried = new Set<number>();
     try {
       if (this.#startOf(fresh()) <= dates.nowMs()) await this.#removeRecords(pass, fresh());
+      if (replica.state.restored !== undefined)
+        for (const events of eventLogsIn(replica.state, log))
+          await this.#catchUp(log, events, open());
       tried = await this.#removeTombstones(pass, open());
       if (pass.faults.length > 0) throw pass.faults[0];
     } catch (error) {
@@ -168,7 +175,7 @@ export class Eraser {
     for (let from = 0; from < Infinity;) {
       const wanted = await this.#readTombstones(pass, offsets);
       if (wanted.offsets.length === 0) return;
-      const choice = this.#choiceFor(log, wanted);
+      const choice = this.#choiceFor(log, wanted, await namesakesIn(replica, log, wanted.keyAt));
       const failed = await this.#rewrite(pass, await this.#placesOf(log, wanted), choice, from);
       offsets = failed ? await this.#unaffectedBy(failed, wanted) : wanted.offsets;
       from = failed?.endOffset ?? Infinity;
@@ -183,13 +190,49 @@ export class Eraser {
     logger.info({ log: replica.state.logTable.nameOf(log), count: offsets.length }, "keys-erased");
   }
 
-  #choiceFor(log: number, { keys, trimmedOffset }: Wanted): Choice {
+  #choiceFor(
+    log: number,
+    { keys, keyAt, trimmedOffset }: Wanted,
+    namesakes: ReadonlySet<string>,
+  ): Choice {
     const tombstones = new Set(this.#parts.replica.state.cleaning.erasuresOf(log).keys());
     const judge = (offset: number, records: Buffer, position: number): Verdict => {
       const isOfKey = hasKeyAt(records, position) && keys.get(records, position) > offset;
+      const key =
+        isOfKey && namesakes.size > 0 ? keyAt.get(keys.get(records, position)) : undefined;
+      if (key !== undefined && namesakes.has(key) && key === jobNameAt(records, position))
+        return "keep";
       return (isOfKey || offset < trimmedOffset) && !tombstones.has(offset) ? "remove" : "keep";
     };
     return { settings: {}, judge };
+  }
+
+  /**
+   * Removes the events that erasures have missed, because their log was restored on its own. A
+   * tombstone there would also erase the events of the key's newer jobs.
+   *
+   * @throws Any failure, so that the tombstones stay. Only they have the keys.
+   */
+  async #catchUp(log: number, events: number, rows: readonly ErasureRow[]): Promise<void> {
+    const { replica } = this.#parts;
+    const [pair, isShared] = [`${events} ${log}`, sharedWith(replica, events)];
+    const missed = new Map(rows.filter((row) => !isShared(row)).map((row) => [row.offset, row]));
+    const faults: unknown[] = [];
+    for (;;) {
+      const offsets = [...missed.keys()].filter((one) => one > (this.#caughtUp.get(pair) ?? -1));
+      if (offsets.length === 0 || !replica.logs.has(events)) return;
+      const { endOffset } = replica.logs.boundsOf(events);
+      const wanted = await this.#readTombstones({ log, faults }, offsets.slice(0, erasuresMax));
+      const judge = (_offset: number, records: Buffer, at: number): Verdict => {
+        const erasure = hasKeyAt(records, at) && missed.get(wanted.keys.get(records, at));
+        return erasure && isEventBefore(erasure, records, at) ? "purge" : "keep";
+      };
+      const rawKeys = new Map([...wanted.rawKeys.keys()].map((key) => [key, endOffset]));
+      const places = await this.#placesOf(events, { ...wanted, offsets: [endOffset], rawKeys });
+      await this.#rewrite({ log: events, faults }, places, { settings: {}, judge }, 0);
+      if (faults.length > 0) throw faults[0];
+      this.#caughtUp.set(pair, present(wanted.offsets.at(-1), "a tombstone was read"));
+    }
   }
 
   /** The erasures that certainly have no record in a range of offsets. */

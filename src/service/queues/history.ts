@@ -2,12 +2,10 @@
  * Finds the events of one job, a page at a time.
  * They have the key and the header of a result, so the search for results finds them too.
  */
-import { eventOutcomes } from "../../common/api/job-events.js";
+import { eventIn } from "../../common/api/job-events.js";
 import type { HistoryPage, JobEvent } from "../../common/api/job-events.js";
 import type { FoundResult, ResultRequest } from "../../common/api/job-results.js";
 import type { Clock } from "../../common/clock.js";
-import type { LogRecord } from "../../common/record.js";
-import { parseJson } from "../../common/text/parse-json.js";
 import { isTrimmedError } from "../../storage/commit-log/trimmed.js";
 import type { LogService } from "../api.js";
 import { isJob } from "./job-records.js";
@@ -64,23 +62,13 @@ async function collect(sources: HistorySources, where: Where): Promise<Found> {
   for (let { from } = where; ;) {
     const { offset, next } = await sources.find({ ...where, from });
     if (offset === null) return { events, next: next ?? Infinity };
-    const event = eventOf(await sources.events.read(offset).catch(unlessTrimmed));
+    const record = await sources.events.read(offset).catch(unlessTrimmed);
+    const event = eventIn(record?.value.toString() ?? "");
     if (event !== undefined) events.push([offset, event]);
     if (event?.outcome === "done") return { events, next: Infinity };
     from = offset + 1;
     if (events.length === page.eventsMax || sources.clock.now() >= untilMs)
       return { events, next: from };
-  }
-}
-
-/** Undefined for a record that has just been erased, or that a program has appended. */
-function eventOf(record: LogRecord | undefined): JobEvent | undefined {
-  try {
-    const event = parseJson(record?.value.toString() ?? "") as JobEvent;
-    const hasNumbers = [event.attempt, event.addedAtMs, event.endedAtMs].every(Number.isInteger);
-    return hasNumbers && eventOutcomes.includes(event.outcome) ? event : undefined;
-  } catch {
-    return undefined;
   }
 }
 

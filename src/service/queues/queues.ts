@@ -183,6 +183,8 @@ export class Queues {
     const { dispatcher, isNew } = await (hasEvents
       ? this.#eventChanges.run(undefined, put)
       : put());
+    // A restored log of events may have missed erasures.
+    if (hasEvents) this.#parts.replica.state.cleaning.onChange?.(dispatcher.queue.log);
     const counting = await this.#scan([dispatcher]);
     return { queue: await this.#status(dispatcher, request.log, counting), isNew };
   }
@@ -474,7 +476,8 @@ export class Queues {
         clock,
         jobs,
         events,
-        find: async (where) => this.#search.find(events, { ...job, ...where }, searcher),
+        find: async (where) =>
+          this.#search.find(events, { ...job, ...where, wantsEvent: true }, searcher),
       },
       job,
     );

@@ -8,6 +8,7 @@
  * Invariant: a search never skips its result, because a stretch of a log can only lose records.
  * Tested in `test/unit/service/queues/result-search.test.ts`: "finds results in any order".
  */
+import { eventIn } from "../../common/api/job-events.js";
 import { resultHeader } from "../../common/api/job-results.js";
 import type { FoundResult, ResultRequest } from "../../common/api/job-results.js";
 import type { Clock } from "../../common/clock.js";
@@ -24,6 +25,9 @@ export interface Searcher {
   readonly signal?: AbortSignal | undefined;
   readonly readers?: ReaderMemory | undefined;
 }
+
+/** A job's events have the same key and header as its result, and one log may hold both. */
+type Search = ResultRequest & { readonly wantsEvent?: true };
 
 /** The records of one search in one block. Its next record is at `to`. */
 interface Stretch {
@@ -56,7 +60,7 @@ export class ResultSearch {
    * @param request It must have `logId`.
    * @throws the errors of `LogService.stream`; the signal's reason.
    */
-  async find(log: LogService, request: ResultRequest, searcher: Searcher): Promise<FoundResult> {
+  async find(log: LogService, request: Search, searcher: Searcher): Promise<FoundResult> {
     const untilMs = this.#clock.now() + callMs;
     for (let { from } = request; ;) {
       const batches = read(log, { ...request, from }, searcher);
@@ -72,7 +76,7 @@ export class ResultSearch {
   /** Reads until it has the result, can skip records, or its time is over. */
   async #scan(
     batches: AsyncIterable<RecordBatch>,
-    request: ResultRequest,
+    request: Search,
     untilMs: number,
   ): Promise<FoundResult> {
     const prefix = `${request.queueId}/`;
@@ -80,7 +84,7 @@ export class ResultSearch {
     let stretch: Stretch | undefined;
     for await (const batch of batches) {
       if (batch.records.length > 0) await this.#lane.take(batchWork(batch));
-      for (const { offset, headers } of decodeBatch(batch)) {
+      for (const { offset, headers, value } of decodeBatch(batch)) {
         if (stretch === undefined || blockOf(offset) > blockOf(stretch.from)) {
           if (stretch !== undefined) this.#remember(request, { ...stretch, to: offset });
           const next = this.#skip(request, offset);
@@ -88,7 +92,8 @@ export class ResultSearch {
           stretch = { from: offset, to: offset, lowestJob: Infinity, highestJob: -Infinity };
         }
         const name = headers?.[resultHeader];
-        if (name === wanted) return { offset, next: null };
+        if (name === wanted && (request.wantsEvent ?? eventIn(value.toString()) === undefined))
+          return { offset, next: null };
         const job = name?.startsWith(prefix) === true ? Number(name.slice(prefix.length)) : NaN;
         if (job < stretch.lowestJob) stretch.lowestJob = job;
         if (job > stretch.highestJob) stretch.highestJob = job;

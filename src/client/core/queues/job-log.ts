@@ -28,5 +28,5 @@ export interface JobLog {
   /** Checks a value as `schedule` does. @throws ProglogError */
   encode(data: unknown): RecordValue;
   read(offset: number, options: ReadOptions): Promise<PlainRecord & Markable>;
-  consume(options: ConsumeOptions): AsyncIterable<PlainRecord>;
+  consume(options: ConsumeOptions): AsyncIterable<PlainRecord & Markable>;
 }

@@ -3,6 +3,7 @@
  *
  * Invariant: a result is appended in the commit that finishes its job, so a job has at most one.
  */
+import { eventIn } from "../../../common/api/job-events.js";
 import { resultHeader } from "../../../common/api/job-results.js";
 import { present } from "../../../common/assert.js";
 import { sleep } from "../../../common/clock.js";
@@ -178,7 +179,7 @@ export class Results {
     const { name, key } = this.#namesOf(job);
     const from = new Date(job.timestampMs ?? 0);
     for await (const record of this.#log.consume({ ...options, key, from }))
-      if (record.headers?.[resultHeader] === name) return record;
+      if (record.headers[resultHeader] === name && !eventIn(record.text())) return record;
     return undefined;
   }
 
@@ -190,10 +191,17 @@ export class Results {
     const { calls, name } = this.#log.lookup;
     if (!calls.features.has("findResult", name)) return "refused";
     try {
-      const offset = await calls.run(options, [], async (limits) => this.#offsetOf(job, limits));
-      const record = offset === null ? undefined : await this.#log.read(offset, options);
-      // The result may have been erased or deleted since.
-      return record?.headers?.[resultHeader] === this.#namesOf(job).name ? record : undefined;
+      for (let from: number | undefined; ;) {
+        const offset = await calls.run(options, [], async (limits) =>
+          this.#offsetOf(job, from, limits),
+        );
+        const record = offset === null ? undefined : await this.#log.read(offset, options);
+        // The result may have been erased or deleted since.
+        if (record?.headers[resultHeader] !== this.#namesOf(job).name) return undefined;
+        // An older leader also finds the job's events.
+        if (!eventIn(record.text())) return record;
+        from = record.offset + 1;
+      }
     } catch (error) {
       if (hasCode(error, "offset-trimmed")) return undefined;
       if (isPassing(error) || !(error instanceof ProglogError)) throw error;
@@ -204,12 +212,13 @@ export class Results {
 
   async #offsetOf(
     { offset: job, key, timestampMs: fromMs }: PlainRecord,
+    start: number | undefined,
     limits: Deadline,
   ): Promise<number | null> {
     const { lookup } = this.#log;
     const queueId = present(this.#queueId(), "a queue is found before its results");
     const search = { ...(await lookup.place(limits)), queueId, job, key, fromMs };
-    let from: number | undefined;
+    let from = start;
     do {
       const { offset, next } = await lookup.calls.ask("findResult", { ...search, from }, limits);
       if (next === null) return offset;

@@ -265,3 +265,60 @@ test("a long history has pages, and outlasts its job's record", async () => {
   await world.run(world.core().replica.changeLogs({ trim: [[1, 1]] }));
   expect(await world.queue.history(0)).toHaveLength(205);
 });
+
+test("an erasure spares the job whose name is its key", async () => {
+  const world = await withEvents({ order: "none" });
+  await world.add(null, "1/0", "1/2", null, null);
+  await world.take();
+  await world.done(0, 1, 2, 3, 4);
+  for (const key of ["1/0", "1/2", "1/4", "1/99"]) await world.mails.erase(key);
+  await world.client.log("events").erase("1/3");
+  await world.cluster.until(async () => (await world.mails.erasures())[3]?.state === "done");
+  expect(await world.stored()).toMatchObject([{ offset: 0 }, { offset: 4 }]);
+  expect(await world.queue.history(0)).toHaveLength(1);
+});
+
+test("restored events catch up on the erasures that they have missed", async () => {
+  const world = await withEvents({ order: "none" });
+  const { cluster, client, mails } = world;
+  await client.createLog("mails", { tombstoneMs: 60_000 });
+  const copy = client.log("copy", { create: { keys: true } });
+  const runJobs = async (from: number, ...keys: string[]) => {
+    await world.add(...keys);
+    await world.take("a", { waitMs: 100 });
+    await world.done(...keys.map((_, at) => from + at));
+    for await (const record of client.log("events").consume({ from }))
+      await copy.produce(record.text(), { key: record.key ?? "", headers: record.headers });
+  };
+  await runJobs(0, "ada", "bob");
+  await mails.erase("ada");
+  await cluster.advance(1000);
+  await runJobs(3, "ada");
+  Object.assign(world.core().replica.state, { restored: { position: 0, leaderEpoch: 0 } });
+  await world.set({ events: "copy" });
+  await cluster.advance(1000);
+  const left = [];
+  for await (const { offset } of copy.consume()) left.push(offset);
+  expect(left).toEqual([1, 2]);
+  await cluster.advance(60_000);
+  await cluster.until(async () => (await mails.erasures())[0]?.state === "done");
+});
+
+test.each(["ada", null])("a result is never an event (key: %s)", async (key) => {
+  const world = await withEvents({ backoffMs: 0 });
+  const queue = world.mails.queue(named.name, { results: world.client.log("events") });
+  await world.add(key);
+  await world.take("a", { max: 1 });
+  await world.fail(0);
+  await world.set({ events: null });
+  await queue.work(() => "sent").ready;
+  const { record } = await queue.result(0, { waitMs: 10_000 });
+  expect(record?.text()).toBe("sent");
+  const queues = world.queues();
+  const find = queues.findResult.bind(queues);
+  const found = await world.run(find({ log: "events", queueId: 1, job: 0 }, {}));
+  expect(found.offset).toBe(record?.offset);
+  // An older leader answers like this.
+  queues.findResult = async (request) => find({ ...request, wantsEvent: true } as never, {});
+  expect((await queue.result(0)).record?.text()).toBe("sent");
+});
