@@ -31,6 +31,8 @@ const quote = "Put it in quotes.";
 const opaqueTags = ["tag:yaml.org,2002:set", "tag:yaml.org,2002:omap"];
 /** After a string or a bracket, a comment is a syntax error. Elsewhere, it joins an unquoted value. */
 const commentPattern = /^(?:-?\d[\d.eE+-]*|true|false|null)?\s*(?:\/[/*]|#)/;
+/** What other languages write into JSON, and numbers with a missing comma or a non-breaking space. */
+const nonJsonPattern = /^(?:NaN|-?Infinity|undefined|None|[-\d.]*\s[-\d.\s]*)$/;
 
 export class Misreadings {
   readonly #dialect: Dialect;
@@ -129,7 +131,14 @@ export class Misreadings {
     // A description's bytes are checked when it's read, and `describe` may print this character.
     if (!this.#dialect.isDescription && this.#text.slice(start, node.range?.[1]).includes("\ufffd"))
       this.#refuse(start, "a value that isn't UTF-8", "Save the file as UTF-8.");
-    if (type !== "PLAIN" || style === "block" || !commentPattern.test(source)) return;
+    if (type !== "PLAIN" || style === "block") return;
+    if (style === "json" && dataDepth > 0 && nonJsonPattern.test(source))
+      this.#refuse(
+        start,
+        "a value that JSON lacks, such as NaN",
+        "If it's a string, put it in quotes.",
+      );
+    if (!commentPattern.test(source)) return;
     // In YAML, `[//server/share, /*.js]` has two strings.
     if (style === "json" || /[\s"]|\/\*.*\*\//.test(source.slice(0, 1000)))
       this.#refuse(start, "a comment that would become part of a value", "Remove it.");

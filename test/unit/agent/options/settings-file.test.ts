@@ -31,6 +31,8 @@ test.each([
   ["a: !!set [s3cret]", "unknown tag"],
   ["a: !!omap [s3cret: 1]", "JSON lacks"],
   ["claims: [!!binary s3cret]", "JSON lacks"],
+  ['{ "claims": [NaN] }', "JSON lacks"],
+  ['{ "claims": [1 2] }', "JSON lacks"],
   ["a: *s3cret", "alias"],
   ["// s3cret\n{}", "comment"],
   ['{ // s3cret\n"a": 1 }', "comment"],
