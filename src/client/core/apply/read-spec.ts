@@ -123,9 +123,6 @@ function readSchedule(given: unknown, place: string): WantedSchedule {
     headersOfRules(rest);
     if (Array.isArray(rest["headers"])) throw invalid("headers must be names with values.");
     const headers = checkRecord({ ...rest, value: "" });
-    // The maps of gRPC lose this name, so the schedule would differ at each run.
-    if (Object.hasOwn(headers ?? {}, "__proto__"))
-      throw invalid("No header can be named __proto__.");
     return { ...rest, ...(headers && { headers }), ...messageOf({ value, encoding, json }) };
   });
 }

@@ -43,7 +43,8 @@ describe.each(clientKinds)("a client (%s)", (kind) => {
     const { client, log, apply } = open("values");
     await apply({});
     for (const value of ["", "\ufeffa", Uint8Array.of(255), json("a"), json(null), [1]]) {
-      const options = { headers: { z: "1", constructor: "2" }, priority: "low" } as const;
+      const headers = { z: "1", constructor: "2", ["__proto__"]: "3" };
+      const options = { headers, priority: "low" } as const;
       await client.log(log).schedule("__proto__", { everyMs: 36e5 }, value, options);
       expect(await apply({ schedules: { ["__proto__"]: { value, ...options } } })).toEqual([]);
     }
@@ -68,7 +69,6 @@ describe.each(clientKinds)("a client (%s)", (kind) => {
     [{ schedules: { s: { ...daily, timeZone: "Mars" } } }, "timeZone"],
     [{ schedules: { s: { ...daily, value: "x".repeat(5000) } } }, "limit is 4096"],
     [{ schedules: { s: { ...daily, encoding: "base64" } } }, "base64"],
-    [{ schedules: { s: { ...daily, headers: { ["__proto__"]: "" } } } }, "No header"],
   ])("changes nothing if the description has mistake %#", async (x, message) => {
     const { client, log } = open("first");
     await expect(client.apply({ logs: { [log]: {}, x } } as ClusterSpec)).rejects.toThrow(message);
