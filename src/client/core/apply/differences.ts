@@ -10,7 +10,7 @@ import type { Schedule } from "../../../common/api/schedules.js";
 import { ProglogError } from "../../../common/errors.js";
 import { defaultLogName } from "../log-lookup.js";
 import type { WantedQueue } from "./read-spec.js";
-import { ruleIn } from "./schedule-fields.js";
+import { defined, ruleIn } from "./schedule-fields.js";
 import { placeOf } from "./spec.js";
 import type { ScheduleSpec, SpecChange } from "./spec.js";
 
@@ -62,7 +62,8 @@ export function queueDifference(
   wanted: WantedQueue,
 ): Difference | undefined {
   const { from, ...settings } = wanted;
-  const before = old && { ...newerQueueDefaults, ...old };
+  // Over gRPC, a setting that an older server lacks is `undefined`.
+  const before = old && { ...newerQueueDefaults, ...defined(old) };
   // A queue that has only been looked at still takes `from`, so it's as dangerous as a new one.
   if (old !== undefined && old.provisional !== true) return differenceOf(before, settings);
   const hasRecords = log !== undefined && log.endOffset > log.startOffset;
@@ -81,7 +82,7 @@ export function scheduleDifference(
 
 /** Its fields are the settings that differ from their defaults. */
 export function queueDeletion(old: QueueStatus): Difference {
-  const own = Object.entries(old).filter(
+  const own = Object.entries(defined(old)).filter(
     ([name, value]) => name in prunedDefaults && value !== Reflect.get(prunedDefaults, name),
   );
   const counts = (["waiting", "active", "delayed", "dead"] as const)

@@ -1,8 +1,8 @@
 /**
  * Turns the differences between a description and the cluster into writes, without making them.
  *
- * Invariants: only `prune` deletes, and only queues and schedules of the described logs. Each write
- * can be repeated, by this program or by another.
+ * Invariants: only `prune` deletes, and only queues and schedules of the described logs
+ * (ADR-0102). Each write can be repeated, by this program or by another.
  */
 import { hasRules } from "../../../common/api/job-options.js";
 import { topicOf } from "../../../common/api/log-description.js";

@@ -108,7 +108,8 @@ function scheduleRulesOf(headers: ScheduleContent["headers"]): JobRules {
   return defined(rulesOf(headers));
 }
 
-function defined(fields: object): object {
+/** Leaves out the fields that are `undefined`. */
+export function defined(fields: object): object {
   return Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined));
 }
 

@@ -185,6 +185,19 @@ describe.each(clientKinds)("a client (%s)", (kind) => {
     expect(warnings).toEqual([expect.stringContaining("too old to list schedules")]);
   });
 
+  test("doesn't reset the settings that an older server lacks", async () => {
+    const { client, apply } = open("lacking");
+    await apply({ queues: { q: {}, r: {} } });
+    intercept(client, async (name, send) => {
+      const answer = await send();
+      if (name === "listQueues")
+        for (const queue of (answer as { queues: object[] }).queues)
+          Object.assign(queue, { priorities: undefined });
+      return answer;
+    });
+    expect((await apply({ queues: { q: {} } }, prune)).map(({ fields }) => fields)).toEqual([{}]);
+  });
+
   test("warns once for each log without prune", async () => {
     const { log, apply, warnings } = open("warning");
     const schedules = Object.fromEntries(Array.from("abcdefs", (name) => [name, yearly]));
