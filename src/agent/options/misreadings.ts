@@ -86,7 +86,7 @@ export class Misreadings {
     const [name, start] = [this.#nameOf(key), startOf(key)];
     const isMerge = name === "<<" && isScalar(key) && key.type === "PLAIN";
     if (isMerge && key.value === name && !this.#dialect.isDescription)
-      this.#refuse(start, "a merge key (<<)", "This kind of file has none, so repeat the fields.");
+      this.#refuse(start, "a merge key (<<)", "Repeat the fields instead.");
     // `{ price: 1,50 }` has the price 1, and a key 50.
     if (
       value === null &&

@@ -50,7 +50,7 @@ export async function applyFile(plan: Plan, session: Session): Promise<number> {
   const changes = await applyUntilStopped(file, plan, session, async ({ made, unsure, all }) => {
     await print(made);
     for (const change of unsure)
-      surroundings.complain(`Begun, but not confirmed: ${titleOf(change)}.`);
+      surroundings.complain(`Started, but not confirmed: ${titleOf(change)}.`);
     surroundings.complain(`Stopped after ${made.length} of ${counted(all.length, "change")}.`);
   });
   await print(changes);

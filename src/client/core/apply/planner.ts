@@ -24,7 +24,13 @@ import {
 } from "./differences.js";
 import { checkAt, placed } from "./read-spec.js";
 import type { WantedQueue } from "./read-spec.js";
-import { bytesOf, merged, scheduleFields, withDefaults } from "./schedule-fields.js";
+import {
+  bytesOf,
+  checkedPartsOf,
+  merged,
+  scheduleFields,
+  withDefaults,
+} from "./schedule-fields.js";
 import type { WantedSchedule } from "./schedule-fields.js";
 import { placeOf } from "./spec.js";
 import { isDenied, unless } from "./stored.js";
@@ -47,6 +53,8 @@ interface PlannerParts {
 export class Planner {
   readonly #parts: PlannerParts;
   readonly #wantedLinks = new EventLinks();
+  /** The leader's checks of schedules, by log and `checkedPartsOf`. */
+  readonly #checks = new Map<string, Promise<unknown>>();
 
   constructor(parts: PlannerParts) {
     this.#parts = parts;
@@ -181,7 +189,11 @@ export class Planner {
     const { message, ...fields } = next;
     const request = { ...fields, log, logId: ofLog?.id, name, value: bytesOf(message) };
     // Only the leader can judge a rule and a size. It does so before it looks for the log.
-    await stored.ask("putSchedule", { ...request, logId: noLogId }).catch((error: unknown) => {
+    const key = `${log} ${checkedPartsOf(next)}`;
+    const check =
+      this.#checks.get(key) ?? stored.ask("putSchedule", { ...request, logId: noLogId });
+    this.#checks.set(key, check);
+    await check.catch((error: unknown) => {
       if (!hasCode(error, "unknown-log") && !(dryRun && isDenied(error)))
         throw placed(placeOf(subject), error);
     });

@@ -83,6 +83,14 @@ export function withDefaults(
   return { ...old, key: name, headers: {}, ...(cron !== undefined && { timeZone: undefined }) };
 }
 
+/** If two schedules agree in this, the leader accepts both or neither: their rules and sizes. */
+export function checkedPartsOf(schedule: WholeSchedule): string {
+  const { message, json, key, headers } = schedule;
+  const mayBeBadJson = json && valueFields(schedule).encoding !== undefined;
+  const value = mayBeBadJson ? message : atob(message).length;
+  return JSON.stringify([ruleIn(schedule), value, new TextEncoder().encode(key).length, headers]);
+}
+
 /** Describes a schedule, without the fields that have their defaults. */
 export function scheduleFields(name: string, schedule: WholeSchedule): ScheduleSpec {
   const rules = scheduleRulesOf(schedule.headers);

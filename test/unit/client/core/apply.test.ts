@@ -75,6 +75,22 @@ describe.each(clientKinds)("a client (%s)", (kind) => {
     expect(await client.logs({ prefix: log })).toEqual([]);
   });
 
+  test("finds a bad schedule among similar good ones", async () => {
+    const { apply } = open("similar");
+    const [good, long] = [{ cron: "@daily", value: 1, key: "k" }, "x".repeat(5000)];
+    const notJson = { value: btoa("x"), encoding: "base64", json: true } as const;
+    for (const flaw of [
+      { cron: "@never" },
+      { value: long },
+      { key: long },
+      { headers: { long } },
+      notJson,
+    ]) {
+      const schedules = { good, bad: { ...good, ...flaw } };
+      await expect(apply({ schedules }, { dryRun: true })).rejects.toThrow("schedules.bad");
+    }
+  });
+
   test("needs force to delete records or to run old jobs", async () => {
     const { client, log, apply } = open("danger");
     await apply({ retentionMs: "2d" });
