@@ -29,9 +29,9 @@ interface Place {
 const quote = "Put it in quotes.";
 /** YAML's types that would pass as empty objects. */
 const opaqueTags = ["tag:yaml.org,2002:set", "tag:yaml.org,2002:omap"];
-/** After a string or a bracket, a comment is a syntax error. Elsewhere, it joins an unquoted value. */
+/** After a string or a bracket, a comment is a syntax error. Elsewhere, it joins a value. */
 const commentPattern = /^(?:-?\d[\d.eE+-]*|true|false|null)?\s*(?:\/[/*]|#)/;
-/** What other languages write into JSON, and numbers with a missing comma or a non-breaking space. */
+/** What other languages write into JSON, and numbers with a missing comma or an odd space. */
 const nonJsonPattern = /^(?:NaN|-?Infinity|undefined|None|[-\d.]*\s[-\d.\s]*)$/;
 
 export class Misreadings {

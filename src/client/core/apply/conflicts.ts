@@ -115,7 +115,7 @@ function bondsOf(logs: readonly LogDescription[], queues: readonly Queue[]): Lin
   const users = new Map(queues.map(({ log, events }) => [events, log]));
   return logs.flatMap(({ name: events, eventsOf, endOffset }) => {
     if (eventsOf !== undefined) return { log: names.get(eventsOf) ?? "another log", events };
-    // Release 0.7.0 doesn't show `eventsOf`, so records count as events while a queue names the log.
+    // Release 0.7.0 lacks `eventsOf`, so records count as events while a queue names the log.
     const log = endOffset > 0 ? users.get(events) : undefined;
     return log === undefined ? [] : { log, events };
   });

@@ -145,7 +145,7 @@ export class Planner {
     return { subject, change: { ...subject, ...difference }, writes };
   }
 
-  /** Turns a queue's events off in advance, if the leader would otherwise refuse those of another. */
+  /** Turns a queue's events off in advance, if the leader would otherwise refuse another's. */
   #release(queue: InQueue, old: QueueStatus | undefined): Step["writes"] {
     if (old === undefined || this.#wantedLinks.conflictWith(old) === undefined) return {};
     const request = { ...queue, settings: { events: null } };
