@@ -2,8 +2,8 @@
  * Streams of appends over the simulated network, for clients and between nodes. They replace only
  * the gRPC call. The client's producers and the nodes' relay are production code.
  *
- * A node handles a message as its gRPC service does, with the same codec and checks, so the caller gets
- * the same error codes and outcomes.
+ * A node handles a message as its gRPC service does, with the same codec and checks, so the
+ * caller gets the same error codes and outcomes.
  */
 import { EventEmitter } from "node:events";
 

@@ -1,4 +1,7 @@
-/** The messages of Consume and ConsumeBatches, for real and simulated channels. */
+/**
+ * The messages of Consume and ConsumeBatches. Real and simulated channels share them, so that a
+ * node gets the same requests from both.
+ */
 import { ProglogError } from "../../../common/errors.js";
 import { formatFor } from "../../../common/formats.js";
 import type { LogRecord } from "../../../common/record.js";

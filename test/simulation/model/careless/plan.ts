@@ -8,7 +8,7 @@ import type { FaultClass, Plan } from "../../plan.js";
 
 export const recordBytesMax = 1024;
 
-/** What a call may have, with the shares of such calls that a seed chooses from. */
+/** The traits of calls, each with the shares of such calls that a seed chooses from. */
 const traitRates = {
   idempotencyKey: [0, 0.1, 0.5, 0.9],
   expectedOffset: [0, 0, 0.05, 0.2],
