@@ -23,6 +23,15 @@ test("appends are refused until a majority has room, and a finding names the oth
   expect(await client.produce("x")).toMatchObject({ offset: 0 });
 });
 
+test("a full leader hands over by itself, but only once a majority has room", async () => {
+  const { cluster, client } = await withFull("n1", "n2");
+  await cluster.advance(6000);
+  expect(cluster.leader()?.name).toBe("n1");
+  cluster.node("n2").healDisk();
+  await cluster.advance(4000);
+  expect(await client.produce("x", { timeoutMs: 1000 })).toMatchObject({ offset: 0 });
+});
+
 test("a rewrite may use the reserve of full voters, but no more", async () => {
   const { cluster } = await withFull("n2", "n3");
   const disk = simulatedOf({ name: "n1" }).life?.core.replica.disk;
