@@ -5,6 +5,9 @@
  * A pre-vote is called a poll here. It changes nothing on either side. A vote is durable before it
  * is sent, and a candidate's own vote counts once it is durable. An answer counts only in the term
  * of its request, once per node, and only from a voter of the candidate's own configuration.
+ *
+ * Votes may take longer than an election timeout on slow disks. So a candidate keeps counting them
+ * while it polls for the next term, and a voter that is still syncing its vote refuses that poll.
  */
 import { assert } from "../common/assert.js";
 import type { NodeId, TimeoutNow, VoteRequest, VoteResponse } from "./message.js";
@@ -38,6 +41,11 @@ function mayCampaign(state: RaftState): boolean {
   return state.configurations.some(({ configuration }) => isIn(configuration.voters, state.id));
 }
 
+/** False if a new vote would have to wait behind an earlier one, or for a disk that hangs. */
+function canStoreVote(state: RaftState): boolean {
+  return state.hardStateToken <= state.durableToken && !isDiskStalled(state);
+}
+
 /**
  * Handles a tick on a node that doesn't lead. After an election timeout, the node campaigns or
  * forgets the silent leader.
@@ -51,14 +59,13 @@ export function tickElection(state: RaftState): void {
   const { voters } = state.configuration;
   const isAlone = state.role === "follower" && state.isVoter && voters.length === 1;
   if (silentTicks < state.electionTimeoutTicks && !isAlone) return;
-  if (mayCampaign(state)) {
-    if (!isDiskStalled(state) && !isYielding(state)) campaign(state, false);
-    else becomeFollower(state, state.term, null);
+  if (mayCampaign(state) && canStoreVote(state) && !isYielding(state)) {
+    campaign(state, false);
     return;
   }
-  // A learner or removed node never campaigns, but it mustn't send clients to a dead leader.
+  // A node that doesn't campaign still mustn't send clients to a dead leader.
   if (state.leaderId !== null) becomeFollower(state, state.term, null);
-  else state.resetElectionTimer();
+  state.resetElectionTimer();
 }
 
 /** A leader steps down if it doesn't hear a quorum (rule R-E8), or if entries stall. */
@@ -79,16 +86,15 @@ function campaign(state: RaftState, isTransfer: boolean): void {
   rejectForwardedReads(state);
   state.leaderId = null;
   state.transferCampaign = isTransfer;
-  for (const id of state.spareBytes.keys()) if (id !== state.id) state.spareBytes.delete(id);
-  state.votes.clear();
-  state.resetElectionTimer();
-  if (isTransfer) {
-    becomeCandidate(state);
-    return;
+  if (state.role !== "candidate") {
+    for (const id of state.spareBytes.keys()) if (id !== state.id) state.spareBytes.delete(id);
+    state.role = "preCandidate";
   }
-  state.role = "preCandidate";
-  state.votes.set(state.id, true);
-  if (!maybeWin(state)) requestVotes(state, true);
+  state.preVotes.clear();
+  state.preVotes.set(state.id, true);
+  state.resetElectionTimer();
+  if (isTransfer || isGranted(state, state.preVotes)) becomeCandidate(state);
+  else requestVotes(state, true);
 }
 
 /** The target of a transfer campaigns without a poll, if it is a voter that follows the sender. */
@@ -102,6 +108,7 @@ function becomeCandidate(state: RaftState): void {
   state.roleCause = state.transferCampaign ? "handover" : "leader-silent";
   state.setHardState(state.term + 1, state.id);
   state.votes.clear();
+  state.preVotes.clear();
   state.ownVoteToken = state.stepToken;
   state.resetElectionTimer();
   requestVotes(state, false);
@@ -126,13 +133,8 @@ function requestVotes(state: RaftState, preVote: boolean): void {
   }
 }
 
-/** Once a quorum has said yes, a poll becomes a campaign and a candidate becomes leader. */
-function maybeWin(state: RaftState): boolean {
-  const { voters } = state.configuration;
-  if (!hasQuorum(voters, (id) => state.votes.get(id) === true)) return false;
-  if (state.role === "preCandidate") becomeCandidate(state);
-  else becomeLeader(state);
-  return true;
+function isGranted(state: RaftState, answers: ReadonlyMap<NodeId, boolean>): boolean {
+  return hasQuorum(state.configuration.voters, (id) => answers.get(id) === true);
 }
 
 function becomeLeader(state: RaftState): void {
@@ -143,7 +145,8 @@ function becomeLeader(state: RaftState): void {
   state.readRound = 0;
   state.confirmedRound = 0;
   state.uncommittedBytes = 0;
-  state.diskTrial = undefined;
+  state.preVotes.clear();
+  state.stall = undefined;
   followConfiguration(state);
   // A new leader doesn't know what is committed. It learns this once an entry of its own term is
   // committed (Raft §5.4.2, §8).
@@ -151,19 +154,21 @@ function becomeLeader(state: RaftState): void {
   appendNoop(state);
 }
 
-/** Counts the candidate's own vote once it is durable. */
+/** Counts the candidate's own vote once it is durable. Its requests only leave now. */
 export function noteOwnVoteDurable(state: RaftState): void {
   if (state.role !== "candidate" || state.ownVoteToken > state.durableToken) return;
   if (state.votes.has(state.id)) return;
   state.votes.set(state.id, true);
-  maybeWin(state);
+  state.electionTick = state.tickCount;
+  if (isGranted(state, state.votes)) becomeLeader(state);
 }
 
 /** Answers a vote request or a poll (Raft §5.2, §5.4.1). The request's term is already checked. */
 export function handleVoteRequest(state: RaftState, request: VoteRequest): void {
   const isCurrent = state.log.isUpToDate(request.lastIndex, request.lastTerm);
   if (request.preVote) {
-    const granted = request.term > state.term && isCurrent && !isLeaderFresh(state);
+    const granted =
+      request.term > state.term && isCurrent && !isLeaderFresh(state) && canStoreVote(state);
     respond(state, request, granted, granted ? request.term : state.term, 0);
     return;
   }
@@ -204,16 +209,19 @@ function respond(
 export function handleVoteResponse(state: RaftState, response: VoteResponse): void {
   hearSlowLeaders(state, response);
   const askedTerm = response.preVote ? state.term + 1 : state.term;
-  const isAwaited = state.role === (response.preVote ? "preCandidate" : "candidate");
+  const isAwaited = response.preVote ? state.preVotes.has(state.id) : state.role === "candidate";
   if (!isAwaited || (response.granted && response.term !== askedTerm)) return;
-  if (state.votes.has(response.from)) return;
-  state.votes.set(response.from, response.granted);
-  if (response.granted) {
-    maybeWin(state);
+  const answers = response.preVote ? state.preVotes : state.votes;
+  if (answers.has(response.from)) return;
+  answers.set(response.from, response.granted);
+  if (isGranted(state, answers)) {
+    if (response.preVote) becomeCandidate(state);
+    else becomeLeader(state);
     return;
   }
-  const { voters } = state.configuration;
-  const isLost = hasQuorum(voters, (id) => state.votes.get(id) === false);
+  // Voters that refuse a candidate's poll may be syncing their votes for it.
+  if (response.granted || (response.preVote && state.role === "candidate")) return;
+  const isLost = hasQuorum(state.configuration.voters, (id) => answers.get(id) === false);
   if (isLost) becomeFollower(state, state.term, null);
   else if (!response.preVote) state.shortenElectionTimer();
 }

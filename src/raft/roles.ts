@@ -13,6 +13,9 @@ import type { RaftState } from "./state.js";
  *
  * Within the same term, the node keeps its vote. Otherwise it could vote twice (rule R-E2).
  *
+ * A newer term alone doesn't restart the election timer (Raft, figure 2). Otherwise, candidates
+ * that can't win would keep delaying the node that can.
+ *
  * @param cause Why the node steps down, if it leads.
  */
 export function becomeFollower(
@@ -23,6 +26,7 @@ export function becomeFollower(
 ): void {
   const isReplaced = term > state.term;
   if (isReplaced) state.setHardState(term, null);
+  if (state.role === "leader" || leaderId !== null) state.resetElectionTimer();
   if (state.role === "leader") {
     state.roleCause = cause;
     endLeadership(state, isReplaced);
@@ -30,9 +34,9 @@ export function becomeFollower(
   state.role = "follower";
   state.leaderId = leaderId;
   state.votes.clear();
+  state.preVotes.clear();
   state.transferCampaign = false;
   rejectForwardedReads(state);
-  state.resetElectionTimer();
 }
 
 function endLeadership(state: RaftState, isReplaced: boolean): void {

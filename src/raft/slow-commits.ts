@@ -48,12 +48,14 @@ export function checkCommits(state: RaftState): void {
   if (tick - state.slowLeaders.tick < pauseTicks(state)) return;
   // Full disks may not store the votes or the first entry of another leader, and reads need those.
   if (blockingVoters(state).length > 0) return;
+  const lastResortTicks = options.slowTimeoutsMax * options.electionTicks;
   // A voter that this leader doesn't hear is probably down, but the others may still reach it.
-  const isLastResort = slowTicks > options.slowTimeoutsMax * options.electionTicks;
+  const isLastResort = slowTicks > lastResortTicks;
   if (!isLastResort && !hasQuorum(state.configuration.voters, (id) => state.isHeard(id))) return;
   const successor = nextVoter(state) ?? furthestVoter(state);
-  if (successor === undefined || isFull(state, successor)) return;
-  sendTimeoutNow(state, successor);
+  // The only voter leaves if its disk hangs, so that it no longer reports that it's ready.
+  if (successor === undefined ? waitTicks <= lastResortTicks : isFull(state, successor)) return;
+  if (successor !== undefined) sendTimeoutNow(state, successor);
   state.slowLeaders = { tick, count: slowLeaderCount(state) + 1 };
   state.yielded = { tick, term };
   becomeFollower(state, term, null, "commits-slow");

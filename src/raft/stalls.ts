@@ -1,13 +1,12 @@
 /**
  * A leader that hears a quorum, but whose entries aren't stored (rules R-E9, R-E13).
  *
- * An election makes no disk or link faster, and fails the appends that wait. So a leader leaves
- * early only if there is a sign that another would do better: the others commit while its own disk
- * hangs, or its entries get lost. Without such a sign, slow-commits.ts decides, and
- * `slowTimeoutsMax` is the last resort.
+ * A leader is stalled if its own disk, or the followers that it needs for a quorum, have stored
+ * nothing for an election timeout. An election makes no disk faster, and fails the appends that
+ * wait. So it only leaves if, for two more timeouts, the other voters could form a quorum without
+ * it. If all disks pause together, they can't, and slow-commits.ts decides.
  */
 import type { NodeId } from "./message.js";
-import type { Progress } from "./progress.js";
 import { hasQuorum } from "./quorum.js";
 import { appendNoop } from "./replication.js";
 import { becomeFollower } from "./roles.js";
@@ -18,18 +17,16 @@ import { furthestVoter, sendTimeoutNow } from "./transfer.js";
 
 /** Times in election timeouts. */
 const stall = {
-  /** How long a disk may hang after the others have shown that theirs work. */
-  outrun: 2,
-  /** How long a quorum may store nothing while entries get lost. */
-  patience: 5,
+  /** How long a stalled leader stays while the others could form a quorum. */
+  patience: 2,
   /**
-   * The patience doubles with each recent stall, at most this often, because a large entry must
-   * get through in the end.
+   * The patience doubles each time that the node leaves, at most this often. The silent voters may
+   * be down, and then the slow ones must get the time that they need.
    */
   doublingsMax: 4,
-  /** A stall is recent for this long. */
-  recent: 600,
-  /** Then the node doesn't campaign for this long. With the longest log, it would win again. */
+  /** The doublings are forgotten after this long without a stall. */
+  recent: 100,
+  /** A node that has left doesn't campaign for this long. With the longest log, it would win. */
   yields: 5,
 } as const;
 
@@ -61,63 +58,54 @@ export function remindFollower(state: RaftState, id: NodeId): void {
 
 /** Leader: called at each tick. */
 export function checkStalls(state: RaftState): void {
-  if (isDiskStalled(state)) checkDisk(state);
-  else state.diskTrial = undefined;
-  if (state.role === "leader") checkEntries(state);
+  for (const progress of state.progress.values()) {
+    const isExcused = progress.matchIndex >= state.log.lastIndex || progress.state === "snapshot";
+    if (isExcused) progress.noteAdvance(state.tickCount);
+  }
+  if (isDiskStalled(state) || areFollowersStalled(state)) maybeLeave(state);
+  else state.stall = undefined;
   if (state.role === "leader") checkCommits(state);
 }
 
-/**
- * Hands over if only this disk hangs. It takes a new entry to show that, because the others may
- * have stored the older ones just before all disks paused.
- */
-function checkDisk(state: RaftState): void {
-  const { tickCount, options } = state;
-  state.diskTrial ??= { index: appendNoop(state), openTick: tickCount };
-  if (state.commitIndex < state.diskTrial.index) state.diskTrial.openTick = tickCount;
-  const isOutrun = tickCount - state.diskTrial.openTick > stall.outrun * options.electionTicks;
-  if (!isOutrun && stalledTicks(state) <= options.slowTimeoutsMax * options.electionTicks) return;
-  // If the disks are full, no other leader would do better, and this one still serves reads.
-  if (!isOutrun && blockingVoters(state).length > 0) return;
-  const successor = isOutrun ? furthestVoter(state) : undefined;
-  if (successor !== undefined && !isFull(state, successor)) sendTimeoutNow(state, successor);
-  becomeFollower(state, state.term, null, "disk-stalled");
+/** Heartbeats travel apart from entries, and need no disk, so they arrive while nothing commits. */
+function areFollowersStalled(state: RaftState): boolean {
+  const { tickCount, progress, options, configuration } = state;
+  const isLate = (id: NodeId): boolean =>
+    tickCount - (progress.get(id)?.advancedTick ?? tickCount) > options.electionTicks;
+  const stores = (id: NodeId): boolean => !isLate(id) && progress.get(id)?.state !== "snapshot";
+  // A snapshot may take long. Waiting for one is no reason to step down, and no reason to stay.
+  if (hasQuorum(configuration.voters, stores)) return false;
+  return configuration.voters.some(({ id }) => state.isHeard(id) && isLate(id));
 }
 
-/**
- * Steps down if no quorum stores the entries that it lacks. Heartbeats travel apart from entries,
- * so they can arrive while nothing commits.
- */
-function checkEntries(state: RaftState): void {
-  const { tickCount, stalls, options } = state;
-  for (const progress of state.progress.values()) {
-    const isExcused = progress.matchIndex >= state.log.lastIndex || progress.state === "snapshot";
-    if (isExcused) progress.noteAdvance(tickCount);
+/** False if a voter was sent the entry at `index`, answers, and still hasn't stored it. */
+function couldStore(state: RaftState, id: NodeId, index: number): boolean {
+  const progress = state.progress.get(id);
+  if (progress === undefined) return false;
+  // Others may reach it. But if it's down, full disks can't elect a leader, and reads need one.
+  if (!state.isHeard(id)) return blockingVoters(state).length === 0;
+  const isUnserved = progress.hasLostEntries || progress.loading || progress.state === "snapshot";
+  return isUnserved || progress.matchIndex >= index;
+}
+
+function maybeLeave(state: RaftState): void {
+  const { tickCount: tick, options, stalls, term } = state;
+  const isOwnDisk = isDiskStalled(state);
+  // The others may have stored the older entries just before all disks paused.
+  state.stall ??= { index: isOwnDisk ? appendNoop(state) : state.log.lastIndex, sinceTick: tick };
+  const { index, sinceTick } = state.stall;
+  if (!hasQuorum(state.configuration.voters, (id) => couldStore(state, id, index))) {
+    state.stall.sinceTick = tick;
+    return;
   }
-  const isRecent = tickCount - stalls.tick < stall.recent * options.electionTicks;
-  const count = isRecent ? Math.min(stalls.count, stall.doublingsMax) : 0;
-  const isHeard = ({ heardTick }: Progress): boolean =>
-    tickCount - heardTick <= options.electionTicks;
-  const isOverdue = (progress: Progress): boolean => {
-    const isOnlySlow = isHeard(progress) && !progress.hasLostEntries;
-    const timeouts = isOnlySlow ? options.slowTimeoutsMax : stall.patience;
-    return tickCount - progress.advancedTick > timeouts * 2 ** count * options.electionTicks;
-  };
-  const isStalled = (id: NodeId): boolean => {
-    const progress = state.progress.get(id);
-    // A full voter would store no more for another leader.
-    if (progress === undefined || (isFull(state, id) && !progress.hasLostEntries)) return false;
-    return isHeard(progress) && isOverdue(progress);
-  };
-  const advances = (id: NodeId): boolean => {
-    const progress = state.progress.get(id);
-    if (progress === undefined) return id === state.id;
-    return progress.state !== "snapshot" && !isOverdue(progress);
-  };
-  // A snapshot may take long. Waiting for one is no reason to step down, and no reason to stay.
-  const { voters } = state.configuration;
-  if (hasQuorum(voters, advances) || !voters.some(({ id }) => isStalled(id))) return;
-  state.stalls = { tick: tickCount, count: count + 1 };
-  state.yielded = { tick: tickCount, term: state.term };
-  becomeFollower(state, state.term, null, "entries-stalled");
+  if (tick - stalls.tick > stall.recent * options.electionTicks) stalls.count = 0;
+  stalls.tick = tick;
+  if (tick - sinceTick <= stall.patience * 2 ** stalls.count * options.electionTicks) return;
+  stalls.count = Math.min(stalls.count + 1, stall.doublingsMax);
+  const successor = furthestVoter(state);
+  const hasStored = (id: NodeId): boolean => (state.progress.get(id)?.matchIndex ?? 0) >= index;
+  if (successor !== undefined && hasStored(successor) && !isFull(state, successor))
+    sendTimeoutNow(state, successor);
+  state.yielded = { tick, term };
+  becomeFollower(state, term, null, isOwnDisk ? "disk-stalled" : "entries-stalled");
 }

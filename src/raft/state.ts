@@ -149,6 +149,8 @@ export class RaftState {
 
   /** Answers to this campaign: whether each node granted its vote. */
   readonly votes = new Map<NodeId, boolean>();
+  /** Answers to the poll for the next term, with this node's own. Empty unless it polls. */
+  readonly preVotes = new Map<NodeId, boolean>();
   /** Token under which this candidate's own vote becomes durable. */
   ownVoteToken = 0;
   /** True if a leadership transfer started this campaign. */
@@ -162,10 +164,7 @@ export class RaftState {
   termStartIndex = 0;
   uncommittedBytes = 0;
   transfer: Transfer | null = null;
-  /**
-   * When this node last stepped down because its entries didn't arrive, and how often it has done
-   * so recently.
-   */
+  /** When this node was last stalled as the leader, and how often it has recently left for that. */
   stalls = { tick: -Infinity, count: 0 };
   /** When, and in which term, this node last stepped down to let another one try. */
   yielded = { tick: -Infinity, term: -1 };
@@ -178,10 +177,10 @@ export class RaftState {
   /** Leader only: the last tick at which no entry had waited for half of `commitTicksMax`. */
   timelyTick = 0;
   /**
-   * Leader only, while its disk is stalled: the no-op that tries the other disks, and the last tick
-   * at which it wasn't committed.
+   * Leader only, while it's stalled (stalls.ts): the entry that tests the other disks, and since
+   * when the other voters could have formed a quorum.
    */
-  diskTrial: { readonly index: number; openTick: number } | undefined;
+  stall: { readonly index: number; sinceTick: number } | undefined;
 
   readRound = 0;
   /** Tick at which the latest round began. */

@@ -91,7 +91,7 @@ export const coreMutants: readonly Mutant[] = [
         file: "src/raft/election.ts",
         find: "  requestVotes(state, false);\n",
         replace:
-          "  requestVotes(state, false);\n  state.votes.set(state.id, true);\n  maybeWin(state);\n",
+          "  requestVotes(state, false);\n  state.votes.set(state.id, true);\n  if (isGranted(state, state.votes)) becomeLeader(state);\n",
       },
     ],
   },

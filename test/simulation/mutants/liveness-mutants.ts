@@ -19,6 +19,7 @@ export const livenessMutants: readonly Mutant[] = [
     name: "leader-with-hung-disk-stays",
     why: "the leader can't read what a member lacks, so nothing commits",
     replace: 'if (state.role === "leader" && !isDiskStalled(state)) checkCommits(state);',
+    also: [{ file: check.file, find: " || progress.loading", replace: "" }],
   },
   {
     name: "only-the-leaders-disk-is-checked",

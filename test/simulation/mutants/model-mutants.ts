@@ -94,8 +94,8 @@ export const modelMutants: readonly Mutant[] = [
     why: "a pause of all disks causes an election",
     family: "slow",
     file: "src/raft/stalls.ts",
-    find: "if (state.commitIndex < state.diskTrial.index) state.diskTrial.openTick = tickCount;",
-    replace: "",
+    find: "return isUnserved || progress.matchIndex >= index;",
+    replace: "return true;",
   },
   {
     name: "unanswered-entries-are-sent-again",
@@ -111,7 +111,7 @@ export const modelMutants: readonly Mutant[] = [
     rule: "R-E13",
     why: "a leader whose entries don't arrive stays, and nothing commits",
     file: "src/raft/stalls.ts",
-    find: 'if (state.role === "leader") checkEntries(state);',
+    find: " || areFollowersStalled(state)",
     replace: "",
     needs: ({ faults, healsQuorumFirst }) => healsQuorumFirst && faults.has("silent-connections"),
     also: [

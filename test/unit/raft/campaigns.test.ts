@@ -114,10 +114,43 @@ describe("a candidate", () => {
     core.sync();
     core.tick(refusedAt);
     core.voteAnswer({ granted: false });
-    core.tick(pollsAt - refusedAt - 1);
+    expect(sent(core.tick(pollsAt - refusedAt - 1), "voteRequest")).toEqual([]);
+    expect(sent(core.tick(), "voteRequest")[0]).toMatchObject({ preVote: true, term: 2 });
+  });
+
+  test("wins with a vote that arrives after its next polls were refused", () => {
+    const core = new LoneCore();
+    core.tick(10);
+    core.voteAnswer({ term: 1, preVote: true });
+    expect(sent(core.tick(35), "voteRequest")).toEqual([]);
+    core.sync();
+    expect(sent(core.tick(9), "voteRequest")).toEqual([]);
+    core.tick(30);
+    for (const from of core.others) core.voteAnswer({ from, preVote: true, granted: false });
+    core.voteAnswer({});
+    expect(core.raft.status()).toMatchObject({ role: "leader", term: 1 });
+  });
+
+  test("that has won ignores a late yes to its next poll", () => {
+    const core = new LoneCore();
+    core.tick(10);
+    core.voteAnswer({ term: 1, preVote: true });
+    core.sync();
+    core.tick(10);
+    core.voteAnswer({});
+    core.voteAnswer({ from: "3", term: 2, preVote: true });
+    expect(core.raft.status()).toMatchObject({ role: "leader", term: 1 });
+  });
+
+  test("needs its newest vote to be durable, not only an earlier write", () => {
+    const core = new LoneCore();
+    core.append();
+    core.receive({ type: "timeoutNow", ...core.head });
+    core.voteAnswer({});
+    core.step({ type: "persisted", token: core.token - 1 });
     expect(core.raft.role).toBe("candidate");
-    core.tick();
-    expect(core.raft.role).toBe("preCandidate");
+    core.sync();
+    expect(core.raft.role).toBe("leader");
   });
 
   test("doesn't poll again any sooner because its poll was refused", () => {
@@ -152,6 +185,29 @@ describe("a voter", () => {
     expect(sent(answers, "voteResponse")).toMatchObject([{ granted: false }, { granted: true }]);
     core.tick();
     expect(core.raft.role).toBe("preCandidate");
+  });
+
+  test("doesn't put off its own campaign for a stale candidate of a newer term", () => {
+    const core = new LoneCore();
+    core.append({ entries: commands(1, 1) });
+    core.sync();
+    core.tick(19);
+    expect(sent(core.askVote({ term: 2 }), "voteResponse")).toMatchObject([{ granted: false }]);
+    core.sync();
+    expect(sent(core.tick(), "voteRequest")[0]).toMatchObject({ preVote: true, term: 3 });
+  });
+
+  test.each(["vote", "entry"])("refuses polls while its disk hangs on a %s", (kind) => {
+    const core = new LoneCore();
+    core.append();
+    core.sync();
+    if (kind === "entry") core.append({ entries: commands(1, 1) });
+    core.tick(11);
+    if (kind === "vote") core.askVote({ term: 2 });
+    const poll = { term: 3, preVote: true, lastIndex: 1, lastTerm: 1 };
+    expect(sent(core.askVote(poll), "voteResponse")).toMatchObject([{ granted: false }]);
+    core.sync();
+    expect(sent(core.askVote(poll), "voteResponse")).toMatchObject([{ granted: true }]);
   });
 
   test("refuses a poll for a term that it has already entered", () => {

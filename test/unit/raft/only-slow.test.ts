@@ -24,7 +24,8 @@ test.each([
 ])("the leader stays if all disks pause %s the followers store its entry", (_, index) => {
   const core = new LoneCore().lead();
   core.propose(1);
-  run(core, 590, index);
+  // Until its commits have taken longer than clients wait.
+  run(core, 660, index);
   expect(core.raft.status()).toMatchObject({ role: "leader", lastIndex: 3 });
   run(core, 20, index);
   expect(core.raft.role).toBe("follower");
@@ -46,6 +47,16 @@ test("the leader hands over if only its disk hangs", () => {
   run(core, 11, 2);
   expect(sent(run(core, 22, 3), "timeoutNow")).toHaveLength(1);
   expect(core.raft.role).toBe("follower");
+});
+
+test("the leader hands over if its disk hangs, and it hears only one follower", () => {
+  const core = new LoneCore().lead();
+  core.propose(1);
+  const effects = Array.from({ length: 33 }, () => [
+    ...core.tick(),
+    ...core.appendAnswer({ from: "3", index: core.raft.status().lastIndex }),
+  ]);
+  expect(sent(effects.flat(), "timeoutNow")).toMatchObject([{ to: "3" }]);
 });
 
 test("entries that are still on their way aren't sent again", () => {

@@ -48,6 +48,27 @@ test("a voter needs room for the entries that it still lacks", () => {
   expect(core.raft.blockingVoters(neededBytes)).toEqual([]);
 });
 
+test("a voter that is installing a snapshot doesn't count as having room", () => {
+  const core = new LoneCore().win();
+  core.appendAnswer({ from: "2", index: 1, spareBytes: 0 });
+  core.step({ type: "applied", index: 1 });
+  core.step({ type: "compact", index: 1 });
+  core.appendAnswer({ from: "3", index: 0 });
+  expect(core.raft.status().followers[1]).toMatchObject({ state: "snapshot", keepsUp: false });
+  expect(core.raft.blockingVoters(() => 0)).toEqual(["2"]);
+  core.appendAnswer({ from: "3", index: 1 });
+  expect(core.raft.blockingVoters(() => 0)).toEqual([]);
+});
+
+test("a leader that a full voter delays doesn't count on the silent ones to do better", () => {
+  const core = waitingLeader(["1", "2", "3", "4", "5"]);
+  core.sync();
+  for (let tick = 0; tick < 200; tick += 1) {
+    core.appendAnswer({ from: "3", index: 2 });
+    expect(run(core, { 2: 0 }, 1)).toBeUndefined();
+  }
+});
+
 test("a new leader knows from the votes who is full, and doesn't count on the silent", () => {
   const core = new LoneCore().lead();
   while (core.raft.role !== "preCandidate") core.tick();

@@ -69,6 +69,15 @@ test.each([
   expect(toldCount(core)).toBe(slowLeaders + 1);
 });
 
+test("the only voter leaves once its disk has hung for 60 timeouts, and returns with it", () => {
+  const core = new LoneCore(options, ["1"]).lead();
+  core.propose(1);
+  expect(only(core.tick(600), "stateChanged")).toEqual([]);
+  expect(only(core.tick(100), "stateChanged")).toMatchObject([{ cause: "commits-slow" }]);
+  core.sync();
+  expect(core.lead().raft.role).toBe("leader");
+});
+
 test("forgets a handover that has helped", () => {
   const core = new LoneCore(options).lead();
   reign(core);
@@ -83,7 +92,7 @@ test("a pause doesn't delay the rule for lost entries", () => {
   core.voteAnswer({ granted: false, slowLeaders: 3 });
   core.propose(1);
   for (const peer of core.others) core.step({ type: "unreachable", peer });
-  expect(reign(core)).toMatchObject({ ticks: 50, cause: "entries-stalled" });
+  expect(reign(core)).toMatchObject({ ticks: 31, cause: "entries-stalled" });
 });
 
 test("asks again if a member still follows it an election timeout later", () => {

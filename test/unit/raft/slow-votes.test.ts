@@ -32,7 +32,7 @@ function candidateOf(voters: readonly string[], { term = 0, campaignsSoon = fals
    * disks.
    */
   const campaign = (term: number): void => {
-    expect(raft.role).toBe("preCandidate");
+    expect(raft.term).toBe(term - 1);
     for (const from of ["2", "3"]) answer(from, true, true, term);
     expect([raft.role, raft.term]).toEqual(["candidate", term]);
     raft.step({ type: "persisted", token: term });
@@ -48,13 +48,14 @@ test("the campaign after an early one gets a full timeout", () => {
   tick(3);
   campaign(2);
   tick(9);
+  for (const from of ["2", "3"]) answer(from, true, true, 3);
   expect([raft.role, raft.term]).toEqual(["candidate", 2]);
   for (const from of ["2", "3"]) answer(from, false, true, 2);
   expect(raft.role).toBe("leader");
 });
 
 test("only the first campaign after a start can come early", () => {
-  const { raft, tick, campaign } = candidateOf(["1", "2", "3", "4", "5"], {
+  const { raft, tick, answer, campaign } = candidateOf(["1", "2", "3", "4", "5"], {
     term: 1,
     campaignsSoon: true,
   });
@@ -63,6 +64,7 @@ test("only the first campaign after a start can come early", () => {
   tick(1);
   campaign(2);
   tick(9);
+  for (const from of ["2", "3"]) answer(from, true, true, 3);
   expect([raft.role, raft.term]).toEqual(["candidate", 2]);
   tick(1);
   campaign(3);

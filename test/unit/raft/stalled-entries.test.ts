@@ -31,13 +31,13 @@ function loseEntries(core: LoneCore): LoneCore {
   return core;
 }
 
-test("waits for 60 election timeouts if no entry was lost", () => {
-  expect(ticksAsLeader(withProposals(1), () => 1)).toBe(60 * electionTicks + 1);
+test("leaves followers that are only slow to the rule for slow commits", () => {
+  expect(ticksAsLeader(withProposals(1), () => 1)).toBe(Infinity);
 });
 
-test("steps down after five election timeouts, and doesn't campaign for a while", () => {
+test("steps down after three election timeouts, and doesn't campaign for a while", () => {
   const core = loseEntries(withProposals(1));
-  expect(ticksAsLeader(core, () => 1)).toBe(5 * electionTicks + 1);
+  expect(ticksAsLeader(core, () => 1)).toBe(3 * electionTicks + 2);
   core.tick(5 * electionTicks - 1);
   expect(core.raft.role).toBe("follower");
   core.tick(2 * electionTicks + 1);
@@ -62,15 +62,18 @@ test("keeps the lead if the entries reach a quorum", () => {
   expect(core.raft.role).toBe("leader");
 });
 
-test("waits twice as long if it leads again soon, because the link may only be slow", () => {
+test.each([
+  [5, 5],
+  [101, 3],
+])("if it leads again after %i timeouts, it waits for %i", (pause, timeouts) => {
   const core = loseEntries(withProposals(1));
   ticksAsLeader(core, () => 1);
-  core.tick(5 * electionTicks);
+  core.tick(pause * electionTicks);
   core.lead();
   core.propose(2);
   core.sync();
   const held = core.raft.status().lastIndex - 1;
-  expect(ticksAsLeader(loseEntries(core), () => held)).toBe(10 * electionTicks + 1);
+  expect(ticksAsLeader(loseEntries(core), () => held)).toBe(timeouts * electionTicks + 2);
 });
 
 test("steps down even if the other follower waits for a snapshot", () => {
