@@ -312,9 +312,9 @@ export class Backlog {
 
   /** Puts back calls from `take`, in front of the others. */
   putBack(calls: readonly ProduceCall[]): void {
-    for (const call of calls) call.isQueued = true;
     this.#queuedCount += calls.length;
     this.#queue = [...calls, ...this.#queued()];
+    for (const call of calls) call.isQueued = true;
     this.#next = 0;
   }
 }
