@@ -4,18 +4,15 @@
  *
  * - A call beyond the peer's limit of streams fails unsent. Node.js would queue it without a limit.
  * - An answer that isn't gRPC ends the call. Its headers would look like a node's acceptance.
- * - A request that the peer hasn't processed is reported as unsent (RFC 9113 §8.7).
+ * - A request beyond a GOAWAY's last stream is reported as unsent (RFC 9113 §8.7). REFUSED_STREAM
+ *   proves nothing: HAProxy also sends it if a node dies between its commit and its answer.
  *
  * Invariant: a call that has any answer never counts as unprocessed.
  */
-import { constants } from "node:http2";
-
 import { status } from "@grpc/grpc-js";
 
 import { statusOfPage, unprocessedText } from "../call-errors.js";
 import type { Screen, Transport } from "./client-internals.js";
-
-const refusedCode = constants.NGHTTP2_REFUSED_STREAM;
 
 /** What is known of the other side of the connections to one address. */
 export interface Peer {
@@ -30,8 +27,8 @@ export function screenOf({ session, activeCalls }: Transport, peer: Peer): Scree
   };
   noteLimit();
   session.on("remoteSettings", noteLimit);
-  let goaway = { code: 0, lastId: Infinity };
-  session.on("goaway", (code: number, lastId: number) => (goaway = { code, lastId }));
+  let lastId = Infinity;
+  session.on("goaway", (_code: number, id: number) => (lastId = id));
   return (listener, start) => {
     if (activeCalls.size >= streamsMax) throw new Error("the connection has no free stream");
     const exchange = start({
@@ -48,9 +45,7 @@ export function screenOf({ session, activeCalls }: Transport, peer: Peer): Scree
       onReceiveMessage: listener.onReceiveMessage,
       onReceiveStatus: (end) => {
         const { httpStatusCode } = exchange;
-        // Node.js gives the code of a GOAWAY to all streams, even to those that were processed.
-        const isRefused = end.rstCode === refusedCode && goaway.code !== refusedCode;
-        if (httpStatusCode === undefined && (isRefused || id > goaway.lastId)) {
+        if (httpStatusCode === undefined && id > lastId) {
           listener.onReceiveStatus({ ...end, code: status.UNAVAILABLE, details: unprocessedText });
         } else if (end.details.startsWith("Received HTTP status code")) {
           listener.onReceiveStatus({ ...end, ...statusOfPage(httpStatusCode ?? 0) });

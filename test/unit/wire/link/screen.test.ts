@@ -82,7 +82,7 @@ test.each<[string, string, Serve]>([
   ["a page with 413", "record-too-large", page(413)],
   ["a page with 200", "outcome-unknown", page(200)],
   ["a page with 502", "outcome-unknown", page(502)],
-  ["REFUSED_STREAM", "unavailable", (stream) => stream.close(refused)],
+  ["REFUSED_STREAM", "outcome-unknown", (stream) => stream.close(refused)],
   ["a GOAWAY for earlier streams", "unavailable", (stream) => stream.session?.goaway(0, 1)],
   ["a GOAWAY that includes it", "outcome-unknown", (stream) => stream.session?.goaway(refused)],
   ["another reset", "outcome-unknown", (stream) => stream.close(constants.NGHTTP2_INTERNAL_ERROR)],
