@@ -7,12 +7,13 @@
  * Invariant: every call ends, at the latest when its deadline passes, its signal aborts, or the
  * client closes.
  */
-import { forwardAbort, signalOf } from "../../common/abort.js";
+import { forwardAbort, signalOf, unlessAborted } from "../../common/abort.js";
 import type { AtomicReceipt } from "../../common/api/atomic.js";
 import { Features } from "../../common/api/features.js";
 import type { LogSettings } from "../../common/api/log-description.js";
 import { operations, subjectOf, waitMsOf } from "../../common/api/operations.js";
 import type { In, Name, Out } from "../../common/api/operations.js";
+import { nextTurn } from "../../common/callbacks.js";
 import type { Clock } from "../../common/clock.js";
 import type { Random } from "../../common/random.js";
 import { Semaphore } from "../../common/semaphore.js";
@@ -239,6 +240,13 @@ export class Calls {
       { ...limits, deadlineMs: limits.deadlineMs + waitMs },
       async (server, one) => transport.call(server, name, request, one),
     );
+  }
+
+  /** Resolves in a later task of the event loop, or when the client closes. Never rejects. */
+  async nextTask(): Promise<void> {
+    const wait = async ({ signal }: Deadline): Promise<void> =>
+      this.attend(unlessAborted(nextTurn(this.parts.clock), signal));
+    await this.within({}, wait).catch(() => undefined);
   }
 
   /** For each atomic append so far, or each with a part for this log, a promise of its end. */

@@ -111,7 +111,11 @@ export class CursorLoop {
     this.#calls = log.calls;
     this.#parts = parts;
     const shared = new SharedMoves(log.calls, async (stretch) => this.#moveOf(stretch));
-    this.#moves = new CursorMoves(async (move) => this.#commit(move), shared);
+    this.#moves = new CursorMoves(
+      async (move) => this.#commit(move),
+      shared,
+      async () => log.calls.nextTask(),
+    );
     this.#leaseMs = parts.leaseMs ?? claimMs;
     this.#place = { log: log.name, name: parts.name };
   }
@@ -487,6 +491,7 @@ export class CursorLoop {
     this.#isClosed = true;
     this.#skipping?.cancel();
     const end = async (): Promise<void> => {
+      await this.#moves.untilTold();
       await this.#skip();
       this.#releasing.abort();
       this.#renewal?.cancel();

@@ -38,7 +38,7 @@ export interface Sharing {
 interface Commit {
   offset: number;
   readonly done: Promise<void>;
-  /** How many appends had failed when the program made the call. */
+  /** How many failures the program had been told when it made the call. */
   readonly knownCount: number;
 }
 
@@ -90,6 +90,8 @@ export class CursorMoves {
   #next: Commit | undefined;
   #turnCount = 0;
   #failureCount = 0;
+  #toldCount = 0;
+  readonly #nextTask: () => Promise<void>;
   /** The newest failure among the appends whose turns are over. */
   #failure: Failure | undefined;
   /**
@@ -102,13 +104,15 @@ export class CursorMoves {
    */
   readonly #failed = new Map<number, Stretch>();
 
-  readonly #shared: Sharing | undefined;
+  readonly #shared: Sharing;
   /** The appends and commits whose turns aren't over, by the number of the turn. */
   readonly #open = new Map<number, Step | Commit>();
   /** The turns before this one need to do nothing, because a shared append has done their work. */
   #sharedUntil = 0;
 
-  constructor(put: Put, shared?: Sharing) {
+  /** @param nextTask Resolves in a later task of the event loop, and never rejects. */
+  constructor(put: Put, shared: Sharing, nextTask: () => Promise<void>) {
+    this.#nextTask = nextTask;
     this.#shared = shared;
     this.#put = put;
   }
@@ -160,13 +164,16 @@ export class CursorMoves {
   }
 
   #newCommit(offset: number): Commit {
-    const knownCount = this.#failureCount;
+    const knownCount = this.#toldCount;
     const nth = this.#turnCount;
     const send = async (): Promise<void> => {
       if (this.#next === commit) this.#next = undefined;
       if (nth < this.#sharedUntil) return;
       // The program couldn't know of this failure, so the cursor must not pass the append's record.
-      if (this.#failure !== undefined && this.#failure.nth >= knownCount) throw this.#failure.error;
+      if (this.#failure !== undefined && this.#failure.nth >= knownCount) {
+        await this.untilTold();
+        throw this.#failure.error;
+      }
       await this.#send(this.#targetOf(commit.offset), this.#put);
     };
     const commit: Commit = { offset, knownCount, done: this.inTurn(send) };
@@ -218,16 +225,26 @@ export class CursorMoves {
       this.#open.set(nth, step);
       void this.inTurn(async () => this.#step(step));
     });
-    const call = produce(move, turn);
-    call.then(
-      (receipt) => end(receipt !== undefined),
-      (error: unknown) => {
+    return produce(move, turn).then(
+      (receipt) => {
+        end(receipt !== undefined);
+        return receipt;
+      },
+      async (error: unknown) => {
         const isApplied = error instanceof ProglogError && error.outcome === "applied";
         end(isApplied || { error, nth: this.#failureCount++ });
+        // A rejection takes several microtasks to reach the program, which could make a commit in
+        // between. In a task of its own, nothing else runs until it has arrived.
+        await this.#nextTask();
+        if (!isApplied) this.#toldCount += 1;
+        throw error;
       },
     );
-    // Awaiting the call here would let `flush()` resolve before the program sees the result.
-    return call;
+  }
+
+  /** Waits until the program has been told of all failures so far. */
+  async untilTold(): Promise<void> {
+    if (this.#toldCount < this.#failureCount) await this.#nextTask();
   }
 
   /**
@@ -253,21 +270,21 @@ export class CursorMoves {
     if (step !== undefined && "turn" in step) step.offer = offer;
     const before = this.#open.get(nth - 1);
     const isFirst = before === undefined || ("turn" in before && before.offer === undefined);
-    if (isFirst || offer.gates.length > 0 || this.#shared?.hasWorked !== true) return 1;
+    if (isFirst || offer.gates.length > 0 || !this.#shared.hasWorked) return 1;
     return Math.min(1, Math.max(offer.share, offer.parts.length / atomicPartsMax));
   }
 
   /** Sends the calls from this turn on as one atomic append. Undefined if that's no use. */
   #share({ nth, isJoined }: Turn, from: number): Promise<void> | undefined {
     const isSure = this.#failed.size === 0 && this.#unsure <= this.#confirmed;
-    const run = isSure && !isJoined ? this.#shared?.newRun() : undefined;
+    const run = isSure && !isJoined ? this.#shared.newRun() : undefined;
     if (run === undefined) return undefined;
     const { steps, count, to } = this.#gather(run, { nth, from });
     const producers = new Set(run.offers.map(({ producer }) => producer));
     if (count === steps.length && producers.size <= 1) return undefined;
     const ended = Promise.all(steps.map(async (step) => step.ended));
     for (const { turn } of steps) turn.isJoined = true;
-    return this.#shared?.send(run, { from, to }, ended).then((outcome) => {
+    return this.#shared.send(run, { from, to }, ended).then((outcome) => {
       if (outcome === "not_applied") for (const { turn } of steps) turn.isJoined = false;
       if (outcome !== "applied") return;
       this.#sharedUntil = nth + count;

@@ -142,6 +142,8 @@ export class Producer implements AsyncDisposable {
   readonly #link: ProducerLink;
   readonly #onClose: () => void;
   readonly #traceparent: TraceSource;
+  /** The calls with `after`, whose results still pass through their loop. */
+  readonly #moving = new Set<Promise<unknown>>();
   #nextSequence: number | undefined;
   #sweep: { readonly atMs: number; cancel(): void } | undefined;
   #isClosed = false;
@@ -225,15 +227,16 @@ export class Producer implements AsyncDisposable {
   async flush(): Promise<void> {
     const open = this.#open;
     let left = open.length;
-    if (left === 0) return;
+    if (left + this.#moving.size === 0) return;
     const ended = new Promise<void>((resolve) => {
+      if (left === 0) resolve();
       const end = (): void => {
         left -= 1;
         if (left === 0) resolve();
       };
       for (const call of open) (call.onSettled ??= []).push(end);
     });
-    await this.#calls.attend(ended);
+    await this.#calls.attend(Promise.allSettled([ended, ...this.#moving]));
   }
 
   /** The calls without an answer. */
@@ -270,9 +273,11 @@ export class Producer implements AsyncDisposable {
     if (after === undefined) return this.#send(contents(), options, toResult);
     const send = async (move: Promise<AfterStep>): Promise<BatchReceipt> =>
       this.#send(contents(), options, (receipt) => receipt, this.#lane.behindEarlier(move));
-    return CursorRecord.loopOf(after)
-      .append(after.offset + 1, this.#calls, send)
-      .then(toResult);
+    const call = CursorRecord.loopOf(after).append(after.offset + 1, this.#calls, send);
+    const forget = (): boolean => this.#moving.delete(call);
+    this.#moving.add(call);
+    call.then(forget, forget);
+    return call.then(toResult);
   }
 
   #send<Result>(
