@@ -209,7 +209,7 @@ export class LogBase<
       await this.#log.find(limits, consistency, use);
       return read(consistency, limits);
     };
-    return this.#log.watch(this.#calls.attend(this.#calls.within(options, steps)));
+    return this.#log.watch(this.#calls.attend(this.#calls.within(options, steps)), options);
   }
 
   /**
@@ -343,9 +343,6 @@ export class LogBase<
       yield* loop.records({ exclusive, signal, patienceMs }, (from) =>
         read({ ...rest, from }, loop),
       );
-    } catch (error) {
-      this.#log.note(error);
-      throw error;
     } finally {
       open.end();
     }
@@ -373,6 +370,8 @@ export class LogBase<
     const { signal } = open;
     const deadlineMs = this.#calls.parts.clock.now() + (limit.timeoutMs ?? Infinity);
     const range = { from, follow, match, consistency, signal, deadlineMs, limit, ...own };
+    /** False while the program's callbacks may run, whose errors say nothing about this log. */
+    let isReading = true;
     try {
       await this.#log.find(range, consistency, "loop");
       const end = options.to === undefined ? undefined : new RangeEnd(options.to);
@@ -381,15 +380,17 @@ export class LogBase<
         end?.pass(isKnown ? from : await this.#transport.offsetOf(from, consistency, range));
       }
       for await (const items of end?.isReached === true ? [] : source.records(range, loop)) {
+        isReading = false;
         if (typeof items === "number") pass(end?.pass(items) ?? items);
         else if (sift !== undefined) yield* sift(end?.cut(items) ?? items);
         else yield* (ready.items = end?.cut(items) ?? items);
+        isReading = true;
         if (end?.isReached === true) break;
         signal.throwIfAborted();
       }
       if (end?.isReached === true) await end.warnIfCompacted(this.#log, range);
     } catch (error) {
-      this.#log.note(error);
+      if (isReading && !signal.aborted) this.#log.note(error);
       throw error;
     } finally {
       open.end();
@@ -525,9 +526,7 @@ export class LogBase<
 
   /** Lists the queues of the log, by name. @throws the errors of `cursors()`. */
   async queues(options: CallOptions = {}): Promise<QueueStatus[]> {
-    return this.#log.watch(
-      this.#calls.run(options, [], async (one) => queuesOf(this.#calls, one, this.#log)),
-    );
+    return this.#log.run(options, [], async (one) => queuesOf(this.#calls, one, this.#log));
   }
 
   /**
@@ -578,10 +577,8 @@ export class LogBase<
    */
   async cursors(options: CallOptions = {}): Promise<readonly CursorDescription[]> {
     const log = this.#log;
-    return log.watch(
-      this.#calls.run(options, [], async (limits) =>
-        this.#calls.ask("listCursors", await log.place(limits), limits),
-      ),
+    return log.run(options, [], async (limits) =>
+      this.#calls.ask("listCursors", await log.place(limits), limits),
     );
   }
 
@@ -592,7 +589,7 @@ export class LogBase<
    */
   async cursor(name: string, options: CallOptions = {}): Promise<CursorDescription> {
     checkCursorName(name);
-    return this.#log.watch(this.#calls.run(options, [], async (one) => this.#cursor(name, one)));
+    return this.#log.run(options, [], async (one) => this.#cursor(name, one));
   }
 
   async #cursor(name: string, limits: Deadline): Promise<CursorDescription> {
@@ -623,7 +620,7 @@ export class LogBase<
       const put = { type: "put", ...place, name, offset, reset } as const;
       return this.#calls.ask("changeCursor", put, limits);
     };
-    return this.#log.watch(this.#calls.change(options, ["reset"], set));
+    return this.#log.change(options, ["reset"], set);
   }
 
   /**
@@ -638,7 +635,7 @@ export class LogBase<
       const request = { type: "delete", log: this.#log.name, name, id } as const;
       return this.#calls.ask("changeCursor", request, limits);
     };
-    await this.#log.watch(this.#calls.change(options, [], remove));
+    await this.#log.change(options, [], remove);
   }
 }
 

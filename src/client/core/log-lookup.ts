@@ -13,7 +13,7 @@ import { ProglogError } from "../../common/errors.js";
 import { Semaphore } from "../../common/semaphore.js";
 import { AppendOrder } from "./appends/append-order.js";
 import { Readiness } from "./appends/workload.js";
-import type { Calls } from "./calls.js";
+import type { CallOptions, Calls } from "./calls.js";
 import { hasCode } from "./errors.js";
 import type { Consistency } from "./options/read-options.js";
 import { UnusedSettings } from "./options/unused-settings.js";
@@ -129,7 +129,7 @@ export class LogLookup {
     if (this.#id !== 0) for (const listener of this.#listeners) listener();
   }
 
-  /** Hears the error of a call. A log that was never found isn't missing: it may yet be created. */
+  /** Hears the error of its own request. A log that was never found may yet be created. */
   note(error: unknown): void {
     if (this.#id !== undefined && hasCode(error, "unknown-log")) {
       const { log = this.name, logId = this.#id } = error.fields;
@@ -146,13 +146,21 @@ export class LogLookup {
     return new ProglogError(code, message, { outcome, fields, cause });
   }
 
-  /** Notes the error of a call about this log. */
-  async watch<T>(call: Promise<T>): Promise<T> {
-    return call.catch((error: unknown) => {
-      this.note(error);
+  /** Notes the error of this log's own requests. A signal's reason may be about another log. */
+  async watch<T>(requests: Promise<T>, { signal }: CallOptions): Promise<T> {
+    return requests.catch((error: unknown) => {
+      if (signal?.aborted !== true) this.note(error);
       throw error;
     });
   }
+
+  /** `Calls.run`, for steps that only ask about this log, and run none of the program's code. */
+  readonly run: Calls["run"] = async (options, names, steps) =>
+    this.calls.run(options, names, async (limits) => this.watch(steps(limits), limits));
+
+  /** The same for `Calls.change`. */
+  readonly change: Calls["run"] = async (options, names, steps) =>
+    this.calls.change(options, names, async (limits) => this.watch(steps(limits), limits));
 
   /** Called if a node doesn't know the log. Makes the next call look up the log again. */
   doubt(): void {
@@ -210,7 +218,7 @@ export class LogLookup {
       this.#unused.compare();
       return this.#idFor(use);
     } catch (error) {
-      this.note(error);
+      if (!limits.signal.aborted) this.note(error);
       throw error;
     }
   }

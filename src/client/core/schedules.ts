@@ -46,7 +46,7 @@ export async function putSchedule(
     const request = { ...asked, log: log.name, logId };
     return (await log.calls.ask("putSchedule", request, limits)).schedule;
   };
-  return log.watch(log.calls.change(options, ["key", "headers", ...ruleNames], put));
+  return log.change(options, ["key", "headers", ...ruleNames], put);
 }
 
 export async function listSchedules(log: LogLookup, options: CallOptions): Promise<Schedule[]> {
@@ -60,7 +60,7 @@ export async function listSchedules(log: LogLookup, options: CallOptions): Promi
     }
     return schedules;
   };
-  return log.watch(log.calls.run(options, [], list));
+  return log.run(options, [], list);
 }
 
 export async function deleteSchedule(
@@ -79,7 +79,7 @@ export async function deleteSchedule(
       return error.outcome === "unknown";
     }
   };
-  return log.watch(log.calls.change(options, [], remove));
+  return log.change(options, [], remove);
 }
 
 export async function runSchedule(
@@ -92,7 +92,7 @@ export async function runSchedule(
     const idempotencyKey = log.calls.parts.random.uuid();
     return log.calls.ask("runSchedule", { ...request, idempotencyKey }, limits);
   };
-  return log.watch(log.calls.change(options, [], run));
+  return log.change(options, [], run);
 }
 
 function checkName(name: unknown): string {

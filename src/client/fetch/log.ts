@@ -195,7 +195,7 @@ export class HttpLog extends LogBase<
         : HttpCursorRecord.loopOf(after).append(after.offset + 1, this.#log.calls, add);
     this.#pending.set(call, this.#log);
     try {
-      return await this.#log.watch(call);
+      return await this.#log.watch(call, Object(options) as HttpBatchOptions);
     } finally {
       this.#pending.delete(call);
     }

@@ -140,7 +140,8 @@ export class CursorLoop {
     });
     const breaks = new Breaks(this.#calls.parts.clock);
     try {
-      await (exclusive ? this.claim(signal, patienceMs) : this.open(limits()));
+      const opened = exclusive ? this.claim(signal, patienceMs) : this.open(limits());
+      await this.#log.watch(opened, { signal });
       for (;;) {
         try {
           for await (const item of read(this.#given)) {

@@ -66,7 +66,7 @@ export async function compactLog(log: LogLookup, options: CompactOptions): Promi
       pass.state = await poll(calls, request, limits());
     }
   };
-  return log.watch(calls.change(options, ["onProgress"], compact));
+  return log.change(options, ["onProgress"], compact);
 }
 
 /** Starts a pass over the log, and over the further partitions if it is the first of a topic. */
@@ -121,7 +121,7 @@ export async function eraseKey(
     const key = given instanceof Uint8Array ? new Uint8Array(given) : checkKey(given);
     return log.calls.ask("erase", { ...(await beforeChange(log.place(limits))), key }, limits);
   };
-  return log.watch(log.calls.change(options, [], erase));
+  return log.change(options, [], erase);
 }
 
 export async function listErasures(log: LogLookup, options: CallOptions): Promise<Erasure[]> {
@@ -135,5 +135,5 @@ export async function listErasures(log: LogLookup, options: CallOptions): Promis
     }
     return erasures;
   };
-  return log.watch(log.calls.run(options, [], list));
+  return log.run(options, [], list);
 }

@@ -148,7 +148,7 @@ export class Adder {
         open.end();
       }
     };
-    await log.lookup.watch(calls.attend(steps())).catch((reason: unknown) => {
+    await log.lookup.watch(calls.attend(steps()), terms).catch((reason: unknown) => {
       if (terms.signal?.aborted === true) throw unsent.givenUp({ type: "aborted", reason });
       throw notApplied(reason);
     });

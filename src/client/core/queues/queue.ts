@@ -314,7 +314,7 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
     const { calls } = this.#log;
     const find = async (limits: Deadline): Promise<QueueStatus> =>
       this.#noted(await calls.ask("findQueue", await this.#place(limits), limits));
-    return this.#log.watch(calls.run(options, [], find));
+    return this.#log.run(options, [], find);
   }
 
   /** Changes the settings that are given. */
@@ -346,7 +346,7 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
       const place = await beforeChange(this.#find(limits));
       return calls.ask("deleteQueue", place, limits);
     };
-    await this.#log.watch(calls.change(options, [], remove));
+    await this.#log.change(options, [], remove);
   }
 
   /**
@@ -382,7 +382,7 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
       const [job] = (await calls.ask("findKeyedJob", { ...place, key: name }, limits)).jobs;
       return job === undefined || waitMs === 0 ? job : wait(job.offset);
     };
-    const status = await this.#log.watch(calls.run(options, ["waitMs"], find));
+    const status = await this.#log.run(options, ["waitMs"], find);
     // Older servers tell no outcome.
     const known = status?.state === "finished" && { outcome: status.outcome ?? "unknown" };
     return status && { ...status, ...known, ...jobErrorOf(status.error) };
@@ -455,7 +455,7 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
       const detail = "The search for the job's events needs a longer timeoutMs.";
       throw new ProglogError("unavailable", detail, { outcome: null });
     };
-    return this.#log.watch(calls.run(options, [], list));
+    return this.#log.run(options, [], list);
   }
 
   /** Lists the finished jobs that the log still has, the highest offset first. */
@@ -471,7 +471,7 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
       const range = { before, limit: Math.min(left, 100) };
       const ask = async (limits: Deadline) =>
         calls.ask("listFinished", { ...(await this.#place(limits)), ...range }, limits);
-      const { jobs, next } = await this.#log.watch(calls.run(options, ["before", "limit"], ask));
+      const { jobs, next } = await this.#log.run(options, ["before", "limit"], ask);
       for (const { record, outcome } of jobs) yield this.#listed(record, { outcome });
       if (next === null) return;
       [before, left] = [next, left - jobs.length];
@@ -538,7 +538,7 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
       const from: number = next;
       const ask = async (limits: Deadline) =>
         calls.ask("listJobs", { ...(await this.#place(limits)), ...selection, from }, limits);
-      const page = await this.#log.watch(calls.run(filter, ["offsets", "key", ...more], ask));
+      const page = await this.#log.run(filter, ["offsets", "key", ...more], ask);
       for (const { record, attempt, atMs, error, worker, priority, progress } of page.jobs) {
         yield this.#listed(record, {
           attempt,
@@ -584,7 +584,7 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
   ): Promise<T> {
     const steps = async (one: Deadline): Promise<T> =>
       step(await beforeChange(this.#place(one)), one);
-    return this.#log.watch(this.#log.calls.change(options, names, steps));
+    return this.#log.change(options, names, steps);
   }
 
   /** Remembers the settings in an answer, and returns it. */
