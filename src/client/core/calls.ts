@@ -17,6 +17,7 @@ import { nextTurn } from "../../common/callbacks.js";
 import type { Clock } from "../../common/clock.js";
 import type { Random } from "../../common/random.js";
 import { Semaphore } from "../../common/semaphore.js";
+import { UnknownOutcomes } from "./appends/unknown-outcomes.js";
 import type { SharedAppend } from "./cursors/offers.js";
 import { beforeChange, closedError } from "./errors.js";
 import type { Hold } from "./open-calls.js";
@@ -115,6 +116,7 @@ export class Calls {
   readonly atomics = new Map<Promise<unknown>, readonly { readonly log: string }[]>();
   /** The same for the calls of queues that may still have to append jobs. */
   readonly adds = new Map<Promise<unknown>, readonly { readonly log: string }[]>();
+  readonly unknownOutcomes = new UnknownOutcomes();
   /** Set by the client's `AtomicProducer`. */
   sendShared: ((append: SharedAppend) => Promise<AtomicReceipt>) | undefined;
   /** True once the cluster has said that it knows the options of single jobs. */

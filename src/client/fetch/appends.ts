@@ -21,8 +21,8 @@ import { ProglogError } from "../../common/errors.js";
 import { backoffMs } from "../../common/random.js";
 import type { Random } from "../../common/random.js";
 import { tracesOfCalls } from "../core/active-trace.js";
-import { Delivery, unsent } from "../core/appends/delivery.js";
-import type { Conditions, Ending } from "../core/appends/delivery.js";
+import { Delivery, namedIn, unsent } from "../core/appends/delivery.js";
+import type { Conditions, DeliveryTerms, Ending } from "../core/appends/delivery.js";
 import { Lane } from "../core/appends/lane.js";
 import type { LaneRole, OwnOffer } from "../core/appends/lane.js";
 import { ruleOut } from "../core/appends/rule-out.js";
@@ -124,6 +124,7 @@ class Append {
   isAlone: boolean;
   /** True if it has options of jobs, and the cluster may not know those. */
   needsCheck = false;
+  named: DeliveryTerms["named"];
   isSettled = false;
   /** The trace that the call belongs to. */
   traceparent: string | undefined;
@@ -200,6 +201,7 @@ class Append {
   settle(result: HttpReceipt | ProglogError, isOwnChoice = false): void {
     if (this.isSettled) return;
     this.isSettled = true;
+    this.sending?.delivery.told(result instanceof ProglogError ? result.outcome : "applied");
     this.unlisten?.();
     this.timer?.cancel();
     this.onEnd?.(isOwnChoice ? undefined : result);
@@ -221,12 +223,12 @@ class Sending {
   readonly givenUp = new AbortController();
 
   constructor(appends: readonly Append[], producerId: string, sequence: number) {
-    const { terms, conditions } = present(appends[0], "a request has an append");
+    const { named, conditions } = present(appends[0], "a request has an append");
     this.producerId = producerId;
     this.appends = appends;
     this.sequence = sequence;
     this.delivery = new Delivery({
-      isNamed: terms.idempotencyKey !== undefined,
+      named,
       parts: [conditions],
     });
     this.deadlineMs = Math.max(...appends.map((append) => append.deadlineMs));
@@ -352,6 +354,7 @@ export class HttpAppends {
     const deadlineMs = clock.now() + timeoutMs;
     const step = move && this.#lane.behindEarlier(move);
     const append = new Append(records, options, { timeoutMs, deadlineMs }, step);
+    append.named = namedIn([log], options.idempotencyKey, log.calls.unknownOutcomes);
     append.needsCheck = !log.calls.hasJobOptions && hasRules(options);
     append.isAlone ||= append.needsCheck && move !== undefined;
     append.traceparent = this.#parts.servers.traceparent();

@@ -10,6 +10,7 @@ import type { KeyCondition } from "../../../common/api/keys.js";
 import { ProglogError } from "../../../common/errors.js";
 import type { Outcome } from "../../../common/errors.js";
 import { notApplied, withOutcome } from "../errors.js";
+import type { UnknownOutcomes } from "./unknown-outcomes.js";
 
 /** A producer's id, and the sequence of one of its appends. */
 export interface AppendName {
@@ -24,18 +25,19 @@ export interface Conditions {
 }
 
 export interface DeliveryTerms {
-  /** True if the program has named the append, by a key or a sequence, and so may repeat it. */
-  readonly isNamed: boolean;
+  /** Only if the program has named the append, by a key or a sequence, and so may repeat it. */
+  readonly named?: { readonly names: string[]; readonly outcomes: UnknownOutcomes } | undefined;
   /** One for each log. */
   readonly parts: readonly Conditions[];
 }
 
-/** What a producer knows of its other appends. */
-export interface Neighbours {
-  /** The `since` of the append with the highest sequence, if appends can overtake each other. */
-  readonly newestSince?: number;
-  /** True if an earlier call with the same name has ended with an unknown outcome. */
-  readonly isRepeat?: boolean;
+/** The `named` of an append to these logs. Each log has its own names. */
+export function namedIn(
+  logs: readonly { readonly name: string }[],
+  name: string | undefined,
+  outcomes: UnknownOutcomes,
+): DeliveryTerms["named"] {
+  return name === undefined ? name : { names: logs.map((log) => `${log.name} ${name}`), outcomes };
 }
 
 /**
@@ -78,7 +80,20 @@ export class Delivery {
   }
 
   get isNamed(): boolean {
-    return this.#terms.isNamed;
+    return this.#terms.named !== undefined;
+  }
+
+  /** The `since` of an earlier call with the same name, if its outcome is unknown. */
+  get #earlierSince(): number | undefined {
+    const { named } = this.#terms;
+    return named?.outcomes.sinceOf(named.names);
+  }
+
+  /** Notes the outcome that the program is told. */
+  told(outcome: Outcome | null): void {
+    const { named } = this.#terms;
+    if (outcome === "applied") named?.outcomes.forget(named.names);
+    else if (this.mayBeApplied) named?.outcomes.remember(named.names, this.#since);
   }
 
   /** A position that the cluster had reached before every try that may be applied. */
@@ -102,7 +117,7 @@ export class Delivery {
 
   /** Starts a try. @param position A position that the cluster has reached. */
   begin(position: number): void {
-    if (!this.mayBeApplied) this.#since = position;
+    if (!this.mayBeApplied) this.#since = this.#earlierSince ?? position;
     this.#isUnderWay = true;
   }
 
@@ -112,8 +127,12 @@ export class Delivery {
     this.#isUnderWay = false;
   }
 
-  /** Ends a try, or a step before it, with an error. */
-  failed(error: ProglogError, { newestSince, isRepeat = false }: Neighbours = {}): Verdict {
+  /**
+   * Ends a try, or a step before it, with an error.
+   *
+   * @param newestSince That of the producer's highest sequence, if its appends can overtake.
+   */
+  failed(error: ProglogError, newestSince?: number): Verdict {
     const isForgotten = positionIn(error) !== undefined;
     const isOvertaken =
       error.code === "sequence-too-old" && !this.isNamed && newestSince !== undefined;
@@ -122,6 +141,7 @@ export class Delivery {
       this.ended("not_applied");
       // An append with a newer `since` may have brought a forgotten producer back.
       const isRemembered = !isForgotten && newestSince === this.#since;
+      const isRepeat = this.#earlierSince !== undefined;
       if (!isRemembered && (this.mayBeApplied || isRepeat)) return forgottenError(error);
       this.#unsureCount = 0;
       return "renumber";
@@ -176,10 +196,7 @@ export class Delivery {
 }
 
 /** Stands for the delivery of a call that isn't part of an append yet. */
-export const unsent: Pick<Delivery, "givenUp" | "mayBeApplied"> = new Delivery({
-  isNamed: false,
-  parts: [],
-});
+export const unsent: Pick<Delivery, "givenUp" | "mayBeApplied"> = new Delivery({ parts: [] });
 
 /** The cluster's position, if the error says that the producer may be forgotten. */
 export function positionIn({ code, fields: { position } }: ProglogError): number | undefined {

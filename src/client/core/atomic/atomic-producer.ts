@@ -15,7 +15,7 @@ import { ProglogError } from "../../../common/errors.js";
 import { Semaphore } from "../../../common/semaphore.js";
 import type { TraceSource } from "../active-trace.js";
 import { behind } from "../appends/append-order.js";
-import { Delivery } from "../appends/delivery.js";
+import { Delivery, namedIn } from "../appends/delivery.js";
 import type { Ending, Verdict } from "../appends/delivery.js";
 import type { KnownPosition } from "../appends/known-position.js";
 import { ruleOut } from "../appends/rule-out.js";
@@ -140,7 +140,9 @@ export class AtomicProducer<Records extends { readonly length: number }> {
   ): Promise<AtomicReceipt> {
     const { clock, deliveryTimeoutMs } = this.#calls.parts;
     const { idempotencyKey, signal, timeoutMs = deliveryTimeoutMs } = options;
-    const delivery = new Delivery({ isNamed: idempotencyKey !== undefined, parts });
+    const written = parts.filter(({ count }) => count > 0).map(({ lookup }) => lookup);
+    const named = namedIn(written, idempotencyKey, this.#calls.unknownOutcomes);
+    const delivery = new Delivery({ named, parts });
     const sending: Sending<Records> = { parts, bytes: bytesOfAtomic({ parts }), delivery };
     this.#checkRoom(sending);
     const deadlineMs = clock.now() + timeoutMs;
@@ -176,9 +178,11 @@ export class AtomicProducer<Records extends { readonly length: number }> {
       if (step !== undefined && "results" in step) return step;
       const request = { parts: found, idempotencyKey, ...fieldOf(step) };
       const receipt = await this.#inTurn(sending, request, limits);
+      delivery.told("applied");
       // Without a key, a repeat is only a later try of this call, whose job is finished.
       return { ...receipt, duplicate: receipt.duplicate && idempotencyKey !== undefined };
     } catch (error) {
+      delivery.told(null);
       if (sending.verdict instanceof ProglogError) throw sending.verdict;
       if (signal?.aborted === true) throw givenUp({ type: "aborted", reason: signal.reason });
       if (this.#calls.isClosed) throw givenUp({ type: "closed", what: "client" });

@@ -53,7 +53,7 @@ export class SharedMoves implements Sharing {
 
   /** Ends the calls, unless the result is `not_applied`. Never rejects. */
   async send({ offers }: Run, stretch: Stretch, ended: Promise<unknown>): Promise<Outcome> {
-    const delivery = new Delivery({ isNamed: false, parts: [] });
+    const delivery = new Delivery({ parts: [] });
     const calls = offers.map(({ call }) => call);
     for (const call of calls) call.shared = delivery;
     try {

@@ -12,6 +12,7 @@ import type { NewContent } from "../../../common/record.js";
 import type { BatchRequest } from "../../../wire/log-codec.js";
 import { tracesOfCalls } from "../../core/active-trace.js";
 import { Delivery, unsent } from "../../core/appends/delivery.js";
+import type { DeliveryTerms } from "../../core/appends/delivery.js";
 import type { Place } from "../../core/appends/lane.js";
 import { joinedStep } from "../../core/cursors/joined-moves.js";
 import type { PendingStep } from "../../core/cursors/joined-moves.js";
@@ -93,6 +94,7 @@ export class ProduceCall implements Encoded {
   place: Place | undefined = undefined;
   /** True if the program has given the call a `timeoutMs`. */
   hasOwnTimeout = false;
+  named: DeliveryTerms["named"] = undefined;
   isSettled = false;
   #toResult: ((receipt: BatchReceipt) => unknown) | undefined = undefined;
   /** The functions of the promise that the caller has. */
@@ -148,6 +150,7 @@ export class ProduceCall implements Encoded {
   /** Ends the call. Must be called only once. */
   settle(result: BatchReceipt | ProglogError): void {
     this.isSettled = true;
+    this.batch?.delivery.told(result instanceof ProglogError ? result.outcome : "applied");
     // `#resolve` and `#toResult` were stored together, and agree on a type that the class omits.
     if (result instanceof ProglogError) this.#reject?.(result);
     else this.#resolve?.(this.#toResult?.(result) as never);
@@ -196,7 +199,7 @@ export function batchOf(
     isChained: undefined,
     tries: 0,
     delivery: new Delivery({
-      isNamed: calls[0]?.sequence !== undefined,
+      named: calls[0]?.named,
       parts: calls.slice(0, 1),
     }),
   };

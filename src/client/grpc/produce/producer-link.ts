@@ -130,8 +130,6 @@ export class ProducerLink {
   #nextSequence = 0;
   /** The `since` of the batch with the highest sequence. */
   #since = 0;
-  /** The `since` of the newest appends with an unknown outcome, by the program's name for them. */
-  readonly #unsure = new Map<string | number | undefined, number>();
   #lastError: ProglogError | undefined;
 
   /** @param settle Resolves or rejects a call. */
@@ -425,9 +423,9 @@ export class ProducerLink {
   }
 
   /** The `since` for a batch of which no try can have been applied. */
-  #sinceFor({ calls, delivery }: ProduceBatch): number {
+  #sinceFor({ delivery }: ProduceBatch): number {
     const { value } = this.#parts.servers.position;
-    if (delivery.isNamed) return this.#unsure.get(nameOf(calls[0])) ?? value;
+    if (delivery.isNamed) return value;
     const isHeld = this.#batches.some((batch) => batch.delivery.mayBeApplied);
     if (!isHeld) this.#since = value;
     // The position is lower after a change of the cluster.
@@ -584,9 +582,8 @@ export class ProducerLink {
     else this.wake();
   }
 
-  #noteApplied({ producerId: id, sequence, delivery, calls }: ProduceBatch): void {
-    if (delivery.isNamed) this.#unsure.delete(nameOf(calls[0]));
-    else this.strays.passed({ id, sequence });
+  #noteApplied({ producerId: id, sequence, delivery }: ProduceBatch): void {
+    if (!delivery.isNamed) this.strays.passed({ id, sequence });
   }
 
   #failed(batch: ProduceBatch, error: ProglogError): void {
@@ -621,8 +618,7 @@ export class ProducerLink {
     const { calls, delivery } = batch;
     if (error.leader !== undefined) servers.learnLeader(error.leader);
     servers.position.hearRefusal(this.#clusterId, error);
-    const isRepeat = this.#unsure.has(nameOf(calls[0]));
-    const verdict = delivery.failed(error, { newestSince: this.#since, isRepeat });
+    const verdict = delivery.failed(error, this.#since);
     this.#unchain(batch);
     if (calls.every((call) => call.isSettled)) {
       this.#remove(batch);
@@ -689,11 +685,6 @@ export class ProducerLink {
     const { producerId: id, sequence, delivery } = batch;
     const isStray = delivery.mayBeApplied && !delivery.isNamed && this.#parts.lane.isOrdered;
     if (isStray) this.strays.add({ id, sequence });
-    if (batch.delivery.mayBeApplied && batch.delivery.isNamed) {
-      this.#unsure.set(nameOf(batch.calls[0]), batch.delivery.since);
-      const [oldest] = this.#unsure.keys();
-      if (this.#unsure.size > seriesCountMax) this.#unsure.delete(oldest);
-    }
     this.#backlog.release(batch.calls);
   }
 
@@ -859,10 +850,6 @@ function hasLostMove({ calls, delivery }: ProduceBatch): boolean {
   return (
     !delivery.mayBeApplied && calls.some(({ move, isSettled }) => isSettled && move !== undefined)
   );
-}
-
-function nameOf(call: ProduceCall | undefined): string | number | undefined {
-  return call?.idempotencyKey ?? call?.sequence;
 }
 
 function isUnwanted({ delivery, calls }: ProduceBatch): boolean {

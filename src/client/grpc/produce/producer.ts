@@ -18,7 +18,7 @@ import { ProglogError } from "../../../common/errors.js";
 import { recordBytes } from "../../../common/record.js";
 import type { NewContent } from "../../../common/record.js";
 import type { TraceSource } from "../../core/active-trace.js";
-import { unsent, unsure } from "../../core/appends/delivery.js";
+import { namedIn, unsent, unsure } from "../../core/appends/delivery.js";
 import type { Lane, OwnOffer } from "../../core/appends/lane.js";
 import type { SharedBuffer } from "../../core/shared-buffer.js";
 import type { Calls } from "../../core/calls.js";
@@ -297,6 +297,8 @@ export class Producer implements AsyncDisposable {
     if (signal?.aborted === true) throw unsent.givenUp({ type: "aborted", reason: signal.reason });
     const call = new ProduceCall(contents, bytes, this.#terms(options, bytes));
     call.move = move;
+    const name = this.#isNamed ? `${this.id}\n${call.sequence}` : call.idempotencyKey;
+    call.named = namedIn([this.#log], name, this.#calls.unknownOutcomes);
     const check = this.#checkOf(call, options);
     call.isAlone ||= check !== undefined && move !== undefined;
     call.isHeld = move !== undefined || check !== undefined;

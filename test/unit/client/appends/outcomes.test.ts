@@ -89,6 +89,29 @@ describe.each(Object.entries(scripted))("%s", (_, start) => {
       },
     );
 
+    test.each(Object.entries(kinds))(
+      "a repeat as %s never renews a forgotten key",
+      async (_kind, repeat) => {
+        const replies: Reply[] = ["lost"];
+        const { client, clock, tries, cluster } = start(replies);
+        await client.cluster.status();
+        send(client, { ...keyed, timeoutMs: 100 }).map(watch);
+        await clock.advance(3000);
+        cluster.position = 40_000;
+        const { length } = tries;
+        replies.splice(
+          0,
+          1,
+          ...Array<Reply>(length + (repeat === kinds.series ? 2 : 1)).fill(forgotten),
+          "applied",
+        );
+        const calls = repeat(client, keyed).map(watch);
+        await clock.advance(1000);
+        expect(tries[length]?.since).toBe(5);
+        expect(calls.map(shown)[0]).toBe(unknown);
+      },
+    );
+
     test("a call with a key starts from a new position, and keeps it after a loss", async () => {
       const { client, clock, tries, cluster } = start(["lost"]);
       await client.cluster.status();

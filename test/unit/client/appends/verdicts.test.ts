@@ -7,7 +7,7 @@ import {
   behind,
 } from "../../../../src/client/core/appends/append-order.js";
 import { Delivery } from "../../../../src/client/core/appends/delivery.js";
-import type { Neighbours } from "../../../../src/client/core/appends/delivery.js";
+import { UnknownOutcomes } from "../../../../src/client/core/appends/unknown-outcomes.js";
 import { KnownPosition } from "../../../../src/client/core/appends/known-position.js";
 import { isUndelivered, Lane } from "../../../../src/client/core/appends/lane.js";
 import { Readiness } from "../../../../src/client/core/appends/workload.js";
@@ -33,7 +33,7 @@ const keyAt = (lastOffset: number | null) =>
 const tooOld = refusal("sequence-too-old");
 const unknown = "outcome-unknown unknown";
 
-test.each<[string, ProglogError, (Neighbours & { isNamed?: true })?]>([
+test.each<[string, ProglogError, { newestSince?: number; isNamed?: true }?]>([
   [unknown, endsAt(5)],
   ["expected-offset-mismatch not_applied", endsAt(6)],
   ["rule-out", keyAt(null)],
@@ -50,12 +50,15 @@ test.each<[string, ProglogError, (Neighbours & { isNamed?: true })?]>([
   ...(["cursor-taken", "unknown-cursor", "job-finished", "lease-lost"] as const).map(
     (code): [string, ProglogError] => [`${code} unknown`, refusal(code)],
   ),
-])("after a lost try, refusal %# gives %s", (expected, error, { isNamed, ...neighbours } = {}) => {
-  const delivery = new Delivery({ isNamed: isNamed ?? false, parts });
+])("after a lost try, refusal %# gives %s", (expected, error, { isNamed, newestSince } = {}) => {
+  const delivery = new Delivery({
+    named: isNamed && { names: ["a"], outcomes: new UnknownOutcomes() },
+    parts,
+  });
   delivery.begin(7);
   delivery.ended("unknown");
   delivery.begin(8);
-  const verdict = delivery.failed(error, neighbours);
+  const verdict = delivery.failed(error, newestSince);
   expect(typeof verdict === "string" ? verdict : `${verdict.code} ${verdict.outcome}`).toBe(
     expected,
   );
@@ -65,8 +68,18 @@ test.each<[string, ProglogError, (Neighbours & { isNamed?: true })?]>([
   ]);
 });
 
+test("a client remembers the first `since` of its newest 225 000 unknown outcomes at least", () => {
+  const outcomes = new UnknownOutcomes();
+  for (let nth = 0; nth <= 250_000; nth += 1) outcomes.remember([`${nth}`], nth);
+  outcomes.remember(["25000"], 999_999);
+  expect([outcomes.sinceOf(["0"]), outcomes.sinceOf(["30000", "25000"])]).toEqual([
+    undefined,
+    25_000,
+  ]);
+});
+
 test("a failure before the first try leaves no doubt", () => {
-  const delivery = new Delivery({ isNamed: false, parts });
+  const delivery = new Delivery({ parts });
   expect([delivery.failed(refusal("outcome-unknown")), delivery.mayBeApplied]).toEqual([
     "retry",
     false,
