@@ -27,6 +27,7 @@ import { Lane } from "../core/appends/lane.js";
 import type { LaneRole, OwnOffer } from "../core/appends/lane.js";
 import { ruleOut } from "../core/appends/rule-out.js";
 import { endsWith, firstDeadlineOf, ownError } from "../core/appends/shared-copies.js";
+import { split } from "../core/appends/split.js";
 import { Strays } from "../core/appends/strays.js";
 import type { Workload } from "../core/appends/workload.js";
 import type { SharedBuffer } from "../core/shared-buffer.js";
@@ -125,6 +126,7 @@ class Append {
   /** True if it has options of jobs, and the cluster may not know those. */
   needsCheck = false;
   named: DeliveryTerms["named"];
+  endsBatch = false;
   isSettled = false;
   /** The trace that the call belongs to. */
   traceparent: string | undefined;
@@ -181,6 +183,10 @@ class Append {
   /** True if the call has no option that a series would have to carry. */
   get isPlain(): boolean {
     return !this.isAlone && !this.needsCheck && (this.w ?? this.move) === undefined;
+  }
+
+  get size(): number {
+    return this.chars;
   }
 
   get fitsSeries(): boolean {
@@ -523,7 +529,7 @@ export class HttpAppends {
       if (before !== undefined && (isOver || !join(append, { before, first: taken[0] ?? before })))
         break;
       taken.push(append);
-      if (append.isAlone || taken.length === countMax) break;
+      if (append.isAlone || append.endsBatch || taken.length === countMax) break;
     }
     for (const append of taken) this.#leave(append);
     return taken;
@@ -545,7 +551,7 @@ export class HttpAppends {
     const open = appends.filter(({ isSettled }) => !isSettled);
     const isSplit = refusal !== undefined && appends.length > 1 && delivery.maySplit(refusal);
     if (isSplit || hasLostMove) {
-      for (const append of open) append.isAlone ||= isSplit;
+      if (isSplit) split(appends, refusal);
       // The rest of its series comes after it, so that can't have been applied either.
       const later = this.#series.take(() => true).flatMap((one) => one.appends);
       this.#putBack([...open, ...later.filter(({ isSettled }) => !isSettled)]);

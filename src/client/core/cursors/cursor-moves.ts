@@ -15,7 +15,7 @@ import { atomicPartsMax, secondAfterAdvice } from "../../../common/api/atomic.js
 import { ProglogError } from "../../../common/errors.js";
 import type { Outcome } from "../../../common/errors.js";
 import { Workload } from "../appends/workload.js";
-import { notApplied } from "../errors.js";
+import { hasCode, notApplied } from "../errors.js";
 import type { Offer, Run } from "./offers.js";
 
 /** The offsets from `from` up to, but without, `to`. */
@@ -103,6 +103,8 @@ export class CursorMoves {
    * append's record.
    */
   readonly #failed = new Map<number, Stretch>();
+  /** The cluster's `cursor-moved`, which also answers the turns that were waiting at that time. */
+  #refusal: { readonly error: ProglogError; readonly turnCount: number } | undefined;
 
   readonly #shared: Sharing;
   /** The appends and commits whose turns aren't over, by the number of the turn. */
@@ -340,11 +342,17 @@ export class CursorMoves {
       from,
       to: this.#failed.get(offset)?.to ?? this.#targetOf(offset),
     });
+    const { error: refusal, turnCount = 0 } = this.#refusal ?? {};
+    const isDoomed =
+      nth < turnCount && from > this.#confirmed && from !== refusal?.fields["offset"];
+    if (refusal !== undefined && isDoomed) refuse(notApplied(refusal));
     // Starting may read the log, which thousands of calls that have ended must not do.
-    if (!turn.isJoined || !turn.hasEnded) start(move);
+    else if (!turn.isJoined || !turn.hasEnded) start(move);
     const result = await ended;
     if (result === true) this.reach(move.to);
     if (typeof result === "boolean") return;
+    if (!isDoomed && hasCode(result.error, "cursor-moved"))
+      this.#refusal = { error: result.error, turnCount: this.#turnCount };
     this.#failed.set(offset, move);
     this.#stands = Math.max(this.#stands, move.to);
     if (result.nth > (this.#failure?.nth ?? -1)) this.#failure = result;

@@ -292,7 +292,7 @@ export class Backlog {
         break;
       taken.push(call);
       this.#leave(call);
-      if (call.isAlone || taken.length === countMax) break;
+      if (call.isAlone || call.endsBatch || taken.length === countMax) break;
     }
     this.#tidy();
     return taken;

@@ -95,6 +95,7 @@ export class ProduceCall implements Encoded {
   /** True if the program has given the call a `timeoutMs`. */
   hasOwnTimeout = false;
   named: DeliveryTerms["named"] = undefined;
+  endsBatch = false;
   isSettled = false;
   #toResult: ((receipt: BatchReceipt) => unknown) | undefined = undefined;
   /** The functions of the promise that the caller has. */
@@ -116,6 +117,10 @@ export class ProduceCall implements Encoded {
     this.sinceMs = terms.sinceMs;
     this.deadlineMs = terms.deadlineMs;
     this.isAlone = terms.isAlone;
+  }
+
+  get size(): number {
+    return this.bytes;
   }
 
   get delivery(): typeof unsent {

@@ -29,6 +29,7 @@ import { positionIn, unsure } from "../../core/appends/delivery.js";
 import type { Lane } from "../../core/appends/lane.js";
 import { ruleOut } from "../../core/appends/rule-out.js";
 import { firstDeadlineOf, ownError } from "../../core/appends/shared-copies.js";
+import { split } from "../../core/appends/split.js";
 import { Strays } from "../../core/appends/strays.js";
 import { notApplied } from "../../core/errors.js";
 import type { LogLookup } from "../../core/log-lookup.js";
@@ -628,7 +629,7 @@ export class ProducerLink {
       this.#retry(error);
       return;
     } else if (calls.length > 1 && delivery.maySplit(error)) {
-      this.#split(batch);
+      this.#split(batch, error);
     } else {
       // The error is about this append alone, so it says nothing about the others.
       this.#lastError = undefined;
@@ -656,9 +657,8 @@ export class ProducerLink {
     this.#batches = [...this.#batches.filter((other) => other !== batch), batch];
   }
 
-  /** Sends each call of a batch alone, so that only the one at fault fails. */
-  #split(batch: ProduceBatch): void {
-    for (const call of batch.calls) call.isAlone = true;
+  #split(batch: ProduceBatch, error: ProglogError): void {
+    split(batch.calls, error);
     // The rest of its series comes after it, so that can't have been applied either.
     for (const later of this.#series.take(() => true).reverse()) this.#putBack(later);
     this.#putBack(batch);
