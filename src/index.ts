@@ -128,7 +128,7 @@ export type {
   From,
   ReadOptions,
 } from "./client/core/options/read-options.js";
-export type { BatchReceipt } from "./client/grpc/produce/produce-call.js";
+export type { BatchReceipt } from "./client/core/appends/append-call.js";
 export type { ClientOptions, ProducerLimits } from "./client/grpc/options.js";
 export { Producer } from "./client/grpc/produce/producer.js";
 export type {

@@ -118,8 +118,8 @@ export class Client extends ClientLog implements AsyncDisposable {
     // A stream names its cluster and shows its token only when it is opened.
     const kind = (): string =>
       [servers.choice.id, watch.streamEpoch, channels.tokens?.epoch].join();
-    const streams = sharedStreams(channels, resolved.clock, kind);
-    const routes = { servers, watch, nodes: channels, channels: streams };
+    const streamTo = sharedStreams(channels, resolved.clock, kind);
+    const routes = { servers, watch, nodes: channels, streamTo };
     const shared = { ...rest, reader, options: resolved, reads, routes, buffer, producers };
     const lookup = new LogLookup(defaultLogName, calls);
     super(lookup, { ...shared, keys: new KeysCheck(reads, channels) });

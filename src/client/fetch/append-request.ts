@@ -3,11 +3,11 @@
  *
  * Invariant: a request has newer fields only if it needs them, so that older servers accept it.
  */
-import type { KeyCondition } from "../../common/api/keys.js";
 import { ProglogError } from "../../common/errors.js";
+import { AppendCall } from "../core/appends/append-call.js";
+import type { Batch } from "../core/appends/append-call.js";
 import type { LogLookup } from "../core/log-lookup.js";
 import { fieldOf } from "../core/options/append-options.js";
-import type { AfterStep, AppendTerms } from "../core/options/append-options.js";
 import { refuseUnknownOptions } from "../core/options/known-options.js";
 import { checkRecord, JsonValue } from "../core/options/record-input.js";
 import type { RecordInput, RecordValue } from "../core/options/record-input.js";
@@ -21,10 +21,27 @@ const pathCharsMax = 16 * 1024;
 /** The fields and parameters that release 0.2.0 refuses. */
 export const newerNames = ["since", "json"];
 
-/** One call of the program. `terms` has only the options that are sent to the server. */
-interface Append {
+export class HttpCall extends AppendCall {
   readonly records: readonly RecordInput[];
-  readonly terms: AppendTerms<never> & Pick<KeyCondition, "unique">;
+  readonly count: number;
+  readonly size: number;
+
+  constructor(records: readonly RecordInput[]) {
+    super();
+    this.records = records;
+    this.count = records.length;
+    this.size = records.reduce((sum, record) => sum + charsOf(record), 0);
+  }
+}
+
+export type HttpBatch = Batch<HttpCall>;
+
+/** The fields of a batch besides its records, alone or as a part of a series. */
+export function fieldsOf({ terms, identity, step }: HttpBatch): HttpBatch["identity"] {
+  const { expectedOffset, ifUnchanged: keys, w } = terms;
+  const ifUnchanged = keys && Object.fromEntries(keys.map((one) => [one.key, one.lastOffset]));
+  const given = { expectedOffset, ifUnchanged, unique: keys?.[0]?.unique, w };
+  return { ...given, ...identity, ...fieldOf(step) };
 }
 
 /**
@@ -41,7 +58,7 @@ export function copyOf(record: RecordInput): RecordInput {
 }
 
 /** Roughly how many characters a record adds to a request. */
-export function charsOf({ value, key = "", headers }: RecordInput): number {
+function charsOf({ value, key = "", headers }: RecordInput): number {
   const { length } = value instanceof JsonValue ? value.text : value;
   return length + key.length + (headers === undefined ? 0 : JSON.stringify(headers).length);
 }
@@ -76,33 +93,24 @@ function checkSize(request: AppendRequest): AppendRequest {
 }
 
 /**
- * Makes the request for some appends.
+ * Makes the request for a batch.
  *
  * @param sent `timeoutMs` is how long the server may wait for the copies that `w` asks for.
  */
 export function requestOf(
-  appends: readonly Append[],
+  batch: HttpBatch,
   sent: {
-    readonly producerId: string;
-    readonly sequence: number;
-    readonly since: number;
     readonly timeoutMs: number;
-    readonly step: AfterStep | undefined;
     /** True for a server that refuses `newerNames`. */
     readonly isOld: boolean;
   },
   log: LogLookup,
 ): AppendRequest {
-  const { idempotencyKey, ...given } = appends[0]?.terms ?? {};
-  const records = appends.flatMap((append) => append.records);
-  const { producerId, sequence, step, isOld } = sent;
-  const terms = {
-    ...given,
-    ...(idempotencyKey === undefined && { producerId, sequence }),
-    since: isOld ? undefined : sent.since,
-    timeoutMs: given.w === undefined ? undefined : sent.timeoutMs,
-    ...fieldOf(step),
-  };
+  const { idempotencyKey, since, ...given } = fieldsOf(batch);
+  const records = batch.calls.flatMap((call) => call.records);
+  const { isOld } = sent;
+  const timeoutMs = batch.terms.w === undefined ? undefined : sent.timeoutMs;
+  const terms = { ...given, since: isOld ? undefined : since, timeoutMs };
   const own: Record<string, string> = {};
   // A header carries bytes, which a node reads as UTF-8.
   if (idempotencyKey !== undefined) {

@@ -11,7 +11,7 @@ import { invalid } from "../core/errors.js";
 import type { KeyStream } from "../core/keys/key-stream.js";
 import { LogBase } from "../core/log-base.js";
 import type { LogLookup } from "../core/log-lookup.js";
-import { termNames } from "../core/options/append-options.js";
+import { isResend, termNames } from "../core/options/append-options.js";
 import type { AfterStep } from "../core/options/append-options.js";
 import { refuseUnknownOptions } from "../core/options/known-options.js";
 import { inputOf } from "../core/options/record-input.js";
@@ -184,7 +184,8 @@ export class HttpLog extends LogBase<
     warnOfUndefined(this.#log.calls, "append", options);
     const { after, ifUnchanged } = Object(options) as HttpBatchOptions;
     const isApart = waitsForCopies(options) || (ifUnchanged ?? heldOf(after)) !== undefined;
-    const pool = taken !== undefined ? this.#updates : isApart ? this.#apart : undefined;
+    const hasWaited = taken !== undefined || isResend in Object(options);
+    const pool = hasWaited ? this.#updates : isApart ? this.#apart : undefined;
     const add = async (move?: Promise<AfterStep>): Promise<HttpReceipt> =>
       pool === undefined
         ? this.#appends.add(records(), options, move)

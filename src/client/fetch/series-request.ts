@@ -5,26 +5,23 @@
 import type { SeriesResult } from "../../common/api/series.js";
 import { ProglogError } from "../../common/errors.js";
 import type { LogLookup } from "../core/log-lookup.js";
-import type { RecordInput } from "../core/options/record-input.js";
-import { jsonBodyOf } from "./append-request.js";
+import { fieldsOf, jsonBodyOf } from "./append-request.js";
+import type { HttpBatch } from "./append-request.js";
 import { logPath } from "./bindings.js";
 import { asError, isKeptOut, notOfNode } from "./errors.js";
 import { toJson } from "./servers.js";
 import type { Asked, HttpServers } from "./servers.js";
 
-/** The records of one append, and its other fields. */
-export interface SeriesPart {
-  readonly records: readonly RecordInput[];
-  readonly terms: object;
-}
-
 /** @throws ProglogError whose `outcome` is that of all parts. */
 export async function askSeries(
   { servers, log }: { readonly servers: HttpServers; readonly log: LogLookup },
-  parts: readonly SeriesPart[],
+  parts: readonly HttpBatch[],
   limits: Omit<Asked, "path" | "init">,
 ): Promise<SeriesResult[]> {
-  const texts = parts.map(({ records, terms }) => jsonBodyOf(records, terms, false));
+  const texts = parts.map((part) => {
+    const records = part.calls.flatMap((call) => call.records);
+    return jsonBodyOf(records, fieldsOf(part), false);
+  });
   const path = `${logPath(log.name)}/series?id=${log.id ?? 0}`;
   const headers = { "content-type": "application/json" };
   const init = { method: "POST", headers, body: `{"parts":[${texts.join(",")}]}` };

@@ -9,6 +9,7 @@ import { endOffsetOf } from "../../common/api/gapped-batch.js";
 import { needsIndex } from "../../common/api/keys.js";
 import { isHole, logRecordOf } from "../../common/record.js";
 import type { LogRecord } from "../../common/record.js";
+import type { BatchReceipt } from "../core/appends/append-call.js";
 import { Lane } from "../core/appends/lane.js";
 import type { LaneParts, LaneRole } from "../core/appends/lane.js";
 import { Readiness, Workload } from "../core/appends/workload.js";
@@ -22,6 +23,7 @@ import { LogBase } from "../core/log-base.js";
 import type { AttendLoop, Range } from "../core/log-base.js";
 import type { LogLookup } from "../core/log-lookup.js";
 import type { Hold } from "../core/open-calls.js";
+import { isResend } from "../core/options/append-options.js";
 import type { AfterStep } from "../core/options/append-options.js";
 import { noOptions } from "../core/options/known-options.js";
 import type { ConsumeOptions } from "../core/options/read-options.js";
@@ -36,7 +38,6 @@ import { RangeReader } from "./consume/range-reader.js";
 import { whichLog } from "./log-channels.js";
 import { resolveProducerLimits } from "./options.js";
 import type { ResolvedOptions } from "./options.js";
-import type { BatchReceipt } from "./produce/produce-call.js";
 import { Producer, promised } from "./produce/producer.js";
 import type {
   AppendOptions,
@@ -80,7 +81,7 @@ export interface ClientLogParts {
   /** The reads of the default log. */
   readonly reads: LogReads;
   /** How appends reach the nodes. */
-  readonly routes: Pick<ProducerParts, "servers" | "channels" | "nodes" | "watch">;
+  readonly routes: Pick<ProducerParts, "servers" | "streamTo" | "nodes" | "watch">;
   /**
    * Checks that the default log keeps an index by key. Undefined for a named log, which needs no
    * check (keys-check.ts).
@@ -173,6 +174,7 @@ export class ClientLog extends LogBase<ConsumedRecord, CursorRecord, StreamValue
   /** The producers for an append that may delay others; undefined for any other append. */
   #apartFor(options: AppendOptions): IdleProducers<Producer> | undefined {
     if (options === noOptions) return undefined;
+    if (isResend in Object(options)) return this.#apart.updates;
     if (waitsForCopies(options)) return this.#apart.copies;
     const { ifUnchanged, after } = Object(options) as AppendOptions;
     return (ifUnchanged ?? heldOf(after)) === undefined ? undefined : this.#apart.conditional;
@@ -240,7 +242,7 @@ export class ClientLog extends LogBase<ConsumedRecord, CursorRecord, StreamValue
   }
 
   #make(options: ProducerOptions, lane: Omit<LaneParts, "order">): Producer {
-    const { options: own, keys, hold, buffer, producers } = this.#parts;
+    const { options: own, keys, buffer, producers } = this.#parts;
     if (this.#log.calls.isClosed) throw closedError("not_applied");
     const { clock, random, traceparent } = own;
     const producer = new Producer(options, resolveProducerLimits(own, options), {
@@ -251,7 +253,6 @@ export class ClientLog extends LogBase<ConsumedRecord, CursorRecord, StreamValue
       log: this.#log,
       lane: new Lane({ order: this.#log.order, ...lane }),
       keys,
-      hold,
       buffer,
       onClose: () => producers.delete(producer),
     });

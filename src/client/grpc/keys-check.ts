@@ -13,8 +13,6 @@ import type { CallLimits, ClientChannels, NodeCalls } from "./node-calls.js";
 import { hasCode, notApplied } from "../core/errors.js";
 import type { Deadline } from "../core/retries.js";
 
-export type Check = Pick<KeysCheck, "pass">;
-
 export class KeysCheck {
   readonly #reads: LogReads;
   readonly #channels: Pick<ClientChannels, "to">;
@@ -50,7 +48,7 @@ export class KeysCheck {
  *
  * @throws ProglogError with the outcome `not_applied`.
  */
-export async function passBeforeAppend(check: Check, limits: Deadline): Promise<void> {
+export async function passBeforeAppend(check: KeysCheck, limits: Deadline): Promise<void> {
   try {
     await check.pass(limits);
   } catch (cause) {

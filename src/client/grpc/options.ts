@@ -10,15 +10,13 @@ import { shownValue } from "../../common/shown-value.js";
 import { systemClock, systemRandom } from "../../common/system.js";
 import { isAddress } from "../../wire/addresses.js";
 import { traceSourceOf } from "../core/active-trace.js";
+import { rememberedAppends } from "../core/appends/batches.js";
 import type { TraceOption, TraceSource } from "../core/active-trace.js";
 import { checkPorts, refuseUnknownOptions } from "../core/options/known-options.js";
 import { secretNames } from "./secrets.js";
 import type { SecretOptions } from "./secrets.js";
 
 const mebibyte = 1024 * 1024;
-
-/** A node remembers this many appends of a producer. Retries are safe only for those. */
-export const rememberedAppends = 5;
 
 /** How a producer groups records into appends, and how many records it may hold. */
 export interface ProducerLimits {

@@ -3,12 +3,12 @@ import type { Mutant } from "./mutant.js";
 
 export const httpMutants: readonly Mutant[] = [
   {
-    name: "http-retry-gets-a-new-sequence",
+    name: "http-retry-gets-a-new-name",
     rule: "R-C6",
     why: "an append whose answer was lost is stored twice",
     file: "src/client/fetch/appends.ts",
-    find: "this.#lastError = error;",
-    replace: "this.#lastError = error; sending.sequence = this.#sequence++;",
+    find: "this.#retry(answer);",
+    replace: "this.#retry(answer); batch.name = { ...batch.name, id: `${batch.name.id}x` };",
   },
   {
     name: "http-series-takes-silence-for-a-refusal",
@@ -25,9 +25,9 @@ export const httpMutants: readonly Mutant[] = [
     rule: "R-C6",
     why: "a call that shares its request with a batch is told the offset of another record",
     family: "pipelines",
-    file: "src/client/fetch/appends.ts",
-    find: "next += append.records.length;",
-    replace: "next += 1;",
+    file: "src/client/core/appends/batches.ts",
+    find: "offset += count;",
+    replace: "offset += 1;",
   },
   {
     name: "http-path-lacks-the-id-of-its-log",

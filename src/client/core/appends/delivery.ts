@@ -196,7 +196,8 @@ export class Delivery {
 }
 
 /** Stands for the delivery of a call that isn't part of an append yet. */
-export const unsent: Pick<Delivery, "givenUp" | "mayBeApplied"> = new Delivery({ parts: [] });
+export const unsent: Readonly<Pick<Delivery, "givenUp" | "mayBeApplied" | "told" | "takeName">> =
+  new Delivery({ parts: [] });
 
 /** The cluster's position, if the error says that the producer may be forgotten. */
 export function positionIn({ code, fields: { position } }: ProglogError): number | undefined {

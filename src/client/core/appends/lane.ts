@@ -31,7 +31,7 @@ export interface LaneParts {
 interface LaneCall {
   readonly isAlone: boolean;
   readonly fitsSeries: boolean;
-  readonly w?: number | string | undefined;
+  readonly terms: { readonly w?: number | string | undefined };
   readonly move: PendingStep | undefined;
 }
 
@@ -106,7 +106,7 @@ export class Lane {
       : (this.#lastPlace = { weight, amount, group, loop });
   }
 
-  #sharesCommit({ isAlone, fitsSeries, move, w = "majority" }: LaneCall): boolean {
+  #sharesCommit({ isAlone, fitsSeries, move, terms: { w = "majority" } }: LaneCall): boolean {
     const before = this.#lastKind;
     const joining = move === undefined ? String(w) : move.turn;
     const kind = (this.#lastKind = fitsSeries ? "majority" : isAlone ? undefined : joining);

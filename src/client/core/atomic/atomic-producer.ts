@@ -15,7 +15,7 @@ import { ProglogError } from "../../../common/errors.js";
 import { Semaphore } from "../../../common/semaphore.js";
 import type { TraceSource } from "../active-trace.js";
 import { behind } from "../appends/append-order.js";
-import { Delivery, namedIn } from "../appends/delivery.js";
+import { Delivery, namedIn, unsent } from "../appends/delivery.js";
 import type { Ending, Verdict } from "../appends/delivery.js";
 import type { KnownPosition } from "../appends/known-position.js";
 import { ruleOut } from "../appends/rule-out.js";
@@ -75,7 +75,7 @@ const sharedMax = { records: 1000, bytes: 256 * 1024 };
 interface Producer {
   readonly id: string;
   sequence: number;
-  /** True once it has left a stray, because its id may then be used up (appends/strays.ts). */
+  /** True once it has abandoned a request, whose id may be fenced (appends/producer-ids.ts). */
   isRetired?: true;
 }
 
@@ -150,14 +150,14 @@ export class AtomicProducer<Records extends { readonly length: number }> {
     const call: Offer["call"] & { isSettled: boolean } = {
       deadlineMs,
       traceparent,
-      shared: undefined,
+      delivery: unsent,
       isSettled: false,
     };
     const { share, result } = offer(sending, call, move);
     const leave = this.#admit(sending, move, share);
     const givenUp = (ending: Ending): ProglogError => {
       call.isSettled = true;
-      return (call.shared ?? delivery).givenUp(ending);
+      return (call.delivery === unsent ? delivery : call.delivery).givenUp(ending);
     };
     let last: ProglogError | undefined;
     let open: OpenCall | undefined;
@@ -172,7 +172,7 @@ export class AtomicProducer<Records extends { readonly length: number }> {
         onFailure: (error: ProglogError) => void (last = notApplied(error)),
       };
       const found = await Promise.all(parts.map((part, at) => findLog(part, at, limits)));
-      // This comes before the turn. Otherwise, later moves could take all producers.
+      // Wait for the cursor before taking a producer from the pool, or the pool can deadlock.
       const step = move && (await unlessAborted(Promise.race([result, move]), limits.signal));
       if (step instanceof ProglogError) throw (sending.verdict = step);
       if (step !== undefined && "results" in step) return step;
@@ -186,7 +186,7 @@ export class AtomicProducer<Records extends { readonly length: number }> {
       if (sending.verdict instanceof ProglogError) throw sending.verdict;
       if (signal?.aborted === true) throw givenUp({ type: "aborted", reason: signal.reason });
       if (this.#calls.isClosed) throw givenUp({ type: "closed", what: "client" });
-      throw (sending.verdict ?? call.shared) === undefined ? notApplied(error) : late();
+      throw sending.verdict === undefined && call.delivery === unsent ? notApplied(error) : late();
     } finally {
       call.isSettled = true;
       leave();

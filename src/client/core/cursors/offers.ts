@@ -6,7 +6,7 @@ import { atomicPartsMax } from "../../../common/api/atomic.js";
 import type { AtomicReceipt } from "../../../common/api/atomic.js";
 import type { CursorMove } from "../../../common/api/log-description.js";
 import type { ProglogError } from "../../../common/errors.js";
-import type { Delivery } from "../appends/delivery.js";
+import type { Delivery, unsent } from "../appends/delivery.js";
 
 /** Always a `LogLookup`, whose file depends on this one. */
 interface OfferedLog {
@@ -22,7 +22,7 @@ export interface Offer {
     readonly deadlineMs: number;
     readonly traceparent: string | undefined;
     /** That of the shared append, while the call is in one. It decides the call's outcome. */
-    shared: Delivery | undefined;
+    delivery: typeof unsent;
   };
   /** Calls of the same producer need no atomic append (joined-moves.ts). */
   readonly producer: object;

@@ -13,7 +13,7 @@ import type { CursorMove } from "../../../common/api/log-description.js";
 import { present } from "../../../common/assert.js";
 import { ProglogError } from "../../../common/errors.js";
 import type { Outcome } from "../../../common/errors.js";
-import { Delivery } from "../appends/delivery.js";
+import { Delivery, unsent } from "../appends/delivery.js";
 import type { Calls } from "../calls.js";
 import type { Sharing, Stretch } from "./cursor-moves.js";
 import { Run } from "./offers.js";
@@ -55,7 +55,7 @@ export class SharedMoves implements Sharing {
   async send({ offers }: Run, stretch: Stretch, ended: Promise<unknown>): Promise<Outcome> {
     const delivery = new Delivery({ parts: [] });
     const calls = offers.map(({ call }) => call);
-    for (const call of calls) call.shared = delivery;
+    for (const call of calls) call.delivery = delivery;
     try {
       const parts = partsOf(offers);
       const cursor = await this.#moveOf(stretch);
@@ -72,7 +72,7 @@ export class SharedMoves implements Sharing {
         for (const offer of offers) offer.settle(error);
         return "unknown";
       }
-      for (const call of calls) call.shared = undefined;
+      for (const call of calls) call.delivery = unsent;
       return "not_applied";
     }
   }

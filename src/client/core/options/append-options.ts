@@ -8,6 +8,7 @@ import type { JobFinish } from "../../../common/api/queues.js";
 import { invalid } from "../errors.js";
 import type { Delay } from "../queues/delay.js";
 import type { AnyJob } from "../queues/job.js";
+import type { Deadline } from "../retries.js";
 import type { IfUnchanged } from "./key-options.js";
 import { checkTimeout } from "./read-options.js";
 
@@ -62,6 +63,21 @@ export interface AppendTerms<CursorItem> extends Delay {
    * says what is known.
    */
   readonly signal?: AbortSignal | undefined;
+}
+
+/** Must pass before an append is sent. @throws ProglogError; the signal's reason. */
+export type AppendCheck = (limits: Deadline) => Promise<void>;
+
+export const checkFirst = Symbol("checkFirst");
+export const isResend = Symbol("isResend");
+
+/** The options of an append, with those that only the client itself gives. */
+export interface InnerTerms extends AppendTerms<unknown> {
+  readonly sequence?: number | undefined;
+  /** The call keeps its place in its producer until this has passed. */
+  readonly [checkFirst]?: AppendCheck;
+  /** Later calls may already wait for this one, so it must not queue up behind them. */
+  readonly [isResend]?: boolean;
 }
 
 /** What an append with `after` does besides appending. */

@@ -16,6 +16,8 @@ import { isUndelivered } from "../appends/lane.js";
 import type { PendingStep } from "../cursors/joined-moves.js";
 import { hasCode, notApplied } from "../errors.js";
 import { failAppend } from "../keys/key-stream.js";
+import { checkFirst, isResend } from "../options/append-options.js";
+import type { AppendCheck } from "../options/append-options.js";
 import { ifFree } from "../options/key-options.js";
 import type { Deadline } from "../retries.js";
 import type { JobLog, JobTerms } from "./job-log.js";
@@ -48,8 +50,6 @@ interface Call {
 
 export class Adder {
   readonly #parts: AdderParts;
-  /** Resolves when all calls that wait for the queue are sent, or have failed. */
-  #waiting: Promise<unknown> | undefined;
 
   constructor(parts: AdderParts) {
     this.#parts = parts;
@@ -57,7 +57,7 @@ export class Adder {
 
   /** @param check If it throws, the call counts as a failed append for the cursor of `after`. */
   async add(check: () => readonly CheckedJob[], options: AddOptions): Promise<AddedJob[]> {
-    const { log, isReady } = this.#parts;
+    const { log } = this.#parts;
     const { calls } = log.lookup;
     const { after, timeoutMs = calls.parts.deliveryTimeoutMs } = Object(options) as AddOptions;
     let call: Call;
@@ -72,27 +72,15 @@ export class Adder {
       return failAppend({ transport: log.records, calls }, after, error);
     }
     const { jobs } = call;
-    const isPrepared = this.#waiting === undefined && jobs.every(isReady);
     const mayAddNothing = jobs.length === 0 || jobs.some(({ id }) => id !== undefined);
-    if (isPrepared && !mayAddNothing) return this.#send(call);
+    if (!mayAddNothing) return this.#send(call);
     const send = async (): Promise<AddedJob[]> => {
       if (after !== undefined) return this.#sendAfter(call, after);
-      return this.#holdLater(call, isPrepared ? this.#send(call) : this.#sendLater(call));
+      return this.#holdLater(call, this.#send(call));
     };
     // No producer knows of this call between its steps, but `flush()` must wait for it.
     const sending = send().finally(() => calls.adds.delete(sending));
     calls.adds.set(sending, [{ log: log.lookup.name }]);
-    return sending;
-  }
-
-  /** Waits for the queue. */
-  async #sendLater(call: Call): Promise<AddedJob[]> {
-    const prepared = this.#prepare(call, this.#waiting);
-    const sending = prepared.then(async () => this.#send(call));
-    const waiting = Promise.allSettled([this.#waiting, prepared]).then(() => {
-      if (this.#waiting === waiting) this.#waiting = undefined;
-    });
-    this.#waiting = waiting;
     return sending;
   }
 
@@ -131,7 +119,7 @@ export class Adder {
   }
 
   /** @throws ProglogError whose outcome is `not_applied`. */
-  async #prepare(call: Call, earlier: Promise<unknown> | undefined): Promise<void> {
+  async #prepare(call: Call, earlier: Promise<unknown>): Promise<void> {
     const { jobs, terms, timeoutMs, startMs } = call;
     const { log, prepare } = this.#parts;
     const { calls } = log.lookup;
@@ -141,7 +129,7 @@ export class Adder {
         open.abort(unsent.givenUp({ type: "late", waitedMs: timeoutMs, last: undefined })),
       );
       try {
-        if (earlier !== undefined) await unlessAborted(earlier, open.signal);
+        await unlessAborted(earlier, open.signal);
         await prepare(jobs, { signal: open.signal, deadlineMs: startMs + timeoutMs });
       } finally {
         timer.cancel();
@@ -159,7 +147,8 @@ export class Adder {
     for (;;) {
       const sent = withoutDuplicates(call.jobs, taken);
       try {
-        const first = sent.length === 0 ? undefined : await this.#append(sent, call, move);
+        const first =
+          sent.length === 0 ? undefined : await this.#append(sent, call, move, taken.size > 0);
         let count = 0;
         return call.jobs.map((job) => {
           if (first === undefined || job !== sent[count])
@@ -182,14 +171,18 @@ export class Adder {
     jobs: readonly CheckedJob[],
     { terms, timeoutMs, startMs }: Call,
     move: PendingStep | undefined,
+    isAgain: boolean,
   ): Promise<{ readonly offset: number; readonly duplicate?: boolean }> {
-    const { log, name: queue } = this.#parts;
+    const { log, name: queue, isReady, prepare } = this.#parts;
+    const check: AppendCheck = async (limits) => log.lookup.watch(prepare(jobs, limits), limits);
     const ids = jobs.flatMap(({ id }) => id ?? []);
     const state = jobs.some(({ unique }) => unique === "waiting") ? "waiting" : "unfinished";
     const leftMs = Math.max(1, Math.ceil(startMs + timeoutMs - log.lookup.calls.parts.clock.now()));
     const own = {
       ...terms,
-      ...(terms.timeoutMs !== undefined && { timeoutMs: Math.min(timeoutMs, leftMs) }),
+      ...((isAgain || move !== undefined) && { timeoutMs: Math.min(timeoutMs, leftMs) }),
+      ...(isAgain && { [isResend]: true }),
+      ...(!jobs.every(isReady) && { [checkFirst]: check }),
       ...(ids.length > 0 && { ifUnchanged: ifFree(ids, { queue, while: state }) }),
     };
     return log.records.append(

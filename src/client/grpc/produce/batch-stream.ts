@@ -9,7 +9,7 @@ import { ProglogError } from "../../../common/errors.js";
 import { fromServiceError, withoutStranger } from "../../../wire/call-errors.js";
 import { describedError } from "../../../wire/described-error.js";
 import { separate } from "../../../wire/log-codec.js";
-import type { BatchRequest, BatchResponse } from "../../../wire/log-codec.js";
+import type { BatchRequest, BatchResponse, Together } from "../../../wire/log-codec.js";
 import type { ProduceBatchCall, RecordCalls } from "../node-calls.js";
 
 /** Callbacks of a stream. None is called after `ended` or after `drop()`. */
@@ -78,7 +78,7 @@ export class BatchStream {
   }
 
   /** @returns False if the next request should wait until the connection takes more. */
-  send(request: BatchRequest): boolean {
+  send(request: BatchRequest | Together<BatchRequest>): boolean {
     return this.#call.write(request);
   }
 

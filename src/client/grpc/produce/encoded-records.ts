@@ -3,22 +3,26 @@
  * thousands of calls doesn't have to copy their records again.
  */
 import { present } from "../../../common/assert.js";
-import { writeRecord } from "../../../common/record.js";
+import { checkEncodable, writeRecord } from "../../../common/record.js";
 import type { NewContent } from "../../../common/record.js";
+import type { Encoder } from "../../core/appends/backlog.js";
 
 /** Largest buffer, unless the records of a single call are larger. */
 const bufferBytesMax = 256 * 1024;
 const none = Buffer.alloc(0);
+const noContents: readonly NewContent[] = [];
 
 /** Where the records of a call are once they are encoded. */
 export interface Encoded {
   /** Size of the encoded records. */
-  readonly bytes: number;
+  readonly size: number;
+  /** The records, until they are encoded. */
+  contents: readonly NewContent[];
   buffer: Buffer | undefined;
   start: number;
 }
 
-export class EncodedRecords {
+export class EncodedRecords implements Encoder<Encoded> {
   #buffer: Buffer = none;
   #used = 0;
   /**
@@ -27,19 +31,28 @@ export class EncodedRecords {
    */
   #recent = 0;
 
+  check({ contents }: Encoded): void {
+    for (const content of contents) checkEncodable(content);
+  }
+
+  areApart(one: Encoded, other: Encoded): boolean {
+    return one.buffer !== other.buffer;
+  }
+
   /** @throws ProglogError `invalid-request` if a key or header is longer than 65 535 bytes. */
-  encode(place: Encoded, contents: readonly NewContent[]): void {
-    if (this.#buffer.length - this.#used < place.bytes) {
+  encode(place: Encoded): void {
+    if (this.#buffer.length - this.#used < place.size) {
       const bytes = Math.min(bufferBytesMax, this.#recent);
-      this.#buffer = Buffer.allocUnsafe(Math.max(place.bytes, bytes));
+      this.#buffer = Buffer.allocUnsafe(Math.max(place.size, bytes));
       this.#used = 0;
     }
     let at = this.#used;
-    for (const content of contents) at = writeRecord(content, this.#buffer, at);
+    for (const content of place.contents) at = writeRecord(content, this.#buffer, at);
+    place.contents = noContents;
     place.buffer = this.#buffer;
     place.start = this.#used;
     this.#used = at;
-    this.#recent += place.bytes;
+    this.#recent += place.size;
   }
 
   /** Called when no records are waiting to be sent. Drops the buffer, to free its memory. */
@@ -63,7 +76,7 @@ export function joinRecords(places: readonly Encoded[]): Buffer {
       start = place.start;
       end = start;
     }
-    end += place.bytes;
+    end += place.size;
   }
   const last = buffer.subarray(start, end);
   return runs.length === 0 ? last : Buffer.concat([...runs, last]);

@@ -70,7 +70,7 @@ test("a series that is under way stays in doubt if its stream is refused", async
   expect(call?.end).toMatchObject({ outcome: "unknown" });
 });
 
-test("a producer remembers the position of its newest keys in doubt, and of no more", async () => {
+test("a client remembers the position of more keys in doubt than a series has", async () => {
   const nodes = new HandNodes();
   const client = nodes.client();
   const producer = client.producer();
@@ -87,7 +87,7 @@ test("a producer remembers the position of its newest keys in doubt, and of no m
     "other",
     refusal("sequence-too-old", { fields: { position: 9 }, outcome: "not_applied" }),
   );
-  expect([await sinceOf("1"), await sinceOf("0")]).toEqual([0, 9]);
+  expect([await sinceOf("1"), await sinceOf("0"), await sinceOf("new")]).toEqual([0, 0, 9]);
 });
 
 test.each([null, "other", "refusing"])(

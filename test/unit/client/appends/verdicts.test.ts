@@ -145,7 +145,10 @@ test("equal calls on both sides of a gate are counted apart", () => {
   const order = new AppendOrder();
   const lane = new Lane({ role: "ordered", order, readiness: new Readiness() });
   const enter = () =>
-    lane.enter({ isAlone: false, fitsSeries: false, move: undefined }, { share: 1, amount: 1 });
+    lane.enter(
+      { isAlone: false, fitsSeries: false, terms: {}, move: undefined },
+      { share: 1, amount: 1 },
+    );
   const [first, gate, second] = [enter(), order.plain.gate(), enter()];
   lane.leave(second, undefined);
   expect(gate?.isOpen).toBe(false);

@@ -2,12 +2,11 @@
 import { expect, onTestFinished, test } from "vitest";
 
 import { SharedBuffer } from "../../../../src/client/core/shared-buffer.js";
-import { Backlog } from "../../../../src/client/grpc/produce/backlog.js";
 import { ProduceCall } from "../../../../src/client/grpc/produce/produce-call.js";
-import { recordBytes } from "../../../../src/common/record.js";
 import { TestCluster } from "../../../../src/testing/index.js";
 import { openDesk, watch } from "../fetch/http-desk.js";
 import { turns } from "../hand-clock.js";
+import { backlogOf } from "../grpc/backlogs.js";
 
 const bufferedBytesMax = 8000;
 /** As a record, it takes 100 bytes. */
@@ -58,19 +57,13 @@ test("only a producer with a limit of its own has a buffer of its own", async ()
 });
 
 function call(bytes = 100, more: Partial<Pick<ProduceCall, "isHeld">> = {}): ProduceCall {
-  const content = { value: Buffer.alloc(bytes - 5) };
-  const terms = { expectedOffset: undefined, w: undefined, sequence: undefined, isAlone: false };
-  const times = { sinceMs: 0, deadlineMs: 1000 };
-  return Object.assign(
-    new ProduceCall([content], recordBytes(content), { ...terms, ...times }),
-    more,
-  );
+  return Object.assign(new ProduceCall([{ value: Buffer.alloc(bytes - 5) }]), more);
 }
 
 /** Makes backlogs that share a buffer. The first one is stuck, and has filled the buffer. */
 function filled(whenFull: "wait" | "reject" = "wait") {
   const buffer = new SharedBuffer(bufferedBytesMax);
-  const make = (): Backlog => new Backlog({ bufferedBytesMax, whenFull }, { buffer });
+  const make = () => backlogOf({ bufferedBytesMax, whenFull }, buffer);
   const stuck = make();
   stuck.add(call(bufferedBytesMax));
   return { stuck, make };
@@ -84,7 +77,7 @@ test.each(["wait", "reject"] as const)("with %s, a stuck log doesn't stop anothe
   for (const bytes of [100, bufferedBytesMax, 100]) {
     expect([stuck.isFull, other.isFull]).toEqual([true, false]);
     other.add(call(bytes));
-    expect(other.first?.bytes).toBe(bytes);
+    expect(other.first?.size).toBe(bytes);
     other.release(other.take(oneFrame));
   }
 });

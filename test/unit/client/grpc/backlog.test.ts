@@ -7,25 +7,16 @@ import { runInNewContext } from "node:vm";
 
 import { expect, test } from "vitest";
 
-import { Backlog } from "../../../../src/client/grpc/produce/backlog.js";
 import { ProduceCall } from "../../../../src/client/grpc/produce/produce-call.js";
-import { recordBytes } from "../../../../src/common/record.js";
 import { turns } from "../hand-clock.js";
+import { backlogOf } from "./backlogs.js";
 
 function call(text = "x"): ProduceCall {
-  const content = { value: Buffer.from(text) };
-  return new ProduceCall([content], recordBytes(content), {
-    expectedOffset: undefined,
-    w: undefined,
-    sequence: undefined,
-    sinceMs: 0,
-    deadlineMs: 1000,
-    isAlone: false,
-  });
+  return new ProduceCall([{ value: Buffer.from(text) }]);
 }
 
 test("refuses a call if 65 536 others wait for room, and accepts one when another has left", () => {
-  const backlog = new Backlog({ bufferedBytesMax: call().bytes, whenFull: "wait" });
+  const backlog = backlogOf({ bufferedBytesMax: call().size, whenFull: "wait" });
   backlog.add(call());
   const waiting = Array.from({ length: 65_536 }, () => call());
   for (const each of waiting) backlog.add(each);
@@ -37,7 +28,7 @@ test("refuses a call if 65 536 others wait for room, and accepts one when anothe
 
 test("a small call never overtakes a large one that waits for room", () => {
   const [first, large, small] = [call(), call("x".repeat(30)), call()];
-  const backlog = new Backlog({ bufferedBytesMax: large.bytes, whenFull: "wait" });
+  const backlog = backlogOf({ bufferedBytesMax: large.size, whenFull: "wait" });
   const second = call();
   for (const each of [first, second, large, small]) backlog.add(each);
   backlog.remove(first);
@@ -49,7 +40,7 @@ test("a small call never overtakes a large one that waits for room", () => {
 });
 
 test("a program should wait once 4096 calls have no answer, but more are accepted", () => {
-  const backlog = new Backlog({ bufferedBytesMax: 2 ** 20, whenFull: "reject" });
+  const backlog = backlogOf({ bufferedBytesMax: 2 ** 20, whenFull: "reject" });
   for (let count = 0; count < 4096; count += 1) {
     expect(backlog.isFull).toBe(false);
     backlog.add(call());
@@ -65,7 +56,7 @@ test("a program should wait once 4096 calls have no answer, but more are accepte
 });
 
 test("a call that was settled in the buffer isn't sent, and calls that are put back come first", () => {
-  const backlog = new Backlog({ bufferedBytesMax: 1000, whenFull: "wait" });
+  const backlog = backlogOf({ bufferedBytesMax: 1000, whenFull: "wait" });
   const calls = Array.from({ length: 5 }, () => call());
   for (const each of calls) backlog.add(each);
   const [first, second, third, fourth, fifth] = calls;
@@ -88,7 +79,7 @@ test.each([
   ["one byte less than a frame may have", ["x".repeat(94)], false],
   ["as many bytes as a frame may have", ["x".repeat(95)], true],
 ] as const)("calls with %s may wait for others only if there is room", (_, texts, isFull) => {
-  const backlog = new Backlog({ bufferedBytesMax: 1000, whenFull: "wait" });
+  const backlog = backlogOf({ bufferedBytesMax: 1000, whenFull: "wait" });
   for (const text of texts) backlog.add(call(text));
   const limits = { batchBytesMax: 100, batchRecordsMax: 3 };
   expect(backlog.fills(limits)).toBe(isFull);
@@ -99,10 +90,16 @@ test.each([
   expect(backlog.fills({ batchBytesMax: 1000, batchRecordsMax: 1000 })).toBe(true);
 });
 
+test("a call that is put back while it is queued breaks an invariant", () => {
+  const backlog = backlogOf({ bufferedBytesMax: 1000, whenFull: "wait" });
+  backlog.add(call());
+  expect(() => backlog.putBack(backlog.all)).toThrow("a call is in one place");
+});
+
 test("calls that are given up before they are sent don't stay in memory", async () => {
   setFlagsFromString("--expose-gc");
   const collect = runInNewContext("gc") as () => void;
-  const backlog = new Backlog({ bufferedBytesMax: 2 ** 30, whenFull: "wait" });
+  const backlog = backlogOf({ bufferedBytesMax: 2 ** 30, whenFull: "wait" });
   backlog.add(call());
   const dropped: WeakRef<object>[] = [];
   for (let count = 0; count < 1000; count += 1) {
@@ -124,7 +121,7 @@ test.each([
   ["no call before or after one that must travel alone", ["a", "alone", "b", "c"], 99, [1, 1, 2]],
   ["no call from a held one on", ["a", "held", "b"], 99, [1]],
 ] as const)("a frame takes %s", (_, texts, batchBytesMax, counts) => {
-  const backlog = new Backlog({ bufferedBytesMax: 1000, whenFull: "wait" });
+  const backlog = backlogOf({ bufferedBytesMax: 1000, whenFull: "wait" });
   // After a large call, the next ones are encoded in one buffer.
   const large = call("x".repeat(500));
   backlog.add(large);
@@ -138,7 +135,7 @@ test.each([
 
 test("all callers that wait for room are woken once, except those who have left", () => {
   const only = call();
-  const backlog = new Backlog({ bufferedBytesMax: only.bytes, whenFull: "wait" });
+  const backlog = backlogOf({ bufferedBytesMax: only.size, whenFull: "wait" });
   const woken: string[] = [];
   backlog.add(only);
   const forgets = ["a", "b", "c"].map((name) => backlog.onRoom(() => woken.push(name)));

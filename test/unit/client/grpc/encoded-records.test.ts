@@ -7,7 +7,8 @@ import {
   joinRecords,
 } from "../../../../src/client/grpc/produce/encoded-records.js";
 import type { Encoded } from "../../../../src/client/grpc/produce/encoded-records.js";
-import { encodeRecords, recordBytes } from "../../../../src/common/record.js";
+import { ProduceCall } from "../../../../src/client/grpc/produce/produce-call.js";
+import { encodeRecords } from "../../../../src/common/record.js";
 
 test("any selection of calls gives exactly their records, in order", () => {
   const call = fc.record({
@@ -21,9 +22,8 @@ test("any selection of calls gives exactly their records, in order", () => {
     const expected: Buffer[] = [];
     for (const [at, { values, isLeftOut, isLast }] of calls.entries()) {
       const contents = values.map((length) => ({ value: Buffer.alloc(length, at + 1) }));
-      const bytes = contents.reduce((sum, content) => sum + recordBytes(content), 0);
-      const place = { bytes, buffer: undefined, start: 0 };
-      records.encode(place, contents);
+      const place = new ProduceCall(contents);
+      records.encode(place);
       if (isLast) records.rest();
       if (isLeftOut) continue;
       places.push(place);
@@ -37,8 +37,8 @@ test("any selection of calls gives exactly their records, in order", () => {
 test("the records of many calls in a row aren't copied", () => {
   const records = new EncodedRecords();
   const places = Array.from({ length: 1000 }, () => {
-    const place: Encoded = { bytes: 15, buffer: undefined, start: 0 };
-    records.encode(place, [{ value: Buffer.alloc(10) }]);
+    const place = new ProduceCall([{ value: Buffer.alloc(10) }]);
+    records.encode(place);
     return place;
   });
   const [last] = places.slice(-1);
@@ -49,15 +49,12 @@ test("the records of many calls in a row aren't copied", () => {
 
 test("a record that can't be encoded leaves the others as they are", () => {
   const records = new EncodedRecords();
-  const [first, second] = [
-    { bytes: 6, buffer: undefined, start: 0 },
-    { bytes: 6, buffer: undefined, start: 0 },
-  ];
-  records.encode(first, [{ value: Buffer.from("a") }]);
-  const tooLong = { value: Buffer.from("b"), key: "k".repeat(70_000) };
-  const place = { bytes: recordBytes(tooLong), buffer: undefined, start: 0 };
-  expect(() => records.encode(place, [tooLong])).toThrow("length of a key");
-  records.encode(second, [{ value: Buffer.from("c") }]);
+  const first = new ProduceCall([{ value: Buffer.from("a") }]);
+  const second = new ProduceCall([{ value: Buffer.from("c") }]);
+  records.encode(first);
+  const tooLong = new ProduceCall([{ value: Buffer.from("b"), key: "k".repeat(70_000) }]);
+  expect(() => records.encode(tooLong)).toThrow("length of a key");
+  records.encode(second);
   const wanted = encodeRecords([{ value: Buffer.from("a") }, { value: Buffer.from("c") }]);
   expect(joinRecords([first, second]).equals(wanted)).toBe(true);
 });

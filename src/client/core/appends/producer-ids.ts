@@ -1,7 +1,7 @@
 /**
- * The ids of one producer, and its appends whose calls have ended, but which may still arrive. A
- * later append with the same id shuts such a stray out. Before one with another id, as in a series,
- * the stray's sequence is used up. Otherwise, its records could come after those of later calls.
+ * The ids of one producer, and its abandoned requests: appends whose calls have ended, but which may
+ * still arrive. A higher sequence of the same id fences such a request. Before an append with
+ * another id, as in a series, the leader must fence it, or it could land behind later calls.
  *
  * Invariant: no new append gets an id that may have been used up to its last sequence.
  */
@@ -13,30 +13,31 @@ import { outcomeOf } from "./rule-out.js";
 
 /**
  * Before release 0.7.0, a leader can't use up an id that it may have forgotten. If it still can't
- * after this time, it has forgotten newer ids, and so it refuses the stray for its `since`.
+ * after this time, it has forgotten newer ids, and so it refuses the request for its `since`.
  */
 const certaintyMs = 10 * 60 * 1000;
 
-interface Stray extends AppendName {
+interface Abandoned extends AppendName {
   /** When a leader first failed to use up its id. */
   doubtedMs?: number;
 }
 
-export class Strays {
+export class ProducerIds {
   readonly #log: LogLookup;
   readonly #firstId: () => string;
   #ids: (string | undefined)[] = [];
   #idCount = 0;
   /** The highest of each id. They are few, because they keep appends with other ids waiting. */
-  readonly #strays = new Map<string, Stray>();
+  readonly #abandoned = new Map<string, Abandoned>();
 
   constructor(log: LogLookup, firstId: () => string) {
     this.#log = log;
     this.#firstId = firstId;
   }
 
-  get isEmpty(): boolean {
-    return this.#strays.size === 0;
+  /** True if no abandoned request can be applied any more. */
+  get isFenced(): boolean {
+    return this.#abandoned.size === 0;
   }
 
   /** The id for a new append. Only a series needs more than the first. */
@@ -49,33 +50,34 @@ export class Strays {
     return count === 0 ? this.#firstId() : `${this.#firstId()}-${count}`;
   }
 
-  add({ id, sequence }: AppendName): void {
-    if (sequence > (this.#strays.get(id)?.sequence ?? -1)) this.#strays.set(id, { id, sequence });
+  abandon({ id, sequence }: AppendName): void {
+    if (sequence > (this.#abandoned.get(id)?.sequence ?? -1))
+      this.#abandoned.set(id, { id, sequence });
   }
 
   /** Notes that a call has failed, which may be part of a shared append. */
-  addShared(shared: Delivery | undefined): void {
-    if (shared?.takeName !== undefined && shared.mayBeApplied) this.add(shared.takeName());
+  abandonShared(shared: Pick<Delivery, "takeName" | "mayBeApplied">): void {
+    if (shared.takeName !== undefined && shared.mayBeApplied) this.abandon(shared.takeName());
   }
 
-  /** Notes that the log has an append, which shuts out lower sequences. */
+  /** Notes that the log has an append, which fences lower sequences. */
   passed({ id, sequence }: AppendName): void {
-    if (sequence >= (this.#strays.get(id)?.sequence ?? Infinity)) this.#strays.delete(id);
+    if (sequence >= (this.#abandoned.get(id)?.sequence ?? Infinity)) this.#abandoned.delete(id);
   }
 
-  /** True if an append with this id must wait for `shutOut`. */
+  /** True if an append with this id must wait for `fenceOthers`. */
   blocks(id: string): boolean {
-    return this.#strays.size > (this.#strays.has(id) ? 1 : 0);
+    return this.#abandoned.size > (this.#abandoned.has(id) ? 1 : 0);
   }
 
   /** Clears the way for an append with this id. Never rejects. @returns Why it still can't go. */
-  async shutOut(nextId: string): Promise<ProglogError | undefined> {
-    const strays = [...this.#strays.values()].filter(({ id }) => id !== nextId);
-    this.#ids = this.#ids.map((own) => (strays.some(({ id }) => id === own) ? undefined : own));
+  async fenceOthers(nextId: string): Promise<ProglogError | undefined> {
+    const others = [...this.#abandoned.values()].filter(({ id }) => id !== nextId);
+    this.#ids = this.#ids.map((own) => (others.some(({ id }) => id === own) ? undefined : own));
     try {
       // During an outage, only one question waits.
-      for (const some of [strays.slice(0, 1), strays.slice(1)])
-        await Promise.all(some.map(async (stray) => this.#useUp(stray)));
+      for (const some of [others.slice(0, 1), others.slice(1)])
+        await Promise.all(some.map(async (request) => this.#fence(request)));
       return undefined;
     } catch (thrown) {
       this.#log.note(thrown);
@@ -88,19 +90,19 @@ export class Strays {
   }
 
   /** @throws ProglogError */
-  async #useUp(stray: Stray): Promise<void> {
+  async #fence(request: Abandoned): Promise<void> {
     const isOpen = async (sequence: number): Promise<boolean> =>
-      (await outcomeOf(this.#log, { id: stray.id, sequence })) === "unknown";
+      (await outcomeOf(this.#log, { id: request.id, sequence })) === "unknown";
     // No append has the last sequence, so a leader can use that up whatever it has forgotten.
-    if ((await isOpen(stray.sequence)) && (await isOpen(Number.MAX_SAFE_INTEGER))) {
+    if ((await isOpen(request.sequence)) && (await isOpen(Number.MAX_SAFE_INTEGER))) {
       const nowMs = this.#log.calls.parts.clock.now();
       // All of them were sent before now.
-      for (const each of this.#strays.values()) each.doubtedMs ??= nowMs;
-      if (nowMs - (stray.doubtedMs ?? -Infinity) < certaintyMs) {
+      for (const each of this.#abandoned.values()) each.doubtedMs ??= nowMs;
+      if (nowMs - (request.doubtedMs ?? -Infinity) < certaintyMs) {
         const detail = "A leader before release 0.7.0 may need ten minutes to decide it.";
         throw new ProglogError("overloaded", detail);
       }
     }
-    this.passed(stray);
+    this.passed(request);
   }
 }

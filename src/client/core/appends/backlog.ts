@@ -3,18 +3,14 @@
  *
  * A call that isn't in a batch yet is in the buffer, or waits for room in it.
  *
- * Invariants: calls keep the order of their calls. The calls in the buffer, and those in batches
- * without an answer, count towards the `SharedBuffer`. At most `waitingMax` calls of all its
- * producers wait for room.
+ * Invariants: calls keep the order of their calls. At most `waitingMax` calls of all producers of a
+ * `SharedBuffer` wait for room.
  */
 import type { Clock } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
-import { checkEncodable } from "../../../common/record.js";
-import { endsWith } from "../../core/appends/shared-copies.js";
-import { SharedBuffer } from "../../core/shared-buffer.js";
-import { joinMove } from "../../core/cursors/joined-moves.js";
-import { EncodedRecords } from "./encoded-records.js";
-import type { ProduceCall } from "./produce-call.js";
+import { joinMove } from "../cursors/joined-moves.js";
+import type { SharedBuffer } from "../shared-buffer.js";
+import type { AppendCall } from "./append-call.js";
 
 /** Maximum number of calls that wait for room. */
 const waitingMax = 65_536;
@@ -24,54 +20,72 @@ const waitingMax = 65_536;
  * fill two batches: one that is under way, and the next. More would only cost garbage collection.
  */
 const plentyCount = 4096;
+const fullTexts = {
+  bytes: "The client's buffer is full: records come faster than they are acknowledged.",
+  calls: "Too many appends are waiting in this client (appendsWaitingMax).",
+};
 
 export interface BacklogLimits {
-  readonly bufferedBytesMax: number;
   readonly whenFull: "wait" | "reject";
 }
 
-export interface BacklogParts {
-  /** The buffer of the client. Default: one of `bufferedBytesMax` for this backlog alone. */
-  readonly buffer?: SharedBuffer | undefined;
+/** Encodes the records of calls when they enter the buffer. */
+export interface Encoder<Call> {
+  /** For a call that is encoded later, when it's too late to throw. @throws ProglogError */
+  check(call: Call): void;
+  /** @throws ProglogError */
+  encode(call: Call): void;
+  /** True if a batch with both calls would have to copy their records. */
+  areApart(one: Call, other: Call): boolean;
+  /** Called when no call is queued. */
+  rest(): void;
+}
+
+export interface BacklogParts<Call> {
+  readonly buffer: SharedBuffer;
+  /** Bytes count until their batch is answered, and calls only until they are in a batch. */
+  readonly bufferUnit: "bytes" | "calls";
+  readonly encoder?: Encoder<Call> | undefined;
   /** Delays the call that wakes the callers of `onRoom`. */
-  readonly defer?: Clock["defer"];
+  readonly defer: Clock["defer"];
   /** Called when a call that has waited enters the buffer. */
   readonly onAdmit?: () => void;
 }
 
-interface BatchLimits {
+export interface BatchLimits {
   readonly batchBytesMax: number;
   readonly batchRecordsMax: number;
 }
 
-export class Backlog {
+export class Backlog<Call extends AppendCall> {
   readonly #limits: BacklogLimits;
   readonly #buffer: SharedBuffer;
-  readonly #defer: Clock["defer"];
-  readonly #onAdmit: BacklogParts["onAdmit"];
-  readonly #encoded = new EncodedRecords();
-  /** The calls in the buffer, in order, from `#next` on. Calls that have left are skipped. */
-  #queue: ProduceCall[] = [];
+  readonly #parts: BacklogParts<Call>;
+  /** The calls in the buffer, in order, from `#next` on. Settled calls are skipped. */
+  #queue: Call[] = [];
   #next = 0;
   #queuedCount = 0;
-  readonly #waiting = new Set<ProduceCall>();
+  readonly #waiting = new Set<Call>();
   /** The first waiting call, once it has been looked up, and an iterator over the later ones. */
-  #waitingFirst: ProduceCall | undefined;
-  #waitingOrder: Iterator<ProduceCall, undefined> | undefined;
+  #waitingFirst: Call | undefined;
+  #waitingOrder: Iterator<Call, undefined> | undefined;
   readonly #onRoom = new Set<() => void>();
   #isWaking = false;
   #isClosed = false;
-  /** Number and size of the calls in the buffer and in batches without an answer. */
+  /** The calls that count towards the buffer, and how much of it they take. */
   #count = 0;
-  #bytes = 0;
-  /** The size of the largest call so far. */
-  #bytesLargest = 1;
+  #used = 0;
+  /** The amount of the largest call so far. */
+  #largest = 1;
 
-  constructor(limits: BacklogLimits, { buffer, defer, onAdmit }: BacklogParts = {}) {
+  constructor(limits: BacklogLimits, parts: BacklogParts<Call>) {
     this.#limits = limits;
-    this.#buffer = buffer ?? new SharedBuffer(limits.bufferedBytesMax);
-    this.#defer = defer ?? ((run) => run());
-    this.#onAdmit = onAdmit;
+    this.#parts = parts;
+    this.#buffer = parts.buffer;
+  }
+
+  amountOf({ size }: Call): number {
+    return this.#parts.bufferUnit === "bytes" ? size : 1;
   }
 
   get isEmpty(): boolean {
@@ -80,77 +94,80 @@ export class Backlog {
 
   /** True if a program should wait before its next call. */
   get isFull(): boolean {
-    const hasRoom = this.#buffer.hasRoom(this.#bytesLargest, { own: this.#bytes });
+    const hasRoom = this.#buffer.hasRoom(this.#largest, { own: this.#used });
     return this.#waiting.size > 0 || !hasRoom || this.#count >= plentyCount;
   }
 
   /** A held call leaves the reserve alone, because the append that it waits for may need it. */
-  #hasRoomFor({ bytes, isHeld }: ProduceCall): boolean {
-    return isHeld ? this.#buffer.fits(bytes) : this.#buffer.hasRoom(bytes, { own: this.#bytes });
+  #hasRoomFor(call: Call): boolean {
+    if (call.isHeld && this.#parts.bufferUnit === "bytes") return this.#buffer.fits(call.size);
+    return this.#buffer.hasRoom(this.amountOf(call), { own: this.#used });
   }
 
   /** Adds a call. @throws ProglogError `record-too-large`, `overloaded`, `invalid-request` */
-  add(call: ProduceCall): void {
-    const { bufferedBytesMax, whenFull } = this.#limits;
-    if (call.bytes > bufferedBytesMax) {
-      const detail = `The append has ${String(call.bytes)} bytes, more than the buffer holds.`;
-      throw new ProglogError("record-too-large", detail, {
-        fields: { bytesMax: bufferedBytesMax },
-      });
+  add(call: Call): void {
+    const amount = this.amountOf(call);
+    const bytesMax = this.#buffer.limit;
+    if (amount > bytesMax) {
+      const detail = `The append has ${amount} bytes, more than the buffer holds.`;
+      throw new ProglogError("record-too-large", detail, { fields: { bytesMax } });
     }
-    this.#bytesLargest = Math.max(this.#bytesLargest, call.bytes);
+    this.#largest = Math.max(this.#largest, amount);
     if (this.#waiting.size === 0 && this.#hasRoomFor(call)) {
       this.#admit(call);
       return;
     }
-    if (whenFull === "reject" || this.#buffer.waitingCount >= waitingMax) {
-      const detail = "The client's buffer is full: records come faster than they are acknowledged.";
-      throw new ProglogError("overloaded", detail);
+    if (this.#limits.whenFull === "reject" || this.#buffer.waitingCount >= waitingMax) {
+      throw new ProglogError("overloaded", fullTexts[this.#parts.bufferUnit]);
     }
-    // The call is encoded later, when it's too late to throw an error. So check it now.
-    for (const content of call.contents) checkEncodable(content);
+    this.#parts.encoder?.check(call);
     this.#waiting.add(call);
     this.#buffer.waitingCount += 1;
     this.#buffer.joinLine(this.#turn);
   }
 
-  #admit(call: ProduceCall): void {
-    this.#encoded.encode(call, call.contents);
-    call.forgetContents();
-    call.isQueued = true;
+  #admit(call: Call): void {
+    this.#parts.encoder?.encode(call);
+    call.go("waiting", "queued");
     this.#queue.push(call);
     this.#queuedCount += 1;
-    this.#count += 1;
-    this.#bytes += call.bytes;
-    this.#buffer.take(call.bytes);
+    this.#occupy(call);
   }
 
-  /** Removes a call that was settled before it was in a batch. */
-  remove(call: ProduceCall): void {
-    if (call.isQueued) {
-      this.#leave(call);
+  #occupy(call: Call): void {
+    this.#count += 1;
+    this.#used += this.amountOf(call);
+    this.#buffer.take(this.amountOf(call));
+  }
+
+  /** Removes a call that settles before it's in a batch. */
+  remove(call: Call): void {
+    if (call.state === "queued") {
+      call.go("queued", "settled");
+      this.#queuedCount -= 1;
       this.#tidy();
-      this.release([call]);
+      this.#free([call]);
     } else {
+      call.go("waiting", "settled");
       const wasFirst = this.#firstWaiting() === call;
       this.#stopWaiting(call);
       if (wasFirst) this.review();
     }
   }
 
-  #leave(call: ProduceCall): void {
-    call.isQueued = false;
-    this.#queuedCount -= 1;
+  /** Called when calls from `take` won't be sent any more. */
+  release(calls: readonly Call[]): void {
+    if (this.#parts.bufferUnit === "bytes") this.#free(calls);
   }
 
-  /** Frees the space of answered calls, and moves waiting calls into the buffer. */
-  release(calls: readonly ProduceCall[]): void {
+  /** Frees the space of calls, which moves waiting calls into the buffer. */
+  #free(calls: readonly Call[]): void {
     if (this.#isClosed) return;
-    let bytes = 0;
-    for (const call of calls) bytes += call.bytes;
+    let amount = 0;
+    for (const call of calls) amount += this.amountOf(call);
     this.#count -= calls.length;
-    this.#bytes -= bytes;
-    this.#buffer.giveBack(bytes);
+    this.#used -= amount;
+    this.#buffer.giveBack(amount);
   }
 
   /** Looks for room again, because a waiting call has left or isn't held any more. */
@@ -170,17 +187,17 @@ export class Backlog {
     this.#stopWaiting(call);
     this.#admit(call);
     this.#buffer.joinLine(this.#turn);
-    this.#onAdmit?.();
+    this.#parts.onAdmit?.();
   };
 
   /** Keeps its iterator, because a new one would have to skip all calls that have left. */
-  #firstWaiting(): ProduceCall | undefined {
+  #firstWaiting(): Call | undefined {
     if (this.#waiting.size === 0) return undefined;
     this.#waitingOrder ??= this.#waiting.values();
     return (this.#waitingFirst ??= this.#waitingOrder.next().value);
   }
 
-  #stopWaiting(call: ProduceCall): void {
+  #stopWaiting(call: Call): void {
     if (this.#waiting.delete(call)) this.#buffer.waitingCount -= 1;
     if (this.#waitingFirst === call) this.#waitingFirst = undefined;
     if (this.#waiting.size === 0) this.#waitingOrder = undefined;
@@ -190,7 +207,7 @@ export class Backlog {
   #wakeLater(): void {
     if (this.#onRoom.size === 0 || this.#isWaking) return;
     this.#isWaking = true;
-    this.#defer(() => {
+    this.#parts.defer(() => {
       this.#isWaking = false;
       this.#wake();
     });
@@ -207,7 +224,7 @@ export class Backlog {
     if (this.#isClosed) return;
     this.#isClosed = true;
     this.#buffer.leaveLine(this.#turn);
-    this.#buffer.giveBack(this.#bytes);
+    this.#buffer.giveBack(this.#used);
     this.#wake();
   }
 
@@ -219,18 +236,18 @@ export class Backlog {
   }
 
   /** The first call in the buffer. */
-  get first(): ProduceCall | undefined {
-    while (this.#queue[this.#next]?.isQueued === false) this.#next += 1;
+  get first(): Call | undefined {
+    while (this.#queue[this.#next]?.isSettled === true) this.#next += 1;
     return this.#queue[this.#next];
   }
 
   /** All calls that aren't in a batch, in the order of their calls. */
-  get all(): readonly ProduceCall[] {
+  get all(): readonly Call[] {
     return [...this.#queued(), ...this.#waiting];
   }
 
-  #queued(): readonly ProduceCall[] {
-    return this.#queue.slice(this.#next).filter(({ isQueued }) => isQueued);
+  #queued(): readonly Call[] {
+    return this.#queue.slice(this.#next).filter(({ isSettled }) => !isSettled);
   }
 
   /**
@@ -239,10 +256,10 @@ export class Backlog {
   fills(limits: BatchLimits): boolean {
     let [bytes, records] = [0, 0];
     for (const call of this.#queued()) {
-      bytes += call.bytes;
+      bytes += call.size;
       records += call.count;
       const isFull = bytes >= limits.batchBytesMax || records >= limits.batchRecordsMax;
-      if (call.isAlone || (call.move ?? call.w) !== undefined || isFull) return true;
+      if (call.isAlone || (call.move ?? call.terms.w) !== undefined || isFull) return true;
     }
     return false;
   }
@@ -250,51 +267,49 @@ export class Backlog {
   /** How many of the first calls in the buffer fit into one series; 0 if none of them needs one. */
   seriesCount(limits: BatchLimits): number {
     let count = 0;
-    let hasKey = false;
+    let isNeeded = false;
     let bytes = 0;
     let records = 0;
     for (let at = this.#next; ; at += 1) {
       const call = this.#queue[at];
-      if (call?.isQueued === false) continue;
-      if (call === undefined || call.isHeld || !(call.fitsSeries || call.isPlain)) break;
-      bytes += call.bytes;
+      if (call?.isSettled === true) continue;
+      if (call === undefined || call.isHeld || !call.fitsSeries) break;
+      bytes += call.size;
       records += call.count;
       if (bytes > limits.batchBytesMax || records > limits.batchRecordsMax) break;
       count += 1;
-      hasKey ||= call.fitsSeries;
+      isNeeded ||= call.isAlone;
+      if (call.endsBatch) break;
     }
-    return hasKey ? count : 0;
+    return isNeeded ? count : 0;
   }
 
-  /**
-   * Takes the calls for the next batch out of the buffer. Their bytes still count towards the
-   * buffer's limit until `release`. Returns no calls if the first call can't be sent yet
-   * (`isHeld`).
-   */
-  take(limits: BatchLimits, countMax = Infinity): ProduceCall[] {
-    const taken: ProduceCall[] = [];
+  /** Takes the calls for the next batch; none if the first call is held. */
+  take(limits: BatchLimits, countMax = Infinity): Call[] {
+    const { first } = this;
+    if (first === undefined || first.isHeld) return [];
+    const { encoder, bufferUnit } = this.#parts;
+    const taken: Call[] = [];
     let [bytes, records] = [0, 0];
     for (let call = this.first; call !== undefined; call = this.first) {
       const before = taken.at(-1);
-      // If the records of a batch are in several buffers of `EncodedRecords`, they must be copied
-      // into one. So a batch that is already half full takes no records from a second buffer.
-      const isInOne = before?.buffer === taken[0]?.buffer;
+      // Copying isn't worth it for a batch that is already half full.
       const isApart =
-        isInOne && bytes >= limits.batchBytesMax / 2 && call.buffer !== taken[0]?.buffer;
-      bytes += call.bytes;
+        bytes >= limits.batchBytesMax / 2 &&
+        encoder?.areApart(first, call) === true &&
+        !encoder.areApart(first, before ?? first);
+      bytes += call.size;
       records += call.count;
       const isOver = bytes > limits.batchBytesMax || records > limits.batchRecordsMax;
-      if (
-        before === undefined
-          ? call.isHeld
-          : isOver || isApart || !join(call, { before, first: taken[0] ?? before })
-      )
-        break;
+      if (before !== undefined && (isOver || isApart || !join(call, { before, first }))) break;
+      call.go("queued", "batched");
       taken.push(call);
-      this.#leave(call);
+      this.#next += 1;
       if (call.isAlone || call.endsBatch || taken.length === countMax) break;
     }
+    this.#queuedCount -= taken.length;
     this.#tidy();
+    if (bufferUnit === "calls") this.#free(taken);
     return taken;
   }
 
@@ -303,7 +318,7 @@ export class Backlog {
     if (this.isEmpty) {
       this.#queue = [];
       this.#next = 0;
-      this.#encoded.rest();
+      this.#parts.encoder?.rest();
     } else if (this.#queue.length > 2 * this.#queuedCount + 64) {
       this.#queue = [...this.#queued()];
       this.#next = 0;
@@ -311,22 +326,26 @@ export class Backlog {
   }
 
   /** Puts back calls from `take`, in front of the others. */
-  putBack(calls: readonly ProduceCall[]): void {
+  putBack(calls: readonly Call[]): void {
     this.#queuedCount += calls.length;
     this.#queue = [...calls, ...this.#queued()];
-    for (const call of calls) call.isQueued = true;
+    for (const call of calls) {
+      call.go("batched", "queued");
+      if (this.#parts.bufferUnit === "calls") this.#occupy(call);
+    }
     this.#next = 0;
   }
 }
 
 /** Lets a call share the batch of the one before it. @returns False if it can't. */
 function join(
-  call: ProduceCall,
-  { before, first }: Record<"before" | "first", ProduceCall>,
+  call: AppendCall,
+  { before, first }: Record<"before" | "first", AppendCall>,
 ): boolean {
-  if (call.isAlone || call.w !== first.w) return false;
-  const timeoutMs = call.deadlineMs - call.sinceMs;
-  if (call.w !== undefined && !endsWith(call, { first, timeoutMs })) return false;
+  if (call.isAlone || call.terms.w !== first.terms.w) return false;
+  // A node waits for copies until the earliest deadline. That may cost a twentieth of a call's time.
+  const lossMs = call.terms.w === undefined ? 0 : Math.abs(call.deadlineMs - first.deadlineMs);
+  if (lossMs > (call.deadlineMs - call.startMs) / 20) return false;
   if (call.move === undefined && before.move === undefined) return !call.isHeld;
   return joinMove({ before: before.move, next: call.move });
 }

@@ -1,0 +1,256 @@
+/**
+ * The calls of one producer, in either client, from `produce` until they settle: their options,
+ * deadlines and signals. docs/internals/client.md explains the whole engine.
+ *
+ * Invariant: each call settles once, with an outcome that its `Delivery` has decided.
+ */
+import { onAbort, signalOf } from "../../../common/abort.js";
+import { hasRules } from "../../../common/api/job-options.js";
+import type { KeyCondition } from "../../../common/api/keys.js";
+import type { Clock, Timer } from "../../../common/clock.js";
+import { ProglogError } from "../../../common/errors.js";
+import type { TraceSource } from "../active-trace.js";
+import type { Calls } from "../calls.js";
+import type { PendingStep } from "../cursors/joined-moves.js";
+import { invalid, notApplied } from "../errors.js";
+import { checkFirst, checkTerms } from "../options/append-options.js";
+import type { AppendCheck, InnerTerms } from "../options/append-options.js";
+import { conditionsOf } from "../options/key-options.js";
+import { noOptions } from "../options/known-options.js";
+import type { AppendCall, BatchReceipt, CallTerms } from "./append-call.js";
+import { Backlog } from "./backlog.js";
+import type { BacklogLimits, BacklogParts } from "./backlog.js";
+import { Batches } from "./batches.js";
+import type { BatchesParts } from "./batches.js";
+import { namedIn, unsent, unsure } from "./delivery.js";
+import type { Ending } from "./delivery.js";
+import type { OwnOffer } from "./lane.js";
+
+export interface QueueParts<Call>
+  extends BatchesParts, Pick<BacklogParts<Call>, "buffer" | "bufferUnit" | "encoder"> {
+  readonly limits: BatchesParts["limits"] & BacklogLimits & { readonly deliveryTimeoutMs: number };
+  readonly seriesTakesConditions: boolean;
+  readonly traceparent: TraceSource;
+  /** Only for a producer with an id: numbers a call. @throws ProglogError */
+  readonly sequenceOf?: ((given: number | undefined) => number) | undefined;
+  /** The transport's own check of a call with `ifUnchanged`. @throws ProglogError */
+  readonly checkConditions?: (
+    size: number,
+    keys: readonly KeyCondition[],
+  ) => AppendCheck | undefined;
+}
+
+/** Shortest time between two checks of the deadlines. */
+const sweepMsMin = 10;
+const noChecks: readonly AppendCheck[] = [];
+
+export class AppendQueue<Call extends AppendCall> {
+  readonly backlog: Backlog<Call>;
+  readonly batches: Batches<Call>;
+  readonly #parts: QueueParts<Call>;
+  readonly #calls: Calls;
+  readonly #clock: Clock;
+  #openCount = 0;
+  /** One timer serves the deadlines of all calls. */
+  #sweep: { readonly atMs: number; readonly timer: Timer } | undefined;
+  #closed: Ending | undefined;
+
+  constructor(parts: QueueParts<Call>) {
+    const { buffer, bufferUnit, encoder, transport } = parts;
+    this.#parts = parts;
+    this.#calls = parts.log.calls;
+    this.#clock = this.#calls.parts.clock;
+    this.backlog = new Backlog(parts.limits, {
+      buffer,
+      bufferUnit,
+      encoder,
+      defer: (run) => this.#clock.defer(run),
+      onAdmit: () => transport.wake(),
+    });
+    this.batches = new Batches(parts, this.backlog, {
+      settle: (call, result) => this.#settle(call, result),
+      expire: () => {
+        if (this.#clock.now() >= (this.#sweep?.atMs ?? Infinity)) this.#expire();
+      },
+    });
+  }
+
+  get isEmpty(): boolean {
+    return this.#openCount === 0;
+  }
+
+  /** The calls that haven't settled. */
+  get open(): readonly Call[] {
+    return [...this.batches.calls, ...this.backlog.all].filter(({ isSettled }) => !isSettled);
+  }
+
+  /**
+   * @param move How the append moves a cursor, or finishes a job. The call keeps its place while it
+   *   waits for this promise.
+   * @throws ProglogError, at once if the call isn't accepted.
+   */
+  add<Result>(
+    call: Call,
+    options: InnerTerms,
+    toResult: (receipt: BatchReceipt) => Result,
+    move?: PendingStep,
+  ): Promise<Result> {
+    const { lane, limits, transport, traceparent, sequenceOf } = this.#parts;
+    if (this.#closed !== undefined) throw unsent.givenUp(this.#closed);
+    if (call.count === 0) throw invalid("A batch must have at least one record.");
+    const signal = signalOf(options.signal);
+    if (options !== noOptions) checkTerms(options);
+    if (signal?.aborted === true) throw unsent.givenUp({ type: "aborted", reason: signal.reason });
+    const mayOffer = move !== undefined && call.fitsSeries;
+    call.move = move && lane.behindEarlier(move);
+    const isPlain = options === noOptions && sequenceOf === undefined;
+    const checks = isPlain ? noChecks : this.#applyOptions(call, options);
+    // Round the time, because JavaScript engines store a fraction as a separate object.
+    call.startMs = Math.floor(this.#clock.now());
+    call.deadlineMs = call.startMs + (options.timeoutMs ?? limits.deliveryTimeoutMs);
+    call.traceparent = traceparent();
+    this.backlog.add(call);
+    const share = Math.max(call.size / limits.batchBytesMax, call.count / limits.batchRecordsMax);
+    const amount = this.backlog.amountOf(call);
+    call.place = lane.enter(call, { share, amount }, mayOffer ? this.#offerOf(call) : undefined);
+    const settled = call.promise(toResult);
+    if (signal !== undefined) this.#listen(call, signal);
+    this.#openCount += 1;
+    this.#calls.parts.hold?.take();
+    this.#sweepAt(call.deadlineMs);
+    transport.wake();
+    if (call.isHeld) void this.#hold(call, checks);
+    return settled;
+  }
+
+  /** Decides with which other calls a call may travel. @returns What must pass before it's sent. */
+  #applyOptions(call: Call, options: InnerTerms): AppendCheck[] {
+    const { log, seriesTakesConditions, checkConditions } = this.#parts;
+    const { move } = call;
+    const ifUnchanged = conditionsOf(options.ifUnchanged);
+    const ownCheck = ifUnchanged && checkConditions?.(call.size, ifUnchanged);
+    const checks = [options[checkFirst], ownCheck].filter((check) => check !== undefined);
+    call.terms = this.#termsOf(options, ifUnchanged);
+    const { expectedOffset, sequence, w } = call.terms;
+    // Older nodes would ignore these options.
+    if (!this.#calls.hasJobOptions && hasRules(options))
+      checks.push(async (limits) => this.#calls.requireJobOptions(log.name, limits));
+    call.isHeld = move !== undefined || checks.length > 0;
+    call.isAlone ||= (expectedOffset ?? ifUnchanged ?? sequence) !== undefined;
+    call.isAlone ||= move !== undefined && (w ?? checks[0]) !== undefined;
+    call.fitsSeries &&= (expectedOffset ?? w ?? move ?? this.#parts.sequenceOf) === undefined;
+    call.fitsSeries &&= seriesTakesConditions || ifUnchanged === undefined;
+    return checks;
+  }
+
+  #termsOf(options: InnerTerms, ifUnchanged: CallTerms["ifUnchanged"]): CallTerms {
+    const { log, id, sequenceOf } = this.#parts;
+    const { expectedOffset, idempotencyKey, timeoutMs } = options;
+    const w = options.w === "majority" ? undefined : options.w;
+    const sequence = idempotencyKey === undefined ? sequenceOf?.(options.sequence) : 0;
+    // No key contains a line feed.
+    const name = sequence === undefined ? undefined : (idempotencyKey ?? `${id()}\n${sequence}`);
+    const named = namedIn([log], name, this.#calls.unknownOutcomes);
+    return { expectedOffset, ifUnchanged, w, idempotencyKey, sequence, named, timeoutMs };
+  }
+
+  /** Undefined in a producer that the program has made, which orders more than its log does. */
+  #offerOf(call: Call): OwnOffer | undefined {
+    const { lane, log } = this.#parts;
+    if (lane.readiness !== log.readiness) return undefined;
+    const { count } = call;
+    return {
+      call,
+      parts: [{ lookup: log, count }],
+      isReady: () => call.state === "queued" && this.batches.isEmpty && this.batches.ids.isFenced,
+      recordsOf: () => call.records,
+      settle: (result) => {
+        if (result instanceof ProglogError) {
+          this.#settle(call, result);
+          return;
+        }
+        const { results, timestampMs, duplicate } = result;
+        this.#settle(call, { offset: Number(results[0]?.offset), count, timestampMs, duplicate });
+      },
+    };
+  }
+
+  /** Lets a held call be sent once its checks have passed, and its `step` is known. */
+  async #hold(call: Call, checks: readonly AppendCheck[]): Promise<void> {
+    try {
+      for (const check of checks)
+        await this.#calls.lookups.run(undefined, async () => this.#pass(call, check));
+      call.step = await call.move;
+      call.isHeld = false;
+      if (call.state === "waiting") this.backlog.review();
+      this.#parts.transport.wake();
+    } catch (error) {
+      // A call that has joined an earlier move may already be on its way.
+      const refusal = notApplied(error);
+      this.#settle(call, call.delivery.mayBeApplied ? unsure(refusal) : refusal);
+    }
+  }
+
+  async #pass(call: Call, check: AppendCheck): Promise<void> {
+    if (call.isSettled) return;
+    await check({ signal: call.untilSettled(), deadlineMs: call.deadlineMs });
+  }
+
+  #listen(call: Call, signal: AbortSignal): void {
+    const abort = (): void => this.#giveUp(call, { type: "aborted", reason: signal.reason });
+    (call.onSettled ??= []).push(onAbort(signal, abort));
+  }
+
+  #giveUp(call: Call, ending: Ending): void {
+    const isOwnTimeout = ending.type === "late" && call.terms.timeoutMs !== undefined;
+    this.#settle(call, call.delivery.givenUp(ending), isOwnTimeout || ending.type === "aborted");
+  }
+
+  /** @param isOwnChoice True if the program has aborted the call, or has limited its time. */
+  #settle(call: Call, result: BatchReceipt | ProglogError, isOwnChoice = false): void {
+    if (call.isSettled) return;
+    const { lane, transport } = this.#parts;
+    const hasFailed = result instanceof ProglogError;
+    if (call.place !== undefined) lane.leave(call.place, isOwnChoice ? undefined : result);
+    if (call.state === "batched") call.go("batched", "settled");
+    else this.backlog.remove(call);
+    if (hasFailed) this.batches.ids.abandonShared(call.delivery);
+    this.#calls.parts.hold?.give();
+    if (--this.#openCount === 0) this.#stopSweep();
+    call.tell(result);
+    // Later calls may have waited for this one, or nobody may want its batch any more.
+    if (call.isHeld || hasFailed) transport.wake();
+  }
+
+  /** Makes sure that the deadlines are checked no later than at this time. */
+  #sweepAt(atMs: number, delayMsMin = 0): void {
+    if ((this.#sweep?.atMs ?? Infinity) <= atMs) return;
+    this.#stopSweep();
+    const delayMs = Math.max(delayMsMin, Math.ceil(atMs - this.#clock.now()));
+    this.#sweep = { atMs, timer: this.#clock.setTimer(delayMs, this.#expire) };
+  }
+
+  #stopSweep(): void {
+    this.#sweep?.timer.cancel();
+    this.#sweep = undefined;
+  }
+
+  readonly #expire = (): void => {
+    this.#stopSweep();
+    const nowMs = this.#clock.now();
+    const last = this.batches.lastError;
+    let nextMs = Infinity;
+    for (const call of this.open) {
+      if (call.deadlineMs > nowMs) nextMs = Math.min(nextMs, call.deadlineMs);
+      else this.#giveUp(call, { type: "late", waitedMs: call.deadlineMs - call.startMs, last });
+    }
+    this.#sweepAt(nextMs, sweepMsMin);
+  };
+
+  /** Rejects all calls, and takes no more. */
+  close(what: "client" | "producer"): void {
+    this.#closed = { type: "closed", what };
+    for (const call of this.open) this.#giveUp(call, this.#closed);
+    this.backlog.close();
+  }
+}

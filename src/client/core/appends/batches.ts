@@ -1,0 +1,418 @@
+/**
+ * The unanswered batches of a producer. Decides what its transport sends next, and what follows each
+ * answer. docs/internals/client.md lists the states and the invariants.
+ *
+ * The batches are either one series, or one chain, or independent of each other. Only independent
+ * ones are retried, or can fail, before they are first in line.
+ */
+import { seriesCountMax } from "../../../common/api/series.js";
+import type { SeriesResult } from "../../../common/api/series.js";
+import { assert, present } from "../../../common/assert.js";
+import { ProglogError } from "../../../common/errors.js";
+import type { LogLookup } from "../log-lookup.js";
+import { Batch } from "./append-call.js";
+import type { AppendCall, BatchReceipt } from "./append-call.js";
+import type { Backlog, BatchLimits } from "./backlog.js";
+import { positionIn, unsent, unsure } from "./delivery.js";
+import type { KnownPosition } from "./known-position.js";
+import type { Lane } from "./lane.js";
+import { ProducerIds } from "./producer-ids.js";
+import { ruleOut } from "./rule-out.js";
+import { ownError, split } from "./split.js";
+
+/** Sends what `Batches.next` returns. It has its own connections, servers and pauses. */
+export interface AppendTransport {
+  /** There may be something to send, or to cancel. It must not call `next` before it returns. */
+  wake(): void;
+  /** Nothing can be sent because of this error. The transport pauses, or calls `refuseAll`. */
+  blocked(error: ProglogError): void;
+  /** False delays a new batch. @param isChained True if it would depend on one in flight. */
+  takesBatch(isChained: boolean): boolean;
+}
+
+export interface BatchesParts {
+  /** The producer's id. */
+  readonly id: () => string;
+  readonly log: LogLookup;
+  readonly lane: Lane;
+  readonly position: KnownPosition;
+  readonly limits: BatchLimits & { readonly appendsInFlightMax: number };
+  readonly transport: AppendTransport;
+}
+
+interface Owner<Call> {
+  /** Does nothing if the call has already settled. */
+  settle(call: Call, result: BatchReceipt | ProglogError): void;
+  /** Ends the calls whose time is up. A further try would only make their outcome unknown. */
+  expire(): void;
+}
+
+/** A node remembers this many of a producer's newest appends (ADR-0011). */
+export const rememberedAppends = 5;
+/** This many failed series in a row count as a lasting refusal, for example by a proxy. */
+const seriesFailuresMax = 3;
+/** Refusals that another series would only repeat. */
+const lastingCodes: ReadonlySet<string> = new Set([
+  "key-changed",
+  "sequence-reused",
+  "keys-not-kept",
+]);
+
+export class Batches<Call extends AppendCall> {
+  readonly ids: ProducerIds;
+  /** Why the last try has failed, unless a batch has been answered since. */
+  lastError: ProglogError | undefined;
+  readonly #parts: BatchesParts;
+  readonly #backlog: Backlog<Call>;
+  readonly #owner: Owner<Call>;
+  readonly #areIndependent: boolean;
+  /** Oldest first. The list is replaced, not changed, when a batch leaves. */
+  #line: Batch<Call>[] = [];
+  /** True while nothing is sent: for a fence, a newer position, or a hold on the log. */
+  #isWaiting = false;
+  #seriesFailures = 0;
+  #nextOrdinal = 0;
+  #nextSequence = 0;
+  /** The `since` of the batch with the highest sequence. */
+  #since = 0;
+
+  constructor(parts: BatchesParts, backlog: Backlog<Call>, owner: Owner<Call>) {
+    this.#parts = parts;
+    this.#backlog = backlog;
+    this.#owner = owner;
+    this.#areIndependent = !parts.lane.isOrdered && parts.limits.appendsInFlightMax > 1;
+    this.ids = new ProducerIds(parts.log, parts.id);
+  }
+
+  get isEmpty(): boolean {
+    return this.#line.length === 0;
+  }
+
+  get all(): readonly Batch<Call>[] {
+    return this.#line;
+  }
+
+  get calls(): readonly Call[] {
+    return this.#line.flatMap(({ calls }) => calls);
+  }
+
+  /** Drops the batches that would be sent again although no caller waits for them. */
+  prune(): void {
+    this.#owner.expire();
+    for (const batch of this.#line)
+      if (!batch.delivery.isUnderWay && !batch.isWanted) this.#remove(batch);
+  }
+
+  /**
+   * Starts the next try, which the transport must send at once. The log must have been found.
+   *
+   * @returns Nothing, one batch, or the batches of a series.
+   */
+  next(): readonly Batch<Call>[] {
+    this.prune();
+    if (this.#mustWait()) return [];
+    if (this.#due === undefined && (!this.#form() || this.#mustWait())) return [];
+    const batch = present(this.#due, "a batch is due");
+    // Without that call, the batch would move its cursor past a record that has no result.
+    if (batch.step && !batch.delivery.mayBeApplied && batch.calls.some((call) => call.isSettled)) {
+      this.#putBack(batch);
+      return this.next();
+    }
+    if (batch.state === "series" && this.#line.length > 1 && this.#hasSeries)
+      return this.#begin([...this.#line]);
+    batch.state = "single";
+    batch.tries += 1;
+    const fitsChain = batch.name.id === this.ids.idOf() && this.#fitsChain(batch.calls[0]);
+    batch.isChained = fitsChain ? batch !== this.#line[0] : undefined;
+    return this.#begin([batch]);
+  }
+
+  /** The batch that has to be sent, for the first time or again. */
+  get #due(): Batch<Call> | undefined {
+    return this.#line.find(({ state, delivery, isChained, tries }, nth) => {
+      const mayGo = nth === 0 || this.#areIndependent || (isChained === true && tries === 0);
+      return mayGo && state !== "fencing" && !delivery.isUnderWay;
+    });
+  }
+
+  /** A server of release 0.4.0 refuses a series, and so may a proxy. */
+  get #hasSeries(): boolean {
+    return this.#parts.log.calls.features.has("series", this.#parts.log.name);
+  }
+
+  #mustWait(): boolean {
+    const { log, transport } = this.#parts;
+    if (this.#isWaiting || (this.isEmpty && this.#backlog.isEmpty)) return true;
+    // A queue of this client is being created, and must not miss these records.
+    if (log.hold !== undefined) return this.#waitFor(log.hold);
+    if (this.ids.isFenced) return false;
+    const used = this.#line.filter(({ delivery }) => !delivery.isNamed).map(({ name }) => name.id);
+    const blockedId = [this.ids.idOf(), ...used].find((id) => this.ids.blocks(id));
+    if (blockedId === undefined) return false;
+    const fenced = this.ids.fenceOthers(blockedId).then((error) => {
+      if (error !== undefined) transport.blocked(error);
+    });
+    return this.#waitFor(fenced);
+  }
+
+  #waitFor(event: Promise<void>): true {
+    this.#isWaiting = true;
+    void event.then(() => {
+      this.#isWaiting = false;
+      this.#parts.transport.wake();
+    });
+    return true;
+  }
+
+  #begin(batches: readonly Batch<Call>[]): readonly Batch<Call>[] {
+    const { value } = this.#parts.position;
+    // Only with the same `since` can a batch that was overtaken be told from a forgotten one.
+    if (!this.#line.some(({ delivery }) => delivery.mayBeApplied)) this.#since = value;
+    for (const batch of batches) {
+      if (!batch.delivery.mayBeApplied) this.#dropSettled(batch);
+      // The position is lower after a change of the cluster.
+      batch.delivery.begin(batch.delivery.isNamed ? value : Math.min(this.#since, value));
+    }
+    return batches;
+  }
+
+  /** These calls may have been told `not_applied`, so they must not be sent again. */
+  #dropSettled(batch: Batch<Call>): void {
+    const settled = batch.calls.filter(({ isSettled }) => isSettled);
+    if (settled.length === 0) return;
+    batch.calls = batch.calls.filter(({ isSettled }) => !isSettled);
+    this.#backlog.release(settled);
+  }
+
+  /** Makes a batch or a series from the backlog. @returns False if its calls must wait. */
+  #form(): boolean {
+    const { limits, lane, position, transport } = this.#parts;
+    const { first } = this.#backlog;
+    const line = this.#line;
+    const isChained = lane.isOrdered && line.length > 0;
+    if (first === undefined || first.isHeld || line.length >= limits.appendsInFlightMax)
+      return false;
+    if (this.#nextOrdinal - (line[0]?.ordinal ?? Infinity) >= rememberedAppends) return false;
+    if (line.some(({ tries }) => tries > 1)) return false;
+    if ((isChained && !this.#continuesChain(first)) || !transport.takesBatch(isChained))
+      return false;
+    const count = line.length > 0 || this.#areIndependent ? 0 : this.#backlog.seriesCount(limits);
+    const hasKey = first.terms.idempotencyKey !== undefined || (lane.isOrdered && count > 0);
+    if (hasKey && position.isStale) return !this.#waitFor(position.renew());
+    if (count > 1 && this.#hasSeries) this.#formSeries(count);
+    else this.#take(this.ids.idOf()).isChained = isChained || undefined;
+    return true;
+  }
+
+  /** The cluster remembers few appends of each id, so each unnamed batch gets its own (ADR-0096). */
+  #formSeries(callCount: number): void {
+    let nth = this.#parts.lane.isOrdered ? 0 : 1;
+    for (let left = callCount; left > 0 && this.#line.length < seriesCountMax;) {
+      const batch = this.#take(this.ids.idOf(nth), left);
+      assert(batch.calls[0]?.fitsSeries === true, "a series carries all terms of its calls");
+      batch.state = "series";
+      left -= batch.calls.length;
+      if (batch.delivery.isNamed) continue;
+      // Its higher sequence fences an abandoned request. A further id would need the leader's help.
+      if (!this.ids.isFenced) break;
+      nth += 1;
+    }
+  }
+
+  #take(id: string, countMax?: number): Batch<Call> {
+    const calls = this.#backlog.take(this.#parts.limits, countMax);
+    const sequence = calls[0]?.terms.sequence ?? this.#nextSequence++;
+    const batch = new Batch(calls, { id, sequence }, this.#nextOrdinal++);
+    this.#line.push(batch);
+    return batch;
+  }
+
+  /** True if the call can follow a chain whose batches are all in flight (ADR-0097). */
+  #continuesChain(call: Call): boolean {
+    if (!this.#fitsChain(call) || this.#line.at(-1)?.name.sequence !== this.#nextSequence - 1)
+      return false;
+    return this.#line.every((one) => one.isChained !== undefined && one.delivery.isUnderWay);
+  }
+
+  /** A proxy may end the stream at a large call, without saying which batch it means. */
+  #fitsChain(call: Call | undefined): boolean {
+    const { lane, limits } = this.#parts;
+    if (call === undefined || !lane.isOrdered || limits.appendsInFlightMax === 1) return false;
+    const isPlain = !call.isAlone && !call.endsBatch && call.terms.w === undefined;
+    return isPlain && call.size <= limits.batchBytesMax;
+  }
+
+  /** Resolves each call of a batch with the place of its records. */
+  applied(batch: Batch<Call>, receipt: BatchReceipt): void {
+    const { calls, delivery } = batch;
+    delivery.ended("applied");
+    this.lastError = undefined;
+    this.#remove(batch);
+    if (!delivery.isNamed) this.ids.passed(batch.name);
+    if (!delivery.isNamed && receipt.count !== batch.count) {
+      const detail = "The log has another append with this producer's sequence.";
+      this.#fail(batch, new ProglogError("internal", detail));
+      return;
+    }
+    const { timestampMs } = receipt;
+    const duplicate = delivery.isNamed && receipt.duplicate;
+    let { offset } = receipt;
+    for (const call of calls) {
+      // The answer to a duplicate describes the original append, which may have another count.
+      const { count } = delivery.isNamed ? receipt : call;
+      this.#owner.settle(call, { offset, count, timestampMs, duplicate });
+      offset += count;
+    }
+  }
+
+  /** Handles the error of a single batch. @returns True if the transport should pause and retry. */
+  failed(batch: Batch<Call>, error: ProglogError): boolean {
+    if (batch.isChained !== true) return this.#refuse(batch, error);
+    // The batch before it may be at fault. The outcome of `sequence-too-old` is about earlier tries.
+    batch.delivery.ended(error.code === "sequence-too-old" ? "not_applied" : error.outcome);
+    this.lastError ??= error.retryable ? error : undefined;
+    return false;
+  }
+
+  #refuse(batch: Batch<Call>, error: ProglogError): boolean {
+    if (batch.state === "done") return false;
+    const { calls, delivery } = batch;
+    const verdict = delivery.failed(error, this.#since);
+    this.#unchain(batch);
+    if (!batch.isWanted) this.#remove(batch);
+    else if (verdict === "retry") return true;
+    else if (verdict === "renumber") this.#renumber(batch, positionIn(error));
+    else if (calls.length > 1 && this.#from(batch).every((one) => one.delivery.maySplit(error))) {
+      split(calls, error);
+      this.#putBack(batch);
+    } else {
+      // The error is about this append alone, so it says nothing about the others.
+      this.lastError = undefined;
+      if (verdict === "rule-out") void this.#fence(batch, error);
+      else this.#fail(batch, verdict);
+    }
+    return false;
+  }
+
+  /** Handles the answer to a series. @param answer If an error, its outcome is that of all parts. */
+  seriesEnded(
+    batches: readonly Batch<Call>[],
+    answer: readonly SeriesResult[] | ProglogError,
+  ): void {
+    if (answer instanceof ProglogError) {
+      this.#seriesFailed(batches, answer);
+      return;
+    }
+    this.#seriesFailures = 0;
+    const isMixed = this.#parts.lane.isOrdered && batches.some(({ delivery }) => !delivery.isNamed);
+    const lastTaken = answer.findLastIndex(({ outcome }) => outcome !== "not_applied");
+    for (const [nth, batch] of batches.entries()) {
+      const result = answer[nth] ?? { outcome: "unknown", code: "outcome-unknown" };
+      batch.delivery.ended(result.outcome);
+      if (result.outcome === "applied") this.applied(batch, result);
+      else if (isMixed && result.code === "sequence-too-old" && nth < lastTaken) {
+        // Keys and producers are forgotten separately, which the leader can't always foresee.
+        const detail = "The cluster forgets appends too quickly to keep this one in order.";
+        const error = new ProglogError("overloaded", detail);
+        this.#fail(batch, batch.delivery.mayBeApplied ? unsure(error) : error);
+      } else if (batch === this.#line[0] || lastingCodes.has(result.code)) batch.state = "single";
+    }
+  }
+
+  #seriesFailed(batches: readonly Batch<Call>[], error: ProglogError): void {
+    const { log } = this.#parts;
+    const first = present(batches[0], "a series has a batch");
+    const isRefused = error.outcome === "not_applied" || error.code === "not-found";
+    for (const { delivery } of batches) delivery.ended(isRefused ? "not_applied" : "unknown");
+    if (error.code === "record-too-large" && batches.every((one) => one.delivery.maySplit(error))) {
+      split(this.calls, error);
+      this.#putBack(first);
+      return;
+    }
+    first.state = "single";
+    this.#seriesFailures += 1;
+    if ((isRefused && !error.retryable) || this.#seriesFailures >= seriesFailuresMax)
+      log.calls.features.refused("series", log.name);
+  }
+
+  /**
+   * Rejects all calls that aren't in flight, for example because this client may not append, or
+   * because the log doesn't exist. Later calls try again.
+   */
+  refuseAll(error: ProglogError): void {
+    this.lastError = undefined;
+    for (const batch of this.#line) if (!batch.delivery.isUnderWay) this.#refuse(batch, error);
+    for (let { first } = this.#backlog; first !== undefined; { first } = this.#backlog)
+      this.#owner.settle(first, first.delivery.mayBeApplied ? unsure(error) : error);
+  }
+
+  /** Never rejects. */
+  async #fence(batch: Batch<Call>, error: ProglogError): Promise<void> {
+    batch.state = "fencing";
+    const { log } = this.#parts;
+    const timeoutMs = batch.deadlineMs - log.calls.parts.clock.now();
+    const signal = batch.calls[0]?.untilSettled();
+    const isFenced = await ruleOut(log, batch.name, { timeoutMs, signal });
+    this.#fail(batch, batch.delivery.ruledOut(error, isFenced));
+  }
+
+  /** Gives a batch a new sequence. The log has never applied the old sequence, and never will. */
+  #renumber(batch: Batch<Call>, since = this.#since): void {
+    if (batch.delivery.isNamed) return;
+    this.#since = since;
+    batch.name = { id: batch.name.id, sequence: this.#nextSequence++ };
+    batch.ordinal = this.#nextOrdinal++;
+    if (this.#areIndependent) this.#line = [...this.#line.filter((one) => one !== batch), batch];
+  }
+
+  /**
+   * Takes back the batches that are chained to one that can't have been applied. It gives up its
+   * sequence, so no try of theirs will ever be applied.
+   */
+  #unchain(first: Batch<Call>): void {
+    if (first !== this.#line[0] || first.delivery.mayBeApplied) return;
+    const second = this.#line[1];
+    if (second?.isChained !== true) return;
+    this.#putBack(second);
+    this.#renumber(first);
+  }
+
+  /** A batch, and those that must stay behind it. */
+  #from(batch: Batch<Call>): Batch<Call>[] {
+    return this.#areIndependent ? [batch] : this.#line.slice(this.#line.indexOf(batch));
+  }
+
+  /** Returns the calls of a batch that can't be applied to the backlog, and those behind it. */
+  #putBack(first: Batch<Call>): void {
+    const batches = this.#from(first);
+    for (const batch of batches) {
+      this.#leave(batch);
+      this.#dropSettled(batch);
+      for (const call of batch.calls) call.delivery = unsent;
+    }
+    this.#backlog.putBack(batches.flatMap(({ calls }) => calls));
+  }
+
+  #leave(batch: Batch<Call>): void {
+    batch.state = "done";
+    this.#line = this.#line.filter((other) => other !== batch);
+  }
+
+  #remove(batch: Batch<Call>): void {
+    if (batch.state === "done") return;
+    this.#leave(batch);
+    const { mayBeApplied, isNamed } = batch.delivery;
+    if (mayBeApplied && !isNamed && this.#parts.lane.isOrdered) this.ids.abandon(batch.name);
+    this.#backlog.release(batch.calls);
+  }
+
+  #fail(batch: Batch<Call>, error: ProglogError): void {
+    this.#remove(batch);
+    let before = 0;
+    for (const call of batch.calls) {
+      const { count } = call;
+      this.#owner.settle(call, batch.calls.length > 1 ? ownError(error, { before, count }) : error);
+      before += count;
+    }
+  }
+}
