@@ -77,7 +77,7 @@ export class Promises {
       );
     if (code === "cursor-moved") return call.earlier.some((other) => other.error !== undefined);
     if (code === "overloaded" && this.#mayBeFull(call)) return true;
-    // A series fails an append rather than reorder it (client/core/series-line.ts).
+    // A series fails an append rather than reorder it (client/core/appends/batches.ts).
     if (this.#mayForget && error.message.includes("forgets appends too quickly")) return true;
     // A node stops waiting for copies early, so that its answer arrives in time.
     if (code === "write-concern-timeout")

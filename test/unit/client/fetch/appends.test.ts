@@ -304,7 +304,10 @@ test("the pauses between the tries of an append grow to a second, and end at a c
 test("at most three appends with conditions are under way, and they don't delay plain ones", async () => {
   const { client, next, requests } = openDesk();
   const ifUnchanged = { k: 1 };
-  for (const value of ["a", "b", "c", "d"]) watch(client.produce(value, { ifUnchanged }));
+  for (const value of ["a", "b", "c"]) watch(client.produce(value, { ifUnchanged }));
+  // In the same turn, the fourth would share a series with the first.
+  await turns();
+  watch(client.produce("d", { ifUnchanged }));
   watch(client.produce("plain"));
   ifUnchanged.k = 2;
   const first = await next();
