@@ -19,11 +19,11 @@ test("a queue's first job keeps its place before a later result", async () => {
 test("jobs that are sent again without a duplicate don't queue up behind results", async () => {
   const { log, source } = await start();
   const queue = log.queue("q");
-  await queue.add("a", { id: "a" });
+  await queue.add("a", { key: "a", unique: true });
   await source.produceBatch(range(6));
   const records = await all(source.consume({ cursor: "c" }));
   const ends = await endsOf([
-    queue.addBatch(["a", "b"].map((id) => ({ data: id, id }))),
+    queue.addBatch(["a", "b"].map((key) => ({ data: key, key, unique: true }))),
     ...records.map(async (after) => log.produce("x", { after, ifUnchanged: { other: null } })),
   ]);
   expect(ends).toEqual(range(7).fill("ok"));
