@@ -27,7 +27,7 @@ import { afterFailure, crash, expiry, mayGive, needsNewCall, risksOf } from "./a
 import type { BacklogParts } from "./backlog.js";
 import { Backlog } from "./backlog.js";
 import { Crashes } from "./crashes.js";
-import { EventFacts } from "./event-facts.js";
+import { EventFacts, eventJobsMax } from "./event-facts.js";
 import { Holders, idleMsMax } from "./holders.js";
 import { Isolation } from "./isolation.js";
 import { jobsOf, readRules } from "./leased-records.js";
@@ -71,8 +71,6 @@ const pumpJobsMax = 5000;
 const comparedMax = 32;
 /** If an answer has taken this share of its leases' time, they begin again. */
 const slowAnswerShare = 1 / 10;
-/** With events, a change has the jobs' keys, which can be long. Changes still share an entry. */
-const eventJobsMax = 50;
 /** The pause after an entry has failed. */
 const retryMs = 1000;
 /** The time may be corrected, so a due time is checked at least this often. */
@@ -114,7 +112,11 @@ export class Dispatcher {
     const isHeld = (offset: number): boolean => this.holders.leases.has(offset);
     this.#tasks = new Tasks(parts.clock, onChange);
     const shared = { ...parts, queue, isHeld, tasks: this.#tasks, change: this.#change.bind(this) };
-    this.backlog = new Backlog({ ...shared, onChange });
+    this.backlog = new Backlog({
+      ...shared,
+      onChange,
+      failUntried: async (jobs) => this.events.failUntried(jobs),
+    });
     this.holders = new Holders({
       ...shared,
       onLease: (lease, change) => this.#leaseChanged(lease, change),

@@ -10,6 +10,7 @@ import { jobErrorBytesMax } from "../../common/api/job-error.js";
 import { eventLogFor } from "../../machine/queues/events.js";
 import type { EventsFault } from "../../machine/queues/events.js";
 import type { AttemptFacts, JobStep, WithFacts } from "../../machine/queues/queue-table.js";
+import type { ParkedJob } from "../../storage/checkpoint/rows.js";
 import type { Failure } from "./attempts.js";
 import type { BacklogParts } from "./backlog.js";
 import type { Holders } from "./holders.js";
@@ -18,11 +19,13 @@ import type { Lease, ReadJob } from "./leases.js";
 
 export interface EventFactsParts extends Pick<
   BacklogParts,
-  "replica" | "reader" | "clock" | "queue"
+  "replica" | "reader" | "clock" | "queue" | "change"
 > {
   readonly holders: Pick<Holders, "leases">;
 }
 
+/** With events, a change has the jobs' keys, which can be long. Changes still share an entry. */
+export const eventJobsMax = 50;
 /** The conditions of an append have 64 KiB in all. */
 const stepKeyBytesMax = 32 * 1024;
 /** About the size of an event without its key and its error. */
@@ -54,7 +57,7 @@ export class EventFacts {
   }
 
   /** How much of an entry the ends of these leases take, if one without an event takes 1. */
-  weightOf(leases: readonly Lease[]): number {
+  weightOf(leases: readonly ReadJob[]): number {
     if (!this.isOn) return leases.length;
     const keyBytes = leases.reduce((sum, { origin }) => sum + (origin?.key?.length ?? 0), 0);
     return leases.length + Math.floor(keyBytes / eventBytes);
@@ -65,13 +68,8 @@ export class EventFacts {
     leases: readonly Lease[],
     failures?: ReadonlyMap<Lease, Failure>,
   ): WithFacts | undefined {
-    if (!this.isOn) return undefined;
-    const { state, disk } = this.#parts.replica;
-    const errorBytes = failures === undefined ? 0 : leases.length * jobErrorBytesMax;
-    if (!disk.borrow(this.weightOf(leases) * eventBytes + errorBytes)) {
-      this.droppedCount += leases.length;
-      return undefined;
-    }
+    if (!this.#reserve(leases, failures !== undefined)) return undefined;
+    const { state } = this.#parts.replica;
     const all = leases.map((lease) => {
       if (state.queues.faultOf(lease) === "job-finished") return null;
       const facts = this.#factsOf(lease, lease);
@@ -79,6 +77,31 @@ export class EventFacts {
       return isPostponed ? { ...facts, isPostponed } : facts;
     });
     return withShared(all);
+  }
+
+  /** Parks open jobs that are dead. Only a failed attempt has an event, so it fails their first. */
+  async failUntried(dead: readonly ParkedJob[]): Promise<void> {
+    const { queue, change } = this.#parts;
+    for (let at = 0; at < dead.length; at += eventJobsMax) {
+      const read = dead.slice(at, at + eventJobsMax).map((job) => ({ offset: job.offset, job }));
+      await readRules(this.#parts, read);
+      // A job may have been erased meanwhile, or parked and retried.
+      const open = read.filter(({ offset }) => queue.jobs.isOpen(offset));
+      if (open.length === 0) continue;
+      const jobs = open.map(({ job }) => [1, job] as const);
+      const facts =
+        this.#reserve(open, true) && withShared(open.map((one) => this.#factsOf(one, undefined)));
+      await change({ type: "fail", queue: queue.queue, jobs, ...facts }, this.weightOf(open));
+    }
+  }
+
+  /** Takes disk space for the events of these jobs. @returns False if they get none. */
+  #reserve(jobs: readonly ReadJob[], haveErrors: boolean): boolean {
+    if (!this.isOn) return false;
+    const errorBytes = haveErrors ? jobs.length * jobErrorBytesMax : 0;
+    const fits = this.#parts.replica.disk.borrow(this.weightOf(jobs) * eventBytes + errorBytes);
+    if (!fits) this.droppedCount += jobs.length;
+    return fits;
   }
 
   /** The step of an append that finishes a job, with what its event needs. */

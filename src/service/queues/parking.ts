@@ -31,6 +31,8 @@ export interface ParkingParts {
   readonly queue: Queue;
   /** Proposes a change. Rejects once the term is over. @returns How many jobs have changed. */
   readonly change: (change: QueueChange, weight: number) => Promise<number>;
+  /** Parks open jobs that are dead, each with its event. Rejects like `change`. */
+  readonly failUntried: (jobs: readonly ParkedJob[]) => Promise<void>;
 }
 
 /** Maximum number of jobs in one change. */
@@ -109,9 +111,13 @@ export class Parking {
   }
 
   async #park(given: readonly ParkedJob[]): Promise<void> {
-    const { replica, queue, change } = this.#parts;
-    const jobs = replica.formats.applied < formatFor.jobOptions ? given.map(olderJob) : given;
+    const { replica, queue, change, failUntried } = this.#parts;
+    const all = replica.formats.applied < formatFor.jobOptions ? given.map(olderJob) : given;
+    const hasEvent = ({ state }: ParkedJob): boolean =>
+      state === "dead" && typeof queue.settings.events === "string";
+    const [dead, jobs] = [all.filter(hasEvent), all.filter((job) => !hasEvent(job))];
     if (jobs.length > 0) await change({ type: "park", queue: queue.queue, jobs }, jobs.length);
+    if (dead.length > 0) await failUntried(dead);
   }
 
   /** Parks the delayed jobs up to the log's present end, so that they can be counted and listed. */

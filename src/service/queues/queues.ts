@@ -457,7 +457,8 @@ export class Queues {
     searcher: Searcher,
   ): Promise<HistoryPage> {
     const { replica, logs, clock } = this.#parts;
-    const { queue } = await this.#selecting({ ...request, state: "any" });
+    const dispatcher = await this.#selecting({ ...request, state: "any" });
+    const { queue } = dispatcher;
     const { events: log } = queue.settings;
     if (typeof log !== "string") {
       const detail = `The queue ${queue.name} keeps no history. Its setting events turns that on.`;
@@ -467,6 +468,8 @@ export class Queues {
       const detail = `A history needs read on the log ${log}.`;
       throw new ProglogError("permission-denied", detail, { fields: { log } });
     }
+    // A job with an invalid delay gets its event when the queue has read it.
+    if (queue.jobs.isOpen(request.offset)) await this.#scan([dispatcher]);
     const logId = replica.state.logTable.find(log);
     if (logId === undefined) throw eventLogError(log, "unknown-log");
     const [jobs, events] = [logs.records(queue.log), logs.records(logId)];

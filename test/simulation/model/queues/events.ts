@@ -108,7 +108,8 @@ export class Events {
     if (postponed.length > asked.length)
       return "has more postponements than its handlers asked for";
     for (const [nth, end] of changes.entries()) {
-      if (!["done", "result", "fail"].includes(end.cause)) continue;
+      const isDeadAtOnce = end.cause === "park" && end.parked?.state === "dead";
+      if (!isDeadAtOnce && !["done", "result", "fail"].includes(end.cause)) continue;
       const record = records[0]?.index === end.index ? records.shift() : undefined;
       if (record === undefined) {
         if (this.#isOwed(queue, job, end)) return `has no event for ${JSON.stringify(end)}`;
@@ -155,7 +156,8 @@ export class Events {
     const { ledger, world } = this.#scene;
     const event = JSON.parse(value) as Stored;
     const { parked, cause, index } = end;
-    const isPostponed = parked?.attempts === attempt - 1 && parked.error !== crashError;
+    const isPostponed =
+      cause === "fail" && parked?.attempts === attempt - 1 && parked.error !== crashError;
     const outcome = isPostponed ? "postponed" : (parked?.state ?? "done");
     const hasErasure = queue.log.records.some(({ kind }) => kind === "erasure");
     const mayLackKey = job.key === undefined || hasErasure || world.plan.flipsBits;

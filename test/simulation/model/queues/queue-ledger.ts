@@ -179,7 +179,11 @@ export class QueueLedger {
     if ("offsets" in change) this.#noteJobs(row, change.type, change.offsets);
     else if ("jobs" in change) {
       const offsets = change.jobs.map((job) => ("offset" in job ? job : job[1]).offset);
-      this.#noteJobs(row, change.type, offsets);
+      // With events, a job whose delay is invalid is parked by a failure that uses no attempt.
+      const isUntried =
+        change.type === "fail" &&
+        change.jobs.every(([, job]) => job.state === "dead" && job.attempts === 0);
+      this.#noteJobs(row, isUntried ? "park" : change.type, offsets);
     }
   }
 

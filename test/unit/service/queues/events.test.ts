@@ -322,3 +322,16 @@ test.each(["ada", null])("a result is never an event (key: %s)", async (key) => 
   queues.findResult = async (request) => find({ ...request, wantsEvent: true } as never, {});
   expect((await queue.result(0)).record?.text()).toBe("sent");
 });
+
+test("a job that dies before its first attempt has one event", async () => {
+  const world = await withEvents();
+  await world.add(
+    ...Array.from({ length: 60 }, () => ["ada", { "proglog-run-at": "soon" }] as const),
+  );
+  const error = expect.stringContaining("proglog-run-at") as unknown;
+  expect(await world.queue.history(59)).toMatchObject([{ outcome: "dead", attempt: 1, error }]);
+  expect(await world.take("a", { waitMs: 100 })).toEqual([]);
+  expect((await world.stored()).map(({ key }) => key)).toEqual(Array(60).fill("ada"));
+  await world.change("run", "dead");
+  expect(await world.take("a", { waitMs: 100 })).toEqual(["0/1"]);
+});
