@@ -33,7 +33,8 @@ export async function applySpec(
     throw invalid("Options dryRun, force and prune must be true or false.");
   if (prune) warnOfUndefined(calls, "prune", options);
   const stored = new Stored(calls, limits);
-  const warn = supervisor?.warn ?? ((message: string) => warnOnce(calls, message));
+  const warn =
+    supervisor?.warn ?? ((message: string, key?: string) => warnOnce(calls, message, key));
   const logs = await beforeChange(survey(readSpec(spec, prune), { stored, prune, warn }));
   const steps = await beforeChange(new Planner({ stored, dryRun, force, prune, onLog }).plan(logs));
   const changes = steps.flatMap(({ change }) => change ?? []);

@@ -28,7 +28,7 @@ export const logDefaults = {
 };
 
 /** What `prune` gives a queue whose description omits the setting. An operator's pause stays. */
-export const prunedDefaults: WantedQueue = Object.fromEntries(
+const prunedDefaults: WantedQueue = Object.fromEntries(
   Object.entries({ ...queueDefaults, ...newerQueueDefaults }).filter(([name]) => name !== "paused"),
 );
 
@@ -69,6 +69,18 @@ export function queueDifference(
   const hasRecords = log !== undefined && log.endOffset > log.startOffset;
   const danger = "A new queue runs all old records as jobs. Set its from to latest or earliest.";
   return differenceOf(before, wanted, hasRecords && from === undefined ? danger : undefined);
+}
+
+/** Like `queueDifference`, but omitted settings return to their defaults. */
+export function queueReset(
+  log: LogDescription | undefined,
+  old: QueueStatus,
+  wanted: WantedQueue,
+): Difference | undefined {
+  const difference = queueDifference(log, old, { ...prunedDefaults, ...wanted });
+  const isSooner = wanted.deadMs === undefined && old.deadMs > queueDefaults.deadMs;
+  const danger = "Resetting deadMs to its default can drop dead jobs.";
+  return difference && isSooner && old.dead > 0 ? { ...difference, danger } : difference;
 }
 
 /** Both arguments are complete, so a field that only `old` has goes away. */

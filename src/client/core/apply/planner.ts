@@ -9,15 +9,16 @@ import { topicOf } from "../../../common/api/log-description.js";
 import type { LogDescription, LogSettings } from "../../../common/api/log-description.js";
 import type { InQueue, QueueStatus } from "../../../common/api/queues.js";
 import type { Schedule } from "../../../common/api/schedules.js";
+import { ProglogError } from "../../../common/errors.js";
 import { fewAtOnce } from "../../../common/few-at-once.js";
 import { beforeChange, hasCode, invalid } from "../errors.js";
 import { EventLinks } from "./conflicts.js";
 import {
   logDifference,
   newValues,
-  prunedDefaults,
   queueDeletion,
   queueDifference,
+  queueReset,
   refuseDangers,
   scheduleDeletion,
   scheduleDifference,
@@ -77,6 +78,8 @@ export class Planner {
         tasks.push(() => this.#unlistedQueue(found, old));
       for (const old of unlisted(found.schedules, schedules))
         tasks.push(() => this.#unlistedSchedule(found, old));
+      for (const kind of ["queues", "schedules"] as const)
+        tasks.push(() => this.#check(found, kind));
     }
     return (await fewAtOnce(tasks, async (task) => task())).filter((step) => step !== undefined);
   }
@@ -117,12 +120,14 @@ export class Planner {
     await stored.ask("putLog", { log, settings });
   }
 
-  #queue(found: Surveyed, name: string, given: WantedQueue): Step | undefined {
+  #queue(found: Surveyed, name: string, wanted: WantedQueue): Step | undefined {
     const { stored, prune } = this.#parts;
     const { log, old: ofLog } = found;
     const [subject, old] = [{ log, queue: name }, found.queues.get(name)];
-    const wanted = prune && old !== undefined ? { ...prunedDefaults, ...given } : given;
-    const difference = queueDifference(ofLog, old, wanted);
+    const difference =
+      prune && old !== undefined
+        ? queueReset(ofLog, old, wanted)
+        : queueDifference(ofLog, old, wanted);
     const queue = { log, logId: ofLog?.id, name, id: old?.id };
     // With `from`, a queue is no longer provisional, so a program's options can't replace these.
     const { from = "earliest" } = wanted;
@@ -202,6 +207,21 @@ export class Planner {
       await stored.ask("putSchedule", request);
     };
     return { subject, change: { ...subject, ...difference }, writes: { schedules } };
+  }
+
+  /** Two descriptions can delete each other's names. Whichever deletes last notices it here. */
+  #check({ log, old, wanted, ...found }: Surveyed, kind: "queues" | "schedules"): Step | undefined {
+    const names = [...(wanted[kind]?.keys() ?? [])];
+    const hasDeletions = unlisted<unknown>(found[kind], wanted[kind]).length > 0;
+    if (old === undefined || names.length === 0 || !hasDeletions) return undefined;
+    const checks = async (): Promise<void> => {
+      const present = new Set((await this.#parts.stored[kind](old)).map(({ name }) => name));
+      const missing = names.find((name) => !present.has(name));
+      if (missing === undefined) return;
+      const detail = `Another program has just deleted ${kind}.${missing}.`;
+      throw new ProglogError("unsafe-change", detail, { retryable: false });
+    };
+    return { subject: { log }, change: undefined, writes: { checks } };
   }
 
   #unlistedSchedule({ log, old: ofLog }: Surveyed, old: Schedule): Step {

@@ -28,7 +28,8 @@ export interface Surveyed {
 interface SurveyParts {
   readonly stored: Stored;
   readonly prune: boolean;
-  readonly warn: (message: string) => void;
+  /** Warnings with the same key count as repeats. */
+  readonly warn: (message: string, key?: string) => void;
 }
 
 type Kind = "queues" | "schedules";
@@ -73,7 +74,10 @@ export async function survey(
     const schedules = await list("schedules", async (one) => stored.schedules(one));
     return { log, wanted, old, queues, schedules };
   });
-  if (!prune) for (const message of surveyed.flatMap(unlistedWarning)) warn(message);
+  for (const found of surveyed) {
+    if (prune) for (const message of workerWarnings(found)) warn(message);
+    else for (const message of unlistedWarning(found)) warn(message, `unlisted ${found.log}`);
+  }
   return surveyed;
 }
 
@@ -83,6 +87,13 @@ export function unlisted<Item>(
   wanted: ReadonlyMap<string, unknown> | undefined,
 ): Item[] {
   return [...found].filter(([name]) => wanted?.has(name) !== true).map(([, item]) => item);
+}
+
+function workerWarnings({ log, wanted, queues }: Surveyed): string[] {
+  const risk = "If one restarts after pruning, it creates the queue again and can rerun old jobs.";
+  return unlisted(queues, wanted.queues)
+    .filter(({ workers }) => workers.length > 0)
+    .map(({ name }) => `${placeOf({ log, queue: name })} still has workers. ${risk}`);
 }
 
 function unlistedWarning({ log, wanted, ...found }: Surveyed): string[] {

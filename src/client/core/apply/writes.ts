@@ -25,6 +25,7 @@ const phases = [
   "schedules",
   "unlistedSchedules",
   "narrowedLogs",
+  "checks",
 ] as const;
 
 /** The leader commits changes of `events` one by one, so more would only use up their timeouts. */

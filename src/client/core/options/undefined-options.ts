@@ -54,11 +54,11 @@ export function warnOfUndefined(calls: Calls, kind: keyof typeof effects, option
   }
 }
 
-/** Warns, unless the client has already given this warning. */
-export function warnOnce(calls: Calls, message: string): void {
+/** Warns, unless the client has already given a warning with this key. */
+export function warnOnce(calls: Calls, message: string, key = message): void {
   const known = warned.get(calls) ?? new Set();
-  if (known.has(message)) return;
+  if (known.has(key)) return;
   if (known.size >= warnedMax) known.clear();
-  warned.set(calls, known.add(message));
+  warned.set(calls, known.add(key));
   warnerOf(calls.parts.onWarning)(message);
 }

@@ -125,6 +125,49 @@ describe.each(clientKinds)("a client (%s)", (kind) => {
     expect(await client.log(log).queues()).toHaveLength(1);
   });
 
+  test.each([
+    ["queues", "deleteQueue", {}],
+    ["schedules", "deleteSchedule", yearly],
+  ])("fails if two descriptions delete each other's %s", async (field, deletion, item) => {
+    const [{ client, apply }, rival] = [open(`mutual-${field}`), open(`mutual-${field}`)];
+    const [older, newer] = [{ [field]: { a: item } }, { [field]: { b: item } }];
+    await apply(older);
+    intercept(client, async (name, send) => {
+      if (name === deletion) await rival.apply(older, prune);
+      return send();
+    });
+    await expect(apply(newer, prune)).rejects.toThrow(`has just deleted ${field}.b`);
+    expect(await apply(newer, prune)).toMatchObject([{ action: "create" }]);
+  });
+
+  test("needs force if the default of deadMs can drop dead jobs", async () => {
+    const { client, log, apply } = open("expiry");
+    await apply({ queues: { q: { attempts: 1, deadMs: "90d" } } });
+    expect((await apply({ queues: { q: {} } }, dry))[0]).not.toHaveProperty("danger");
+    const queue = client.log(log).queue("q");
+    await queue.add("x");
+    const fail = async (): Promise<never> => Promise.reject(new Error("broken"));
+    const worker = queue.work(fail, { onError: () => undefined });
+    await expect.poll(async () => queue.status(), { timeout: 30_000 }).toMatchObject({ dead: 1 });
+    await worker.close();
+    await expect(apply({ queues: { q: {} } }, prune)).rejects.toThrow("drop dead jobs");
+    for (const q of [{ deadMs: "1d" }, {}])
+      expect(await apply({ queues: { q } }, prune)).toHaveLength(1);
+  });
+
+  test("warns of an unlisted queue that still has workers", async () => {
+    const { client, log, apply, warnings } = open("workers");
+    await apply(both);
+    const queue = client.log(log).queue("q");
+    const worker = queue.work(() => undefined);
+    await expect
+      .poll(async () => (await queue.status()).workers, { timeout: 30_000 })
+      .toHaveLength(1);
+    await apply({}, dry);
+    await worker.close();
+    expect(warnings).toEqual([expect.stringContaining("queues.q still has workers")]);
+  });
+
   test("repeats a deletion whose answer is lost", async () => {
     const { client, apply } = open("lost");
     await apply(both);
@@ -202,7 +245,7 @@ describe.each(clientKinds)("a client (%s)", (kind) => {
     const { log, apply, warnings } = open("warning");
     const schedules = Object.fromEntries(Array.from("abcdefs", (name) => [name, yearly]));
     await apply({ queues: { q: {}, r: {} }, schedules });
-    for (const spec of [{}, both, both]) expect(await apply(spec)).toEqual([]);
+    for (const spec of [{}, both, { ...both, queues: {} }]) expect(await apply(spec)).toEqual([]);
     expect(warnings).toEqual([
       expect.stringContaining(`${log} has 1 queue (r) and 6 schedules (a, b, c, d, e, ...)`),
     ]);
