@@ -128,7 +128,7 @@ export class Lookout {
     this.#lost.delete(server);
   }
 
-  /** True if calls should avoid a server. Starts a probe if one is due, so idle clients send none. */
+  /** True if calls should avoid a server. Only this starts probes, so idle clients send none. */
   isOutOfReach(server: string): boolean {
     const lost = this.#lost.get(server);
     // Behind a load balancer, a failure says little about the next call.

@@ -47,10 +47,12 @@ test.each([
   const call = present(kinds[kind], kind)(client, cluster);
   const stallsIn = async (ms: number): Promise<number[]> => {
     const timesMs = [];
-    for (const endMs = cluster.nowMs + ms; cluster.nowMs < endMs; await cluster.advance(700)) {
+    const endMs = cluster.nowMs + ms;
+    while (cluster.nowMs < endMs) {
       const startMs = cluster.nowMs;
       await call();
       timesMs.push(cluster.nowMs - startMs);
+      await cluster.advance(700);
     }
     return timesMs.filter((timeMs) => timeMs > 300);
   };
