@@ -9,6 +9,7 @@ import type { FamilyName } from "../families.js";
 import { atomicMutants } from "./atomic-mutants.js";
 import { badDayMutants } from "./bad-day-mutants.js";
 import { bucketMutants } from "./bucket-mutants.js";
+import { carelessMutants } from "./careless-mutants.js";
 import { comparisonMutants } from "./comparison-mutants.js";
 import { coreMutants } from "./core-mutants.js";
 import { hostMutants } from "./host-mutants.js";
@@ -38,6 +39,7 @@ export const mutants: readonly Mutant[] = [
   ...inFamily("model", modelMutants),
   ...inFamily("model", httpMutants),
   ...inFamily("pipelines", pipelineMutants),
+  ...inFamily("careless", carelessMutants),
   ...inFamily("queues", queueMutants),
   ...inFamily("crashes", crashMutants),
   ...inFamily("jobs", jobMutants),
