@@ -71,7 +71,7 @@ async function startsOf(cluster: DiskCluster): Promise<number[]> {
 }
 
 describe("a full disk", () => {
-  hostTest("on the leader: writes are refused until there is space again", ["mount"], async () => {
+  hostTest("on the leader: writes are refused until it has handed over", ["mount"], async () => {
     await DiskCluster.with({ nodeCount: 3 }, async (cluster) => {
       const workload = new Workload(cluster);
       workload.start({ writers: 4, readers: 1 });
@@ -84,7 +84,10 @@ describe("a full disk", () => {
           workload.refusals.has("disk-full") ? true : undefined,
         );
         await expectReads(cluster, held);
-        expect((await leader.status()).leader?.name).toBe(leader.name);
+        await until("another leader", async () =>
+          (await cluster.leader()) === leader ? undefined : true,
+        );
+        await workload.untilMore(50);
         await cluster.diskOf(leader).makeRoom();
         await workload.untilMore(50);
       } finally {
