@@ -355,6 +355,7 @@ export const schemas = {
       keys: { const: true, description: "Its records can be read by key" },
       indexedOffset: { ...integer, description: "While the index is being built: how far it is" },
       partitions: { ...integer, description: "If it's one of a topic's several logs: how many" },
+      eventsOf: { ...integer, description: "Once it has events of queues: the id of their log" },
       ...removalFields,
       ...localFields,
       localOffset: { ...integer, description: "The records below this are only in the bucket" },
