@@ -283,8 +283,8 @@ export class TestNode {
 
   /**
    * Leaves this much free space on the disk, until `healDisk()`. Default 0 bytes. The node notices
-   * a full disk within a second, and refuses writes with `disk-full`. A full leader hands over about
-   * two seconds later, if a majority has free space.
+   * a full disk within a second, and refuses writes with `disk-full`. A full leader hands over
+   * about two seconds later, if a majority has free space.
    */
   fillDisk(options: { readonly leaveBytes?: number } = {}): void {
     refuseUnknownOptions(options, ["leaveBytes"]);

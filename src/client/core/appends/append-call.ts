@@ -1,5 +1,5 @@
 /**
- * A call of `produce`, and the batch that carries it. docs/internals/client.md explains their states.
+ * A call of `produce`, and the batch that carries it. docs/internals/client.md has their states.
  *
  * Invariant: once a batch may have been applied, every further try has the same calls.
  */
@@ -162,7 +162,7 @@ export class Batch<Call extends AppendCall> {
     return this.calls.some(({ isSettled }) => !isSettled);
   }
 
-  /** How long a node may take. With `w`, each call must learn its offset before its own deadline. */
+  /** How long a node may take. With `w`, each call must learn its offset before its deadline. */
   get deadlineMs(): number {
     const open = this.calls.filter(({ isSettled }) => !isSettled);
     const pick = this.terms.w === undefined ? Math.max : Math.min;

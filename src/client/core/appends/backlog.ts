@@ -343,7 +343,7 @@ function join(
   { before, first }: Record<"before" | "first", AppendCall>,
 ): boolean {
   if (call.isAlone || call.terms.w !== first.terms.w) return false;
-  // A node waits for copies until the earliest deadline. That may cost a twentieth of a call's time.
+  // A node waits for copies until the earliest deadline. That may cost 5 % of a call's time.
   const lossMs = call.terms.w === undefined ? 0 : Math.abs(call.deadlineMs - first.deadlineMs);
   if (lossMs > (call.deadlineMs - call.startMs) / 20) return false;
   if (call.move === undefined && before.move === undefined) return !call.isHeld;

@@ -1,6 +1,6 @@
 /**
- * The unanswered batches of a producer. Decides what its transport sends next, and what follows each
- * answer. docs/internals/client.md lists the states and the invariants.
+ * The unanswered batches of a producer. Decides what its transport sends next, and what follows
+ * each answer. docs/internals/client.md lists the states and the invariants.
  *
  * The batches are either one series, or one chain, or independent of each other. Only independent
  * ones are retried, or can fail, before they are first in line.
@@ -204,7 +204,7 @@ export class Batches<Call extends AppendCall> {
     return true;
   }
 
-  /** The cluster remembers few appends of each id, so each unnamed batch gets its own (ADR-0096). */
+  /** A node remembers few appends of each id, so each unnamed batch gets its own (ADR-0096). */
   #formSeries(callCount: number): void {
     let nth = this.#parts.lane.isOrdered ? 0 : 1;
     for (let left = callCount; left > 0 && this.#line.length < seriesCountMax;) {
@@ -268,7 +268,7 @@ export class Batches<Call extends AppendCall> {
   /** Handles the error of a single batch. @returns True if the transport should pause and retry. */
   failed(batch: Batch<Call>, error: ProglogError): boolean {
     if (batch.isChained !== true) return this.#refuse(batch, error);
-    // The batch before it may be at fault. The outcome of `sequence-too-old` is about earlier tries.
+    // An earlier batch may be at fault. The outcome of `sequence-too-old` is about earlier tries.
     batch.delivery.ended(error.code === "sequence-too-old" ? "not_applied" : error.outcome);
     this.lastError ??= error.retryable ? error : undefined;
     return false;
@@ -294,7 +294,7 @@ export class Batches<Call extends AppendCall> {
     return false;
   }
 
-  /** Handles the answer to a series. @param answer If an error, its outcome is that of all parts. */
+  /** Handles the answer to a series. @param answer An error's outcome is that of all parts. */
   seriesEnded(
     batches: readonly Batch<Call>[],
     answer: readonly SeriesResult[] | ProglogError,

@@ -1,6 +1,6 @@
 /**
- * The ids of one producer, and its abandoned requests: appends whose calls have ended, but which may
- * still arrive. A higher sequence of the same id fences such a request. Before an append with
+ * The ids of one producer, and its abandoned requests: appends whose calls have ended, but which
+ * may still arrive. A higher sequence of the same id fences such a request. Before an append with
  * another id, as in a series, the leader must fence it, or it could land behind later calls.
  *
  * Invariant: no new append gets an id that may have been used up to its last sequence.
