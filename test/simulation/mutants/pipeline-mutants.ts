@@ -67,7 +67,7 @@ export const pipelineMutants: readonly Mutant[] = [
     rule: "R-C6",
     why: "a call that gives up is told not_applied, although its shared append is under way",
     file: "src/client/core/cursors/shared-moves.ts",
-    find: "for (const call of calls) call.shared = delivery;",
+    find: "for (const call of calls) call.delivery = delivery;",
     replace: "",
   },
 ];

@@ -21,8 +21,6 @@ export class Gate {
       this.#resolve = resolve;
       this.#reject = reject;
     });
-    // An offer only looks at `isOpen`.
-    this.opened.catch(() => undefined);
   }
 
   open(): void {
