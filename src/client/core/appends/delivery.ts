@@ -93,7 +93,8 @@ export class Delivery {
   told(outcome: Outcome | null): void {
     const { named } = this.#terms;
     if (outcome === "applied") named?.outcomes.forget(named.names);
-    else if (this.mayBeApplied) named?.outcomes.remember(named.names, this.#since);
+    else if (outcome !== "not_applied" && this.mayBeApplied)
+      named?.outcomes.remember(named.names, this.#since);
   }
 
   /** A position that the cluster had reached before every try that may be applied. */

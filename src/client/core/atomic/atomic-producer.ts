@@ -182,7 +182,7 @@ export class AtomicProducer<Records extends { readonly length: number }> {
       // Without a key, a repeat is only a later try of this call, whose job is finished.
       return { ...receipt, duplicate: receipt.duplicate && idempotencyKey !== undefined };
     } catch (error) {
-      delivery.told(null);
+      delivery.told(sending.verdict instanceof ProglogError ? sending.verdict.outcome : null);
       if (sending.verdict instanceof ProglogError) throw sending.verdict;
       if (signal?.aborted === true) throw givenUp({ type: "aborted", reason: signal.reason });
       if (this.#calls.isClosed) throw givenUp({ type: "closed", what: "client" });

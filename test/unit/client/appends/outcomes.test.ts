@@ -128,6 +128,16 @@ describe.each(Object.entries(scripted))("%s", (_, start) => {
   });
 
   describe.each(["plain", "atomic"] as const)("%s", (kind) => {
+    test("a key that was refused for good starts from a new position again", async () => {
+      const { client, clock, tries, cluster } = start(["lost", endsAt(6)]);
+      kinds[kind](client, { ...keyed, expectedOffset: 5 }).map(watch);
+      await clock.advance(3000);
+      cluster.position = 40_000;
+      kinds[kind](client, keyed).map(watch);
+      await clock.advance(1);
+      expect(tries.at(-1)?.since).toBe(40_000);
+    });
+
     test.each(conflicts)("a lost try with %j, conflict %#", async (terms, reply, end) => {
       const { client, clock } = start(["lost", reply]);
       const calls = kinds[kind](client, { ...terms, timeoutMs: 300 }).map(watch);
