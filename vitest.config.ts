@@ -187,6 +187,8 @@ export default defineConfig({
         exclude: Object.values(suites).slice(0, place).flatMap(patternsOf),
         maxWorkers: suite.workers ?? processorCount,
         isolate: suite.sharesProcesses !== true,
+        // As for the simulator. No processor is idle, so threads for garbage collection only cost.
+        execArgv: suite.group === 0 ? ["--max-semi-space-size=64", "--single-threaded-gc"] : [],
         testTimeout: suite.timeoutMs,
         hookTimeout: suite.timeoutMs,
         env: suite.env ?? inMemory,

@@ -2,7 +2,8 @@
  * `npm run lint` runs every check that needs no test, and changes nothing. It goes on after a
  * failure, so that one run shows all findings. `npm run fix` corrects what a program can correct.
  */
-import { spawnSync } from "node:child_process";
+import { spawn } from "node:child_process";
+import { once } from "node:events";
 
 import { useTools } from "./tools.js";
 
@@ -15,9 +16,14 @@ const checks = [
 ];
 const fixes = ["tsx scripts/gen.ts", "eslint . --fix", "prettier --write --log-level warn ."];
 
-await useTools();
-for (const command of process.argv.includes("--fix") ? fixes : checks) {
-  if (spawnSync(command, { shell: true, stdio: "inherit" }).status === 0) continue;
+async function run(command: string): Promise<void> {
+  const child = spawn(command, { shell: true, stdio: "inherit" });
+  await once(child, "exit");
+  if (child.exitCode === 0) return;
   process.stderr.write(`This command failed: ${command}\n`);
   process.exitCode = 1;
 }
+
+await useTools();
+if (process.argv.includes("--fix")) for (const command of fixes) await run(command);
+else await Promise.all(checks.map(run));
