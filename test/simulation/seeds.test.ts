@@ -59,6 +59,7 @@ const rareCases = {
   "a result fails while earlier rows wait": runOf("pipelines", 2033105447),
   "a trim overtakes a read-back": runOf("backup", 3713834033),
   "keys share a hash through an election": runOf("bad-day", 3713833956),
+  "a job's own timeout ends the lookup of its queue": runOf("careless", 252),
   "unwritten records take the room": runOf("liveness", 2033105510),
   "a request to declare a schedule arrives late": runOf("schedules", 1331181201),
   "appends wait for a lookup while their client deletes the log": runOf("pipelines", 791951095),

@@ -187,7 +187,9 @@ export class AppendQueue<Call extends AppendCall> {
     } catch (error) {
       // A call that has joined an earlier move may already be on its way.
       const refusal = notApplied(error);
-      this.#settle(call, call.delivery.mayBeApplied ? unsure(refusal) : refusal);
+      const result = call.delivery.mayBeApplied ? unsure(refusal) : refusal;
+      // A check retries until the call's deadline, so only that can leave it undelivered.
+      this.#settle(call, result, call.terms.timeoutMs !== undefined);
     }
   }
 
