@@ -7,8 +7,9 @@ import { once } from "node:events";
 
 import { useTools } from "./tools.js";
 
+/** It takes longer than all others together, so in CI it gets the spare time first. */
+const slowCheck = "eslint . --max-warnings 0";
 const checks = [
-  "eslint . --max-warnings 0",
   "prettier --check --log-level warn .",
   "knip --no-progress",
   "buf lint",
@@ -26,4 +27,7 @@ async function run(command: string): Promise<void> {
 
 await useTools();
 if (process.argv.includes("--fix")) for (const command of fixes) await run(command);
-else await Promise.all(checks.map(run));
+else {
+  await run(slowCheck);
+  await Promise.all(checks.map(run));
+}
