@@ -42,6 +42,8 @@ export class KeyPages implements Repeats {
   readonly #clock: Pick<Clock, "now">;
   readonly #startMs: number;
   readonly #pages: Page[];
+  /** The result of `rows`, until the next change. */
+  #rows: readonly KeyPageRow[] | undefined;
   /** The number of the next key. */
   #end: number;
   /** The keys that still have rows. They are newer than those in pages. */
@@ -126,8 +128,8 @@ export class KeyPages implements Repeats {
     return { timestampMs, learntMs: this.#learntMs(this.#first) };
   }
 
-  rows(): KeyPageRow[] {
-    return this.#pages.map(({ row }) => row);
+  rows(): readonly KeyPageRow[] {
+    return (this.#rows ??= this.#pages.map(({ row }) => row));
   }
 
   appendsOf(id: string): readonly Remembered[] {
@@ -181,6 +183,7 @@ export class KeyPages implements Repeats {
     link(this.#buckets, page, at, wordOf(digest));
     if (this.#packedCount === this.countMax) this.#forgottenMs = this.#learntMs(this.#first);
     this.#end += 1;
+    this.#rows = undefined;
     if (this.#pageOf(this.#first) !== this.#pages[0]) this.#pages.shift();
     if (this.size > this.#buckets.length * keysPerBucketMax) this.#resize();
   }

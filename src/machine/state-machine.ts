@@ -155,6 +155,8 @@ export class StateMachine {
   #timestampMs: number;
   #segmentBytes: number;
   #clusterId: string;
+  /** A checkpoint skips a log quickly if it gets the same object as last time. */
+  readonly #captured = new WeakMap<object, NamedLogs["logs"][number]>();
   /** Set if an entry may be half applied. */
   #failure: EntryError | undefined;
   readonly #producers: Producers;
@@ -391,10 +393,12 @@ export class StateMachine {
   #captureNamed(): NamedLogs | undefined {
     if (this.#position === undefined) return undefined;
     const { nextLog, defaultRetention } = this.#table;
-    const logs = Array.from(this.#table.rows(), (row) => ({
-      row,
-      state: this.#logs.stateOf(row.log),
-    }));
+    const logs = Array.from(this.#table.rows(), (row) => {
+      const state = this.#logs.stateOf(row.log);
+      let captured = this.#captured.get(row);
+      if (captured?.state !== state) this.#captured.set(row, (captured = { row, state }));
+      return captured;
+    });
     const { nextCursor } = this.#cursors;
     return { nextLog, position: this.#position, defaultRetention, logs, nextCursor };
   }

@@ -233,7 +233,10 @@ export function formatOf(state: Pick<Checkpoint, "named" | "floors" | "format">)
 /** The segments of all logs. */
 export function allSegments({ segments, named }: Checkpoint): readonly SegmentRef[] {
   if (named === undefined) return segments;
-  return [...segments, ...named.logs.flatMap(({ state }) => state.segments)];
+  // `flatMap` takes several times as long, and each checkpoint needs this list.
+  const all = [...segments];
+  for (const { state } of named.logs) for (const ref of state.segments) all.push(ref);
+  return all;
 }
 
 /** True if every node has the segment's file. An evicted segment may be only in the bucket. */

@@ -289,12 +289,14 @@ function listsOf(checkpoint: Checkpoint): RowList[] {
       segmentPrefix + (log === 0 ? "" : `${digits(log)}/`) + digits(baseOffset, 20),
     value: storedRef,
   };
-  const logs: RowList<{ row: LogRow; startOffset: number; endOffset: number }> = {
-    rows: (checkpoint.named?.logs ?? []).map(({ row, state: { startOffset, endOffset } }) => {
-      return { row, startOffset, endOffset };
-    }),
+  const logs: RowList<NamedLogs["logs"][number]> = {
+    rows: checkpoint.named?.logs ?? [],
     key: ({ row }) => logPrefix + digits(row.log),
-    value: ({ row, ...bounds }): StoredLog => ({ ...row, ...bounds }),
+    value: ({ row, state: { startOffset, endOffset } }): StoredLog => ({
+      ...row,
+      startOffset,
+      endOffset,
+    }),
   };
   const tables = rowCodecs.map(([name, codec]): RowList => ({
     rows: checkpoint[name],

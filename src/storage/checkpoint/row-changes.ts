@@ -73,14 +73,12 @@ function sameCount(
   rows: readonly object[],
   to: number,
 ): number {
+  const countMax = Math.min(before.length - from, rows.length - to);
   let count = 0;
-  for (let compared = 0; compared < runMax; count += 1) {
-    const old = before[from + count];
-    const row = rows[to + count];
-    if (old === undefined || row === undefined) break;
-    if (old === row) continue;
-    if (!isSame(old, row)) break;
-    compared += 1;
+  for (let compared = 0; compared < runMax; compared += 1) {
+    while (count < countMax && before[from + count] === rows[to + count]) count += 1;
+    if (count === countMax || !isSame(before[from + count] ?? {}, rows[to + count] ?? {})) break;
+    count += 1;
   }
   return count;
 }
