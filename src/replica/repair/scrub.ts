@@ -92,10 +92,13 @@ export class Scrub {
   #hasEnded = false;
   #state: ScrubState | undefined;
   #hasFile = false;
+  /** The start, or the last complete pass. A wall clock that was ahead would hide a late pass. */
+  #sinceMs: number;
 
   constructor(parts: ScrubParts) {
     this.#parts = parts;
     this.#rateLimit = new RateLimit(parts);
+    this.#sinceMs = parts.clock.now();
   }
 
   get mismatch(): SegmentMismatch | undefined {
@@ -113,7 +116,10 @@ export class Scrub {
     const neededMs = (1000 * bytes) / bytesPerSecond;
     return {
       completedMs,
-      ageMs: Math.max(0, clock.wallNow() - (completedMs > 0 ? completedMs : beganMs)),
+      ageMs: Math.max(
+        clock.now() - this.#sinceMs,
+        clock.wallNow() - (completedMs > 0 ? completedMs : beganMs),
+      ),
       dueMs: restMs + Math.min(passMsMax, dayMs + 2 * neededMs),
     };
   }
@@ -143,6 +149,7 @@ export class Scrub {
       if (clock.now() - savedMs >= saveMs) {
         this.#hasFile = true;
         await writeScrubState(disk, state);
+        signal.throwIfAborted();
         savedMs = clock.now();
       }
       try {
@@ -156,7 +163,10 @@ export class Scrub {
       if (ref !== "newest") count += 1;
     }
     state.pass = undefined;
-    if (pass.hasFailed !== true) state.completedMs = Math.round(clock.wallNow());
+    if (pass.hasFailed !== true) {
+      state.completedMs = Math.round(clock.wallNow());
+      this.#sinceMs = clock.now();
+    }
     if (this.#hasFile) await writeScrubState(disk, state);
     if (errors.length > 0) throw errors[0];
     const seconds = Math.round((clock.now() - startMs) / 1000);

@@ -258,3 +258,22 @@ test("gets past a segment that it can't read, but that pass doesn't count", asyn
   expect([world.hasReachedLast(), world.failures]).toEqual([true, [{ error: "denied" }]]);
   expect(scrub.progress).toMatchObject({ completedMs: 0, ageMs: expect.closeTo(12_000, -3) });
 });
+
+test("a failure from before a restart still keeps the pass from counting", async () => {
+  const world = await twoLogs();
+  const pass = { lastLog: 1, log: 1, offset: 0, hasFailed: true };
+  const state = JSON.stringify({ beganMs: 0, completedMs: 0, pass });
+  await replaceFile(world.disk, "scrub.json", Buffer.from(state));
+  const scrub = world.start();
+  await world.pass(4000);
+  expect([world.hasReachedLast(), scrub.progress?.completedMs]).toEqual([true, 0]);
+});
+
+test("a pass that ended under a clock far ahead gets older all the same", async () => {
+  const world = await twoLogs();
+  const state = JSON.stringify({ beganMs: 0, completedMs: 2 ** 48 });
+  await replaceFile(world.disk, "scrub.json", Buffer.from(state));
+  const scrub = world.start();
+  await world.pass(2000);
+  expect(scrub.progress?.ageMs).toBe(2000);
+});
