@@ -51,7 +51,7 @@ const certsNote = `Examples:
   proglog-node certs node a.example 10.0.0.1
   proglog-node certs client orders
 
-The first run also makes the authority, which signs all certificates. Run the
+The first run also creates the CA, which signs all certificates. Run the
 command again to renew a certificate. Its key stays the same.`;
 
 const recoverNote = `Use this if a cluster has permanently lost most of its voters. Start with

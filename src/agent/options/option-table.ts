@@ -46,7 +46,7 @@ const identity = {
   kafkaAddr: {
     kind: "listenAddress",
     examplePort: 9092,
-    help: "Address to listen on for Kafka's clients. Set it on every node, or on none.",
+    help: "Address to listen on for Kafka clients. Set it on every node, or on none.",
     default: undefined,
     defaultText: "off",
   },
@@ -64,7 +64,7 @@ const identity = {
   },
   advertiseKafkaAddr: {
     kind: "address",
-    help: "Address at which Kafka's clients reach this node.",
+    help: "Address at which Kafka clients reach this node.",
     default: undefined,
     defaultText: "the address it listens on, or the host's own if it listens on all",
   },
@@ -73,7 +73,7 @@ const identity = {
 const cluster = {
   join: {
     kind: "addresses",
-    help: "gRPC addresses of any members, separated by commas. A DNS name can stand for many.",
+    help: "gRPC addresses of any members, separated by commas. A DNS name may resolve to several.",
     default: [],
     isForGateways: true,
   },
@@ -104,7 +104,7 @@ const cluster = {
   },
   leaderZone: {
     kind: "tagValue",
-    help: "A healthy voter whose tag `zone` has this value leads, if there is one.",
+    help: "Prefer a healthy voter with this `zone` tag as the leader.",
     default: undefined,
   },
   leaveOnTerminate: {
@@ -115,7 +115,7 @@ const cluster = {
   deadServerAfter: {
     kind: "duration",
     isInSeconds: true,
-    help: "Time of silence before a member is removed, if that's safe; 0 never removes one.",
+    help: "Remove a member that is unreachable for this long, if safe; 0 disables removal.",
     default: 0,
     range: [0, 31_536_000],
   },
@@ -129,7 +129,7 @@ const cluster = {
   },
   allowOrigin: {
     kind: "origins",
-    help: "Web origins whose pages can use this node. `*` lets the pages of all origins read.",
+    help: "Web origins allowed to use this node (CORS). `*` lets any origin read.",
     default: () => [],
     defaultText: "none",
     isForGateways: true,
@@ -142,7 +142,7 @@ const cluster = {
   },
   heartbeatMs: {
     kind: "duration",
-    help: "Time between two heartbeats of the leader.",
+    help: "Interval between the leader's heartbeats.",
     default: 60,
     range: [10, 12_000],
   },
@@ -151,7 +151,7 @@ const cluster = {
 const security = {
   accessFile: {
     kind: "path",
-    help: "File that gives rights by token, JWT issuer or certificate; the same on every node.",
+    help: "Permissions by token, JWT issuer or certificate. Use the same file on every node.",
     default: undefined,
     isForGateways: true,
   },
@@ -169,13 +169,13 @@ const security = {
   },
   tlsCa: {
     kind: "pem",
-    help: "Certificates of the authorities that sign nodes and clients, PEM.",
+    help: "CA certificates for verifying nodes and clients, PEM.",
     default: undefined,
     isForGateways: true,
   },
   tls: {
     kind: "word",
-    help: "Speak plain text only, accept plain text and TLS, or require TLS, on all ports.",
+    help: "TLS mode for all ports: plaintext only, plaintext and TLS, or TLS only.",
     default: ({ tlsCert }) => (tlsCert === undefined ? "off" : "require"),
     defaultText: "`require` with `--tls-cert`, or `off`",
     words: ["off", "accept", "require"],
@@ -199,7 +199,7 @@ const limits = {
   },
   raftLogFileBytes: {
     kind: "bytes",
-    help: "Size of a file of the Raft log.",
+    help: "Size of each Raft log file.",
     default: 16 * mebibyte,
     range: [mebibyte, 256 * mebibyte],
   },
@@ -217,7 +217,7 @@ const limits = {
   },
   memoryBytes: {
     kind: "bytes",
-    help: "Memory to size buffers, caches and the heap's growth for; 0 assumes plenty.",
+    help: "Memory budget for sizing buffers, caches and heap growth; 0 assumes no limit.",
     default: ({ memoryBytes = 0 }) => memoryBytes,
     defaultText: "the container's limit, or `0`",
     range: [memoryBytesMin, 64 * 1024 * gibibyte],
@@ -233,7 +233,7 @@ const limits = {
   },
   pendingBytesMax: {
     kind: "bytes",
-    help: "Maximum bytes of appends under way. Further ones fail with `overloaded`.",
+    help: "Maximum bytes of appends in flight. Further ones fail with `overloaded`.",
     default: (sizes) => memoryFor("pendingAppends", sizes),
     defaultText: "`64MiB`, or less with `--memory-bytes`",
     range: [mebibyte, 4 * gibibyte],
@@ -266,12 +266,12 @@ const limits = {
   },
   compress: {
     kind: "boolean",
-    help: "Keep sealed segments compressed. The nodes of a cluster may differ.",
+    help: "Keep sealed segments compressed. The setting may differ between nodes.",
     default: false,
   },
   compressBytesPerSecond: {
     kind: "bytes",
-    help: "Rate of --compress. Appends use it up first, down to an eighth.",
+    help: "Compression rate limit. Appends count against it, but leave at least an eighth.",
     default: 32 * mebibyte,
     range: [1024, gibibyte],
   },
@@ -283,7 +283,7 @@ const limits = {
   },
   compactionMemoryBytes: {
     kind: "bytes",
-    help: "Memory for the keys of compaction. With too little, it reads a log several times.",
+    help: "Memory for keys during compaction. With too little, compaction needs several passes.",
     default: (sizes) => memoryFor("compaction", sizes),
     defaultText: "`64MiB`, or less with `--memory-bytes`",
     range: [mebibyte, 4 * gibibyte],
@@ -329,19 +329,19 @@ const limits = {
   },
   kafkaConnectionsMax: {
     kind: "integer",
-    help: "Maximum number of connections of Kafka's clients.",
+    help: "Maximum number of Kafka client connections.",
     default: 2048,
     range: [1, 65_536],
   },
   kafkaPartitions: {
     kind: "integer",
-    help: "Default partitions of a topic that Kafka's clients create. Use one value on all nodes.",
+    help: "Default partitions of a topic that Kafka clients create. Use one value on all nodes.",
     default: 1,
     range: [1, 10_000],
   },
   kafkaAutoCreate: {
     kind: "boolean",
-    help: "Let Kafka's clients create a topic just by using it. Use one value on all nodes.",
+    help: "Let Kafka clients create a topic just by using it. Use one value on all nodes.",
     default: true,
   },
   streamsMax: {
@@ -353,7 +353,7 @@ const limits = {
   },
   requestTimeoutMs: {
     kind: "duration",
-    help: "Time that a request waits for the cluster if it doesn't set a timeout itself.",
+    help: "Timeout for requests that don't set their own.",
     default: 10_000,
     range: [100, 600_000],
     isForGateways: true,
@@ -380,14 +380,14 @@ const bucket = {
   },
   bucketCacheBytes: {
     kind: "bytes",
-    help: "Memory for what is read from the bucket.",
+    help: "Cache size for bucket reads.",
     default: (sizes) => memoryFor("bucketCache", sizes),
     defaultText: "`64MiB`, or less with `--memory-bytes`",
     range: [4 * mebibyte, 16 * gibibyte],
   },
   bucketBytesPerSecond: {
     kind: "bytes",
-    help: "Upload rate of segments and bases. Appends use it up first, down to a quarter.",
+    help: "Upload rate of segments and bases. Appends can use up to three quarters of it.",
     default: 128 * mebibyte,
     range: [1024, 16 * gibibyte],
   },
@@ -422,7 +422,7 @@ const running = {
   },
   metricsSeriesMax: {
     kind: "integer",
-    help: "Maximum series of the metrics that name a log or a queue.",
+    help: "Maximum number of per-log and per-queue metric series.",
     default: 2000,
     range: [0, 100_000],
   },
@@ -435,7 +435,7 @@ const running = {
   },
   shutdownTimeoutMs: {
     kind: "duration",
-    help: "Time to finish requests and hand over leadership before a stop is forced.",
+    help: "Timeout for graceful shutdown, which finishes requests and hands over leadership.",
     default: 10_000,
     range: [100, 600_000],
     isForGateways: true,
@@ -446,7 +446,7 @@ const running = {
 export const optionGroups = {
   "Identity and addresses": identity,
   Cluster: cluster,
-  "TLS and rights": security,
+  "TLS and permissions": security,
   "Log and limits": limits,
   Bucket: bucket,
   Running: running,

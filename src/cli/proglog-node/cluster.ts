@@ -59,7 +59,7 @@ export const clusterTable = {
   },
   kafka: {
     kind: "boolean",
-    help: "Listen for Kafka's clients too.",
+    help: "Listen for Kafka clients too.",
     default: false,
   },
   baseKafkaPort: {
@@ -70,7 +70,7 @@ export const clusterTable = {
   },
   tls: {
     kind: "boolean",
-    help: "Use TLS, with certificates that the command makes and renews.",
+    help: "Use TLS, creating and renewing certificates automatically.",
     default: false,
   },
 } as const satisfies OptionRows;

@@ -33,10 +33,10 @@ export const cursorsCommand: ProglogCommand = {
   usage: "cursors [action] [name] [offset]",
   summary: "List, set or delete cursors of a log",
   examples: [
-    ["proglog cursors --log orders", "how far each reader has got"],
+    ["proglog cursors --log orders", "each consumer's position"],
     ["proglog cursors --all", "the cursors of all logs"],
     ["proglog cursors set billing 120", "create a cursor, or move it forward"],
-    ["proglog cursors set billing 0 --reset", "let its reader start again"],
+    ["proglog cursors set billing 0 --reset", "replay from the start"],
     ["proglog cursors delete billing", "delete it"],
   ],
   actions: ["list", "set", "delete"],
@@ -47,7 +47,7 @@ export const cursorsCommand: ProglogCommand = {
       .positional("offset", { type: "string", describe: "The next record to read" })
       .option("log", logFlag)
       .option("all", { boolean: true, describe: "List the cursors of all logs" })
-      .option("reset", { boolean: true, describe: "Also move the cursor backwards" })
+      .option("reset", { boolean: true, describe: "Allow moving the cursor backwards" })
       .option("json", {
         boolean: true,
         describe: "Print the cursors, or the changed one, as JSON",

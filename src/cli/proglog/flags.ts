@@ -58,7 +58,7 @@ export function addConnectionFlags<T>(yargs: Argv<T>): Argv<T> {
     })
     .option("tls-ca", {
       ...textFlag,
-      describe: "Certificates of the cluster's authority. Turns on TLS",
+      describe: "CA certificates of the cluster. Turns on TLS",
       defaultDescription: "$PROGLOG_TLS_CA",
       group: globalGroup,
     })
@@ -76,7 +76,7 @@ export function addConnectionFlags<T>(yargs: Argv<T>): Argv<T> {
     })
     .option("tls-server-name", {
       ...textFlag,
-      describe: "Host in the certificate of a proxy. Turns on TLS",
+      describe: "Host name in a proxy's certificate. Turns on TLS",
       defaultDescription: "$PROGLOG_TLS_SERVER_NAME",
       group: globalGroup,
     })

@@ -45,8 +45,8 @@ const settingTexts: Readonly<Record<SettingName, string>> = {
   retentionMs: "Age at which records are deleted, such as 7d; 0 keeps everything",
   keys: "Keep an index by key; --no-keys drops it",
   compact: "Keep only the newest record of each key; --no-compact stops that",
-  compactAfterMs: "Age before which compaction leaves records alone, such as 1h",
-  tombstoneMs: "How long a tombstone outlives its key's records; at first 1d",
+  compactAfterMs: "Minimum age of records to compact, such as 1h",
+  tombstoneMs: "How long a tombstone outlives its key's records; initially 1d",
   localBytes: "Bytes to keep on disk; older records stay only in the bucket. 0 is no limit",
   localMs: "Age at which records stay only in the bucket, such as 1d; 0 is no limit",
 };
@@ -79,7 +79,7 @@ export const logsCommand: ProglogCommand = {
   examples: [
     ["proglog logs", "list the logs"],
     ["proglog logs create orders", "create a log"],
-    ["proglog logs set orders --retention-bytes 1GiB", "change what it keeps"],
+    ["proglog logs set orders --retention-bytes 1GiB", "change its retention"],
     ["proglog logs set orders --keys", "find its records by key"],
     ["proglog logs set prices --compact", "keep each key's newest record"],
     ["proglog logs compact prices", "compact it now"],

@@ -38,17 +38,17 @@ import {
 import { planWork, workFlags } from "./work/work.js";
 
 const settingFlags = {
-  attempts: { ...textFlag, describe: "set: how often a job is tried" },
-  backoff: { ...textFlag, describe: "set: the first pause before a retry: 1s" },
-  "backoff-max": { ...textFlag, describe: "set: the longest pause: 10m" },
-  lease: { ...textFlag, describe: "set: how long a silent worker keeps a job" },
-  "keep-dead": { ...textFlag, describe: "set: how long dead jobs are kept: 14d" },
+  attempts: { ...textFlag, describe: "set: maximum attempts per job" },
+  backoff: { ...textFlag, describe: "set: initial retry delay, such as 1s" },
+  "backoff-max": { ...textFlag, describe: "set: maximum retry delay, such as 10m" },
+  lease: { ...textFlag, describe: "set: how long an unresponsive worker keeps a job" },
+  "keep-dead": { ...textFlag, describe: "set: retention of dead jobs, such as 14d" },
   order: { ...textFlag, describe: "set: key or none" },
   only: { ...textFlag, describe: "set: all, or newest job of a key" },
   priorities: { boolean: true, describe: "set: start urgent jobs first" },
-  "active-max": { ...textFlag, describe: "set: jobs at once; 0 is no limit" },
-  "starts-max": { ...textFlag, describe: "set: starts in a period; 0 is no limit" },
-  "starts-per": { ...textFlag, describe: "set: the period of --starts-max: 1s" },
+  "active-max": { ...textFlag, describe: "set: global concurrency; 0 is no limit" },
+  "starts-max": { ...textFlag, describe: "set: rate limit, in jobs per period; 0 is no limit" },
+  "starts-per": { ...textFlag, describe: "set: the period of --starts-max, such as 1s" },
   events: { ...textFlag, describe: "set: log for events; --no-events: none" },
   from: { ...textFlag, describe: "set, if new: earliest, latest or an offset" },
 } as const;
@@ -56,13 +56,13 @@ const settingFlags = {
 const jobFlags = {
   offset: { ...textFlag, describe: "Select jobs by offset, comma-separated" },
   key: { ...textFlag, describe: "Select the jobs of this key" },
-  error: { ...textFlag, describe: "Select dead jobs whose error has this text" },
+  error: { ...textFlag, describe: "Select dead jobs whose error contains this string" },
   all: { boolean: true, describe: "retry, drop: all jobs; list: all logs" },
   delayed: { boolean: true, describe: "retry, drop: delayed jobs, not dead ones" },
   state: { ...textFlag, describe: "drop: dead, delayed, waiting, active or any" },
-  wait: { ...textFlag, describe: "job: wait this long for its end: 30s" },
+  wait: { ...textFlag, describe: "job: how long to wait for it to end, such as 30s" },
   before: { ...textFlag, describe: "finished: only jobs below this offset" },
-  limit: { ...textFlag, describe: "How many to list; finished: 100, else all" },
+  limit: { ...textFlag, describe: "How many to list; default all, or 100 for finished" },
 } as const;
 
 const anyCount = { min: 0, max: Number.MAX_SAFE_INTEGER };
@@ -98,10 +98,10 @@ export const queuesCommand: ProglogCommand = {
     ["proglog queues work senders -- ./send.sh", "run a program for each job"],
     ["proglog queues job senders 7 --wait 30s", "wait for the job at offset 7"],
     ["proglog queues history senders 7", "each attempt of that job"],
-    ["proglog queues dead senders --log mails", "dead jobs, with their errors"],
-    ["proglog queues retry senders --key ann", "try her dead jobs again"],
+    ["proglog queues dead senders --log emails", "the dead-letter queue (DLQ)"],
+    ["proglog queues retry senders --key ann", "retry this key's dead jobs"],
     ["proglog queues drop senders --delayed --all", "cancel all delayed jobs"],
-    ["proglog queues drop q --state any --key ann", "cancel all her jobs"],
+    ["proglog queues drop q --state any --key ann", "cancel all jobs with this key"],
   ],
   actions: Object.keys(actions),
   addFlags: (yargs: Argv, next?: string) =>
@@ -110,7 +110,7 @@ export const queuesCommand: ProglogCommand = {
       .positional("name", { type: "string", describe: "Name of the queue" })
       .positional("job", { type: "string", describe: "job, history: its offset" })
       .options({ log: logFlag, ...flagsFor(next) })
-      .option("json", { boolean: true, describe: "Print JSON; for jobs, a line for each" }),
+      .option("json", { boolean: true, describe: "Print JSON; for jobs, one per line" }),
   plan: (split) => {
     const plan = planOf(split);
     if (plan.action === "work") return planWork(plan.name, split);

@@ -45,7 +45,7 @@ export const schedulesCommand: ProglogCommand = {
   usage: "schedules [action] [name] [value]",
   summary: "List, set, run or delete schedules",
   examples: [
-    ["proglog schedules", "those of all logs"],
+    ["proglog schedules", "schedules of all logs"],
     ["proglog schedules --log reports", "their next and last runs"],
     ['proglog schedules set daily go --cron "0 6 * * *"', "append go at 06:00 UTC"],
     ["proglog schedules set poll tick --every 5s", "append tick every 5 s"],

@@ -26,7 +26,7 @@ export const statusCommand: ProglogCommand = {
   summary: "Show the members and the leader",
   examples: [
     ["proglog status", "the leader, the members, and how far each is behind"],
-    ["proglog status --json", "the same for programs, as in GET /cluster"],
+    ["proglog status --json", "the same as JSON, as in GET /cluster"],
     ["proglog status --explain", "what is wrong, and what to do"],
   ],
   addFlags: (yargs: Argv) =>

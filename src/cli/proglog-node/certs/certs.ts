@@ -23,7 +23,7 @@ import type { CertificateRequest } from "./certificate-names.js";
 export const certsTable = {
   dir: {
     kind: "path",
-    help: "Directory of the authority and the certificates.",
+    help: "Directory for the CA and the certificates.",
     default: "./certs",
   },
 } as const satisfies OptionRows;

@@ -20,8 +20,11 @@ export const applyCommand: ProglogCommand = {
       .positional("file", { type: "string", describe: "YAML or JSON; - is standard input" })
       .nargs("file", 1)
       .option("dry-run", { boolean: true, describe: "Only show the changes" })
-      .option("prune", { boolean: true, describe: "Delete or reset what its logs don't list" })
-      .option("force", { boolean: true, describe: "Even if it deletes data or runs old jobs" })
+      .option("prune", { boolean: true, describe: "Delete or reset whatever the file's logs omit" })
+      .option("force", {
+        boolean: true,
+        describe: "Allow changes that delete data or run old jobs",
+      })
       .option("json", { boolean: true, describe: "Print the changes as JSON" }),
   plan: (split) => {
     const path = textOf(split, "file") ?? "";

@@ -19,9 +19,9 @@ export const bucketCommand: ProglogCommand = {
   usage: "bucket [action] [id] [address]",
   summary: "List, check or delete backups in a bucket",
   examples: [
-    ["proglog bucket list s3://name/prefix", "the times that can be restored"],
+    ["proglog bucket list s3://name/prefix", "the available restore points"],
     ["proglog bucket check s3://name/prefix", "read and verify every object"],
-    ["proglog bucket forget ID s3://name/prefix", "delete all of a cluster"],
+    ["proglog bucket forget ID s3://name/prefix", "delete a cluster's objects"],
     ["proglog bucket base", "have the leader take a base now"],
     ["proglog bucket expire", "apply a lower --backup-keep-ms"],
   ],
@@ -34,7 +34,7 @@ export const bucketCommand: ProglogCommand = {
       .option("bucket", { ...textFlag, describe: "s3://name/prefix (default: PROGLOG_BUCKET)" })
       .options(bucketFlags)
       .option("to-entry", { ...textFlag, describe: "check: an entry that the backup must reach" })
-      .option("yes", { boolean: true, describe: "forget: don't ask" })
+      .option("yes", { boolean: true, describe: "forget: skip the confirmation" })
       .option("force", { boolean: true, describe: "forget: even if another cluster needs it" })
       .option("json", { boolean: true, describe: "Print JSON" }),
   plan: (split) => async (session) => {

@@ -43,7 +43,7 @@ export const benchCommand: ProglogCommand = {
       })
       .option("in-flight", {
         ...textFlag,
-        describe: "Records under way at once, at most 16384",
+        describe: "Records in flight, at most 16384",
         defaultDescription: String(defaults.inFlight),
       })
       .option("json", { boolean: true, describe: "Print the result as JSON" }),

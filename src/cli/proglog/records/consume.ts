@@ -94,7 +94,7 @@ export const consumeCommand: ProglogCommand = {
     ["proglog consume --key order-7", "only the records with this key"],
     ["proglog consume --contains ada --from -1h", "search the last hour"],
     ["proglog consume --topic orders --json", "all partitions of a topic"],
-    ["proglog consume --cursor mails --exclusive -f", "one reader at a time"],
+    ["proglog consume --cursor audit --exclusive -f", "one consumer at a time"],
   ],
   addFlags: (yargs: Argv) =>
     yargs
@@ -112,14 +112,17 @@ export const consumeCommand: ProglogCommand = {
       })
       .option("exclusive", {
         boolean: true,
-        describe: "Wait until no other reader has the cursor, and claim it",
+        describe: "Wait until no other consumer holds the cursor, and claim it",
       })
       .option("key", { ...textFlag, describe: "Only records with this key" })
       .option("key-prefix", {
         ...textFlag,
         describe: "Only records whose keys start with this",
       })
-      .option("contains", { ...textFlag, describe: "Only records whose values have this text" })
+      .option("contains", {
+        ...textFlag,
+        describe: "Only records whose values contain this string",
+      })
       .option("limit", { ...textFlag, describe: "Stop after this many records" })
       .option("follow", {
         boolean: true,

@@ -42,7 +42,7 @@ export const eraseCommand: ProglogCommand = {
       .positional("key", { type: "string", describe: "The key, exactly as in the records" })
       .option("log", logFlag)
       .option("base64", { ...switchFlag, describe: "The key is bytes, written in base64" })
-      .option("wait", { ...switchFlag, describe: "Show each state, and end when it is done" })
+      .option("wait", { ...switchFlag, describe: "Show progress until the erasure is done" })
       .option("json", { ...switchFlag, describe: "Print the erasure as JSON" }),
   plan: (split) => {
     const plan = { key: keyOf(split), waits: isOn(split, "wait"), isJson: isOn(split, "json") };

@@ -91,13 +91,13 @@ export const produceCommand: ProglogCommand = {
         ...textFlag,
         describe: "Header as name=value; repeat it for more",
       })
-      .option("delay", { ...textFlag, describe: "Queues run the records only after this time: 5m" })
+      .option("delay", { ...textFlag, describe: "For queues: delay before running, such as 5m" })
       .option("priority", {
         ...textFlag,
         describe: "For queues: highest, high, normal, low or lowest",
       })
-      .option("attempts", { ...textFlag, describe: "How often queues try each record" })
-      .option("backoff", { ...textFlag, describe: "The first pause before a retry: 1s" })
+      .option("attempts", { ...textFlag, describe: "For queues: maximum attempts per job" })
+      .option("backoff", { ...textFlag, describe: "For queues: initial retry delay, such as 1s" })
       .option("unique", {
         ...textFlag,
         describe: "Add nothing while the key has a job in this queue",

@@ -26,7 +26,7 @@ const topicsShownMax = 5;
 
 export const groupsCommand: ProglogCommand = {
   usage: "groups [action] [name]",
-  summary: "Show or reset Kafka's consumer groups",
+  summary: "Show or reset Kafka consumer groups",
   examples: [
     ["proglog groups", "each group, with its lag"],
     ["proglog groups show stats", "its members and partitions"],

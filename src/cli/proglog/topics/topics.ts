@@ -16,9 +16,9 @@ import { printing } from "./topic-steps.js";
 
 export const topicsCommand: ProglogCommand = {
   usage: "topics [action] [name]",
-  summary: "Show Kafka's topics and their partitions",
+  summary: "Show Kafka topics and their partitions",
   examples: [
-    ["proglog topics", "each topic, with the sums of its partitions"],
+    ["proglog topics", "each topic, with totals across partitions"],
     ["proglog topics show clicks", "its partitions and settings"],
   ],
   actions: ["list", "show"],

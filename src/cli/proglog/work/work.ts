@@ -19,10 +19,10 @@ import type { Outlets } from "./outlet.js";
 import { Program } from "./program.js";
 
 export const workFlags = {
-  concurrency: { ...textFlag, describe: "work: programs at once; default 1" },
-  "job-timeout": { ...textFlag, describe: "work: stop a program after this: 10m" },
-  results: { ...textFlag, describe: "job, work: the log that has the results" },
-  grace: { ...textFlag, describe: "work: time for jobs at a stop; default 30s" },
+  concurrency: { ...textFlag, describe: "work: jobs to run concurrently; default 1" },
+  "job-timeout": { ...textFlag, describe: "work: timeout per attempt, such as 10m" },
+  results: { ...textFlag, describe: "job, work: the log that stores results" },
+  grace: { ...textFlag, describe: "work: graceful shutdown timeout; default 30s" },
 } as const;
 
 /** A timer can't wait much longer. */
