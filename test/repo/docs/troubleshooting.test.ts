@@ -49,6 +49,7 @@ const releasedLinks = [
   "docs/operate/damage.md#members-differ",
   "docs/operate/kubernetes.md#if-a-pod-is-down",
   "docs/troubleshooting.md#a-certificate-is-refused",
+  "docs/troubleshooting.md#a-limit-is-nearly-reached",
   "docs/troubleshooting.md#a-member-is-behind",
   "docs/troubleshooting.md#a-member-is-silent",
   "docs/troubleshooting.md#a-node-doesnt-run",
@@ -67,6 +68,7 @@ const releasedLinks = [
   "docs/troubleshooting.md#the-bucket-fails",
   "docs/troubleshooting.md#the-bucket-isnt-used",
   "docs/troubleshooting.md#the-disk-is-full",
+  "docs/troubleshooting.md#the-scrub-is-overdue",
   "docs/troubleshooting.md#there-is-no-leader",
   "docs/troubleshooting.md#writes-time-out",
 ];
