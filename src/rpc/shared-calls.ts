@@ -14,6 +14,7 @@ import { AnswerKind, ProduceError } from "../gen/log/v1/log.js";
 import type { Visit } from "../security/visit.js";
 import { decodeCalls, encodeAnswer, joined, noBytes, sharedMax } from "../wire/calls-codec.js";
 import type { AnswerItem, CallItem } from "../wire/calls-codec.js";
+import { serveDirectly } from "../wire/link/direct.js";
 import { admit } from "./server/access-check.js";
 import { clientGone } from "./server/call-gate.js";
 import type { CallContext, CallGate } from "./server/call-gate.js";
@@ -68,6 +69,7 @@ export class CallsStream {
     const call = this.#call;
     const { signal } = this.#context;
     signal.throwIfAborted();
+    serveDirectly(call);
     call.sendMetadata(new Metadata());
     await new Promise<void>((resolve) => {
       this.#finish = resolve;

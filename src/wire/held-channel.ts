@@ -92,6 +92,8 @@ export function channelOptions(limits: ChannelLimits = {}): ChannelOptions {
     ...messageLimits(limits),
     "grpc.initial_reconnect_backoff_ms": 50,
     "grpc.max_reconnect_backoff_ms": 500,
+    // Nothing reads these statistics, and they cost time for each call and message.
+    "grpc.enable_channelz": 0,
     "grpc.enable_http_proxy": 0,
     "grpc.use_local_subchannel_pool": 1,
     "grpc-node.flow_control_window": limits.windowBytes ?? windowBytes,

@@ -27,6 +27,7 @@ import type { PooledCall } from "./connection-pool.js";
 import { holdChannel, watchLate } from "./held-channel.js";
 import type { ChannelLimits, HeldChannel } from "./held-channel.js";
 import { onDeadline } from "./link/client-internals.js";
+import { callDirectly } from "./link/direct.js";
 import type { Peer } from "./link/screen.js";
 import { SharedCalls } from "./shared-calls.js";
 
@@ -89,7 +90,7 @@ export class NodeConnection {
 
   #open(): CallStream {
     const call = this.start((client, metadata) =>
-      client.makeBidiStreamRequest(callsPath, same, same, metadata),
+      callDirectly(client.makeBidiStreamRequest(callsPath, same, same, metadata)),
     );
     const { clock } = this.#parts;
     return new CallStream({

@@ -2,6 +2,7 @@
  * Runs many clients of one system on plain Node.js. The only argument has the settings (sides.ts).
  * Each message of the parent names a task, and is answered when that is done.
  */
+import { executionAsyncResource } from "node:async_hooks";
 import { setTimeout as pause } from "node:timers/promises";
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
@@ -12,6 +13,9 @@ import { settings } from "./workload.mjs";
 const taskMsMax = 600_000;
 const system = import(`./${settings.system}-calls.mjs`);
 let load;
+
+// Otherwise a pause could slow down one side permanently (`keepTicksQuick` in gc-tuning.ts).
+process.nextTick(() => (globalThis.keptTick = executionAsyncResource()));
 
 const tasks = {
   fill: async ({ row }) => (await system).fill?.(row.call),

@@ -13,6 +13,7 @@ import { formatAddress, requireAddress } from "../../wire/addresses.js";
 import type { CallMarks } from "../../wire/call-terms.js";
 import { wideWindowBytes } from "../../wire/held-channel.js";
 import { missingBytesOf } from "../../wire/link/client-internals.js";
+import { callDirectly } from "../../wire/link/direct.js";
 import { decodeConsumedBatch, produceBatchMethod } from "../../wire/log-codec.js";
 import { NodeConnection, setTrace } from "../../wire/node-connection.js";
 import type { ConnectionParts } from "../../wire/node-connection.js";
@@ -35,7 +36,9 @@ export function openProduceBatch(connection: NodeConnection, marks?: CallMarks):
   const { path, requestSerialize, responseDeserialize } = produceBatchMethod;
   return connection.start(
     (client, metadata) =>
-      client.makeBidiStreamRequest(path, requestSerialize, responseDeserialize, metadata),
+      callDirectly(
+        client.makeBidiStreamRequest(path, requestSerialize, responseDeserialize, metadata),
+      ),
     marks,
   );
 }

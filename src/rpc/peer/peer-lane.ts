@@ -22,6 +22,7 @@ import type { Peer } from "../../replica/transport.js";
 import { parseAddress } from "../../wire/addresses.js";
 import type { Address } from "../../wire/addresses.js";
 import type { HeldChannel } from "../../wire/held-channel.js";
+import { callDirectly } from "../../wire/link/direct.js";
 import type { Lane } from "./peer-handshake.js";
 
 export interface LaneLimits {
@@ -158,6 +159,7 @@ export class PeerLane {
       responseDeserialize,
       greeting,
     );
+    callDirectly(call);
     const started: Try = { channel, call, upSinceMs: undefined, queuedBytes: 0 };
     this.#try = started;
     call.on("metadata", () => {

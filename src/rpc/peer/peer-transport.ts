@@ -37,6 +37,7 @@ import { isBulk } from "../../replica/transport.js";
 import type { Introduction, Peer, Transport } from "../../replica/transport.js";
 import type { Address } from "../../wire/addresses.js";
 import { holdChannel, wideWindowBytes } from "../../wire/held-channel.js";
+import { serveDirectly } from "../../wire/link/direct.js";
 import { NameLookups } from "./name-lookups.js";
 import { handshakeMetadata, isRefusal, lanes, readHandshake } from "./peer-handshake.js";
 import type { Handshake, Lane, Refusal } from "./peer-handshake.js";
@@ -204,6 +205,7 @@ export class PeerTransport implements Transport {
       this.#inbound.delete(key);
       this.#forgetContact(from.id);
     };
+    serveDirectly(call);
     call.on("data", (wire: Buffer) => {
       if (isCurrent() && !this.#deliver(wire, outcome, call)) forget();
     });

@@ -1,6 +1,7 @@
 /**
- * Every use of a private field of grpc-js. Check this file when you upgrade grpc-js. If a later
- * version lacks a field, the server still works, but without the tuning or the limit.
+ * The server's uses of private fields of grpc-js, besides wire/link/direct.ts. Check both files
+ * when you upgrade grpc-js. If a later version lacks a field, the server still works, but without
+ * the tuning or the limit.
  */
 import { constants } from "node:http2";
 import type { ServerHttp2Stream } from "node:http2";
@@ -9,6 +10,7 @@ import { Server as NetServer } from "node:net";
 import type { Server, ServerInterceptingCallInterface as Call } from "@grpc/grpc-js";
 
 import { noteDiscard } from "../../common/discards.js";
+import { innermost } from "../../wire/link/direct.js";
 
 /** The part of a call that assembles messages. */
 interface Decoder {
@@ -108,12 +110,6 @@ export function allowFramed(stream: object): boolean {
       ? message.bytes
       : (Reflect.apply(serialize, call, [message]) as unknown),
   );
-}
-
-function innermost(handled: object): object {
-  let call = Object(Reflect.get(handled, "call")) as object;
-  while ("nextCall" in call) call = Object(call.nextCall) as object;
-  return call;
 }
 
 /** Ends a handler's call as `RESOURCE_EXHAUSTED`. A status would wait behind unread answers. */

@@ -1,6 +1,6 @@
 /**
- * Every use of a private field of grpc-js's client. Check this file when you upgrade grpc-js. The
- * tests of slow and dead links fail if a field is gone.
+ * The client's uses of private fields of grpc-js, besides direct.ts. Check both files when you
+ * upgrade grpc-js. The tests of slow and dead links fail if a field is gone.
  */
 import type { Http2Session, Http2Stream } from "node:http2";
 
