@@ -100,6 +100,8 @@ export interface ProposalLimits {
 const overheadBytes = 256;
 
 export class Proposals {
+  /** The number of appends that are accepted but not answered. */
+  pendingCount = 0;
   readonly #clock: Clock;
   readonly #limits: ProposalLimits;
   readonly #stampMs: () => number;
@@ -175,6 +177,7 @@ export class Proposals {
       return false;
     }
     this.#pendingBytes += bytes;
+    this.pendingCount += 1;
     const arrivedMs = this.#clock.now();
     const deadline = arrivedMs + timeoutMs;
     this.#nextDeadline = Math.min(this.#nextDeadline, deadline);
@@ -422,6 +425,7 @@ export class Proposals {
   #finish(pending: Pending, result: Appended | ProglogError, times?: EntryTimes): void {
     if (pending.isDone) return;
     pending.isDone = true;
+    this.pendingCount -= 1;
     this.#pendingBytes -= pending.bytes;
     pending.done(result, times);
   }

@@ -30,6 +30,7 @@ import { Leading } from "./leading.js";
 import type { LeaderWork } from "./leading.js";
 import { ReplicaLoop } from "./loop.js";
 import type { ReplicaParts } from "./loop.js";
+import { Pace } from "./pace.js";
 import type { AppendDone } from "./proposals.js";
 import { cannotConfirm } from "./reads.js";
 import { outvoted, refusalError, stopping } from "./refusals.js";
@@ -60,6 +61,8 @@ interface Batch {
 
 /** Keeps an entry quick to apply. */
 const entryWeightMax = 2000;
+/** A leader is busy with this many unanswered writes. A single producer has five at most. */
+const busyWritesMin = 8;
 
 export class Replica {
   readonly formats: Formats;
@@ -84,6 +87,9 @@ export class Replica {
   readonly #loop: ReplicaLoop;
   readonly #leading: Leading;
   readonly #wiper: DiskWiper;
+  readonly #pace: Pace;
+  /** The changes of tables that wait for their answer. */
+  #changeCount = 0;
   /** The number of appends since the last ones were proposed. */
   #gathered = 0;
   /**
@@ -92,7 +98,7 @@ export class Replica {
    * once, so that a caller that retries without a pause can't block the event loop.
    */
   #mayHurry = false;
-  /** The changes of each table that wait for the end of this turn. */
+  /** The changes of each table that aren't proposed yet. */
   readonly #batches = new Map<TableName, Batch>();
   /** The changes of logs that wait for their answer. */
   readonly #logChanges = new Set<LogChanges>();
@@ -127,6 +133,13 @@ export class Replica {
     // These are the first listeners, so all others find a leader's work started or ended.
     this.onChange(() => this.#leading.follow());
     this.onApplied(() => this.#leading.follow());
+    this.#pace = new Pace(parts.clock, () => this.#isBusy());
+    this.onApplied(() => this.#pace.follow());
+  }
+
+  #isBusy(): boolean {
+    const isUnderWay = this.termAt(this.appliedIndex + 1) !== undefined;
+    return isUnderWay && this.#loop.proposals.pendingCount + this.#changeCount >= busyWritesMin;
   }
 
   /** Starts ticking and listening. */
@@ -327,7 +340,7 @@ export class Replica {
    *
    * The appends of one turn of the event loop share an entry, as far as they fit. Appends for named
    * logs share a separate entry. As long as appends come one at a time, they don't wait for the end
-   * of the turn.
+   * of the turn. A busy leader gathers for a little longer (pace.ts).
    *
    * @param done Called exactly once. A rejection may come before `propose` returns.
    * @param onDurable Called at most once, before `done`, when this node's disk holds the append.
@@ -352,8 +365,8 @@ export class Replica {
     this.#gathered += 1;
     if (!isFirst) return;
     const go = (): void => this.#proposeTaken();
-    if (isAlone && this.#mayHurry) process.nextTick(go);
-    else this.#parts.clock.defer(go);
+    if (isAlone && this.#mayHurry && !this.#pace.isHolding) process.nextTick(go);
+    else this.#pace.add(go);
   }
 
   #appendRefusal(): ProglogError | undefined {
@@ -508,18 +521,24 @@ export class Replica {
     if (batch === undefined || batch.weight + weight > entryWeightMax) {
       const { term } = this;
       const changes: unknown[] = [];
-      const applied = new Promise<void>((resolve) => this.#parts.clock.defer(resolve)).then(
-        async () => {
-          if (this.#batches.get(name)?.changes === changes) this.#batches.delete(name);
+      const propose = async (): Batch["applied"] => {
+        if (this.#batches.get(name)?.changes === changes) this.#batches.delete(name);
+        try {
           // The caller has decided on the change as the leader of that term.
           if (term !== this.term) throw refusalError("leadership-lost");
-          return this.#command(kind, changes);
-        },
+          return await this.#command(kind, changes);
+        } finally {
+          this.#changeCount -= changes.length;
+        }
+      };
+      const applied: Batch["applied"] = new Promise((resolve) =>
+        this.#pace.add(() => resolve(propose())),
       );
       batch = { changes, applied, weight: 0 };
       this.#batches.set(name, batch);
     }
     batch.weight += weight;
+    this.#changeCount += 1;
     const at = batch.changes.push(change) - 1;
     return present(
       (await batch.applied)?.answers?.[at],
@@ -535,6 +554,8 @@ export class Replica {
 
   /** @returns What was applied, if the request was an entry. */
   async #request(event: (id: number) => Event): Promise<Applied | undefined> {
+    // Writes of earlier turns come first.
+    this.#pace.release();
     if (this.#loop.isStopped) throw new ProglogError("unavailable", "The node is stopping.");
     return new Promise((resolve, reject) => {
       const id = this.#loop.changes.add((result) => {
@@ -560,6 +581,7 @@ export class Replica {
   /** Stops: takes a last checkpoint and closes both logs. The transport belongs to the caller. */
   async close(): Promise<void> {
     const { clock, logs, logger, options } = this.#parts;
+    this.#pace.release();
     const timer = clock.setTimer(options.closeMsMax, () => {
       logger.info({}, "stop-hurried");
       logs.hurry();
