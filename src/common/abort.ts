@@ -6,13 +6,41 @@
  * more than ten listeners. So all callers of `onAbort` share one listener.
  */
 import { ProglogError } from "./errors.js";
+import { FewSet } from "./few.js";
 
 interface Watch {
-  readonly runs: Set<() => void>;
+  readonly runs: FewSet<() => void>;
   readonly listener: () => void;
 }
 
 const watches = new WeakMap<AbortSignal, Watch>();
+const ownRuns = Symbol("runs");
+type OwnSignal = AbortSignal & { [ownRuns]?: Watch["runs"] };
+
+/**
+ * The controller for a frequent call. It runs the functions of `onAbort` itself, because adding and
+ * removing a listener is slow. Its signal is an ordinary one.
+ */
+export class CallAbort {
+  readonly #controller = new AbortController();
+  readonly #runs = new FewSet<() => void>();
+  readonly signal: AbortSignal = this.#controller.signal;
+
+  constructor() {
+    (this.signal as OwnSignal)[ownRuns] = this.#runs;
+  }
+
+  abort(reason?: unknown): void {
+    if (this.signal.aborted) return;
+    this.#controller.abort(reason);
+    runAll(this.#runs);
+  }
+}
+
+/** One of these functions may unregister another, which then doesn't run. */
+function runAll(runs: Watch["runs"]): void {
+  for (const run of [...runs]) if (runs.delete(run)) run();
+}
 
 /**
  * Checks the option `signal`. `null` means no signal, as for `fetch`.
@@ -35,6 +63,11 @@ export function signalOf(given: unknown): AbortSignal | undefined {
  * @returns A function that unregisters `run`.
  */
 export function onAbort(signal: AbortSignal, run: () => void): () => void {
+  const own = (signal as OwnSignal)[ownRuns];
+  if (own !== undefined) {
+    own.add(run);
+    return () => void own.delete(run);
+  }
   const { runs, listener } = watches.get(signal) ?? watch(signal);
   if (runs.size === 0) signal.addEventListener("abort", listener, { once: true });
   runs.add(run);
@@ -45,15 +78,8 @@ export function onAbort(signal: AbortSignal, run: () => void): () => void {
 }
 
 function watch(signal: AbortSignal): Watch {
-  const runs = new Set<() => void>();
-  const listener = (): void => {
-    // One of these functions may unregister another, which then doesn't run.
-    for (const run of runs) {
-      runs.delete(run);
-      run();
-    }
-  };
-  const made = { runs, listener };
+  const runs = new FewSet<() => void>();
+  const made = { runs, listener: () => runAll(runs) };
   watches.set(signal, made);
   return made;
 }
@@ -64,6 +90,7 @@ function watch(signal: AbortSignal): Watch {
  * @returns A function that stops listening to the signals.
  */
 export function forwardAbort(sources: readonly AbortSignal[], to: AbortController): () => void {
+  if (sources.length === 0) return () => undefined;
   const abort = (): void => to.abort(sources.find(({ aborted }) => aborted)?.reason);
   const forgets = sources.map((source) => onAbort(source, abort));
   if (sources.some(({ aborted }) => aborted)) abort();

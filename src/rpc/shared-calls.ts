@@ -8,8 +8,10 @@
  */
 import { Metadata } from "@grpc/grpc-js";
 
+import { CallAbort } from "../common/abort.js";
 import type { Clock } from "../common/clock.js";
 import { ProglogError } from "../common/errors.js";
+import { FewMap } from "../common/few.js";
 import { AnswerKind, ProduceError } from "../gen/log/v1/log.js";
 import type { Visit } from "../security/visit.js";
 import { decodeCalls, encodeAnswer, joined, noBytes, sharedMax } from "../wire/calls-codec.js";
@@ -50,9 +52,9 @@ export class CallsStream {
   readonly #context: CallContext;
   readonly #parts: SharedCallsParts;
   /** For each call that runs: a function that ends it early. */
-  readonly #running = new Map<number, () => void>();
+  readonly #running = new FewMap<number, () => void>();
   /** The answers that aren't written yet, by id. */
-  readonly #answers = new Map<number, AnswerItem>();
+  readonly #answers = new FewMap<number, AnswerItem>();
   #isWriting = false;
   /** Set when the stream starts no more calls. */
   #stopped: { readonly error?: unknown } | undefined;
@@ -120,7 +122,7 @@ export class CallsStream {
     const { gate, clock } = this.#parts;
     const { id, request, isForwarded } = item;
     const traceparent = item.traceparent === "" ? undefined : item.traceparent;
-    const controller = new AbortController();
+    const controller = new CallAbort();
     const end = (kind: AnswerKind, body?: Buffer): void => {
       if (this.#running.get(id) !== cancel) return;
       this.#running.delete(id);

@@ -4,6 +4,7 @@
  *
  * Whichever comes first, no timer and no listener stays behind.
  */
+import { onAbort } from "../common/abort.js";
 import type { Clock } from "../common/clock.js";
 
 /** How a wait ended. */
@@ -30,11 +31,8 @@ export async function waitForCall(
     const finish = (end: WaitEnd): void => {
       unsubscribe();
       timer?.cancel();
-      signal?.removeEventListener("abort", onAbort);
+      forget?.();
       resolve(end);
-    };
-    const onAbort = (): void => {
-      finish("aborted");
     };
     const timer =
       timeoutMs === undefined
@@ -45,7 +43,7 @@ export async function waitForCall(
     const unsubscribe = subscribe(() => {
       finish("done");
     });
-    signal?.addEventListener("abort", onAbort, { once: true });
+    const forget = signal && onAbort(signal, () => finish("aborted"));
   });
 }
 

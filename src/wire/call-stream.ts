@@ -12,6 +12,7 @@
 import { onAbort } from "../common/abort.js";
 import type { Clock, Timer } from "../common/clock.js";
 import { ProglogError } from "../common/errors.js";
+import { FewMap } from "../common/few.js";
 import { AnswerKind, ProduceError } from "../gen/log/v1/log.js";
 import {
   fromServiceError,
@@ -65,12 +66,12 @@ interface Pending {
 export class CallStream {
   readonly #openedMs: number;
   readonly #parts: CallStreamParts;
-  readonly #pending = new Map<number, Pending>();
+  readonly #pending = new FewMap<number, Pending>();
   /**
    * The items that wait for the end of the turn, or for the node to accept the stream, by the id of
    * their call.
    */
-  readonly #unsent = new Map<number, Buffer>();
+  readonly #unsent = new FewMap<number, Buffer>();
   #state: "open" | "retired" | "ended" = "open";
   #wasAccepted = false;
   #wasRefused = false;

@@ -7,7 +7,7 @@
  * Invariant: every call ends, at the latest when its deadline passes, its signal aborts, or the
  * client closes.
  */
-import { forwardAbort, signalOf, unlessAborted } from "../../common/abort.js";
+import { CallAbort, forwardAbort, signalOf, unlessAborted } from "../../common/abort.js";
 import type { AtomicReceipt } from "../../common/api/atomic.js";
 import { Features } from "../../common/api/features.js";
 import type { LogSettings } from "../../common/api/log-description.js";
@@ -15,6 +15,7 @@ import { operations, subjectOf, waitMsOf } from "../../common/api/operations.js"
 import type { In, Name, Out } from "../../common/api/operations.js";
 import { nextTurn } from "../../common/callbacks.js";
 import type { Clock } from "../../common/clock.js";
+import { FewMap, FewSet } from "../../common/few.js";
 import type { Random } from "../../common/random.js";
 import { Semaphore } from "../../common/semaphore.js";
 import type { OpenAppends } from "./appends/append-order.js";
@@ -114,11 +115,11 @@ export class Calls {
    */
   readonly lookups = new Semaphore({ placesMax: 32, waitingMax: Infinity });
   /** The atomic appends that haven't ended, each with its parts. */
-  readonly atomics = new Map<Promise<unknown>, readonly { readonly log: string }[]>();
+  readonly atomics = new FewMap<Promise<unknown>, readonly { readonly log: string }[]>();
   /** The same for the transactions and the calls of queues that may still have to append. */
   readonly adds = new Map<Promise<unknown>, readonly { readonly log: string }[]>();
   /** The ordered appends of those logs that have any open. */
-  readonly openAppends = new Set<OpenAppends>();
+  readonly openAppends = new FewSet<OpenAppends>();
   readonly unknownOutcomes = new UnknownOutcomes();
   /** Keeps logs alive for `LogLookup.retain`. */
   readonly retained = new Set<object>();
@@ -126,7 +127,7 @@ export class Calls {
   sendShared: ((append: SharedAppend) => Promise<AtomicReceipt>) | undefined;
   /** True once the cluster has said that it knows the options of single jobs. */
   hasJobOptions = false;
-  readonly #controllers = new Set<AbortController>();
+  readonly #controllers = new FewSet<AbortController>();
   /** At most one, which only `close()` aborts. A new signal is a tenth of a small call's cost. */
   readonly #spare: AbortController[] = [];
   #isClosed = false;
@@ -149,7 +150,7 @@ export class Calls {
    *   is closed, and `invalid-request` for anything that isn't a signal.
    */
   begin(...given: readonly (AbortSignal | undefined)[]): OpenCall {
-    return this.#begin(new AbortController(), given);
+    return this.#begin(new CallAbort(), given);
   }
 
   #begin(controller: AbortController, given: readonly (AbortSignal | undefined)[]): OpenCall {
@@ -174,7 +175,7 @@ export class Calls {
     const { clock, readTimeoutMs } = this.parts;
     const deadlineMs = clock.now() + (options.timeoutMs ?? readTimeoutMs);
     const isPlain = options.signal === undefined;
-    const controller = (isPlain ? this.#spare.pop() : undefined) ?? new AbortController();
+    const controller = (isPlain ? this.#spare.pop() : undefined) ?? new CallAbort();
     const open = this.#begin(controller, [options.signal]);
     try {
       return await steps({ signal: open.signal, deadlineMs });

@@ -6,6 +6,7 @@
  * wait for each other.
  */
 import { ProglogError } from "../../../common/errors.js";
+import type { FewSet } from "../../../common/few.js";
 import type { PendingStep } from "../cursors/joined-moves.js";
 
 /** Opens when certain appends have ended. */
@@ -48,10 +49,10 @@ export interface Group {
 export class OpenAppends {
   #first: Group | undefined;
   #last: Group | undefined;
-  readonly #busy: Set<OpenAppends> | undefined;
+  readonly #busy: FewSet<OpenAppends> | undefined;
 
   /** @param busy Contains this object while it has open appends. */
-  constructor(busy?: Set<OpenAppends>) {
+  constructor(busy?: FewSet<OpenAppends>) {
     this.#busy = busy;
   }
 
@@ -96,7 +97,7 @@ export class AppendOrder {
   /** The loop of the newest call in `moving`, and the gate behind the calls of other loops. */
   #newest: { readonly loop: object; readonly gate: Gate | undefined } | undefined;
 
-  constructor(busy?: Set<OpenAppends>) {
+  constructor(busy?: FewSet<OpenAppends>) {
     this.plain = new OpenAppends(busy);
     this.moving = new OpenAppends(busy);
     this.all = [this.plain, this.moving];

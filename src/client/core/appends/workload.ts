@@ -6,6 +6,7 @@
  * Invariant: only `ready()` waits here. No append does.
  */
 import { onAbort, signalOf } from "../../../common/abort.js";
+import { FewSet } from "../../../common/few.js";
 import { refuseUnknownOptions } from "../options/known-options.js";
 
 /** The weight of a call that takes a commit of its own. The lightest call weighs 1. */
@@ -31,7 +32,7 @@ export class Workload implements Room {
   readonly #limit: number;
   #weight = 0;
   /** The logs and producers that have added calls since the workload was last empty. */
-  readonly #users = new Set<Readiness>();
+  readonly #users = new FewSet<Readiness>();
   readonly #wakes = new Set<() => void>();
 
   constructor(limit = fullWeight) {
@@ -78,7 +79,7 @@ export class Workload implements Room {
 
 /** The workloads that one log or producer has added to. */
 export class Readiness {
-  readonly workloads = new Set<Workload>();
+  readonly workloads = new FewSet<Workload>();
 
   get isFull(): boolean {
     for (const { isFull } of this.workloads) if (isFull) return true;

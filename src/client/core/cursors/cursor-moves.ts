@@ -14,6 +14,7 @@
 import { atomicPartsMax, secondAfterAdvice } from "../../../common/api/atomic.js";
 import { ProglogError } from "../../../common/errors.js";
 import type { Outcome } from "../../../common/errors.js";
+import { FewMap } from "../../../common/few.js";
 import { Workload } from "../appends/workload.js";
 import { refusalIn } from "../error-context.js";
 import type { Context } from "../error-context.js";
@@ -111,7 +112,7 @@ export class CursorMoves {
 
   readonly #shared: Sharing;
   /** The appends and commits whose turns aren't over, by the number of the turn. */
-  readonly #open = new Map<number, Step | Commit>();
+  readonly #open = new FewMap<number, Step | Commit>();
   /** The turns before this one need to do nothing, because a shared append has done their work. */
   #sharedUntil = 0;
 

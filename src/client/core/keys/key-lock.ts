@@ -8,6 +8,7 @@
  */
 import { onAbort } from "../../../common/abort.js";
 import type { Clock } from "../../../common/clock.js";
+import { FewMap } from "../../../common/few.js";
 import { Workload } from "../appends/workload.js";
 
 /** How long an update may hold the lock. After this time, the next update starts anyway. */
@@ -20,7 +21,7 @@ export class KeyLock {
   /**
    * For each key, a promise that resolves when the last update has ended or run for `holdMsMax`.
    */
-  readonly #last = new Map<string, Promise<void>>();
+  readonly #last = new FewMap<string, Promise<void>>();
 
   constructor(clock: Clock) {
     this.#clock = clock;

@@ -6,6 +6,7 @@
  */
 import { queueRanges } from "../../../common/api/queues.js";
 import type { Clock } from "../../../common/clock.js";
+import { FewSet } from "../../../common/few.js";
 import { shownValue } from "../../../common/shown-value.js";
 import { errorIn, messageIn } from "../error-context.js";
 import { hasCode, invalid } from "../errors.js";
@@ -44,7 +45,7 @@ const stopMs = 1000;
 
 export class Attempts<Job extends AnyJob> {
   readonly #parts: AttemptsParts<Job>;
-  readonly #running = new Set<Held<Job>>();
+  readonly #running = new FewSet<Held<Job>>();
   /** Attempts that have ended, and keep their slots until they are settled. The oldest first. */
   readonly #settling = new Set<Held<Job>>();
 

@@ -8,6 +8,7 @@ import type { InQueue, SettleRequest, Settled } from "../../../common/api/queues
 import { queueDefaults } from "../../../common/api/queues.js";
 import { nextTurn } from "../../../common/callbacks.js";
 import type { Timer } from "../../../common/clock.js";
+import { FewSet } from "../../../common/few.js";
 import type { Calls } from "../calls.js";
 import { errorIn } from "../error-context.js";
 import type { AnyJob, Held, Outcome } from "./job.js";
@@ -34,7 +35,7 @@ const settleMax = { count: 1000, errorChars: 100_000 };
 const renewShare = 1 / 4;
 
 export class Leases<Job extends AnyJob> {
-  readonly all = new Set<Held<Job>>();
+  readonly all = new FewSet<Held<Job>>();
   readonly calls: Calls;
   readonly place: Place;
   readonly progress: ProgressSender;

@@ -12,7 +12,7 @@
  * Invariant: no handler starts after its lease's time. A job that can't start soon is forgotten,
  * so the next call gives it back, which costs no attempt.
  */
-import { onAbort, signalOf } from "../../../common/abort.js";
+import { CallAbort, onAbort, signalOf } from "../../../common/abort.js";
 import type { InQueue, JobRecord } from "../../../common/api/queues.js";
 import { checkHolder, checkRange } from "../../../common/api/queues.js";
 import { callSafely, nextTurn, printError } from "../../../common/callbacks.js";
@@ -158,7 +158,7 @@ export class Worker<Job extends AnyJob> implements RunningWorker {
   readonly #handler: (job: Job) => unknown;
   readonly #options: WorkOptions<Job>;
   readonly #pace = new Pace();
-  readonly #ended = new AbortController();
+  readonly #ended = new CallAbort();
   readonly #timers: Timer[] = [];
   readonly #releaseAppends: (() => void) | undefined;
   #concurrency: number;

@@ -5,7 +5,7 @@
  * A request is answered when its slowest call has ended, and is refused as a whole if a right is
  * missing. So only calls to the same logs, with about the same time limit, share one.
  */
-import { forwardAbort, unlessAborted } from "../../../common/abort.js";
+import { CallAbort, forwardAbort, unlessAborted } from "../../../common/abort.js";
 import { atomicCallsMax, bytesOfAtomic, logsOfAtomic } from "../../../common/api/atomic.js";
 import type { AtomicAnswer, AtomicReceipt, AtomicRequest } from "../../../common/api/atomic.js";
 import { Features } from "../../../common/api/features.js";
@@ -14,6 +14,7 @@ import type { In, Name, Out } from "../../../common/api/operations.js";
 import { nextTurn } from "../../../common/callbacks.js";
 import type { Clock } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
+import { FewMap } from "../../../common/few.js";
 import { isKeptOut, mayBeKeptOut } from "../../../wire/call-errors.js";
 import type { Try } from "../../core/retries.js";
 import type { CallLimits, ClientChannels } from "../node-calls.js";
@@ -34,7 +35,7 @@ export class AtomicRequests {
   readonly #clock: Clock;
   readonly #features: Features;
   /** The groups that aren't sent yet, by what their calls have in common. */
-  readonly #open = new Map<string, Group>();
+  readonly #open = new FewMap<string, Group>();
 
   constructor(channels: Pick<ClientChannels, "to">, watch: LeaderWatch, clock: Clock) {
     this.#watch = watch;
@@ -87,7 +88,7 @@ export class AtomicRequests {
     calls: readonly AtomicRequest[],
   ): Promise<Out<N>> {
     const node = this.#channels.to(to);
-    const stop = new AbortController();
+    const stop = new CallAbort();
     const forget = forwardAbort(one.signal === undefined ? [] : [one.signal], stop);
     const waiter = {
       address: to,

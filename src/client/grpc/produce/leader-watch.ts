@@ -9,6 +9,7 @@
  * Invariant: an append to a node that has led all the time is never given up.
  */
 import type { Clock, Timer } from "../../../common/clock.js";
+import { FewMap } from "../../../common/few.js";
 import { strangerIn } from "../../../wire/call-errors.js";
 import type { ClientChannels } from "../node-calls.js";
 import type { Servers } from "../servers.js";
@@ -42,7 +43,7 @@ export class LeaderWatch {
   readonly #servers: Servers;
   readonly #nodes: Pick<ClientChannels, "to">;
   readonly #clock: Clock;
-  readonly #waits = new Map<Waiter, Wait>();
+  readonly #waits = new FewMap<Waiter, Wait>();
   /** The nodes that haven't answered during this silence. */
   readonly #mute = new Set<string>();
   #timer: Timer | undefined;

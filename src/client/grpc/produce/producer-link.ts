@@ -6,6 +6,7 @@
  */
 import type { Clock, Timer } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
+import { FewMap } from "../../../common/few.js";
 import { backoffMs } from "../../../common/random.js";
 import type { Random } from "../../../common/random.js";
 import { isRefusal } from "../../../wire/call-errors.js";
@@ -76,7 +77,7 @@ export class ProducerLink implements AppendTransport {
   readonly #queue: () => AppendQueue<ProduceCall>;
   #session: Session | undefined;
   /** Batches that wait for an answer on the stream, by the id of their message. */
-  readonly #sent = new Map<number, ProduceBatch>();
+  readonly #sent = new FewMap<number, ProduceBatch>();
   /** Ends the wait for the answer to a series. Undefined unless one is under way. */
   #seriesWait: AbortController | undefined;
   /** Batches that were denied once. They get another try, on a stream with a new token. */
