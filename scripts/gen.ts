@@ -42,14 +42,34 @@ function buf(...words: readonly string[]): void {
 /**
  * Reads a file that buf has made. ts-proto fills a map by assignment, which silently drops the key
  * `__proto__`. A header may have that name, so the decoders define it before they assign it.
+ *
+ * A new writer allocates its buffer several times as it grows, so the serializers share one.
  */
 function contentOf(path: string): Buffer {
   if (!path.endsWith(".ts")) return readFileSync(path);
   const assignment = /^( *)(message\.headers)\[(entry\d+)\.key\] = \3\.value;$/gm;
   const property = "{ writable: true, enumerable: true, configurable: true }";
   const definition = `if ($3.key === "__proto__") globalThis.Object.defineProperty($2, $3.key, ${property});`;
-  return Buffer.from(readFileSync(path, "utf8").replace(assignment, `$1${definition}\n$&`));
+  const code = readFileSync(path, "utf8").replace(assignment, `$1${definition}\n$&`);
+  const shared = code.replace(
+    /Buffer\.from\((\w+)\.encode\(value\)\.finish\(\)\)/g,
+    "serialize($1, value)",
+  );
+  return Buffer.from(shared === code ? code : shared + serializer);
 }
+
+const serializer = `
+let spareWriter: BinaryWriter | undefined;
+
+/** A writer isn't used again if it has failed or grown large. */
+function serialize<T>(type: MessageFns<T>, value: T): Buffer {
+  const writer = spareWriter ?? new BinaryWriter();
+  spareWriter = undefined;
+  const bytes = Buffer.from(type.encode(value, writer).finish());
+  if (bytes.length <= 16384) spareWriter = writer;
+  return bytes;
+}
+`;
 
 /** What buf makes of proto/: the descriptors, and the directories of src/gen. */
 function protoFiles(): Files {

@@ -245,7 +245,7 @@ export class Producers {
   }
 
   #kindOf(id: string): Repeats {
-    if (keyPattern.test(id)) return this.#keys;
+    if (id.startsWith("k") && keyPattern.test(id)) return this.#keys;
     if (isGapless(id)) return this.#gapless;
     return this.#clients !== undefined && clientPattern.test(id) ? this.#clients : this.#named;
   }

@@ -11,6 +11,8 @@ interface Cached {
   readonly file: CachedPages;
   readonly position: number;
   readonly page: Buffer;
+  /** True if it was read since it last moved to the end of the order. */
+  isUsed: boolean;
 }
 
 /** One file's pages, by position. Only the cache changes it. */
@@ -18,7 +20,7 @@ export type CachedPages = Map<number, Cached>;
 
 export class PageCache {
   #freeBytes: number;
-  /** The most recently used page is last. */
+  /** A used page moves to the end only when it would be dropped, which is far cheaper. */
   readonly #order = new Set<Cached>();
 
   constructor(bytesMax = 4 * 1024 * 1024) {
@@ -28,23 +30,29 @@ export class PageCache {
   get(file: CachedPages, position: number): Buffer | undefined {
     const cached = file.get(position);
     if (cached === undefined) return undefined;
-    this.#order.delete(cached);
-    this.#order.add(cached);
+    cached.isUsed = true;
     return cached.page;
   }
 
   set(file: CachedPages, position: number, bytes: Buffer): void {
     if (file.has(position)) return;
     // A view would keep all of a larger buffer in memory.
-    const cached = { file, position, page: Buffer.allocUnsafeSlow(bytes.length) };
+    const cached = { file, position, page: Buffer.allocUnsafeSlow(bytes.length), isUsed: false };
     cached.page.set(bytes);
     file.set(position, cached);
     this.#order.add(cached);
     this.#freeBytes -= bytes.length + overheadBytes;
     for (const oldest of this.#order) {
       if (this.#freeBytes >= 0) return;
-      this.#drop(oldest);
+      if (oldest.isUsed) this.#renew(oldest);
+      else this.#drop(oldest);
     }
+  }
+
+  #renew(cached: Cached): void {
+    cached.isUsed = false;
+    this.#order.delete(cached);
+    this.#order.add(cached);
   }
 
   forget(file: CachedPages): void {

@@ -26,9 +26,13 @@ export function cursorToWire(cursor: CursorDescription): Cursor {
 /** @throws ProglogError */
 export function cursorFromWire(wire: Cursor | undefined): CursorDescription {
   if (wire === undefined) throw new ProglogError("internal", "The answer has no cursor.");
-  const { deleted, group, ...rest } = wire;
+  const { log, name, id, epoch, movedAt, deleted, group } = wire;
   return {
-    ...rest,
+    log,
+    name,
+    id,
+    epoch,
+    movedAt,
     offset: offsetFrom(wire.offset, "offset"),
     lag: offsetFrom(wire.lag, "lag"),
     ...(deleted !== undefined && { deleted: offsetFrom(deleted, "deleted") }),
@@ -69,7 +73,7 @@ export function cursorChangeFromWire(wire: ChangeCursorRequest): CursorRequest {
       const { epoch, reset, from: seen } = change.value;
       const offset = offsetFrom(change.value.offset, "offset");
       const from = seen === undefined ? undefined : offsetFrom(seen, "from");
-      return { type: "put", ...meant, offset, epoch, reset, from };
+      return { type: "put", log, name, id: meant.id, logId, offset, epoch, reset, from };
     }
     case "claim": {
       const { holder, epoch, waitMs, leaseMs } = change.value;

@@ -8,6 +8,7 @@
  * between two collections, which costs about 50 MB of memory. The setting affects the whole
  * process, so an embedded node doesn't use it.
  */
+import { executionAsyncResource } from "node:async_hooks";
 import { getHeapSpaceStatistics, getHeapStatistics, setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 
@@ -23,6 +24,16 @@ const fitMs = 1000;
 /** Call this before the node starts. */
 export function settleCollector(percent = growthPercent.most): void {
   setFlagsFromString(`--heap-growing-percent=${percent}`);
+}
+
+const keptTicks: object[] = [];
+
+/**
+ * Keeps the object of one `process.nextTick` alive. Otherwise an idle process can collect the
+ * hidden class of such objects, and each later tick takes about five times as long.
+ */
+export function keepTicksQuick(): void {
+  process.nextTick(() => keptTicks.push(executionAsyncResource()));
 }
 
 /** Lets the heap grow less as it gets larger, for as long as the process runs. */

@@ -11,7 +11,7 @@ import { createLogger, readableFormat } from "../../observability/process-logger
 import { exitCodes } from "../surroundings.js";
 import type { Surroundings } from "../surroundings.js";
 import { messageOf } from "../usage.js";
-import { collectBuffers, fitCollector, settleCollector } from "./gc-tuning.js";
+import { collectBuffers, fitCollector, keepTicksQuick, settleCollector } from "./gc-tuning.js";
 import { harmlessInColor } from "../terminal-text.js";
 import { LogOutput } from "./log-output.js";
 import type { StopRequest } from "./stop-request.js";
@@ -67,6 +67,7 @@ export async function runService(service: Service, surroundings: Surroundings): 
     surroundings.exit(exitCodes.couldNotRun);
   });
   settleCollector();
+  keepTicksQuick();
   if (service.memoryBytes > 0) {
     fitCollector(service.memoryBytes, surroundings.clock);
     collectBuffers(service.memoryBytes, surroundings.clock);

@@ -18,7 +18,7 @@ const memoryMs = 60_000;
 const reads = { countMax: 8, rank: 3 };
 
 interface Times {
-  readonly newestMs: readonly number[];
+  readonly newestMs: number[];
   /** Infinity after a failure. */
   readonly usualMs: number;
   readonly lastMs: number;
@@ -35,8 +35,10 @@ export class ReadTimes {
 
   /** Notes how long a read has waited for a server. */
   note(server: string, lastMs: number): void {
-    const newestMs = [...(this.#recent(server)?.newestMs ?? []), lastMs].slice(-reads.countMax);
-    const usualMs = Math.min(...[...newestMs].sort((a, b) => b - a).slice(0, reads.rank));
+    const newestMs = this.#recent(server)?.newestMs ?? [];
+    if (newestMs.push(lastMs) > reads.countMax) newestMs.shift();
+    const usualMs =
+      new Float64Array(newestMs).sort()[Math.max(0, newestMs.length - reads.rank)] ?? 0;
     this.#times.set(server, { newestMs, usualMs, lastMs, notedMs: this.#clock.now() });
   }
 

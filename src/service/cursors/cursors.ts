@@ -169,7 +169,10 @@ export class Cursors implements CursorsService {
   ): Promise<{ readonly log: number; readonly known: CursorRow | undefined }> {
     const { replica, logs } = this.#parts;
     for (let isConfirmed = false; ; isConfirmed = true) {
-      const { id: log } = await logs.find(request.log, request.logId).catch(notApplied);
+      // `find` describes the whole log, which costs too much for each commit.
+      let log = logs.idOf(request.log);
+      if (log === undefined || log !== (request.logId ?? log))
+        log = (await logs.find(request.log, request.logId).catch(notApplied)).id;
       const row = replica.state.cursors.find(log, request.name);
       const known = request.id === undefined || row?.cursor === request.id ? row : undefined;
       if (known !== undefined || isConfirmed) return { log, known };

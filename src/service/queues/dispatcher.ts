@@ -558,12 +558,11 @@ export class Dispatcher {
       else if (lease.settling !== undefined) earlier.push(lease.settling);
       return lease === undefined || lease.settling !== undefined ? [] : [lease];
     };
-    const entries = [
-      this.#finish(done.flatMap(open)),
-      this.#fail(
-        failed.flatMap((failure) => open(failure.lease).map((lease) => [lease, failure] as const)),
-      ),
-    ];
+    const entries = [this.#finish(done.flatMap(open))];
+    const failures = failed.flatMap((failure) =>
+      open(failure.lease).map((lease) => [lease, failure] as const),
+    );
+    if (failures.length > 0) entries.push(this.#fail(failures));
     for (const lease of release.flatMap(open)) this.holders.release(lease);
     for (const lease of renew.flatMap(open)) {
       lease.untilMs = Math.max(lease.untilMs, clock.now() + leaseMs);

@@ -8,7 +8,7 @@
  * Invariant: a message takes the direct way only if grpc-js holds no earlier one.
  */
 import type { Http2Stream } from "node:http2";
-import type { Duplex } from "node:stream";
+import type { Readable } from "node:stream";
 
 import { status } from "@grpc/grpc-js";
 import type { ChannelOptions, ClientDuplexStream } from "@grpc/grpc-js";
@@ -26,7 +26,7 @@ interface Decoder {
 interface Reader {
   readonly stream: Http2Stream;
   readonly decoder: Decoder;
-  readonly call: Duplex;
+  readonly call: Pick<Readable, "readableFlowing" | "readableLength">;
   /** True if grpc-js would pass on a message at once. */
   readonly isFree: () => boolean;
   readonly hear: (message: Buffer) => void;
@@ -79,7 +79,7 @@ export function serveDirectly(handled: object): void {
   readDirectly({
     stream: base.stream,
     decoder: base.decoder,
-    call: handled as Duplex,
+    call: handled as Readable,
     isFree: () => base.readQueue.length === 0 && !base.checkCancelled(),
     hear: (message) => base.listener.onReceiveMessage(message),
   });
@@ -111,7 +111,7 @@ export function callDirectly<Request, Response>(
         return;
       }
       // `push` would ask grpc-js for another message, and `canPush` would then prove nothing.
-      (call as Duplex).emit("data", message);
+      call.emit("data", message);
     };
     const isFree = (): boolean => base.canPush && base.finalStatus === null;
     readDirectly({ stream: base.http2Stream, decoder: base.decoder, call, isFree, hear });

@@ -207,7 +207,8 @@ export class AtomicProducer<Records extends { readonly length: number }> {
       const receipt = await this.#inTurn(sending, request, limits);
       delivery.told("applied");
       // Without a key, a repeat is only a later try of this call, whose job is finished.
-      return { ...receipt, duplicate: receipt.duplicate && idempotencyKey !== undefined };
+      const isRetry = receipt.duplicate && idempotencyKey === undefined;
+      return isRetry ? { ...receipt, duplicate: false } : receipt;
     } catch (error) {
       delivery.told(sending.verdict instanceof ProglogError ? sending.verdict.outcome : null);
       if (sending.verdict instanceof ProglogError) throw sending.verdict;
@@ -310,13 +311,14 @@ export class AtomicProducer<Records extends { readonly length: number }> {
       const own = this.#idle.pop() ?? { id: `~${this.#calls.parts.random.uuid()}`, sequence: 0 };
       try {
         for (;;) {
-          const named = { producerId: own.id, sequence: own.sequence++ };
+          const [producerId, sequence] = [own.id, own.sequence++];
           sending.delivery.takeName = () => {
             own.isRetired = true;
-            return { id: own.id, sequence: named.sequence };
+            return { id: producerId, sequence };
           };
-          const producer = request.idempotencyKey === undefined && named;
-          const receipt = await this.#send(sending, { ...producer, ...request }, limits);
+          const hasKey = request.idempotencyKey !== undefined;
+          const named = hasKey ? request : { producerId, sequence, ...request };
+          const receipt = await this.#send(sending, named, limits);
           if (receipt !== undefined) return receipt;
         }
       } finally {

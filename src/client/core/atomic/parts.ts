@@ -89,7 +89,7 @@ export function checkParts<Records>(
   encode: Encode<Records>,
 ): CheckedPart<Records>[] {
   checkPartList(given);
-  const parts = Array.from(given, (one, part) => checkPart(one, part, calls, encode));
+  const parts = [...given].map((one, part) => checkPart(one, part, calls, encode));
   checkTogether(parts);
   return parts;
 }
@@ -137,7 +137,7 @@ function checkPart<Records>(
 function inputsOf(log: BatchLog, records: unknown): RecordInput[] {
   if (!Array.isArray(records)) throw invalid("A part needs a list of records, which may be empty.");
   // Each record is checked where it is converted.
-  return Array.from(records as never[], (record) =>
+  return [...(records as never[])].map((record) =>
     log instanceof TypedView ? TypedView.inputOf(log, record) : inputOf(record),
   );
 }

@@ -307,8 +307,9 @@ export class KeyStream<Item extends Placed, Value, Terms extends KeyTerms> {
   ): Promise<KeyReceipt> {
     const { lastOffset, ...rest } = { ...options } as LastOffset & Terms;
     const terms = rest as LastOffset & Terms;
+    // For an object with a prototype, V8 would make a hidden class for each key.
     const check = lastOffset !== undefined && {
-      ifUnchanged: { ...terms.ifUnchanged, [this.key]: lastOffset },
+      ifUnchanged: { __proto__: null, ...terms.ifUnchanged, [this.key]: lastOffset },
     };
     const { transport } = this.#parts;
     let records: RecordInput[];

@@ -9,6 +9,7 @@ import type { Failure, JobFinish } from "../../../common/api/queues.js";
 import { queueRanges } from "../../../common/api/queues.js";
 import type { Timer } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
+import type { FewSet } from "../../../common/few.js";
 import { shareClass } from "../../../common/shared-class.js";
 import { shownValue } from "../../../common/shown-value.js";
 import { errorIn, refusalIn } from "../error-context.js";
@@ -79,7 +80,7 @@ export interface Holder {
   readonly calls: object;
   readonly place: { readonly log: string; readonly name: string };
   /** The leases that are in force, as far as the worker knows. */
-  readonly all: Set<unknown>;
+  readonly all: FewSet<object>;
   readonly progress: { report(held: Held<AnyJob>, value: unknown): void };
   settle(held: Held<AnyJob>, outcome: Outcome): void;
   renew(): Promise<void>;

@@ -7,6 +7,7 @@
 import { progressText } from "../../../common/api/job-options.js";
 import type { InQueue } from "../../../common/api/queues.js";
 import { sleep } from "../../../common/clock.js";
+import type { FewSet } from "../../../common/few.js";
 import { parseJson } from "../../../common/text/parse-json.js";
 import type { Calls } from "../calls.js";
 import type { AnyJob, Held } from "./job.js";
@@ -25,7 +26,7 @@ export interface ProgressParts {
 interface WorkerLeases {
   readonly calls: Calls;
   readonly place: InQueue & { readonly worker: string };
-  readonly all: ReadonlySet<unknown>;
+  readonly all: FewSet<object>;
 }
 
 export class ProgressSender {

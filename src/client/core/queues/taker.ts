@@ -70,7 +70,7 @@ export class Taker<Job extends AnyJob> {
     const call = persist(this.#line, terms, () => {
       // Another try would end the newer call.
       if (isLeftBehind) throw new Error("The worker has made a newer call.");
-      const holding = Array.from(all, ({ lease }) => lease);
+      const holding = [...all].map(({ lease }) => lease);
       const [workerName, turn, done] = [this.#workerName, this.#turn, finished && [finished.lease]];
       const request = { workerName, max, waitMs, holding, turn, done, ...place };
       // A further try may reach a frozen leader again, so it must fail soon.

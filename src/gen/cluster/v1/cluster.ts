@@ -3375,9 +3375,9 @@ export const ClusterServiceService = {
     path: "/cluster.v1.ClusterService/Identify" as const,
     requestStream: false as const,
     responseStream: false as const,
-    requestSerialize: (value: IdentifyRequest): Buffer => Buffer.from(IdentifyRequest.encode(value).finish()),
+    requestSerialize: (value: IdentifyRequest): Buffer => serialize(IdentifyRequest, value),
     requestDeserialize: (value: Buffer): IdentifyRequest => IdentifyRequest.decode(value),
-    responseSerialize: (value: IdentifyResponse): Buffer => Buffer.from(IdentifyResponse.encode(value).finish()),
+    responseSerialize: (value: IdentifyResponse): Buffer => serialize(IdentifyResponse, value),
     responseDeserialize: (value: Buffer): IdentifyResponse => IdentifyResponse.decode(value),
   },
   /**
@@ -3388,9 +3388,9 @@ export const ClusterServiceService = {
     path: "/cluster.v1.ClusterService/Form" as const,
     requestStream: false as const,
     responseStream: false as const,
-    requestSerialize: (value: FormRequest): Buffer => Buffer.from(FormRequest.encode(value).finish()),
+    requestSerialize: (value: FormRequest): Buffer => serialize(FormRequest, value),
     requestDeserialize: (value: Buffer): FormRequest => FormRequest.decode(value),
-    responseSerialize: (value: FormResponse): Buffer => Buffer.from(FormResponse.encode(value).finish()),
+    responseSerialize: (value: FormResponse): Buffer => serialize(FormResponse, value),
     responseDeserialize: (value: Buffer): FormResponse => FormResponse.decode(value),
   },
   /** Used by a node to join as a learner. Any member passes the request on to the leader. */
@@ -3398,9 +3398,9 @@ export const ClusterServiceService = {
     path: "/cluster.v1.ClusterService/Join" as const,
     requestStream: false as const,
     responseStream: false as const,
-    requestSerialize: (value: JoinRequest): Buffer => Buffer.from(JoinRequest.encode(value).finish()),
+    requestSerialize: (value: JoinRequest): Buffer => serialize(JoinRequest, value),
     requestDeserialize: (value: Buffer): JoinRequest => JoinRequest.decode(value),
-    responseSerialize: (value: JoinResponse): Buffer => Buffer.from(JoinResponse.encode(value).finish()),
+    responseSerialize: (value: JoinResponse): Buffer => serialize(JoinResponse, value),
     responseDeserialize: (value: Buffer): JoinResponse => JoinResponse.decode(value),
   },
   /** Adds the node that answers at an address, as POST /cluster/members does. */
@@ -3408,19 +3408,19 @@ export const ClusterServiceService = {
     path: "/cluster.v1.ClusterService/AddMember" as const,
     requestStream: false as const,
     responseStream: false as const,
-    requestSerialize: (value: AddMemberRequest): Buffer => Buffer.from(AddMemberRequest.encode(value).finish()),
+    requestSerialize: (value: AddMemberRequest): Buffer => serialize(AddMemberRequest, value),
     requestDeserialize: (value: Buffer): AddMemberRequest => AddMemberRequest.decode(value),
-    responseSerialize: (value: AddMemberResponse): Buffer => Buffer.from(AddMemberResponse.encode(value).finish()),
+    responseSerialize: (value: AddMemberResponse): Buffer => serialize(AddMemberResponse, value),
     responseDeserialize: (value: Buffer): AddMemberResponse => AddMemberResponse.decode(value),
   },
   removeMember: {
     path: "/cluster.v1.ClusterService/RemoveMember" as const,
     requestStream: false as const,
     responseStream: false as const,
-    requestSerialize: (value: RemoveMemberRequest): Buffer => Buffer.from(RemoveMemberRequest.encode(value).finish()),
+    requestSerialize: (value: RemoveMemberRequest): Buffer => serialize(RemoveMemberRequest, value),
     requestDeserialize: (value: Buffer): RemoveMemberRequest => RemoveMemberRequest.decode(value),
     responseSerialize: (value: RemoveMemberResponse): Buffer =>
-      Buffer.from(RemoveMemberResponse.encode(value).finish()),
+      serialize(RemoveMemberResponse, value),
     responseDeserialize: (value: Buffer): RemoveMemberResponse => RemoveMemberResponse.decode(value),
   },
   /**
@@ -3431,10 +3431,10 @@ export const ClusterServiceService = {
     path: "/cluster.v1.ClusterService/PromoteMember" as const,
     requestStream: false as const,
     responseStream: false as const,
-    requestSerialize: (value: PromoteMemberRequest): Buffer => Buffer.from(PromoteMemberRequest.encode(value).finish()),
+    requestSerialize: (value: PromoteMemberRequest): Buffer => serialize(PromoteMemberRequest, value),
     requestDeserialize: (value: Buffer): PromoteMemberRequest => PromoteMemberRequest.decode(value),
     responseSerialize: (value: PromoteMemberResponse): Buffer =>
-      Buffer.from(PromoteMemberResponse.encode(value).finish()),
+      serialize(PromoteMemberResponse, value),
     responseDeserialize: (value: Buffer): PromoteMemberResponse => PromoteMemberResponse.decode(value),
   },
   /** Makes a member a learner. It stays one until PromoteMember is called. */
@@ -3442,10 +3442,10 @@ export const ClusterServiceService = {
     path: "/cluster.v1.ClusterService/DemoteMember" as const,
     requestStream: false as const,
     responseStream: false as const,
-    requestSerialize: (value: DemoteMemberRequest): Buffer => Buffer.from(DemoteMemberRequest.encode(value).finish()),
+    requestSerialize: (value: DemoteMemberRequest): Buffer => serialize(DemoteMemberRequest, value),
     requestDeserialize: (value: Buffer): DemoteMemberRequest => DemoteMemberRequest.decode(value),
     responseSerialize: (value: DemoteMemberResponse): Buffer =>
-      Buffer.from(DemoteMemberResponse.encode(value).finish()),
+      serialize(DemoteMemberResponse, value),
     responseDeserialize: (value: Buffer): DemoteMemberResponse => DemoteMemberResponse.decode(value),
   },
   /** Used by a member to leave when it stops. Refused if no other member would stay. */
@@ -3453,9 +3453,9 @@ export const ClusterServiceService = {
     path: "/cluster.v1.ClusterService/Leave" as const,
     requestStream: false as const,
     responseStream: false as const,
-    requestSerialize: (value: LeaveRequest): Buffer => Buffer.from(LeaveRequest.encode(value).finish()),
+    requestSerialize: (value: LeaveRequest): Buffer => serialize(LeaveRequest, value),
     requestDeserialize: (value: Buffer): LeaveRequest => LeaveRequest.decode(value),
-    responseSerialize: (value: LeaveResponse): Buffer => Buffer.from(LeaveResponse.encode(value).finish()),
+    responseSerialize: (value: LeaveResponse): Buffer => serialize(LeaveResponse, value),
     responseDeserialize: (value: Buffer): LeaveResponse => LeaveResponse.decode(value),
   },
   transferLeader: {
@@ -3463,10 +3463,10 @@ export const ClusterServiceService = {
     requestStream: false as const,
     responseStream: false as const,
     requestSerialize: (value: TransferLeaderRequest): Buffer =>
-      Buffer.from(TransferLeaderRequest.encode(value).finish()),
+      serialize(TransferLeaderRequest, value),
     requestDeserialize: (value: Buffer): TransferLeaderRequest => TransferLeaderRequest.decode(value),
     responseSerialize: (value: TransferLeaderResponse): Buffer =>
-      Buffer.from(TransferLeaderResponse.encode(value).finish()),
+      serialize(TransferLeaderResponse, value),
     responseDeserialize: (value: Buffer): TransferLeaderResponse => TransferLeaderResponse.decode(value),
   },
   /** Describes the cluster. */
@@ -3474,9 +3474,9 @@ export const ClusterServiceService = {
     path: "/cluster.v1.ClusterService/GetStatus" as const,
     requestStream: false as const,
     responseStream: false as const,
-    requestSerialize: (value: GetStatusRequest): Buffer => Buffer.from(GetStatusRequest.encode(value).finish()),
+    requestSerialize: (value: GetStatusRequest): Buffer => serialize(GetStatusRequest, value),
     requestDeserialize: (value: Buffer): GetStatusRequest => GetStatusRequest.decode(value),
-    responseSerialize: (value: GetStatusResponse): Buffer => Buffer.from(GetStatusResponse.encode(value).finish()),
+    responseSerialize: (value: GetStatusResponse): Buffer => serialize(GetStatusResponse, value),
     responseDeserialize: (value: Buffer): GetStatusResponse => GetStatusResponse.decode(value),
   },
   /** Says what is wrong with the cluster and what to do about it. */
@@ -3484,9 +3484,9 @@ export const ClusterServiceService = {
     path: "/cluster.v1.ClusterService/Explain" as const,
     requestStream: false as const,
     responseStream: false as const,
-    requestSerialize: (value: ExplainRequest): Buffer => Buffer.from(ExplainRequest.encode(value).finish()),
+    requestSerialize: (value: ExplainRequest): Buffer => serialize(ExplainRequest, value),
     requestDeserialize: (value: Buffer): ExplainRequest => ExplainRequest.decode(value),
-    responseSerialize: (value: ExplainResponse): Buffer => Buffer.from(ExplainResponse.encode(value).finish()),
+    responseSerialize: (value: ExplainResponse): Buffer => serialize(ExplainResponse, value),
     responseDeserialize: (value: Buffer): ExplainResponse => ExplainResponse.decode(value),
   },
   /**
@@ -3497,9 +3497,9 @@ export const ClusterServiceService = {
     path: "/cluster.v1.ClusterService/Backup" as const,
     requestStream: false as const,
     responseStream: true as const,
-    requestSerialize: (value: BackupRequest): Buffer => Buffer.from(BackupRequest.encode(value).finish()),
+    requestSerialize: (value: BackupRequest): Buffer => serialize(BackupRequest, value),
     requestDeserialize: (value: Buffer): BackupRequest => BackupRequest.decode(value),
-    responseSerialize: (value: BackupResponse): Buffer => Buffer.from(BackupResponse.encode(value).finish()),
+    responseSerialize: (value: BackupResponse): Buffer => serialize(BackupResponse, value),
     responseDeserialize: (value: Buffer): BackupResponse => BackupResponse.decode(value),
   },
   /** Used by a node to pass on a Kafka client's change of a topic's settings to the leader. */
@@ -3507,9 +3507,9 @@ export const ClusterServiceService = {
     path: "/cluster.v1.ClusterService/ChangeTopic" as const,
     requestStream: false as const,
     responseStream: false as const,
-    requestSerialize: (value: ChangeTopicRequest): Buffer => Buffer.from(ChangeTopicRequest.encode(value).finish()),
+    requestSerialize: (value: ChangeTopicRequest): Buffer => serialize(ChangeTopicRequest, value),
     requestDeserialize: (value: Buffer): ChangeTopicRequest => ChangeTopicRequest.decode(value),
-    responseSerialize: (value: ChangeTopicResponse): Buffer => Buffer.from(ChangeTopicResponse.encode(value).finish()),
+    responseSerialize: (value: ChangeTopicResponse): Buffer => serialize(ChangeTopicResponse, value),
     responseDeserialize: (value: Buffer): ChangeTopicResponse => ChangeTopicResponse.decode(value),
   },
   /** These three pass on a Kafka client's other changes. Releases before 0.4.0 don't have them. */
@@ -3517,28 +3517,28 @@ export const ClusterServiceService = {
     path: "/cluster.v1.ClusterService/CreateTopic" as const,
     requestStream: false as const,
     responseStream: false as const,
-    requestSerialize: (value: CreateTopicRequest): Buffer => Buffer.from(CreateTopicRequest.encode(value).finish()),
+    requestSerialize: (value: CreateTopicRequest): Buffer => serialize(CreateTopicRequest, value),
     requestDeserialize: (value: Buffer): CreateTopicRequest => CreateTopicRequest.decode(value),
-    responseSerialize: (value: CreateTopicResponse): Buffer => Buffer.from(CreateTopicResponse.encode(value).finish()),
+    responseSerialize: (value: CreateTopicResponse): Buffer => serialize(CreateTopicResponse, value),
     responseDeserialize: (value: Buffer): CreateTopicResponse => CreateTopicResponse.decode(value),
   },
   growTopic: {
     path: "/cluster.v1.ClusterService/GrowTopic" as const,
     requestStream: false as const,
     responseStream: false as const,
-    requestSerialize: (value: GrowTopicRequest): Buffer => Buffer.from(GrowTopicRequest.encode(value).finish()),
+    requestSerialize: (value: GrowTopicRequest): Buffer => serialize(GrowTopicRequest, value),
     requestDeserialize: (value: Buffer): GrowTopicRequest => GrowTopicRequest.decode(value),
-    responseSerialize: (value: GrowTopicResponse): Buffer => Buffer.from(GrowTopicResponse.encode(value).finish()),
+    responseSerialize: (value: GrowTopicResponse): Buffer => serialize(GrowTopicResponse, value),
     responseDeserialize: (value: Buffer): GrowTopicResponse => GrowTopicResponse.decode(value),
   },
   trimPartition: {
     path: "/cluster.v1.ClusterService/TrimPartition" as const,
     requestStream: false as const,
     responseStream: false as const,
-    requestSerialize: (value: TrimPartitionRequest): Buffer => Buffer.from(TrimPartitionRequest.encode(value).finish()),
+    requestSerialize: (value: TrimPartitionRequest): Buffer => serialize(TrimPartitionRequest, value),
     requestDeserialize: (value: Buffer): TrimPartitionRequest => TrimPartitionRequest.decode(value),
     responseSerialize: (value: TrimPartitionResponse): Buffer =>
-      Buffer.from(TrimPartitionResponse.encode(value).finish()),
+      serialize(TrimPartitionResponse, value),
     responseDeserialize: (value: Buffer): TrimPartitionResponse => TrimPartitionResponse.decode(value),
   },
   /** Used by the leader to ask how far a member has cleared its disk of removed records. */
@@ -3546,10 +3546,10 @@ export const ClusterServiceService = {
     path: "/cluster.v1.ClusterService/GetWipeState" as const,
     requestStream: false as const,
     responseStream: false as const,
-    requestSerialize: (value: GetWipeStateRequest): Buffer => Buffer.from(GetWipeStateRequest.encode(value).finish()),
+    requestSerialize: (value: GetWipeStateRequest): Buffer => serialize(GetWipeStateRequest, value),
     requestDeserialize: (value: Buffer): GetWipeStateRequest => GetWipeStateRequest.decode(value),
     responseSerialize: (value: GetWipeStateResponse): Buffer =>
-      Buffer.from(GetWipeStateResponse.encode(value).finish()),
+      serialize(GetWipeStateResponse, value),
     responseDeserialize: (value: Buffer): GetWipeStateResponse => GetWipeStateResponse.decode(value),
   },
   /** Used by the leader to ask for a member's --backup-keep-ms, and for objects that it can't read. */
@@ -3558,10 +3558,10 @@ export const ClusterServiceService = {
     requestStream: false as const,
     responseStream: false as const,
     requestSerialize: (value: GetBucketReportRequest): Buffer =>
-      Buffer.from(GetBucketReportRequest.encode(value).finish()),
+      serialize(GetBucketReportRequest, value),
     requestDeserialize: (value: Buffer): GetBucketReportRequest => GetBucketReportRequest.decode(value),
     responseSerialize: (value: GetBucketReportResponse): Buffer =>
-      Buffer.from(GetBucketReportResponse.encode(value).finish()),
+      serialize(GetBucketReportResponse, value),
     responseDeserialize: (value: Buffer): GetBucketReportResponse => GetBucketReportResponse.decode(value),
   },
   /** Used by the leader to find members that have another access file. */
@@ -3570,10 +3570,10 @@ export const ClusterServiceService = {
     requestStream: false as const,
     responseStream: false as const,
     requestSerialize: (value: GetAccessDigestRequest): Buffer =>
-      Buffer.from(GetAccessDigestRequest.encode(value).finish()),
+      serialize(GetAccessDigestRequest, value),
     requestDeserialize: (value: Buffer): GetAccessDigestRequest => GetAccessDigestRequest.decode(value),
     responseSerialize: (value: GetAccessDigestResponse): Buffer =>
-      Buffer.from(GetAccessDigestResponse.encode(value).finish()),
+      serialize(GetAccessDigestResponse, value),
     responseDeserialize: (value: Buffer): GetAccessDigestResponse => GetAccessDigestResponse.decode(value),
   },
   /** Starts `proglog bucket base` or `expire`, or says how far it has come. */
@@ -3581,10 +3581,10 @@ export const ClusterServiceService = {
     path: "/cluster.v1.ClusterService/RunBucketTask" as const,
     requestStream: false as const,
     responseStream: false as const,
-    requestSerialize: (value: RunBucketTaskRequest): Buffer => Buffer.from(RunBucketTaskRequest.encode(value).finish()),
+    requestSerialize: (value: RunBucketTaskRequest): Buffer => serialize(RunBucketTaskRequest, value),
     requestDeserialize: (value: Buffer): RunBucketTaskRequest => RunBucketTaskRequest.decode(value),
     responseSerialize: (value: RunBucketTaskResponse): Buffer =>
-      Buffer.from(RunBucketTaskResponse.encode(value).finish()),
+      serialize(RunBucketTaskResponse, value),
     responseDeserialize: (value: Buffer): RunBucketTaskResponse => RunBucketTaskResponse.decode(value),
   },
   /** Used by members to compare their state as of one entry. */
@@ -3592,10 +3592,10 @@ export const ClusterServiceService = {
     path: "/cluster.v1.ClusterService/CompareState" as const,
     requestStream: false as const,
     responseStream: false as const,
-    requestSerialize: (value: CompareStateRequest): Buffer => Buffer.from(CompareStateRequest.encode(value).finish()),
+    requestSerialize: (value: CompareStateRequest): Buffer => serialize(CompareStateRequest, value),
     requestDeserialize: (value: Buffer): CompareStateRequest => CompareStateRequest.decode(value),
     responseSerialize: (value: CompareStateResponse): Buffer =>
-      Buffer.from(CompareStateResponse.encode(value).finish()),
+      serialize(CompareStateResponse, value),
     responseDeserialize: (value: Buffer): CompareStateResponse => CompareStateResponse.decode(value),
   },
 } as const;
@@ -4002,4 +4002,15 @@ function longToNumber(int64: { toString(): string }): number {
 export interface MessageFns<T> {
   encode(message: T, writer?: BinaryWriter): BinaryWriter;
   decode(input: BinaryReader | Uint8Array, length?: number): T;
+}
+
+let spareWriter: BinaryWriter | undefined;
+
+/** A writer isn't used again if it has failed or grown large. */
+function serialize<T>(type: MessageFns<T>, value: T): Buffer {
+  const writer = spareWriter ?? new BinaryWriter();
+  spareWriter = undefined;
+  const bytes = Buffer.from(type.encode(value, writer).finish());
+  if (bytes.length <= 16384) spareWriter = writer;
+  return bytes;
 }

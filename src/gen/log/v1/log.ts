@@ -14324,9 +14324,9 @@ export const LogService = {
     path: "/log.v1.Log/Produce" as const,
     requestStream: false as const,
     responseStream: false as const,
-    requestSerialize: (value: ProduceRequest): Buffer => Buffer.from(ProduceRequest.encode(value).finish()),
+    requestSerialize: (value: ProduceRequest): Buffer => serialize(ProduceRequest, value),
     requestDeserialize: (value: Buffer): ProduceRequest => ProduceRequest.decode(value),
-    responseSerialize: (value: ProduceResponse): Buffer => Buffer.from(ProduceResponse.encode(value).finish()),
+    responseSerialize: (value: ProduceResponse): Buffer => serialize(ProduceResponse, value),
     responseDeserialize: (value: Buffer): ProduceResponse => ProduceResponse.decode(value),
   },
   /** Reads the record at an offset. */
@@ -14334,9 +14334,9 @@ export const LogService = {
     path: "/log.v1.Log/Consume" as const,
     requestStream: false as const,
     responseStream: false as const,
-    requestSerialize: (value: ConsumeRequest): Buffer => Buffer.from(ConsumeRequest.encode(value).finish()),
+    requestSerialize: (value: ConsumeRequest): Buffer => serialize(ConsumeRequest, value),
     requestDeserialize: (value: Buffer): ConsumeRequest => ConsumeRequest.decode(value),
-    responseSerialize: (value: ConsumeResponse): Buffer => Buffer.from(ConsumeResponse.encode(value).finish()),
+    responseSerialize: (value: ConsumeResponse): Buffer => serialize(ConsumeResponse, value),
     responseDeserialize: (value: Buffer): ConsumeResponse => ConsumeResponse.decode(value),
   },
   /** Reads from an offset on. At the end of the log, waits for new records until cancelled. */
@@ -14344,9 +14344,9 @@ export const LogService = {
     path: "/log.v1.Log/ConsumeStream" as const,
     requestStream: false as const,
     responseStream: true as const,
-    requestSerialize: (value: ConsumeRequest): Buffer => Buffer.from(ConsumeRequest.encode(value).finish()),
+    requestSerialize: (value: ConsumeRequest): Buffer => serialize(ConsumeRequest, value),
     requestDeserialize: (value: Buffer): ConsumeRequest => ConsumeRequest.decode(value),
-    responseSerialize: (value: ConsumeResponse): Buffer => Buffer.from(ConsumeResponse.encode(value).finish()),
+    responseSerialize: (value: ConsumeResponse): Buffer => serialize(ConsumeResponse, value),
     responseDeserialize: (value: Buffer): ConsumeResponse => ConsumeResponse.decode(value),
   },
   /** Appends one record with each message. Answers in the order of the requests. */
@@ -14354,9 +14354,9 @@ export const LogService = {
     path: "/log.v1.Log/ProduceStream" as const,
     requestStream: true as const,
     responseStream: true as const,
-    requestSerialize: (value: ProduceRequest): Buffer => Buffer.from(ProduceRequest.encode(value).finish()),
+    requestSerialize: (value: ProduceRequest): Buffer => serialize(ProduceRequest, value),
     requestDeserialize: (value: Buffer): ProduceRequest => ProduceRequest.decode(value),
-    responseSerialize: (value: ProduceResponse): Buffer => Buffer.from(ProduceResponse.encode(value).finish()),
+    responseSerialize: (value: ProduceResponse): Buffer => serialize(ProduceResponse, value),
     responseDeserialize: (value: Buffer): ProduceResponse => ProduceResponse.decode(value),
   },
   /** Lists the members of the cluster and says which one leads. */
@@ -14364,9 +14364,9 @@ export const LogService = {
     path: "/log.v1.Log/GetServers" as const,
     requestStream: false as const,
     responseStream: false as const,
-    requestSerialize: (value: GetServersRequest): Buffer => Buffer.from(GetServersRequest.encode(value).finish()),
+    requestSerialize: (value: GetServersRequest): Buffer => serialize(GetServersRequest, value),
     requestDeserialize: (value: Buffer): GetServersRequest => GetServersRequest.decode(value),
-    responseSerialize: (value: GetServersResponse): Buffer => Buffer.from(GetServersResponse.encode(value).finish()),
+    responseSerialize: (value: GetServersResponse): Buffer => serialize(GetServersResponse, value),
     responseDeserialize: (value: Buffer): GetServersResponse => GetServersResponse.decode(value),
   },
   /**
@@ -14377,10 +14377,10 @@ export const LogService = {
     path: "/log.v1.Log/ProduceBatch" as const,
     requestStream: true as const,
     responseStream: true as const,
-    requestSerialize: (value: ProduceBatchRequest): Buffer => Buffer.from(ProduceBatchRequest.encode(value).finish()),
+    requestSerialize: (value: ProduceBatchRequest): Buffer => serialize(ProduceBatchRequest, value),
     requestDeserialize: (value: Buffer): ProduceBatchRequest => ProduceBatchRequest.decode(value),
     responseSerialize: (value: ProduceBatchResponse): Buffer =>
-      Buffer.from(ProduceBatchResponse.encode(value).finish()),
+      serialize(ProduceBatchResponse, value),
     responseDeserialize: (value: Buffer): ProduceBatchResponse => ProduceBatchResponse.decode(value),
   },
   /** Appends to several logs in one commit: either all parts, or none. */
@@ -14388,10 +14388,10 @@ export const LogService = {
     path: "/log.v1.Log/ProduceAtomic" as const,
     requestStream: false as const,
     responseStream: false as const,
-    requestSerialize: (value: ProduceAtomicRequest): Buffer => Buffer.from(ProduceAtomicRequest.encode(value).finish()),
+    requestSerialize: (value: ProduceAtomicRequest): Buffer => serialize(ProduceAtomicRequest, value),
     requestDeserialize: (value: Buffer): ProduceAtomicRequest => ProduceAtomicRequest.decode(value),
     responseSerialize: (value: ProduceAtomicResponse): Buffer =>
-      Buffer.from(ProduceAtomicResponse.encode(value).finish()),
+      serialize(ProduceAtomicResponse, value),
     responseDeserialize: (value: Buffer): ProduceAtomicResponse => ProduceAtomicResponse.decode(value),
   },
   /**
@@ -14402,10 +14402,10 @@ export const LogService = {
     path: "/log.v1.Log/ProduceSeries" as const,
     requestStream: false as const,
     responseStream: false as const,
-    requestSerialize: (value: ProduceSeriesRequest): Buffer => Buffer.from(ProduceSeriesRequest.encode(value).finish()),
+    requestSerialize: (value: ProduceSeriesRequest): Buffer => serialize(ProduceSeriesRequest, value),
     requestDeserialize: (value: Buffer): ProduceSeriesRequest => ProduceSeriesRequest.decode(value),
     responseSerialize: (value: ProduceSeriesResponse): Buffer =>
-      Buffer.from(ProduceSeriesResponse.encode(value).finish()),
+      serialize(ProduceSeriesResponse, value),
     responseDeserialize: (value: Buffer): ProduceSeriesResponse => ProduceSeriesResponse.decode(value),
   },
   /** Makes several independent calls of ProduceAtomic with one request, which is much cheaper. */
@@ -14414,10 +14414,10 @@ export const LogService = {
     requestStream: false as const,
     responseStream: false as const,
     requestSerialize: (value: ProduceAtomicsRequest): Buffer =>
-      Buffer.from(ProduceAtomicsRequest.encode(value).finish()),
+      serialize(ProduceAtomicsRequest, value),
     requestDeserialize: (value: Buffer): ProduceAtomicsRequest => ProduceAtomicsRequest.decode(value),
     responseSerialize: (value: ProduceAtomicsResponse): Buffer =>
-      Buffer.from(ProduceAtomicsResponse.encode(value).finish()),
+      serialize(ProduceAtomicsResponse, value),
     responseDeserialize: (value: Buffer): ProduceAtomicsResponse => ProduceAtomicsResponse.decode(value),
   },
   /** Reads many records with each message, in the batches of the log. */
@@ -14426,10 +14426,10 @@ export const LogService = {
     requestStream: false as const,
     responseStream: true as const,
     requestSerialize: (value: ConsumeBatchesRequest): Buffer =>
-      Buffer.from(ConsumeBatchesRequest.encode(value).finish()),
+      serialize(ConsumeBatchesRequest, value),
     requestDeserialize: (value: Buffer): ConsumeBatchesRequest => ConsumeBatchesRequest.decode(value),
     responseSerialize: (value: ConsumeBatchesResponse): Buffer =>
-      Buffer.from(ConsumeBatchesResponse.encode(value).finish()),
+      serialize(ConsumeBatchesResponse, value),
     responseDeserialize: (value: Buffer): ConsumeBatchesResponse => ConsumeBatchesResponse.decode(value),
   },
   /**
@@ -14440,9 +14440,9 @@ export const LogService = {
     path: "/log.v1.Log/ReadKey" as const,
     requestStream: false as const,
     responseStream: false as const,
-    requestSerialize: (value: ReadKeyRequest): Buffer => Buffer.from(ReadKeyRequest.encode(value).finish()),
+    requestSerialize: (value: ReadKeyRequest): Buffer => serialize(ReadKeyRequest, value),
     requestDeserialize: (value: Buffer): ReadKeyRequest => ReadKeyRequest.decode(value),
-    responseSerialize: (value: ReadKeyResponse): Buffer => Buffer.from(ReadKeyResponse.encode(value).finish()),
+    responseSerialize: (value: ReadKeyResponse): Buffer => serialize(ReadKeyResponse, value),
     responseDeserialize: (value: Buffer): ReadKeyResponse => ReadKeyResponse.decode(value),
   },
   /**
@@ -14454,9 +14454,9 @@ export const LogService = {
     path: "/log.v1.Log/Calls" as const,
     requestStream: true as const,
     responseStream: true as const,
-    requestSerialize: (value: CallsRequest): Buffer => Buffer.from(CallsRequest.encode(value).finish()),
+    requestSerialize: (value: CallsRequest): Buffer => serialize(CallsRequest, value),
     requestDeserialize: (value: Buffer): CallsRequest => CallsRequest.decode(value),
-    responseSerialize: (value: CallsResponse): Buffer => Buffer.from(CallsResponse.encode(value).finish()),
+    responseSerialize: (value: CallsResponse): Buffer => serialize(CallsResponse, value),
     responseDeserialize: (value: Buffer): CallsResponse => CallsResponse.decode(value),
   },
   /**
@@ -14467,9 +14467,9 @@ export const LogService = {
     path: "/log.v1.Log/GetOutcome" as const,
     requestStream: false as const,
     responseStream: false as const,
-    requestSerialize: (value: GetOutcomeRequest): Buffer => Buffer.from(GetOutcomeRequest.encode(value).finish()),
+    requestSerialize: (value: GetOutcomeRequest): Buffer => serialize(GetOutcomeRequest, value),
     requestDeserialize: (value: Buffer): GetOutcomeRequest => GetOutcomeRequest.decode(value),
-    responseSerialize: (value: GetOutcomeResponse): Buffer => Buffer.from(GetOutcomeResponse.encode(value).finish()),
+    responseSerialize: (value: GetOutcomeResponse): Buffer => serialize(GetOutcomeResponse, value),
     responseDeserialize: (value: Buffer): GetOutcomeResponse => GetOutcomeResponse.decode(value),
   },
   /** Describes a log. Its number goes into the field `log` of the other requests. */
@@ -14477,9 +14477,9 @@ export const LogService = {
     path: "/log.v1.Log/GetLog" as const,
     requestStream: false as const,
     responseStream: false as const,
-    requestSerialize: (value: GetLogRequest): Buffer => Buffer.from(GetLogRequest.encode(value).finish()),
+    requestSerialize: (value: GetLogRequest): Buffer => serialize(GetLogRequest, value),
     requestDeserialize: (value: Buffer): GetLogRequest => GetLogRequest.decode(value),
-    responseSerialize: (value: GetLogResponse): Buffer => Buffer.from(GetLogResponse.encode(value).finish()),
+    responseSerialize: (value: GetLogResponse): Buffer => serialize(GetLogResponse, value),
     responseDeserialize: (value: Buffer): GetLogResponse => GetLogResponse.decode(value),
   },
   /** Creates a log, or changes its settings. */
@@ -14487,9 +14487,9 @@ export const LogService = {
     path: "/log.v1.Log/PutLog" as const,
     requestStream: false as const,
     responseStream: false as const,
-    requestSerialize: (value: PutLogRequest): Buffer => Buffer.from(PutLogRequest.encode(value).finish()),
+    requestSerialize: (value: PutLogRequest): Buffer => serialize(PutLogRequest, value),
     requestDeserialize: (value: Buffer): PutLogRequest => PutLogRequest.decode(value),
-    responseSerialize: (value: PutLogResponse): Buffer => Buffer.from(PutLogResponse.encode(value).finish()),
+    responseSerialize: (value: PutLogResponse): Buffer => serialize(PutLogResponse, value),
     responseDeserialize: (value: Buffer): PutLogResponse => PutLogResponse.decode(value),
   },
   /** Deletes a log with all its records. */
@@ -14497,9 +14497,9 @@ export const LogService = {
     path: "/log.v1.Log/DeleteLog" as const,
     requestStream: false as const,
     responseStream: false as const,
-    requestSerialize: (value: DeleteLogRequest): Buffer => Buffer.from(DeleteLogRequest.encode(value).finish()),
+    requestSerialize: (value: DeleteLogRequest): Buffer => serialize(DeleteLogRequest, value),
     requestDeserialize: (value: Buffer): DeleteLogRequest => DeleteLogRequest.decode(value),
-    responseSerialize: (value: DeleteLogResponse): Buffer => Buffer.from(DeleteLogResponse.encode(value).finish()),
+    responseSerialize: (value: DeleteLogResponse): Buffer => serialize(DeleteLogResponse, value),
     responseDeserialize: (value: Buffer): DeleteLogResponse => DeleteLogResponse.decode(value),
   },
   /** Lists the logs by name. */
@@ -14507,9 +14507,9 @@ export const LogService = {
     path: "/log.v1.Log/ListLogs" as const,
     requestStream: false as const,
     responseStream: false as const,
-    requestSerialize: (value: ListLogsRequest): Buffer => Buffer.from(ListLogsRequest.encode(value).finish()),
+    requestSerialize: (value: ListLogsRequest): Buffer => serialize(ListLogsRequest, value),
     requestDeserialize: (value: Buffer): ListLogsRequest => ListLogsRequest.decode(value),
-    responseSerialize: (value: ListLogsResponse): Buffer => Buffer.from(ListLogsResponse.encode(value).finish()),
+    responseSerialize: (value: ListLogsResponse): Buffer => serialize(ListLogsResponse, value),
     responseDeserialize: (value: Buffer): ListLogsResponse => ListLogsResponse.decode(value),
   },
   /** Describes a cursor, which is a named place in a log. */
@@ -14517,9 +14517,9 @@ export const LogService = {
     path: "/log.v1.Log/GetCursor" as const,
     requestStream: false as const,
     responseStream: false as const,
-    requestSerialize: (value: GetCursorRequest): Buffer => Buffer.from(GetCursorRequest.encode(value).finish()),
+    requestSerialize: (value: GetCursorRequest): Buffer => serialize(GetCursorRequest, value),
     requestDeserialize: (value: Buffer): GetCursorRequest => GetCursorRequest.decode(value),
-    responseSerialize: (value: GetCursorResponse): Buffer => Buffer.from(GetCursorResponse.encode(value).finish()),
+    responseSerialize: (value: GetCursorResponse): Buffer => serialize(GetCursorResponse, value),
     responseDeserialize: (value: Buffer): GetCursorResponse => GetCursorResponse.decode(value),
   },
   /** Lists the cursors of a log. */
@@ -14527,9 +14527,9 @@ export const LogService = {
     path: "/log.v1.Log/ListCursors" as const,
     requestStream: false as const,
     responseStream: false as const,
-    requestSerialize: (value: ListCursorsRequest): Buffer => Buffer.from(ListCursorsRequest.encode(value).finish()),
+    requestSerialize: (value: ListCursorsRequest): Buffer => serialize(ListCursorsRequest, value),
     requestDeserialize: (value: Buffer): ListCursorsRequest => ListCursorsRequest.decode(value),
-    responseSerialize: (value: ListCursorsResponse): Buffer => Buffer.from(ListCursorsResponse.encode(value).finish()),
+    responseSerialize: (value: ListCursorsResponse): Buffer => serialize(ListCursorsResponse, value),
     responseDeserialize: (value: Buffer): ListCursorsResponse => ListCursorsResponse.decode(value),
   },
   /** Creates, moves, claims, releases or deletes a cursor. */
@@ -14537,10 +14537,10 @@ export const LogService = {
     path: "/log.v1.Log/ChangeCursor" as const,
     requestStream: false as const,
     responseStream: false as const,
-    requestSerialize: (value: ChangeCursorRequest): Buffer => Buffer.from(ChangeCursorRequest.encode(value).finish()),
+    requestSerialize: (value: ChangeCursorRequest): Buffer => serialize(ChangeCursorRequest, value),
     requestDeserialize: (value: Buffer): ChangeCursorRequest => ChangeCursorRequest.decode(value),
     responseSerialize: (value: ChangeCursorResponse): Buffer =>
-      Buffer.from(ChangeCursorResponse.encode(value).finish()),
+      serialize(ChangeCursorResponse, value),
     responseDeserialize: (value: Buffer): ChangeCursorResponse => ChangeCursorResponse.decode(value),
   },
   /** Lists the cursors of all logs. */
@@ -14549,10 +14549,10 @@ export const LogService = {
     requestStream: false as const,
     responseStream: false as const,
     requestSerialize: (value: ListAllCursorsRequest): Buffer =>
-      Buffer.from(ListAllCursorsRequest.encode(value).finish()),
+      serialize(ListAllCursorsRequest, value),
     requestDeserialize: (value: Buffer): ListAllCursorsRequest => ListAllCursorsRequest.decode(value),
     responseSerialize: (value: ListAllCursorsResponse): Buffer =>
-      Buffer.from(ListAllCursorsResponse.encode(value).finish()),
+      serialize(ListAllCursorsResponse, value),
     responseDeserialize: (value: Buffer): ListAllCursorsResponse => ListAllCursorsResponse.decode(value),
   },
   /** Creates a work queue, or changes its settings. */
@@ -14560,9 +14560,9 @@ export const LogService = {
     path: "/log.v1.Log/PutQueue" as const,
     requestStream: false as const,
     responseStream: false as const,
-    requestSerialize: (value: PutQueueRequest): Buffer => Buffer.from(PutQueueRequest.encode(value).finish()),
+    requestSerialize: (value: PutQueueRequest): Buffer => serialize(PutQueueRequest, value),
     requestDeserialize: (value: Buffer): PutQueueRequest => PutQueueRequest.decode(value),
-    responseSerialize: (value: PutQueueResponse): Buffer => Buffer.from(PutQueueResponse.encode(value).finish()),
+    responseSerialize: (value: PutQueueResponse): Buffer => serialize(PutQueueResponse, value),
     responseDeserialize: (value: Buffer): PutQueueResponse => PutQueueResponse.decode(value),
   },
   /** Describes a queue. */
@@ -14570,9 +14570,9 @@ export const LogService = {
     path: "/log.v1.Log/GetQueue" as const,
     requestStream: false as const,
     responseStream: false as const,
-    requestSerialize: (value: GetQueueRequest): Buffer => Buffer.from(GetQueueRequest.encode(value).finish()),
+    requestSerialize: (value: GetQueueRequest): Buffer => serialize(GetQueueRequest, value),
     requestDeserialize: (value: Buffer): GetQueueRequest => GetQueueRequest.decode(value),
-    responseSerialize: (value: GetQueueResponse): Buffer => Buffer.from(GetQueueResponse.encode(value).finish()),
+    responseSerialize: (value: GetQueueResponse): Buffer => serialize(GetQueueResponse, value),
     responseDeserialize: (value: Buffer): GetQueueResponse => GetQueueResponse.decode(value),
   },
   /** Lists the queues of one log, or of all logs. */
@@ -14580,9 +14580,9 @@ export const LogService = {
     path: "/log.v1.Log/ListQueues" as const,
     requestStream: false as const,
     responseStream: false as const,
-    requestSerialize: (value: ListQueuesRequest): Buffer => Buffer.from(ListQueuesRequest.encode(value).finish()),
+    requestSerialize: (value: ListQueuesRequest): Buffer => serialize(ListQueuesRequest, value),
     requestDeserialize: (value: Buffer): ListQueuesRequest => ListQueuesRequest.decode(value),
-    responseSerialize: (value: ListQueuesResponse): Buffer => Buffer.from(ListQueuesResponse.encode(value).finish()),
+    responseSerialize: (value: ListQueuesResponse): Buffer => serialize(ListQueuesResponse, value),
     responseDeserialize: (value: Buffer): ListQueuesResponse => ListQueuesResponse.decode(value),
   },
   /** Deletes a queue. The records stay. */
@@ -14590,9 +14590,9 @@ export const LogService = {
     path: "/log.v1.Log/DeleteQueue" as const,
     requestStream: false as const,
     responseStream: false as const,
-    requestSerialize: (value: DeleteQueueRequest): Buffer => Buffer.from(DeleteQueueRequest.encode(value).finish()),
+    requestSerialize: (value: DeleteQueueRequest): Buffer => serialize(DeleteQueueRequest, value),
     requestDeserialize: (value: Buffer): DeleteQueueRequest => DeleteQueueRequest.decode(value),
-    responseSerialize: (value: DeleteQueueResponse): Buffer => Buffer.from(DeleteQueueResponse.encode(value).finish()),
+    responseSerialize: (value: DeleteQueueResponse): Buffer => serialize(DeleteQueueResponse, value),
     responseDeserialize: (value: Buffer): DeleteQueueResponse => DeleteQueueResponse.decode(value),
   },
   /** Leases jobs to a worker. Ends an earlier call of that worker that still waits. */
@@ -14600,9 +14600,9 @@ export const LogService = {
     path: "/log.v1.Log/TakeJobs" as const,
     requestStream: false as const,
     responseStream: false as const,
-    requestSerialize: (value: TakeJobsRequest): Buffer => Buffer.from(TakeJobsRequest.encode(value).finish()),
+    requestSerialize: (value: TakeJobsRequest): Buffer => serialize(TakeJobsRequest, value),
     requestDeserialize: (value: Buffer): TakeJobsRequest => TakeJobsRequest.decode(value),
-    responseSerialize: (value: TakeJobsResponse): Buffer => Buffer.from(TakeJobsResponse.encode(value).finish()),
+    responseSerialize: (value: TakeJobsResponse): Buffer => serialize(TakeJobsResponse, value),
     responseDeserialize: (value: Buffer): TakeJobsResponse => TakeJobsResponse.decode(value),
   },
   /** Says what became of jobs. Answers once that is durable. A repeat changes nothing. */
@@ -14610,9 +14610,9 @@ export const LogService = {
     path: "/log.v1.Log/SettleJobs" as const,
     requestStream: false as const,
     responseStream: false as const,
-    requestSerialize: (value: SettleJobsRequest): Buffer => Buffer.from(SettleJobsRequest.encode(value).finish()),
+    requestSerialize: (value: SettleJobsRequest): Buffer => serialize(SettleJobsRequest, value),
     requestDeserialize: (value: Buffer): SettleJobsRequest => SettleJobsRequest.decode(value),
-    responseSerialize: (value: SettleJobsResponse): Buffer => Buffer.from(SettleJobsResponse.encode(value).finish()),
+    responseSerialize: (value: SettleJobsResponse): Buffer => serialize(SettleJobsResponse, value),
     responseDeserialize: (value: Buffer): SettleJobsResponse => SettleJobsResponse.decode(value),
   },
   /** Lists dead or delayed jobs. */
@@ -14620,9 +14620,9 @@ export const LogService = {
     path: "/log.v1.Log/ListJobs" as const,
     requestStream: false as const,
     responseStream: false as const,
-    requestSerialize: (value: ListJobsRequest): Buffer => Buffer.from(ListJobsRequest.encode(value).finish()),
+    requestSerialize: (value: ListJobsRequest): Buffer => serialize(ListJobsRequest, value),
     requestDeserialize: (value: Buffer): ListJobsRequest => ListJobsRequest.decode(value),
-    responseSerialize: (value: ListJobsResponse): Buffer => Buffer.from(ListJobsResponse.encode(value).finish()),
+    responseSerialize: (value: ListJobsResponse): Buffer => serialize(ListJobsResponse, value),
     responseDeserialize: (value: Buffer): ListJobsResponse => ListJobsResponse.decode(value),
   },
   /** Runs or drops dead or delayed jobs. */
@@ -14630,9 +14630,9 @@ export const LogService = {
     path: "/log.v1.Log/ChangeJobs" as const,
     requestStream: false as const,
     responseStream: false as const,
-    requestSerialize: (value: ChangeJobsRequest): Buffer => Buffer.from(ChangeJobsRequest.encode(value).finish()),
+    requestSerialize: (value: ChangeJobsRequest): Buffer => serialize(ChangeJobsRequest, value),
     requestDeserialize: (value: Buffer): ChangeJobsRequest => ChangeJobsRequest.decode(value),
-    responseSerialize: (value: ChangeJobsResponse): Buffer => Buffer.from(ChangeJobsResponse.encode(value).finish()),
+    responseSerialize: (value: ChangeJobsResponse): Buffer => serialize(ChangeJobsResponse, value),
     responseDeserialize: (value: Buffer): ChangeJobsResponse => ChangeJobsResponse.decode(value),
   },
   /** Returns the state of a job. This and the methods for schedules are new in release 0.4.0. */
@@ -14640,9 +14640,9 @@ export const LogService = {
     path: "/log.v1.Log/GetJob" as const,
     requestStream: false as const,
     responseStream: false as const,
-    requestSerialize: (value: GetJobRequest): Buffer => Buffer.from(GetJobRequest.encode(value).finish()),
+    requestSerialize: (value: GetJobRequest): Buffer => serialize(GetJobRequest, value),
     requestDeserialize: (value: Buffer): GetJobRequest => GetJobRequest.decode(value),
-    responseSerialize: (value: GetJobResponse): Buffer => Buffer.from(GetJobResponse.encode(value).finish()),
+    responseSerialize: (value: GetJobResponse): Buffer => serialize(GetJobResponse, value),
     responseDeserialize: (value: Buffer): GetJobResponse => GetJobResponse.decode(value),
   },
   /** Returns the state of a key's newest job. This and the next two methods need disk format 6. */
@@ -14650,9 +14650,9 @@ export const LogService = {
     path: "/log.v1.Log/GetKeyedJob" as const,
     requestStream: false as const,
     responseStream: false as const,
-    requestSerialize: (value: GetKeyedJobRequest): Buffer => Buffer.from(GetKeyedJobRequest.encode(value).finish()),
+    requestSerialize: (value: GetKeyedJobRequest): Buffer => serialize(GetKeyedJobRequest, value),
     requestDeserialize: (value: Buffer): GetKeyedJobRequest => GetKeyedJobRequest.decode(value),
-    responseSerialize: (value: GetKeyedJobResponse): Buffer => Buffer.from(GetKeyedJobResponse.encode(value).finish()),
+    responseSerialize: (value: GetKeyedJobResponse): Buffer => serialize(GetKeyedJobResponse, value),
     responseDeserialize: (value: Buffer): GetKeyedJobResponse => GetKeyedJobResponse.decode(value),
   },
   /** Lists finished jobs, by falling offset. */
@@ -14661,10 +14661,10 @@ export const LogService = {
     requestStream: false as const,
     responseStream: false as const,
     requestSerialize: (value: ListFinishedJobsRequest): Buffer =>
-      Buffer.from(ListFinishedJobsRequest.encode(value).finish()),
+      serialize(ListFinishedJobsRequest, value),
     requestDeserialize: (value: Buffer): ListFinishedJobsRequest => ListFinishedJobsRequest.decode(value),
     responseSerialize: (value: ListFinishedJobsResponse): Buffer =>
-      Buffer.from(ListFinishedJobsResponse.encode(value).finish()),
+      serialize(ListFinishedJobsResponse, value),
     responseDeserialize: (value: Buffer): ListFinishedJobsResponse => ListFinishedJobsResponse.decode(value),
   },
   /** Searches a log of results for that of one job. New in release 0.7.0. */
@@ -14672,10 +14672,10 @@ export const LogService = {
     path: "/log.v1.Log/FindJobResult" as const,
     requestStream: false as const,
     responseStream: false as const,
-    requestSerialize: (value: FindJobResultRequest): Buffer => Buffer.from(FindJobResultRequest.encode(value).finish()),
+    requestSerialize: (value: FindJobResultRequest): Buffer => serialize(FindJobResultRequest, value),
     requestDeserialize: (value: Buffer): FindJobResultRequest => FindJobResultRequest.decode(value),
     responseSerialize: (value: FindJobResultResponse): Buffer =>
-      Buffer.from(FindJobResultResponse.encode(value).finish()),
+      serialize(FindJobResultResponse, value),
     responseDeserialize: (value: Buffer): FindJobResultResponse => FindJobResultResponse.decode(value),
   },
   /** Lists the events of one job. It also needs the right to read the queue's log of events. */
@@ -14683,10 +14683,10 @@ export const LogService = {
     path: "/log.v1.Log/GetJobHistory" as const,
     requestStream: false as const,
     responseStream: false as const,
-    requestSerialize: (value: GetJobHistoryRequest): Buffer => Buffer.from(GetJobHistoryRequest.encode(value).finish()),
+    requestSerialize: (value: GetJobHistoryRequest): Buffer => serialize(GetJobHistoryRequest, value),
     requestDeserialize: (value: Buffer): GetJobHistoryRequest => GetJobHistoryRequest.decode(value),
     responseSerialize: (value: GetJobHistoryResponse): Buffer =>
-      Buffer.from(GetJobHistoryResponse.encode(value).finish()),
+      serialize(GetJobHistoryResponse, value),
     responseDeserialize: (value: Buffer): GetJobHistoryResponse => GetJobHistoryResponse.decode(value),
   },
   /**
@@ -14698,10 +14698,10 @@ export const LogService = {
     requestStream: false as const,
     responseStream: false as const,
     requestSerialize: (value: CheckJobOptionsRequest): Buffer =>
-      Buffer.from(CheckJobOptionsRequest.encode(value).finish()),
+      serialize(CheckJobOptionsRequest, value),
     requestDeserialize: (value: Buffer): CheckJobOptionsRequest => CheckJobOptionsRequest.decode(value),
     responseSerialize: (value: CheckJobOptionsResponse): Buffer =>
-      Buffer.from(CheckJobOptionsResponse.encode(value).finish()),
+      serialize(CheckJobOptionsResponse, value),
     responseDeserialize: (value: Buffer): CheckJobOptionsResponse => CheckJobOptionsResponse.decode(value),
   },
   /** Creates or replaces a schedule. If its rule stays the same, so does its next run. */
@@ -14709,9 +14709,9 @@ export const LogService = {
     path: "/log.v1.Log/PutSchedule" as const,
     requestStream: false as const,
     responseStream: false as const,
-    requestSerialize: (value: PutScheduleRequest): Buffer => Buffer.from(PutScheduleRequest.encode(value).finish()),
+    requestSerialize: (value: PutScheduleRequest): Buffer => serialize(PutScheduleRequest, value),
     requestDeserialize: (value: Buffer): PutScheduleRequest => PutScheduleRequest.decode(value),
-    responseSerialize: (value: PutScheduleResponse): Buffer => Buffer.from(PutScheduleResponse.encode(value).finish()),
+    responseSerialize: (value: PutScheduleResponse): Buffer => serialize(PutScheduleResponse, value),
     responseDeserialize: (value: Buffer): PutScheduleResponse => PutScheduleResponse.decode(value),
   },
   /** Lists the schedules of a log, a page at a time. */
@@ -14719,10 +14719,10 @@ export const LogService = {
     path: "/log.v1.Log/ListSchedules" as const,
     requestStream: false as const,
     responseStream: false as const,
-    requestSerialize: (value: ListSchedulesRequest): Buffer => Buffer.from(ListSchedulesRequest.encode(value).finish()),
+    requestSerialize: (value: ListSchedulesRequest): Buffer => serialize(ListSchedulesRequest, value),
     requestDeserialize: (value: Buffer): ListSchedulesRequest => ListSchedulesRequest.decode(value),
     responseSerialize: (value: ListSchedulesResponse): Buffer =>
-      Buffer.from(ListSchedulesResponse.encode(value).finish()),
+      serialize(ListSchedulesResponse, value),
     responseDeserialize: (value: Buffer): ListSchedulesResponse => ListSchedulesResponse.decode(value),
   },
   /** Deletes a schedule, but not its records. */
@@ -14731,10 +14731,10 @@ export const LogService = {
     requestStream: false as const,
     responseStream: false as const,
     requestSerialize: (value: DeleteScheduleRequest): Buffer =>
-      Buffer.from(DeleteScheduleRequest.encode(value).finish()),
+      serialize(DeleteScheduleRequest, value),
     requestDeserialize: (value: Buffer): DeleteScheduleRequest => DeleteScheduleRequest.decode(value),
     responseSerialize: (value: DeleteScheduleResponse): Buffer =>
-      Buffer.from(DeleteScheduleResponse.encode(value).finish()),
+      serialize(DeleteScheduleResponse, value),
     responseDeserialize: (value: Buffer): DeleteScheduleResponse => DeleteScheduleResponse.decode(value),
   },
   /** Appends a schedule's record now. Its planned runs stay as they are. */
@@ -14742,9 +14742,9 @@ export const LogService = {
     path: "/log.v1.Log/RunSchedule" as const,
     requestStream: false as const,
     responseStream: false as const,
-    requestSerialize: (value: RunScheduleRequest): Buffer => Buffer.from(RunScheduleRequest.encode(value).finish()),
+    requestSerialize: (value: RunScheduleRequest): Buffer => serialize(RunScheduleRequest, value),
     requestDeserialize: (value: Buffer): RunScheduleRequest => RunScheduleRequest.decode(value),
-    responseSerialize: (value: RunScheduleResponse): Buffer => Buffer.from(RunScheduleResponse.encode(value).finish()),
+    responseSerialize: (value: RunScheduleResponse): Buffer => serialize(RunScheduleResponse, value),
     responseDeserialize: (value: Buffer): RunScheduleResponse => RunScheduleResponse.decode(value),
   },
   /**
@@ -14755,9 +14755,9 @@ export const LogService = {
     path: "/log.v1.Log/TakeTicket" as const,
     requestStream: false as const,
     responseStream: false as const,
-    requestSerialize: (value: TakeTicketRequest): Buffer => Buffer.from(TakeTicketRequest.encode(value).finish()),
+    requestSerialize: (value: TakeTicketRequest): Buffer => serialize(TakeTicketRequest, value),
     requestDeserialize: (value: Buffer): TakeTicketRequest => TakeTicketRequest.decode(value),
-    responseSerialize: (value: TakeTicketResponse): Buffer => Buffer.from(TakeTicketResponse.encode(value).finish()),
+    responseSerialize: (value: TakeTicketResponse): Buffer => serialize(TakeTicketResponse, value),
     responseDeserialize: (value: Buffer): TakeTicketResponse => TakeTicketResponse.decode(value),
   },
   /**
@@ -14768,9 +14768,9 @@ export const LogService = {
     path: "/log.v1.Log/ListTopics" as const,
     requestStream: false as const,
     responseStream: false as const,
-    requestSerialize: (value: ListTopicsRequest): Buffer => Buffer.from(ListTopicsRequest.encode(value).finish()),
+    requestSerialize: (value: ListTopicsRequest): Buffer => serialize(ListTopicsRequest, value),
     requestDeserialize: (value: Buffer): ListTopicsRequest => ListTopicsRequest.decode(value),
-    responseSerialize: (value: ListTopicsResponse): Buffer => Buffer.from(ListTopicsResponse.encode(value).finish()),
+    responseSerialize: (value: ListTopicsResponse): Buffer => serialize(ListTopicsResponse, value),
     responseDeserialize: (value: Buffer): ListTopicsResponse => ListTopicsResponse.decode(value),
   },
   /** Describes a topic. */
@@ -14778,9 +14778,9 @@ export const LogService = {
     path: "/log.v1.Log/GetTopic" as const,
     requestStream: false as const,
     responseStream: false as const,
-    requestSerialize: (value: GetTopicRequest): Buffer => Buffer.from(GetTopicRequest.encode(value).finish()),
+    requestSerialize: (value: GetTopicRequest): Buffer => serialize(GetTopicRequest, value),
     requestDeserialize: (value: Buffer): GetTopicRequest => GetTopicRequest.decode(value),
-    responseSerialize: (value: GetTopicResponse): Buffer => Buffer.from(GetTopicResponse.encode(value).finish()),
+    responseSerialize: (value: GetTopicResponse): Buffer => serialize(GetTopicResponse, value),
     responseDeserialize: (value: Buffer): GetTopicResponse => GetTopicResponse.decode(value),
   },
   /** Lists Kafka's consumer groups by name. */
@@ -14788,9 +14788,9 @@ export const LogService = {
     path: "/log.v1.Log/ListGroups" as const,
     requestStream: false as const,
     responseStream: false as const,
-    requestSerialize: (value: ListGroupsRequest): Buffer => Buffer.from(ListGroupsRequest.encode(value).finish()),
+    requestSerialize: (value: ListGroupsRequest): Buffer => serialize(ListGroupsRequest, value),
     requestDeserialize: (value: Buffer): ListGroupsRequest => ListGroupsRequest.decode(value),
-    responseSerialize: (value: ListGroupsResponse): Buffer => Buffer.from(ListGroupsResponse.encode(value).finish()),
+    responseSerialize: (value: ListGroupsResponse): Buffer => serialize(ListGroupsResponse, value),
     responseDeserialize: (value: Buffer): ListGroupsResponse => ListGroupsResponse.decode(value),
   },
   /** Describes a group's members, and where it stands in each partition. */
@@ -14798,9 +14798,9 @@ export const LogService = {
     path: "/log.v1.Log/GetGroup" as const,
     requestStream: false as const,
     responseStream: false as const,
-    requestSerialize: (value: GetGroupRequest): Buffer => Buffer.from(GetGroupRequest.encode(value).finish()),
+    requestSerialize: (value: GetGroupRequest): Buffer => serialize(GetGroupRequest, value),
     requestDeserialize: (value: Buffer): GetGroupRequest => GetGroupRequest.decode(value),
-    responseSerialize: (value: GetGroupResponse): Buffer => Buffer.from(GetGroupResponse.encode(value).finish()),
+    responseSerialize: (value: GetGroupResponse): Buffer => serialize(GetGroupResponse, value),
     responseDeserialize: (value: Buffer): GetGroupResponse => GetGroupResponse.decode(value),
   },
   /** Sets a group's offsets in all partitions of a topic. Refused while the group has members. */
@@ -14808,9 +14808,9 @@ export const LogService = {
     path: "/log.v1.Log/ResetGroup" as const,
     requestStream: false as const,
     responseStream: false as const,
-    requestSerialize: (value: ResetGroupRequest): Buffer => Buffer.from(ResetGroupRequest.encode(value).finish()),
+    requestSerialize: (value: ResetGroupRequest): Buffer => serialize(ResetGroupRequest, value),
     requestDeserialize: (value: Buffer): ResetGroupRequest => ResetGroupRequest.decode(value),
-    responseSerialize: (value: ResetGroupResponse): Buffer => Buffer.from(ResetGroupResponse.encode(value).finish()),
+    responseSerialize: (value: ResetGroupResponse): Buffer => serialize(ResetGroupResponse, value),
     responseDeserialize: (value: Buffer): ResetGroupResponse => ResetGroupResponse.decode(value),
   },
   /**
@@ -14821,9 +14821,9 @@ export const LogService = {
     path: "/log.v1.Log/CompactLog" as const,
     requestStream: false as const,
     responseStream: false as const,
-    requestSerialize: (value: CompactLogRequest): Buffer => Buffer.from(CompactLogRequest.encode(value).finish()),
+    requestSerialize: (value: CompactLogRequest): Buffer => serialize(CompactLogRequest, value),
     requestDeserialize: (value: Buffer): CompactLogRequest => CompactLogRequest.decode(value),
-    responseSerialize: (value: CompactLogResponse): Buffer => Buffer.from(CompactLogResponse.encode(value).finish()),
+    responseSerialize: (value: CompactLogResponse): Buffer => serialize(CompactLogResponse, value),
     responseDeserialize: (value: Buffer): CompactLogResponse => CompactLogResponse.decode(value),
   },
   /** Starts to remove all records that a key has so far, from every member. */
@@ -14831,9 +14831,9 @@ export const LogService = {
     path: "/log.v1.Log/Erase" as const,
     requestStream: false as const,
     responseStream: false as const,
-    requestSerialize: (value: EraseRequest): Buffer => Buffer.from(EraseRequest.encode(value).finish()),
+    requestSerialize: (value: EraseRequest): Buffer => serialize(EraseRequest, value),
     requestDeserialize: (value: Buffer): EraseRequest => EraseRequest.decode(value),
-    responseSerialize: (value: EraseResponse): Buffer => Buffer.from(EraseResponse.encode(value).finish()),
+    responseSerialize: (value: EraseResponse): Buffer => serialize(EraseResponse, value),
     responseDeserialize: (value: Buffer): EraseResponse => EraseResponse.decode(value),
   },
   /** Lists the erasures of a log, a page at a time. */
@@ -14841,10 +14841,10 @@ export const LogService = {
     path: "/log.v1.Log/ListErasures" as const,
     requestStream: false as const,
     responseStream: false as const,
-    requestSerialize: (value: ListErasuresRequest): Buffer => Buffer.from(ListErasuresRequest.encode(value).finish()),
+    requestSerialize: (value: ListErasuresRequest): Buffer => serialize(ListErasuresRequest, value),
     requestDeserialize: (value: Buffer): ListErasuresRequest => ListErasuresRequest.decode(value),
     responseSerialize: (value: ListErasuresResponse): Buffer =>
-      Buffer.from(ListErasuresResponse.encode(value).finish()),
+      serialize(ListErasuresResponse, value),
     responseDeserialize: (value: Buffer): ListErasuresResponse => ListErasuresResponse.decode(value),
   },
   /**
@@ -14855,10 +14855,10 @@ export const LogService = {
     path: "/log.v1.Log/AcceptDamage" as const,
     requestStream: false as const,
     responseStream: false as const,
-    requestSerialize: (value: AcceptDamageRequest): Buffer => Buffer.from(AcceptDamageRequest.encode(value).finish()),
+    requestSerialize: (value: AcceptDamageRequest): Buffer => serialize(AcceptDamageRequest, value),
     requestDeserialize: (value: Buffer): AcceptDamageRequest => AcceptDamageRequest.decode(value),
     responseSerialize: (value: AcceptDamageResponse): Buffer =>
-      Buffer.from(AcceptDamageResponse.encode(value).finish()),
+      serialize(AcceptDamageResponse, value),
     responseDeserialize: (value: Buffer): AcceptDamageResponse => AcceptDamageResponse.decode(value),
   },
 } as const;
@@ -15788,4 +15788,15 @@ function longToNumber(int64: { toString(): string }): number {
 export interface MessageFns<T> {
   encode(message: T, writer?: BinaryWriter): BinaryWriter;
   decode(input: BinaryReader | Uint8Array, length?: number): T;
+}
+
+let spareWriter: BinaryWriter | undefined;
+
+/** A writer isn't used again if it has failed or grown large. */
+function serialize<T>(type: MessageFns<T>, value: T): Buffer {
+  const writer = spareWriter ?? new BinaryWriter();
+  spareWriter = undefined;
+  const bytes = Buffer.from(type.encode(value, writer).finish());
+  if (bytes.length <= 16384) spareWriter = writer;
+  return bytes;
 }

@@ -1675,9 +1675,9 @@ export const RaftService = {
     path: "/raft.v1.Raft/Exchange" as const,
     requestStream: true as const,
     responseStream: true as const,
-    requestSerialize: (value: ExchangeRequest): Buffer => Buffer.from(ExchangeRequest.encode(value).finish()),
+    requestSerialize: (value: ExchangeRequest): Buffer => serialize(ExchangeRequest, value),
     requestDeserialize: (value: Buffer): ExchangeRequest => ExchangeRequest.decode(value),
-    responseSerialize: (value: ExchangeResponse): Buffer => Buffer.from(ExchangeResponse.encode(value).finish()),
+    responseSerialize: (value: ExchangeResponse): Buffer => serialize(ExchangeResponse, value),
     responseDeserialize: (value: Buffer): ExchangeResponse => ExchangeResponse.decode(value),
   },
   /** Sends a snapshot: the checkpoint of the state machine, then the segments that the caller lacks. */
@@ -1685,10 +1685,10 @@ export const RaftService = {
     path: "/raft.v1.Raft/FetchSnapshot" as const,
     requestStream: false as const,
     responseStream: true as const,
-    requestSerialize: (value: FetchSnapshotRequest): Buffer => Buffer.from(FetchSnapshotRequest.encode(value).finish()),
+    requestSerialize: (value: FetchSnapshotRequest): Buffer => serialize(FetchSnapshotRequest, value),
     requestDeserialize: (value: Buffer): FetchSnapshotRequest => FetchSnapshotRequest.decode(value),
     responseSerialize: (value: FetchSnapshotResponse): Buffer =>
-      Buffer.from(FetchSnapshotResponse.encode(value).finish()),
+      serialize(FetchSnapshotResponse, value),
     responseDeserialize: (value: Buffer): FetchSnapshotResponse => FetchSnapshotResponse.decode(value),
   },
   /**
@@ -1699,9 +1699,9 @@ export const RaftService = {
     path: "/raft.v1.Raft/ReadSegment" as const,
     requestStream: false as const,
     responseStream: false as const,
-    requestSerialize: (value: ReadSegmentRequest): Buffer => Buffer.from(ReadSegmentRequest.encode(value).finish()),
+    requestSerialize: (value: ReadSegmentRequest): Buffer => serialize(ReadSegmentRequest, value),
     requestDeserialize: (value: Buffer): ReadSegmentRequest => ReadSegmentRequest.decode(value),
-    responseSerialize: (value: ReadSegmentResponse): Buffer => Buffer.from(ReadSegmentResponse.encode(value).finish()),
+    responseSerialize: (value: ReadSegmentResponse): Buffer => serialize(ReadSegmentResponse, value),
     responseDeserialize: (value: Buffer): ReadSegmentResponse => ReadSegmentResponse.decode(value),
   },
 } as const;
@@ -1769,4 +1769,15 @@ export const RaftClient = makeGenericClientConstructor(RaftService, "raft.v1.Raf
 export interface MessageFns<T> {
   encode(message: T, writer?: BinaryWriter): BinaryWriter;
   decode(input: BinaryReader | Uint8Array, length?: number): T;
+}
+
+let spareWriter: BinaryWriter | undefined;
+
+/** A writer isn't used again if it has failed or grown large. */
+function serialize<T>(type: MessageFns<T>, value: T): Buffer {
+  const writer = spareWriter ?? new BinaryWriter();
+  spareWriter = undefined;
+  const bytes = Buffer.from(type.encode(value, writer).finish());
+  if (bytes.length <= 16384) spareWriter = writer;
+  return bytes;
 }

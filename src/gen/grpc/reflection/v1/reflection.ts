@@ -718,10 +718,10 @@ export const ServerReflectionService = {
     requestStream: true as const,
     responseStream: true as const,
     requestSerialize: (value: ServerReflectionRequest): Buffer =>
-      Buffer.from(ServerReflectionRequest.encode(value).finish()),
+      serialize(ServerReflectionRequest, value),
     requestDeserialize: (value: Buffer): ServerReflectionRequest => ServerReflectionRequest.decode(value),
     responseSerialize: (value: ServerReflectionResponse): Buffer =>
-      Buffer.from(ServerReflectionResponse.encode(value).finish()),
+      serialize(ServerReflectionResponse, value),
     responseDeserialize: (value: Buffer): ServerReflectionResponse => ServerReflectionResponse.decode(value),
   },
 } as const;
@@ -761,4 +761,15 @@ export const ServerReflectionClient = makeGenericClientConstructor(
 export interface MessageFns<T> {
   encode(message: T, writer?: BinaryWriter): BinaryWriter;
   decode(input: BinaryReader | Uint8Array, length?: number): T;
+}
+
+let spareWriter: BinaryWriter | undefined;
+
+/** A writer isn't used again if it has failed or grown large. */
+function serialize<T>(type: MessageFns<T>, value: T): Buffer {
+  const writer = spareWriter ?? new BinaryWriter();
+  spareWriter = undefined;
+  const bytes = Buffer.from(type.encode(value, writer).finish());
+  if (bytes.length <= 16384) spareWriter = writer;
+  return bytes;
 }
