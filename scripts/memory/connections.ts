@@ -90,10 +90,10 @@ const grpc: Fill = async (target) => {
   for (let at = 0; at < 10; at += 1) await appendOne(target);
 };
 
-/** A call waits for a minute at most, in which a busy machine can't start all 16 384. */
+/** A call waits for a minute at most, in which a busy machine may not start them all. */
 const workers: Fill = async (target) => {
   const { stage } = target;
-  for (let queue = 0; queue < 4; queue += 1) {
+  for (let queue = 0; queue < 16; queue += 1) {
     const [name, session] = [`q${queue}`, await openSession(target)];
     const path = `/logs/default/queues/${name}`;
     await stage.http("PUT", path, { body: { leaseMs: patienceMs } });
@@ -128,7 +128,7 @@ const overload: Fill = async ({ stage, kafkaAddr, atEnd }) => {
 };
 
 export const connectionFills: Readonly<Record<string, Fill>> = {
-  "4000 workers that wait for jobs, 1000 in each queue": workers,
+  "16 000 workers that wait for jobs, 1000 in each queue": workers,
   "4090 HTTP connections, with 2048 streams": http,
   "4090 gRPC connections, with 3071 streams": grpc,
   "the buffers: 1090 writers and readers of 1 MB records, on all ports": overload,

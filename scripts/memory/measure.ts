@@ -17,10 +17,10 @@ import { describeMachine, machineLine } from "../bench/machine/machine.js";
 import { usageOf } from "../bench/machine/usage.js";
 import { connectionFills } from "./connections.js";
 import type { Fill } from "./fill.js";
+import { failureFills } from "./jobs.js";
 import { kafkaFills } from "./kafka.js";
 import { tableFills } from "./tables.js";
 
-const advisedBytes = 1024 * mebibyte;
 const scrapeCount = 5;
 const probe = new URL("../bench/queues/memory-probe.mjs", import.meta.url).href;
 process.env["NODE_OPTIONS"] = `${process.env["NODE_OPTIONS"] ?? ""} --import ${probe}`;
@@ -53,7 +53,7 @@ async function monitor(stage: Stage): Promise<void> {
   }
 }
 
-async function measure(fill: Fill): Promise<{ held: number; peak: number }> {
+async function measure(fill: Fill, advisedBytes: number): Promise<{ held: number; peak: number }> {
   const kafkaAddr = `127.0.0.1:${await freePort()}`;
   const flags = ["--memory-bytes", String(advisedBytes), "--kafka-addr", kafkaAddr];
   const stage = new Stage({ flags, limits: [] }, tmpdir());
@@ -76,7 +76,13 @@ async function measure(fill: Fill): Promise<{ held: number; peak: number }> {
   }
 }
 
-const fills = { nothing: async () => undefined, ...tableFills, ...kafkaFills, ...connectionFills };
+const fills = {
+  nothing: async () => undefined,
+  ...tableFills,
+  ...kafkaFills,
+  ...connectionFills,
+  ...failureFills,
+};
 const pattern = new RegExp(process.argv[2] ?? "");
 const chosen = Object.entries<Fill>(fills).filter(([name]) => pattern.test(name));
 if (chosen.length === 0) throw new Error(`No row matches. Rows:\n${Object.keys(fills).join("\n")}`);
@@ -84,7 +90,8 @@ console.log(`${machineLine(describeMachine(tmpdir()))}\n`);
 console.log("| filled | holds, in MiB | peak, in MiB |\n| --- | ---: | ---: |");
 for (const [name, fill] of chosen) {
   try {
-    const { held, peak } = await measure(fill);
+    const advisedBytes = (name in failureFills ? 2048 : 1024) * mebibyte;
+    const { held, peak } = await measure(fill, advisedBytes);
     console.log(`| ${name} | ${Math.round(held / mebibyte)} | ${Math.round(peak / mebibyte)} |`);
     if (peak > advisedBytes) throw new Error("The node has outgrown the advised memory.");
   } catch (error) {
