@@ -25,6 +25,8 @@ export interface Clock {
    * slept. Setting the wall clock doesn't change it. It's slow, and may be a second off.
    */
   uptimeMs?(): number | undefined;
+  /** The total time in which the event loop didn't wait for events, in milliseconds. */
+  activeMs?(): number;
   /** Calls `fire` once, after at least `delayMs`. The timer doesn't keep the process alive. */
   setTimer(delayMs: number, fire: () => void): Timer;
   /** See `setRoutineTimer`. Only a simulated clock has this. */

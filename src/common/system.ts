@@ -15,6 +15,7 @@ import { WorkBudget } from "./work-budget.js";
 export const systemClock: Clock = {
   now: () => performance.now(),
   wallNow: () => Date.now(),
+  activeMs: systemActiveMs,
   uptimeMs() {
     try {
       return uptime() * 1000;

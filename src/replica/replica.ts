@@ -61,8 +61,8 @@ interface Batch {
 
 /** Keeps an entry quick to apply. */
 const entryWeightMax = 2000;
-/** A leader is busy with this many unanswered writes. A single producer has five at most. */
-const busyWritesMin = 8;
+/** This many unanswered writes are a backlog. A single producer has five at most. */
+const backlogMin = 8;
 
 export class Replica {
   readonly formats: Formats;
@@ -133,13 +133,13 @@ export class Replica {
     // These are the first listeners, so all others find a leader's work started or ended.
     this.onChange(() => this.#leading.follow());
     this.onApplied(() => this.#leading.follow());
-    this.#pace = new Pace(parts.clock, () => this.#isBusy());
+    this.#pace = new Pace(parts.clock, () => this.#hasBacklog());
     this.onApplied(() => this.#pace.follow());
   }
 
-  #isBusy(): boolean {
+  #hasBacklog(): boolean {
     const isUnderWay = this.termAt(this.appliedIndex + 1) !== undefined;
-    return isUnderWay && this.#loop.proposals.pendingCount + this.#changeCount >= busyWritesMin;
+    return isUnderWay && this.#loop.proposals.pendingCount + this.#changeCount >= backlogMin;
   }
 
   /** Starts ticking and listening. */

@@ -1,0 +1,49 @@
+/**
+ * When a leader proposes the writes that it has gathered. They wait only if it has a backlog and is
+ * short of processor time.
+ */
+import { expect, test } from "vitest";
+
+import { Pace } from "../../../src/replica/pace.js";
+import { manualClock } from "../storage/simulated.js";
+
+/** A leader that has just proposed an entry, after it has measured its load. */
+function leader(activeShare: number, hasBacklog: boolean) {
+  const clock = Object.assign(manualClock(), {
+    defer: (run: () => void) => run(),
+    activeMs: (): number => activeShare * clock.now(),
+  });
+  const world = { clock, hasBacklog, ran: "" };
+  const pace = new Pace(clock, () => world.hasBacklog);
+  for (const ms of [0, 0, 100]) {
+    clock.advance(ms);
+    pace.add(() => undefined);
+  }
+  for (const name of "ab") pace.add(() => (world.ran += name));
+  return Object.assign(world, { pace });
+}
+
+test.each([
+  [0.5, true, "ab"],
+  [1, false, "ab"],
+  [0.7, true, ""],
+])("with a load of %d and backlog %s, it proposes %j at once", (share, hasBacklog, ran) => {
+  expect(leader(share, hasBacklog).ran).toBe(ran);
+});
+
+test("later writes don't prolong the wait for an entry that takes long", () => {
+  const world = leader(1, true);
+  world.clock.advance(11);
+  world.pace.add(() => (world.ran += "c"));
+  world.pace.follow();
+  expect(world.ran).toBe("");
+  world.clock.advance(1);
+  expect(world.ran).toBe("abc");
+});
+
+test("the wait ends with the backlog, and leaves no timer", () => {
+  const world = leader(1, true);
+  world.hasBacklog = false;
+  world.pace.follow();
+  expect([world.ran, world.clock.pendingCount]).toEqual(["ab", 0]);
+});
