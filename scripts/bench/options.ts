@@ -51,8 +51,8 @@ Paired runs, in which two systems take turns in short slices:
   --only ROW,…     the small calls are append, last, commit, atomic, update and jobs. Others are
                    single, read, batch, offset, compressed, idempotent, schedule, cancel, delete,
                    zones, regions, and with --set age, heap
-  --rounds N       how often all processes are started (default 4; for age and profiles 1)
-  --seconds N      the time of each side for each row and round (default 4, for age 3)
+  --rounds N       how often all processes are started (default 8; for age and profiles 1)
+  --seconds N      the time of each side for each row and round (default 8, for age 3)
   --warm-calls N   calls before a row is measured (default 10000; expensive rows make fewer)
   --records N      records in the logs that are read by key or offset (default 160000)
   --plant N        plant a slowdown of N % in this build, to check the benchmark
@@ -163,7 +163,7 @@ export function readOptions(): BenchOptions | string {
   if (!isPaired && (values.plant ?? values.profiles) !== undefined) {
     throw new Error("--plant and --profiles need --against, --clients or --set age");
   }
-  const paired = set === "age" ? { rounds: 1, seconds: 3 } : { rounds: 4, seconds: 4 };
+  const paired = set === "age" ? { rounds: 1, seconds: 3 } : { rounds: 8, seconds: 8 };
   const usual = isPaired ? paired : { rounds: roundCount, seconds: values.cloud ? 8 : 2.5 };
   const seconds = amountOf("--seconds", values.seconds, 3600) ?? (values.quick ? 1 : usual.seconds);
   return {
