@@ -132,6 +132,8 @@ function writeDirectly<Request>(
   const bytesMax = base.transport.getOptions?.()["grpc.max_send_message_length"];
   if (bytesMax === undefined) return;
   const usual = call._write.bind(call);
+  const fail = ({ message }: Error): void =>
+    base.cancelWithStatus(status.UNAVAILABLE, `Write error: ${message}`);
   const bodyOf = (message: Request): Buffer | undefined => {
     try {
       return base.finalStatus === null && stream.writable ? call.serialize(message) : undefined;
@@ -150,7 +152,10 @@ function writeDirectly<Request>(
     wire[0] = 0;
     wire.writeUInt32BE(body.length, 1);
     wire.set(body, prefixBytes);
-    // A failed write closes the stream, and grpc-js then ends the call.
-    stream.write(wire, () => done());
+    stream.write(wire, (error) => {
+      // A status that has arrived meanwhile says more, so it gets the chance to come first.
+      if (error) process.nextTick(fail, error);
+      done();
+    });
   };
 }

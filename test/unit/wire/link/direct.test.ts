@@ -1,0 +1,156 @@
+/**
+ * Streams whose messages skip the layers of grpc-js, on real connections. Both ways are mixed, and
+ * must keep the order, the limits and the backpressure.
+ */
+import { once } from "node:events";
+import { setTimeout as pause } from "node:timers/promises";
+
+import { Client, credentials, Metadata, Server, ServerCredentials, status } from "@grpc/grpc-js";
+import type { ChannelOptions, ServerDuplexStream } from "@grpc/grpc-js";
+import { expect, onTestFinished, test, vi } from "vitest";
+
+import { allowFramed, Framed } from "../../../../src/rpc/server/grpc-internals.js";
+import { channelOptions, messageLimits } from "../../../../src/wire/held-channel.js";
+import { carrierOf } from "../../../../src/wire/link/client-internals.js";
+import { callDirectly, innermost, serveDirectly } from "../../../../src/wire/link/direct.js";
+
+const path = "/test/Stream";
+const same = (wire: Buffer): Buffer => wire;
+const method = {
+  ...{ path, requestStream: true, responseStream: true },
+  ...{ requestSerialize: same, requestDeserialize: same },
+  ...{ responseSerialize: same, responseDeserialize: same },
+};
+const patience = { timeout: 20_000 };
+
+interface Setup {
+  readonly options?: ChannelOptions;
+  readonly messageBytesMax?: number;
+  readonly decode?: typeof same;
+  /** Written before the server has accepted the stream. */
+  readonly early?: readonly Buffer[];
+  /** A private field that this version of grpc-js lacks. */
+  readonly missing?: string;
+}
+
+async function connect({ options, messageBytesMax, decode = same, early, missing }: Setup = {}) {
+  const server = new Server(messageLimits({ messageBytesMax }));
+  const [requests, answers]: [Buffer[], Buffer[]] = [[], []];
+  let served!: ServerDuplexStream<Buffer, Buffer | Framed>;
+  const handle = (call: typeof served): void => {
+    served = call;
+    serveDirectly(call);
+    call.on("data", (wire: Buffer) => requests.push(wire)).on("end", () => call.end());
+    call.sendMetadata(new Metadata());
+  };
+  server.addService({ method }, { method: handle });
+  const port = await new Promise<number>((resolve) => {
+    server.bindAsync("127.0.0.1:0", ServerCredentials.createInsecure(), (_, at) => resolve(at));
+  });
+  const all = { ...channelOptions(), ...options };
+  const client = new Client(`127.0.0.1:${port}`, credentials.createInsecure(), all);
+  onTestFinished(() => {
+    client.close();
+    server.forceShutdown();
+  });
+  const call = client.makeBidiStreamRequest(path, same, decode);
+  if (missing) call.on("metadata", () => Reflect.deleteProperty(carrierOf(call), missing));
+  callDirectly(call);
+  call.on("data", (wire: Buffer) => answers.push(wire)).on("error", () => undefined);
+  const code = new Promise((resolve) => call.on("status", (end) => resolve(end.code)));
+  for (const message of early ?? []) call.write(message);
+  await once(call, "metadata");
+  return { call, served, requests, answers, code };
+}
+
+/** Empty and small messages, and some that span several frames of HTTP/2. */
+const mixed = Array.from({ length: 300 }, (_, at) =>
+  Buffer.alloc(at % 17 === 5 ? 20_000 + at : at % 7, at % 3 === 0 ? 0 : at),
+);
+const shown = (all: readonly Buffer[]) => all.map((one) => `${one.length}×${one[0] ?? ""}`);
+
+function framed(message: Buffer): Buffer {
+  const prefix = Buffer.alloc(5);
+  prefix.writeUInt32BE(message.length, 1);
+  return Buffer.concat([prefix, message]);
+}
+
+test.each([
+  [undefined, [0, 0, 0]],
+  ["transport", [1, 0, 1]],
+])("with the missing field %s, the layers of grpc-js see %j messages", async (missing, counts) => {
+  const { call, served, requests, answers } = await connect(missing ? { missing } : {});
+  const decoderOf = (layer: object) => Reflect.get(layer, "decoder") as { write(): unknown };
+  const spies = [
+    vi.spyOn(call.call!, "sendMessageWithContext"),
+    vi.spyOn(decoderOf(innermost(served)), "write"),
+    vi.spyOn(decoderOf(carrierOf(call)), "write"),
+  ];
+  call.write(Buffer.from("ask"));
+  served.write(Buffer.from("answer"));
+  await vi.waitFor(() => expect([requests, answers].join()).toBe("ask,answer"), patience);
+  expect(spies.map(({ mock }) => mock.calls.length)).toEqual(counts);
+  Reflect.set(carrierOf(call), "transport", { getPeerName: () => "" });
+});
+
+test.each([0, 2])(
+  "early writes with compression %d stay ahead, and the end is last",
+  async (how) => {
+    const options = { "grpc.default_compression_algorithm": how };
+    const { call, requests, code } = await connect({ options, early: mixed.slice(5, 50) });
+    for (const message of mixed.slice(50)) call.write(message);
+    call.end();
+    expect(await code).toBe(status.OK);
+    expect(shown(requests)).toEqual(shown(mixed.slice(5)));
+  },
+);
+
+test.each([997, 1_000_000])("keeps the order in chunks of %d bytes, with pauses", async (bytes) => {
+  const { call, served, requests, answers } = await connect();
+  for (const reader of [call, served] as NodeJS.ReadableStream[]) {
+    let count = 0;
+    reader.on("data", () => {
+      if ((count += 1) % 41 > 0) return;
+      reader.pause();
+      setTimeout(() => reader.resume(), 2);
+    });
+  }
+  allowFramed(served);
+  const wire = Buffer.concat(mixed.map(framed));
+  for (let at = 0; at < wire.length; at += bytes) {
+    const chunk = wire.subarray(at, at + bytes);
+    carrierOf(call).http2Stream?.write(chunk);
+    await new Promise((resolve) => served.write(new Framed(chunk), resolve));
+  }
+  await vi.waitFor(() => expect([requests.length, answers.length]).toEqual([300, 300]), patience);
+  expect([shown(requests), shown(answers)]).toEqual([shown(mixed), shown(mixed)]);
+});
+
+test("a reader that has paused gets nothing, and holds up the writer", async () => {
+  const { call, served, requests, answers } = await connect();
+  call.pause();
+  served.pause();
+  served.write(Buffer.from("answer"));
+  for (let at = 0; at < 1000; at += 1) call.write(Buffer.alloc(1000));
+  await pause(300);
+  expect([requests, answers]).toEqual([[], []]);
+  expect(served.readableLength).toBeLessThanOrEqual(served.readableHighWaterMark);
+  expect(call.writableLength).toBeGreaterThan(500);
+});
+
+test.each<readonly [string, Setup]>([
+  ["the server", { messageBytesMax: 10 }],
+  ["the client", { options: { "grpc.max_send_message_length": 10 } }],
+])("a request that is too large for %s is refused", async (_who, setup) => {
+  const { call, requests, code } = await connect(setup);
+  call.write(Buffer.alloc(11));
+  expect([await code, requests]).toEqual([status.RESOURCE_EXHAUSTED, []]);
+});
+
+test("a malformed answer ends the call, and later ones are dropped", async () => {
+  const decode = (wire: Buffer): Buffer => Buffer.of(wire.readUInt8(0));
+  const { served, answers, code } = await connect({ decode });
+  allowFramed(served);
+  served.write(new Framed(Buffer.concat([Buffer.of(), Buffer.of(1)].map(framed))));
+  expect([await code, answers]).toEqual([status.INTERNAL, []]);
+});
