@@ -129,13 +129,13 @@ export function linkedAbort(...given: readonly (AbortSignal | undefined)[]): Lin
 }
 
 /** Waits for a promise, or rejects with the signal's reason if the signal aborts first. */
-export async function unlessAborted<T>(promise: Promise<T>, signal: AbortSignal): Promise<T> {
+export function unlessAborted<T>(promise: Promise<T>, signal: AbortSignal): Promise<T> {
   return new Promise<T>((resolve, reject) => {
     const abort = (): void => reject(signal.reason as Error);
     const forget = onAbort(signal, abort);
     if (signal.aborted) abort();
     // Even after an abort, or a later rejection would end the process as unhandled.
-    promise.then(resolve, reject).finally(forget);
+    promise.then(resolve, reject).then(forget, forget);
   });
 }
 

@@ -80,8 +80,8 @@ export class Listeners<Event extends readonly unknown[]> {
 }
 
 /** Resolves in a later turn of the event loop. Awaiting any other promise may not let it turn. */
-export async function nextTurn(clock: Pick<Clock, "defer">): Promise<void> {
-  await new Promise<void>((resolve) => clock.defer(resolve));
+export function nextTurn(clock: Pick<Clock, "defer">): Promise<void> {
+  return new Promise<void>((resolve) => clock.defer(resolve));
 }
 
 /** How long a loop may run the program's code before timers and I/O get a turn. */

@@ -51,8 +51,8 @@ export class Reads {
     }
   }
 
-  async #waitForAnswer(first: () => void): Promise<void> {
-    await new Promise<void>((resolve, reject) => {
+  #waitForAnswer(first: () => void): Promise<void> {
+    return new Promise<void>((resolve, reject) => {
       this.#gathered.push({ resolve, reject });
       if (this.#gathered.length === 1) first();
     });

@@ -404,9 +404,9 @@ export class Replica {
    *
    * @throws ProglogError cannot-confirm
    */
-  async confirm(): Promise<void> {
-    if (this.#loop.isStopped) throw cannotConfirm();
-    await this.#loop.reads.wait(() => {
+  confirm(): Promise<void> {
+    if (this.#loop.isStopped) return Promise.reject(cannotConfirm());
+    return this.#loop.reads.wait(() => {
       this.#parts.clock.defer(() => {
         const readId = this.#loop.reads.take();
         if (readId !== undefined) this.#loop.dispatch({ type: "read", readId });

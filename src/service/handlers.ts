@@ -169,7 +169,7 @@ const handlers: Handlers<NodeServices> = {
     await catchUp.beforeList();
     return cursors.list(log, logId);
   },
-  changeCursor: async ({ cursors }, request, { signal }) => cursors.change(request, signal),
+  changeCursor: ({ cursors }, request, { signal }) => cursors.change(request, signal),
   async listAllCursors({ cursors, catchUp }, request, { scope }) {
     await catchUp.beforeList();
     return cursors.listAll(request, visibleTo(request, scope));
@@ -179,7 +179,7 @@ const handlers: Handlers<NodeServices> = {
   listQueues: async ({ queues }, request, { scope }) =>
     queues.list(request, visibleTo(request, scope)),
   deleteQueue: async ({ queues }, request) => queues.delete(request),
-  takeJobs: async ({ queues }, request, { signal }) => queues.take(request, signal),
+  takeJobs: ({ queues }, request, { signal }) => queues.take(request, signal),
   settleJobs: async ({ queues }, request) => queues.settle(request),
   listJobs: async ({ queues }, request) => queues.listJobs(request),
   changeJobs: async ({ queues, tickets }, request) =>
@@ -200,8 +200,8 @@ const handlers: Handlers<NodeServices> = {
     const records = recordsOf(services, { log: request.logId, logName: request.log }, scope);
     return services.logs.series.produce(records, request, span);
   },
-  produceAtomics: async ({ logs }, { calls }, { signal }) => logs.atomic.produceEach(calls, signal),
-  readKey: async (services, request, context) =>
+  produceAtomics: ({ logs }, { calls }, { signal }) => logs.atomic.produceEach(calls, signal),
+  readKey: (services, request, context) =>
     readKey(recordsOf(services, request, context.scope), request, context),
   async outcome(services, request, { scope, isForwarded: forwarded = false }) {
     const records = recordsOf(services, request, scope);
@@ -285,7 +285,7 @@ export function nodeCall(
     if (isOutvoted?.() === true && !aboutMembers.has(name)) throw outvoted();
     const leader = operations[name].at === "leader" ? otherLeader() : undefined;
     if (leader === undefined) {
-      const handle = async () => handlers[name](services, request, context);
+      const handle = () => handlers[name](services, request, context);
       return services.tickets.inOrder({ name, request, signal }, handle);
     }
     if (isForwarded === true) throw notLeaderError(leader);
@@ -293,7 +293,7 @@ export function nodeCall(
       peers.call(leader.rpcAddr, ...asked, { signal, isForwarded: true }),
     );
   };
-  return async (name, request, context) => {
+  return (name, request, context) => {
     if (operations[name].waitsForElection !== true) return run(name, request, context);
     const tried = otherLeader()?.id;
     return run(name, request, context).catch(async (error: unknown) => {

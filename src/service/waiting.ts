@@ -20,13 +20,13 @@ export interface WaitLimits {
  *
  * @param subscribe Registers the listener and returns a function that removes it.
  */
-export async function waitForCall(
+export function waitForCall(
   clock: Clock,
   subscribe: (listener: () => void) => () => void,
   limits: WaitLimits,
 ): Promise<WaitEnd> {
   const { timeoutMs, signal } = limits;
-  if (signal?.aborted === true) return "aborted";
+  if (signal?.aborted === true) return Promise.resolve("aborted");
   return new Promise((resolve) => {
     const finish = (end: WaitEnd): void => {
       unsubscribe();

@@ -233,7 +233,7 @@ export class Calls {
     });
   }
 
-  async #ask<N extends ClientName>(
+  #ask<N extends ClientName>(
     name: N,
     request: In<N>,
     limits: Deadline,
@@ -246,7 +246,7 @@ export class Calls {
     return withRetries(
       { clock, route: transport.route(), rules: { kind, isSlow, repeat, tryMsMax, waitMs } },
       { ...limits, deadlineMs: limits.deadlineMs + waitMs },
-      async (server, one) => transport.call(server, name, request, one),
+      (server, one) => transport.call(server, name, request, one),
     );
   }
 

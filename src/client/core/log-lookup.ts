@@ -181,7 +181,7 @@ export class LogLookup {
   }
 
   /** Notes the error of this log's own requests, and adds its context. */
-  async watch<T>(requests: Promise<T>, options: CallOptions, context = this.context): Promise<T> {
+  watch<T>(requests: Promise<T>, options: CallOptions, context = this.context): Promise<T> {
     return requests.catch((error: unknown) => {
       const { signal } = Object(options) as CallOptions;
       // A signal's reason may be about another log.

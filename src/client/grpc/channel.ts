@@ -98,7 +98,7 @@ class NodeChannel implements NodeCalls {
     return recordIn(await this.#connection.ask(logMethods.consume, request, terms));
   }
 
-  readonly call: NodeCalls["call"] = async (...asked) => this.#connection.call(...asked);
+  readonly call: NodeCalls["call"] = (...asked) => this.#connection.call(...asked);
 
   async drop(): Promise<void> {
     await Promise.all([this.#connection.drop(), this.#readers.drop()]);

@@ -147,7 +147,7 @@ export class ClientLog extends LogBase<ConsumedRecord, CursorRecord, StreamValue
       itemOf: (record) => new ConsumedRecord(logRecordOf(record)),
       rowOf,
       inputOf,
-      append: async (...asked) => this.#appendToStream(...asked),
+      append: (...asked) => this.#appendToStream(...asked),
     });
     this.#log = log;
     this.#parts = parts;
@@ -216,7 +216,7 @@ export class ClientLog extends LogBase<ConsumedRecord, CursorRecord, StreamValue
     return promised(() => {
       const apart = this.#apartFor(options);
       if (apart === undefined) return this.#producer().produceBatch(records, options);
-      return apart.run(async (producer) => producer.produceBatch(records, options));
+      return apart.run((producer) => producer.produceBatch(records, options));
     });
   }
 

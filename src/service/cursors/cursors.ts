@@ -310,7 +310,7 @@ export class Cursors implements CursorsService {
     return row;
   }
 
-  async #tryApply(change: CursorChange): Promise<CursorAnswer> {
+  #tryApply(change: CursorChange): Promise<CursorAnswer> {
     return this.#parts.replica.change("cursors", change);
   }
 

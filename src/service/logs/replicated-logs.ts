@@ -306,7 +306,7 @@ export class ReplicatedLogs implements LogsService, LogChanges {
   }
 
   /** Waits until this node has everything that was acknowledged before the call. */
-  async confirm(): Promise<void> {
+  confirm(): Promise<void> {
     return this.#default.confirm();
   }
 
@@ -349,7 +349,7 @@ export class ReplicatedLogs implements LogsService, LogChanges {
   }
 
   /** Confirms that this node still leads. @throws ProglogError `unavailable`, `no-leader` */
-  async confirmLead(): Promise<void> {
+  confirmLead(): Promise<void> {
     return confirmLead(this.#parts.replica, this.confirm());
   }
 }

@@ -618,14 +618,14 @@ export class Dispatcher {
     await Promise.all(entries);
   }
 
-  async #finish(done: readonly Lease[]): Promise<void> {
+  #finish(done: readonly Lease[]): Promise<void> {
     const changeOf = (leases: readonly Lease[]): QueueChange => ({
       type: "done",
       queue: this.queue.queue,
       offsets: leases.map(({ offset }) => offset),
       ...this.events.ofLeases(leases),
     });
-    await this.#settle(done, changeOf, this.events.isOn);
+    return this.#settle(done, changeOf, this.events.isOn);
   }
 
   async #fail(failures: readonly (readonly [Lease, Failure])[]): Promise<void> {

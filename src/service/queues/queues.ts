@@ -105,7 +105,7 @@ export class Queues {
 
   constructor(parts: QueuesParts) {
     const { replica, logs, queueLimits: limits = queueLimits } = parts;
-    const confirmLead = async (): Promise<void> => logs.confirmLead();
+    const confirmLead = (): Promise<void> => logs.confirmLead();
     this.#parts = parts;
     this.#unsubscribe = replica.whileLeading((term, signal) => {
       assert(this.#dispatchers.size === 0, "no dispatcher outlasts its term");

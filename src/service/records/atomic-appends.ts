@@ -100,7 +100,7 @@ export class AtomicAppends {
       if (error instanceof ProglogError) return error;
       throw error;
     };
-    return Promise.all(calls.map(async (call) => this.produce(call, { signal }).catch(asAnswer)));
+    return Promise.all(calls.map((call) => this.produce(call, { signal }).catch(asAnswer)));
   }
 
   #checkParts({ parts }: AtomicRequest): void {

@@ -697,7 +697,7 @@ export class Segment {
   }
 
   /** The piece with an offset, and its unchecked bytes; undefined if no table has it. */
-  async pieceAt(offset: number): Promise<[Piece, Buffer] | undefined> {
+  pieceAt(offset: number): Promise<[Piece, Buffer] | undefined> {
     return this.#reading(async (file) => {
       const piece = await this.findPiece(offset);
       if (piece === undefined) return undefined;
@@ -800,7 +800,7 @@ export class Segment {
   }
 
   /** Keeps the file open during several reads. */
-  async whileOpen<T>(read: () => Promise<T>): Promise<T> {
+  whileOpen<T>(read: () => Promise<T>): Promise<T> {
     return this.#reading(read);
   }
 

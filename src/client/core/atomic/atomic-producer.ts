@@ -300,7 +300,7 @@ export class AtomicProducer<Records extends { readonly length: number }> {
   }
 
   /** Waits for an idle producer, and sends the call with it. */
-  async #inTurn(
+  #inTurn(
     sending: Sending<Records>,
     request: AtomicRequest<Records>,
     limits: Deadline,

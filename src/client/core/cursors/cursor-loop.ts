@@ -116,7 +116,7 @@ export class CursorLoop {
     this.#parts = parts;
     const shared = new SharedMoves(log.calls, async (stretch) => this.#moveOf(stretch));
     this.#moves = new CursorMoves(
-      async (move) => this.#commit(move),
+      (move) => this.#commit(move),
       shared,
       async () => log.calls.nextTask(),
       this.context,
@@ -409,12 +409,12 @@ export class CursorLoop {
   }
 
   /** A loop's moves, renewals and releases do no harm if they are made twice. */
-  async #change(request: CursorRequest, limits: Deadline): Promise<CursorDescription> {
+  #change(request: CursorRequest, limits: Deadline): Promise<CursorDescription> {
     return this.#calls.ask("changeCursor", request, limits, { repeat: "safe" });
   }
 
-  async #move(move: Stretch, timeoutMs?: number): Promise<void> {
-    await this.#calls.within({ timeoutMs }, async (limits) => this.#put(move, limits));
+  #move(move: Stretch, timeoutMs?: number): Promise<unknown> {
+    return this.#calls.within({ timeoutMs }, (limits) => this.#put(move, limits));
   }
 
   async #commit(move: Stretch): Promise<void> {
@@ -426,8 +426,8 @@ export class CursorLoop {
   }
 
   /** Moves the cursor to an offset. Resolves when that is durable. @throws ProglogError */
-  async commit(offset: number): Promise<void> {
-    await this.#calls.attend(this.#moves.commit(offset));
+  commit(offset: number): Promise<void> {
+    return this.#calls.attend(this.#moves.commit(offset));
   }
 
   /**

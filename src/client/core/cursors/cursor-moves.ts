@@ -148,7 +148,7 @@ export class CursorMoves {
   }
 
   /** Runs a function when all earlier turns are over. Later turns wait for it. */
-  async inTurn<T>(run: () => Promise<T>): Promise<T> {
+  inTurn<T>(run: () => Promise<T>): Promise<T> {
     this.#next = undefined;
     const nth = this.#turnCount++;
     const done = this.#last.then(run);

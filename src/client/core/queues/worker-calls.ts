@@ -39,7 +39,7 @@ interface Terms<N> {
 }
 
 /** @throws ProglogError that a retry can't fix; what `requestNow` throws; the signal's reason. */
-export async function persist<N extends "takeJobs" | "settleJobs">(
+export function persist<N extends "takeJobs" | "settleJobs">(
   { calls, signal, onError }: WorkerLine,
   { name, leaseMs, first, onFailure }: Terms<N>,
   requestNow: () => In<N>,

@@ -286,7 +286,7 @@ export class Worker<Job extends AnyJob> implements RunningWorker {
     const max = this.#pace.wanted(room);
     // Jobs that the worker has to give back would still count towards the queue's `startsMax`.
     const isOutdated = (): boolean => (room === 0 ? this.#room > 0 : this.#room < room);
-    const batch = await taker.next(max, async (call) => this.#unless(call, isOutdated));
+    const batch = await taker.next(max, (call) => this.#unless(call, isOutdated));
     if (batch === undefined) return undefined;
     this.#pace.answered(batch);
     this.#resolveReady?.();
@@ -351,7 +351,7 @@ export class Worker<Job extends AnyJob> implements RunningWorker {
   }
 
   /** Waits for a step. Returns undefined if the step is no longer wanted, or the worker leaves. */
-  async #unless<T>(step: Promise<T>, isUnwanted: () => boolean): Promise<T | undefined> {
+  #unless<T>(step: Promise<T>, isUnwanted: () => boolean): Promise<T | undefined> {
     return new Promise((resolve, reject) => {
       this.#wake = () => {
         if (this.#state === "leaving" || isUnwanted()) resolve(undefined);

@@ -278,7 +278,7 @@ export class LogReads {
   }
 
   /** Like `ask`, with one long try. */
-  async askOnce<T>(
+  askOnce<T>(
     limits: Deadline,
     ask: (address: string, limits: CallLimits) => Promise<T>,
   ): Promise<T> {

@@ -99,7 +99,7 @@ export class AtomicRequests {
     const limits = { timeoutMs, deadlineMs, traceparent, signal: stop.signal };
     this.#watch.begin(waiter);
     try {
-      return await sendUnlessOlder(name, request, async (...asked) => node.call(...asked, limits));
+      return await sendUnlessOlder(name, request, (...asked) => node.call(...asked, limits));
     } catch (error) {
       stop.signal.throwIfAborted();
       throw error;
