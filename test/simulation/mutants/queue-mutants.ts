@@ -84,7 +84,7 @@ export const queueMutants: readonly Mutant[] = [
     rule: "R-L5",
     why: "a worker that asks for more jobs gives back those that it still runs",
     file: "src/client/core/queues/taker.ts",
-    find: "Array.from(all, ({ lease }) => lease)",
+    find: "[...all].map(({ lease }) => lease)",
     replace: "[]",
   },
 ];
