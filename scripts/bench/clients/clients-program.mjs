@@ -22,6 +22,14 @@ const tasks = {
   start: async ({ row }) => (await system).rows[row.call]((load = new Load(row))),
   supply: ({ calls }) => load.supply(calls),
   run: ({ calls, isWarmUp }) => load.run(calls, isWarmUp),
+  waste({ microseconds }) {
+    const used = () => {
+      const { user, system } = process.threadCpuUsage?.() ?? process.cpuUsage();
+      return user + system;
+    };
+    const end = used() + microseconds;
+    while (used() < end);
+  },
   end: () => load.end(),
   async heap() {
     setFlagsFromString("--expose-gc");

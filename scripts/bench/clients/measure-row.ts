@@ -14,15 +14,20 @@ export async function fillLogs(side: Side, rows: readonly Pick<Row, "call">[]): 
   await side.settle?.();
 }
 
-function runnerOf({ ask, clientPid, pids }: Side): Runner {
+/** @param percent The slowdown to plant. */
+function runnerOf({ ask, clientPid, pids }: Side, percent: number): Runner {
   const client = processorClock([clientPid]);
   const leader = processorClock([pids.leader]);
   const followers = processorClock(pids.followers);
-  return {
+  const runner: Runner = {
     run: async (calls, isWarmUp) => (await ask("run", { calls, isWarmUp })) as Timed,
     supply: async (calls) => ask("supply", { calls }),
     lap: () => ({ client: client(), leader: leader(), followers: followers() }),
   };
+  if (percent === 0) return runner;
+  const lap = processorClock([clientPid, pids.leader, ...pids.followers]);
+  const waste = async (microseconds: number) => ask("waste", { microseconds });
+  return slowed(runner, { percent, lap, waste });
 }
 
 function profiledPids(sides: readonly Side[], { name, shape }: Row): Record<string, number> {
@@ -46,7 +51,7 @@ export async function measureRow(
   const inOrder = <T>(both: readonly T[]): readonly T[] =>
     round % 2 === 0 ? both : both.toReversed();
   await Promise.all(inOrder(sides).map(async ({ ask }) => ask("start", { row })));
-  const runners = inOrder(sides.map((side, at) => slowed(runnerOf(side), at === 0 ? plant : 0)));
+  const runners = inOrder(sides.map((side, at) => runnerOf(side, at === 0 ? plant : 0)));
   const { shape, perSecond = 0 } = row;
   const callsMin = Math.max(shape.clients * shape.depth, Math.ceil((perSecond * sliceMs) / 1000));
   const calls = Math.ceil(warmCalls * (row.warmShare ?? 1));

@@ -26,7 +26,7 @@ export interface Settings {
   readonly profiles?: string | undefined;
 }
 
-type Task = "fill" | "start" | "supply" | "run" | "heap" | "end";
+type Task = "fill" | "start" | "supply" | "run" | "waste" | "heap" | "end";
 
 export interface Side {
   readonly name: string;

@@ -133,18 +133,25 @@ function pairOf(turns: readonly Turn[], calls: number, idlePerMs: ByRole): Pair 
   });
 }
 
-/** Plants a slowdown: the runner makes this many percent more calls than are counted. */
-export function slowed(runner: Runner, percent: number): Runner {
-  const factor = 1 + percent / 100;
-  let owed = 0;
+interface Plant {
+  readonly percent: number;
+  /** Like `Runner.lap`, for all roles together. */
+  readonly lap: () => number;
+  readonly waste: (microseconds: number) => Promise<unknown>;
+}
+
+/**
+ * Plants a slowdown: each slice wastes a share of its processor time. Extra calls would add less
+ * than their share, because a slice also has fixed costs.
+ */
+export function slowed(runner: Runner, { percent, lap, waste }: Plant): Runner {
   return {
     ...runner,
-    supply: async (calls) => runner.supply(Math.ceil(calls * factor)),
     async run(calls, isWarmUp) {
-      if (isWarmUp === true) return runner.run(calls, true);
-      const made = Math.round(owed + calls * factor);
-      owed += calls * factor - made;
-      return runner.run(made);
+      lap();
+      const timed = await runner.run(calls, isWarmUp);
+      if (isWarmUp !== true) await waste((lap() * percent) / 100);
+      return timed;
     },
   };
 }

@@ -45,9 +45,17 @@ test("a waiting side pays only for the idle cost that the other side doesn't hav
   expect(waitingMicroseconds).toMatchObject({ own: 8, other: 0 });
 });
 
-test("a planted slowdown has its size even if a slice has few calls", async () => {
-  const result = await compare(slowed(system({ callMs: 35 }), 5), system({ callMs: 35 }));
-  expect(result.microseconds.ratio).toBeCloseTo(1.05, 2);
+test("a planted slowdown wastes a share of each slice's own time, after the warm-up", async () => {
+  const runner = system();
+  const wasted: number[] = [];
+  const planted = slowed(runner, {
+    percent: 5,
+    lap: () => Object.values(runner.lap()).reduce((sum, one) => sum + one),
+    waste: async (microseconds) => wasted.push(microseconds),
+  });
+  await planted.run(1000, true);
+  await planted.run(10);
+  expect(wasted).toEqual([50]);
 });
 
 test("the slower side sets the size of a slice", async () => {
