@@ -25,11 +25,13 @@ test("the README has the ratio of processed jobs", () => {
   expect(text).toContain(`${(ours / theirs).toFixed(1)} times as many jobs`);
 });
 
-test("the README has the worst and the best ratio for many small clients", () => {
-  const rows = rowsOf(page, "200 clients");
+test.each(["200 clients", "20 clients"])("the README has the range of ratios for %s", (shape) => {
+  const rows = rowsOf(page, shape);
   expect(rows).not.toEqual([]);
   for (const peer of new Set(rows.map((row) => row[2]))) {
-    const ratios = rows.filter((row) => row[2] === peer).map((row) => Number(row[4]));
+    const ratios = rows
+      .filter((row) => row[2] === peer)
+      .map((row) => Number.parseFloat(row[4] ?? ""));
     const ends = new Set([Math.min(...ratios), Math.max(...ratios)]);
     const range = Array.from(ends, (ratio) => ratio.toFixed(2)).join("–");
     expect(read("README.md").replace(/\s+/g, " ")).toContain(`${range} against ${peer ?? ""}`);
