@@ -53,6 +53,7 @@ test("a planted slowdown wastes a share of each slice's own time, after the warm
     lap: () => Object.values(runner.lap()).reduce((sum, one) => sum + one),
     waste: async (microseconds) => wasted.push(microseconds),
   });
+  await planted.supply(1010);
   await planted.run(1000, true);
   await planted.run(10);
   expect(wasted).toEqual([50]);

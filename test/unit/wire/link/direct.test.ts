@@ -9,6 +9,7 @@ import { Client, credentials, Metadata, Server, ServerCredentials, status } from
 import type { ChannelOptions, ServerDuplexStream } from "@grpc/grpc-js";
 import { expect, onTestFinished, test, vi } from "vitest";
 
+import { present } from "../../../../src/common/assert.js";
 import { allowFramed, Framed } from "../../../../src/rpc/server/grpc-internals.js";
 import { channelOptions, messageLimits } from "../../../../src/wire/held-channel.js";
 import { carrierOf } from "../../../../src/wire/link/client-internals.js";
@@ -82,7 +83,7 @@ test.each([
   const { call, served, requests, answers } = await connect(missing ? { missing } : {});
   const decoderOf = (layer: object) => Reflect.get(layer, "decoder") as { write(): unknown };
   const spies = [
-    vi.spyOn(call.call!, "sendMessageWithContext"),
+    vi.spyOn(present(call.call, "the call has started"), "sendMessageWithContext"),
     vi.spyOn(decoderOf(innermost(served)), "write"),
     vi.spyOn(decoderOf(carrierOf(call)), "write"),
   ];
