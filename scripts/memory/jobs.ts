@@ -1,5 +1,5 @@
 /**
- * Fills the limit on jobs that are dead or behind a retry. Jobs have UUIDs as keys, and errors of
+ * Fills the limits on dead jobs and on jobs behind others. Jobs have UUIDs as keys, and errors of
  * 100 characters. The manual advises twice the usual memory for so many failures.
  */
 import { randomUUID } from "node:crypto";
