@@ -413,8 +413,8 @@ export class CursorLoop {
     return this.#calls.ask("changeCursor", request, limits, { repeat: "safe" });
   }
 
-  #move(move: Stretch, timeoutMs?: number): Promise<unknown> {
-    return this.#calls.within({ timeoutMs }, (limits) => this.#put(move, limits));
+  async #move(move: Stretch, timeoutMs?: number): Promise<void> {
+    await this.#calls.within({ timeoutMs }, (limits) => this.#put(move, limits));
   }
 
   async #commit(move: Stretch): Promise<void> {
