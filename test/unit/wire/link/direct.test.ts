@@ -3,7 +3,6 @@
  * must keep the order, the limits and the backpressure.
  */
 import { once } from "node:events";
-import { setTimeout as pause } from "node:timers/promises";
 
 import { Client, credentials, Metadata, Server, ServerCredentials, status } from "@grpc/grpc-js";
 import type { ChannelOptions, ServerDuplexStream } from "@grpc/grpc-js";
@@ -133,9 +132,11 @@ test("a reader that has paused gets nothing, and holds up the writer", async () 
   served.pause();
   served.write(Buffer.from("answer"));
   for (let at = 0; at < 1000; at += 1) call.write(Buffer.alloc(1000));
-  await pause(300);
+  await vi.waitFor(() => {
+    expect([call.readableLength, served.readableLength]).toEqual([1, served.readableHighWaterMark]);
+    expect(Reflect.get(innermost(served), "stream").readableLength).toBeGreaterThan(0);
+  }, patience);
   expect([requests, answers]).toEqual([[], []]);
-  expect(served.readableLength).toBeLessThanOrEqual(served.readableHighWaterMark);
   expect(call.writableLength).toBeGreaterThan(500);
 });
 
