@@ -2,7 +2,7 @@
  * Streams whose messages skip the layers of grpc-js, on real connections. Both ways are mixed, and
  * must keep the order, the limits and the backpressure.
  */
-import { once } from "node:events";
+import { EventEmitter, once } from "node:events";
 
 import { Client, credentials, Metadata, Server, ServerCredentials, status } from "@grpc/grpc-js";
 import type { ChannelOptions, ServerDuplexStream } from "@grpc/grpc-js";
@@ -155,4 +155,19 @@ test("a malformed answer ends the call, and later ones are dropped", async () =>
   allowFramed(served);
   served.write(new Framed(Buffer.concat([Buffer.of(), Buffer.of(1)].map(framed))));
   expect([await code, answers]).toEqual([status.INTERNAL, []]);
+});
+
+test("a write that fails ends the call", async () => {
+  const { call, code } = await connect();
+  const write = (_wire: Buffer, done: (error: Error) => void) => done(new Error("EPIPE"));
+  Object.assign(present(carrierOf(call).http2Stream, "the stream is open"), { write });
+  call.write(Buffer.from("ask"));
+  expect(await code).toBe(status.UNAVAILABLE);
+});
+
+test("a server's call that lacks a private field keeps the reader of grpc-js", () => {
+  const usual = (): void => undefined;
+  const stream = new EventEmitter().on("data", usual);
+  serveDirectly({ call: { stream, decoder: {}, readQueue: [], listener: {} } });
+  expect(stream.listeners("data")).toEqual([usual]);
 });
