@@ -39,7 +39,7 @@ export interface RunningNode {
    * If `leaveOnTerminate` is set, it leaves the cluster first. Further calls do nothing more.
    */
   close(): Promise<void>;
-  /** Resolves with the reason if the node can't go on, for example after a failed fsync. */
+  /** Resolves with the reason if the node can't continue, for example after a failed fsync. */
   readonly failed: Promise<Error>;
   /** After `close()`: what the backup in the bucket lacks, if the last uploads have failed. */
   readonly backupFault?: string | undefined;

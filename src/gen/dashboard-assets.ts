@@ -1655,347 +1655,347 @@ estMs));u.push({tone:"warn",text:\`Jobs wait \${He(d)}\`})}if(r.length>0){le\
 t d=Math.max(...r.map(f=>f.oldestMs));u.push({tone:"plain",text:\`Limited: j\
 obs wait \${He(d)}\`})}return u}function Zs(e,t){let n=tf(e,t??0);return n==\
 ="deleted"?[{tone:"bad",text:"Unread records deleted"}]:n==="behind"?[{tone:\
-"warn",text:"Reader behind"}]:[]}function br(e){return e.some(({tone:t})=>t=\
-=="bad")?2:Math.min(1,e.length)}function Xs(e){let t=Kr(e,({name:n})=>rt(n))\
-;return new Map([...t].map(([n,o])=>[n,le(o,r=>r.rate??0)]))}function Zr(e,t\
-){return Zs(e,le(e.topics,({topic:n})=>t.get(n)??0))}var Ul={tone:"warn",tex\
-t:"Queue misses partitions"};function nf(e,t,n){let o=Kr(t??[],({log:l})=>rt\
-(l)),r=Kr(n??[],({log:l})=>rt(l)),i=t!==void 0&&n!==void 0;return Array.from\
-(Kr(e,l=>rt(l.name)),([l,a])=>{let[u]=a,d=u.rate===null?null:le(a,y=>y.rate?\
-?0),f=Rh(o.get(l)??[]),p=r.get(l)??[],b=Ys(p,y=>y===l?a.length:1);return{nam\
-e:l,id:u.id,rate:d,slowest:f,isChecked:i,partitions:a.length,records:le(a,y=\
->y.endOffset-y.startOffset),hasHoles:a.some(en),bytes:le(a,y=>y.bytes),conce\
-rns:[...Yr(...p),...b.length>0?[Ul]:[],...f===void 0?[]:Zs(f,d)]}})}function\
- Rh(e){return Array.from(Kr(e,({name:n})=>n).values(),n=>({...n[0],lag:le(n,\
-({lag:o})=>o),deleted:le(n,({deleted:o=0})=>o)})).sort((n,o)=>o.deleted-n.de\
-leted||o.lag-n.lag)[0]}function Kr(e,t){let n=new Map;for(let o of e){let r=\
-t(o),i=n.get(r);i===void 0?n.set(r,[o]):i.push(o)}return n}var Mn={logs:2,cu\
-rsors:2,queues:3,topics:3,details:3,floors:3,formatEntries:3,cursorTerms:3,s\
-eparateProducers:3,describedBackups:3,groups:4,schedules:4,holes:4,wipes:4,b\
-ucket:4,compression:4,newerQueues:4,producerDigests:4,statedFormat:4,uniqueS\
-chedules:5,jobOutcomes:5,provisionalQueues:5,notedJobs:5,bucketNotes:5,losse\
-s:5,atomicAppends:5,recoveries:6,jobOptions:6,chainedAppends:7,newerGroupsRe\
-fused:7,queueEvents:7,keyPages:8};var ei={retentionBytes:{kind:"sizeLimit",f\
-ormat:Mn.logs},retentionMs:{kind:"ageLimit",format:Mn.logs},keys:{kind:"swit\
-ch",format:Mn.logs},compact:{kind:"switch",format:Mn.holes},compactAfterMs:{\
-kind:"duration",format:Mn.holes},tombstoneMs:{kind:"duration",format:Mn.hole\
-s},localBytes:{kind:"sizeLimit",format:Mn.bucket},localMs:{kind:"ageLimit",f\
-ormat:Mn.bucket}},ti=Object.keys(ei),of=ti.filter(e=>ei[e].kind==="switch"),\
-rf=ti.filter(e=>ei[e].kind!=="switch"),fw=ti.filter(e=>ei[e].format>Mn.logs)\
-;function sf(e,t=ti){let n=t.filter(o=>e[o]!==void 0);return Object.fromEntr\
-ies(n.map(o=>[o,e[o]]))}function vr(e){return J(e,async(t,n)=>{let o=await t\
-.json(V(["logs",e])),i=(await t.list(["logs"],{prefix:\`\${e}~\`})).filter((\
-{name:l})=>rt(l)===e);return i.sort((l,a)=>st(l.name)-st(a.name)),er([o,...i\
-],n)})}function Kl(e,...t){return V(["groups","-",...t],{name:e})}function Y\
-l(e){let{compactAfterMs:t,tombstoneMs:n}={...Uo,...e};return[["Compaction",e\
-.compact===!0?"on":"off"],["Compact after",t===0?"no delay":fn(t)],["Tombsto\
-ne retention",fn(n)]]}function lf({log:e,partitions:t,refusal:n}){let[o,r]=o\
-e({count:0}),i=async()=>{let d=[];for(let p of t){let b=await it(...af(p,{wa\
-itMs:0}));d.push({...Re(await b.text()),log:p})}return r({count:o.count+1,pa\
-sses:d}),\`Started to compact \${t.length===1?"":\`all \${k(t.length)} parti\
-tions of \`}\${e.name}.\`},l=e.compact===!0,a=s(ve,{change:i,refusal:n??(l?v\
-oid 0:"Turn compaction on first."),children:"Compact now"}),u=[...Yl(e),...l\
-?Oh(t):[]];return s(re,{id:"compaction",title:"Compaction",tools:a,children:\
-s("div",{class:"card-body",children:[s("p",{class:"note",children:["Compacti\
-on keeps only the newest record of each key. Offsets don't change."," ",s("a\
-",{href:ne({tab:"settings"}),children:"Go to the settings"})]}),s(Pe,{as:"li\
-st",facts:u}),o.passes&&s(Nh,{first:o.passes},o.count)]})})}function Oh(e){l\
-et t=({startOffset:r,compactedOffset:i=0})=>Math.max(r,i),n=le(e,r=>r.endOff\
-set-t(r)),o=["Compacted up to",\`offset \${k(le(e,t))}\`];return[...e.length\
-===1?[o]:[],["Not compacted yet",he(n,"record")]]}function af({name:e,id:t},\
-n){let o=JSON.stringify({...n,logId:t});return[V(["logs",e,"compaction"]),{m\
-ethod:"POST",body:o}]}function Nh({first:e}){let[t,n]=oe(!1),o=J("passes",as\
-ync(u,d=e)=>{let f=[...d];for(let[p,{log:b,offset:y,isDone:x}]of d.entries()\
-){if(x)continue;let T=await u.json(...af(b,{offset:y,waitMs:1e3}));if(f[p]={\
-...T,log:b},!T.isDone)break}return f},{everyMs:200,isPaused:t}),r=o.value??e\
-;!t&&r.every(u=>u.isDone)&&n(!0);let i=le(r,({progress:u})=>u)/r.length,l=Ye\
-(le(r,({log:u})=>u.bytes)),a=Ye(le(r,({bytes:u})=>u));return s(C,{children:[\
-s("p",{id:"pass",role:"status",children:t?\`The pass has ended. The size wen\
-t from \${l} to \${a}.\`:"Compacting\\u2026"}),!t&&s("progress",{"aria-label\
-":"Compacted",value:i,max:1}),o.problem&&s(G,{of:o,what:"the progress"})]})}\
-var uf=Object.fromEntries(of.map(e=>[e,!1])),Lh=Object.fromEntries(rf.map(e=\
->[e,0]));function cf(){let e={fields:cl,values:uf},t=async o=>{let r=An(o,"n\
-ame");return await Zo(V(["logs",r]),Yn(o,e),\`The log \${r}\`),Xe(H(["logs",\
-r])),\`Created the log \${r}.\`},n=s(C,{children:[s(lr,{title:"Name",name:"n\
-ame"}),s(Un,{...e})]});return s(ve,{form:{title:"Create a log",body:n,verb:"\
-Create",submit:t},refusal:vt(void 0,"admin"),isPrimary:!0,children:"Create a\
- log"})}function ni({topic:e}){let t=vr(e),n=vt(e,"admin"),o=t.value?.logs??\
-[],[r]=o;if(r===void 0)return s(G,{of:t,what:"the settings"});let{id:i,reten\
-tionMs:l,retentionBytes:a,keys:u}=r;return s(re,{id:"settings",title:"Settin\
-gs",tools:s(C,{children:[s(jh,{log:r,partitions:o,refusal:n}),s(Ah,{log:r,pa\
-rtitions:o,refusal:n})]}),children:s("div",{class:"card-body",children:[s(df\
-,{log:r,partitions:o}),s(Pe,{as:"list",facts:[["Retention by age",l===0?"no \
-limit":fn(l)],["Retention by size",a===0?"no limit":Ye(a)],["Index by key",u\
-===!0?Dh(o):"off"],...Yl(r),...kc(r,o),["Id",i]]})]})})}function Dh(e){let t\
-=le(e,r=>r.endOffset-(r.indexedOffset??r.endOffset)),n=le(e,({indexBytes:r=0\
-})=>r),o=n>0?\`on, \${Ye(n)} on disk\`:"on";return t>0?\`\${o}; this node st\
-ill has to index \${he(t,"record")}\`:o}function df({log:e,partitions:t}){re\
-turn t.length===1?null:s("p",{children:["These settings apply to each of the\
- ",k(t.length)," partitions of the topic"," ",S(e.name),"."]})}function jh({\
-log:e,partitions:t,refusal:n}){let{name:o,id:r}=e,i={...uf,...Lh,...Uo,...sf\
-(e)},l={fields:cl,values:i},a=async d=>{let f=JSON.stringify(Yn(d,l));return\
- f==="{}"?"Nothing was changed.":(await it(V(["logs",o,"cursors"],{logId:r})\
-).catch(ho),await Ue(V(["logs",o]),{method:"PUT",body:f}),\`Changed the sett\
-ings of \${t.length===1?"":\`all \${k(t.length)} partitions of \`}\${o}.\`)}\
-,u=s(C,{children:[s(df,{log:e,partitions:t}),s(Un,{...l}),s("p",{class:"note\
-",children:"A lower retention deletes the older records permanently. So does\
- compaction, with all but the newest record of each key. Records beyond the \
-local retention stay only in the bucket, if there is one."})]});return s(ve,\
-{form:{title:\`Change the settings of \${S(o)}\`,body:u,verb:"Save",submit:a\
-},refusal:n,label:"Change the settings",children:"Change"})}function Ah({log\
-:{name:e,id:t},partitions:n,refusal:o}){let r=n.length===1?"log":"topic",i=n\
-.length===1?"":\`all \${k(n.length)} partitions with \`,l=le(n,d=>d.endOffse\
-t-d.startOffset),a=async()=>(await Ue(V(["logs",e],{id:t}),{method:"DELETE"}\
-),Xe(H([]),"replace"),\`Deleted the \${r} \${e}.\`),u=s("p",{children:["This\
- deletes ",i,Ms(n),he(l,"record"),", and the ",r,"'s cursors, queues and sch\
-edules. You can't undo it."]});return s(ve,{change:a,refusal:o??(t===0?"The \
-default log can't be deleted.":void 0),question:{title:\`Delete the \${r} \$\
-{S(e)}?\`,body:u,verb:"Delete",name:e},isDangerous:!0,children:["Delete the \
-",r]})}var oi="proglog-job";function ri({attempt:e,addedAtMs:t,startedAtMs:n\
-,endedAtMs:o},r){if(n===void 0)return{waitMs:null,runMs:null};let i=r?.ended\
-AtMs??(e===1?t:void 0);return{waitMs:i===void 0?null:Math.max(0,n-i),runMs:M\
-ath.max(0,o-n)}}function ff({timestampMs:e,headers:t},{offset:n,endedAtMs:o}\
-,r){return e>o&&t?.[oi]!==\`\${r}/\${n}\`}var Zl=2e4,$h=2e3,Eh=12*2**20;asyn\
-c function pf(e,{queueId:t,fromMs:n,toMs:o},r){let i=\`timestamp:\${new Date\
-(n).toISOString()}\`,{messages:l,startOffset:a,endOffset:u}=Re(await e({from\
-:i,limit:1})),d=l[0]?.offset??u,f=Math.max(d,u-Zl),p=r!==void 0&&r.next<=u?r\
-:void 0,b=p?.held.filter(({offset:M})=>M>=f)??[],y=Math.max(f,p?.next??0);fo\
-r(let M=Eh;y<u&&M>0;){let N=await e({from:y,limit:Math.min($h,u-y)}),_=Re(N)\
-;if(_.next<=y)break;b.push(..._.messages.map(j=>Vh(j,t))),[y,M]=[_.next,M-N.\
-length]}let x=b.at(-1)?.atMs??o,T=f>d||y<u?"limit":f===a?"start":void 0;retu\
-rn{held:b,next:y,gap:T,fromMs:T===void 0?n:b[0]?.atMs??o,toMs:y<u?x:Math.max\
-(x,o)}}function Vh({offset:e,timestamp:t,headers:n,message:o},r){let{error:i\
-,worker:l,result:a,...u}=Object(o),d=n?.[oi]===\`\${r}/\${u.offset}\`;return\
-{offset:e,atMs:Date.parse(t),...d&&Number.isFinite(u.endedAtMs)&&{event:u}}}\
-function gf({held:e,fromMs:t,toMs:n},{spanMs:o,stepMs:r}){let i=Math.floor((\
-n-o)/r)*r,l=Array.from({length:o/r+1},()=>[]),a=new Map;for(let{atMs:f,event\
-:p}of e){if(p===void 0)continue;let b=ri(p,a.get(p.offset));l[Math.floor((f-\
-i)/r)]?.push({outcome:p.outcome,...b}),a.set(p.offset,p)}let u=l.flat();if(u\
-.length===0)return;let d=f=>({total:f(u),points:l.map((p,b)=>{let y=i+b*r;re\
-turn{atMs:y,values:y+r<=t?[null,null]:f(p)}})});return{ends:d(f=>[f.filter((\
-{outcome:p})=>p==="done").length,f.filter(({outcome:p})=>p==="retry"||p==="d\
-ead").length]),waiting:d(f=>mf(f.flatMap(({waitMs:p})=>p??[]))),running:d(f=\
->mf(f.flatMap(({runMs:p})=>p??[])))}}function mf(e){return e.sort((t,n)=>t-n\
-),[.5,.95].map(t=>e[Math.ceil(t*e.length)-1]??null)}var si={hour:{spanMs:36e\
-5,stepMs:6e4,step:"minute"},day:{spanMs:864e5,stepMs:18e5,step:"half hour"}}\
-,hf={keys:!0,retentionMs:7*si.day.spanMs},Fh=[["Done","green"],["Failed","re\
-d"]],Ih=[["Median","blue"],["p95","amber"]];function yf({queue:e,log:t}){let\
- n=te.value.query.period==="day"?"day":"hour",{spanMs:o,step:r}=si[n],i=J(\`\
-\${t} \${n}\`,async(f,p)=>{let b=async x=>f.text(V(["logs",t,"data"],{...x,c\
-onsistency:"local"})),y=Mu();return pf(b,{queueId:e.id,fromMs:y-o,toMs:y},p)\
-},{everyMs:5e3,everyMsMax:12e4}),l=i.value,a=Ht(()=>l&&gf(l,si[n]),[l]),u=\`\
-the last \${n}\`,d={period:u,lines:Ih,format:He};return l===void 0&&i.proble\
-m?s(G,{of:i,what:"the events"}):s("div",{id:"trends",children:[s("div",{clas\
-s:"row",children:[s("nav",{class:"switch","aria-label":"Period of the plots"\
-,children:Object.keys(si).map(f=>s("a",{href:ne({period:f}),"aria-current":f\
-===n?"true":void 0,children:["Last ",f]}))}),s("span",{class:"note",children\
-:[l===void 0&&"Loading\\u2026",l&&!a&&l.gap!=="limit"&&\`No events in \${u}.\
-\`,a&&l?.gap==="start"&&\`The oldest event is from \${Dn(l.fromMs)}. \`,a&&\`\
-Each point is one \${r}. Waiting includes delays and backoff.\`]})]}),s(G,{o\
-f:i,what:"the events"}),l?.gap==="limit"&&s("p",{class:"notice warn",childre\
-n:[s("strong",{children:["This doesn't cover the whole ",n,"."]})," The page\
- reads at most"," ",k(Zl)," events of the log ",S(t),". It has those from","\
- ",Dn(l.fromMs)," to ",Dn(l.toMs),"."]}),a&&s("div",{class:"trio",children:[\
-s(hn,{title:"Attempts",period:u,lines:Fh,format:Jt,...a.ends}),s(hn,{title:"\
-Waiting",...d,...a.waiting}),s(hn,{title:"Running",...d,...a.running})]})]})\
-}function ii(e){return s("div",{id:"events-offer",class:"row",children:[s("s\
-pan",{class:"note",children:"With events, you see each job's attempts, and p\
-lots of the last hour and day."}),s(qh,{...e})]})}async function bf({log:e,n\
-ame:t,id:n},o){let r=JSON.stringify({id:n,events:o});await Ue(V(["logs",e,"q\
-ueues",t]),{method:"PUT",body:r})}function qh({queue:e,refusal:t}){let n=asy\
-nc r=>{let i=An(r,"events"),l=V(["logs",i]);return await it(l).catch(async a\
-=>ht(a).code==="unknown-log"?Zo(l,hf,\`The log \${i}\`):ho(a)),await bf(e,i)\
-,\`From now on, each attempt has an event in the log \${i}.\`},o=s(C,{childr\
-en:[s("p",{children:"The end of each attempt appends a record to another log\
-. Earlier attempts get none."}),s("label",{children:["Log for the events",s(\
-"input",{name:"events",type:"text",required:!0,spellcheck:!1,autocapitalize:\
-"off",defaultValue:\`\${e.log.replace(/[^\\w.-]/g,"-")}-events\`})]}),s("p",\
-{class:"note",children:["It needs an index by key. A missing log is created,\
- and keeps its records for"," ",He(hf.retentionMs),". That needs the admin p\
-ermission."]})]});return s(ve,{form:{title:"Turn on events",body:o,verb:"Tur\
-n on",submit:n},refusal:t,children:"Turn on events"})}function vf({queue:e,r\
-efusal:t}){return s(ve,{change:async()=>bf(e,null).then(()=>"Turned off the \
-events."),question:{title:"Turn off events?",body:s("p",{children:"Later att\
-empts get no event. The log keeps the events that it has."}),verb:"Turn off"\
-},refusal:t,children:"Turn off events"})}var Hh=20,{events:C_,...wf}={...Ku,\
-...ll};function li(e){let t={fields:dl,values:wf},n=async r=>{let[i,l]=[e.lo\
-g?.name??An(r,"log"),An(r,"name")],a=fe(r,"from"),u=a==="offset"?Number(fe(r\
-,"offset")):a,d=["logs",i,"queues",l],f={...Yn(r,t),from:u,logId:e.log?.id};\
-return await Zo(V(d),f,\`The queue \${l}\`),Xe(H(d)),\`Created the queue \${\
-l}.\`},o=s(C,{children:[s(Jh,{...e}),s(lr,{title:"Name",name:"name"}),s(zh,{\
-}),s(Un,{...t})]});return s(ve,{form:{title:"Create a queue",body:o,verb:"Cr\
-eate",submit:n},refusal:vt(e.log?.name),isPrimary:e.log===void 0,children:"C\
-reate a queue"})}function Jh({log:e,logs:t}){let[n,o]=oe(""),r=e??t.find(({n\
-ame:l})=>l===n.trim()),i=t.filter(({name:l})=>l.includes(n)).slice(0,Hh);ret\
-urn s(C,{children:[e===void 0&&s("label",{children:["Log",s("input",{name:"l\
-og",list:"log-names",required:!0,spellcheck:!1,autocapitalize:"off",onInput:\
-l=>o(l.currentTarget.value)})]}),s("datalist",{id:"log-names",children:i.map\
-(({name:l})=>s("option",{value:l}))}),r?.partitions!==void 0&&s("p",{class:"\
-notice warn",role:"status",children:["The queue gets only the records of par\
-tition ",st(r.name),". The topic"," ",S(rt(r.name))," has ",k(r.partitions),\
-" partitions, and each needs its own queue."]})]})}function zh(){let[e,t]=oe\
-(!1);return s("div",{class:"settings",children:[s("label",{children:["First \
-job",s("select",{name:"from",onChange:n=>t(n.currentTarget.value==="offset")\
-,children:[s("option",{value:"earliest",children:"the oldest record"}),s("op\
-tion",{value:"latest",children:"the next new record"}),s("option",{value:"of\
-fset",children:"at an offset"})]})]}),e&&s("label",{children:["Offset",s("in\
-put",{name:"offset",type:"number",min:0,required:!0})]})]})}function _f(e){l\
-et{queue:t}=e,{only:n,activeMax:o,startsMax:r,startsPerMs:i}={...ll,...t},l=\
-\`\${k(r)} in \${He(i)}\`,a=s(C,{children:[s(Wh,{...e}),t.events!=null&&s(vf\
-,{...e}),s(Qh,{...e})]});return s(re,{id:"settings",title:"Settings",tools:a\
-,children:s("div",{class:"card-body",children:s(Pe,{as:"list",facts:[["Attem\
-pts",k(t.attempts)],["Initial backoff",He(t.backoffMs)],["Maximum backoff",H\
-e(t.backoffMsMax)],["Lease",He(t.leaseMs)],["Dead job retention",He(t.deadMs\
-)],["Order",t.order==="key"?"by key":"none"],["Jobs run per key",n==="newest\
-"?"only the newest":"all"],["Concurrency limit",o===0?"no limit":k(o)],["Rat\
-e limit",r===0?"no limit":l],["Priorities",t.priorities===!0?"on":"off"],["E\
-vents",t.events==null?"off":s("a",{href:H(["logs",t.events]),children:S(t.ev\
-ents)})],["Id",t.id]]})})})}function Wh({queue:e,refusal:t}){let{log:n,name:\
-o,id:r,workers:i,events:l,...a}=e,u={fields:dl,values:{...wf,...a}},d=async \
-p=>{let b=Yn(p,u);if(Object.keys(b).length===0)return"Nothing was changed.";\
-let y=JSON.stringify({...b,id:r});return await Ue(V(["logs",n,"queues",o]),{\
-method:"PUT",body:y}),\`Changed the settings of \${o}.\`},f=s(Un,{...u});ret\
-urn s(ve,{form:{title:\`Change the settings of \${S(o)}\`,body:f,verb:"Save"\
-,submit:d},refusal:t,label:"Change the settings",children:"Change"})}functio\
-n Qh({queue:e,refusal:t}){let{log:n,name:o,id:r,waiting:i,active:l,delayed:a\
-,dead:u}=e,d=async()=>(await Ue(V(["logs",n,"queues",o],{id:r}),{method:"DEL\
-ETE"}),Xe(H(["logs",n],{tab:"queues"}),"replace"),\`Deleted the queue \${o}.\
-\`),f=s("p",{children:["The queue has ",he(i+l+a+u,"unfinished job"),". The \
-records stay in the log ",S(n),". A worker that starts later may create the \
-queue again, and then gets jobs that were already done."]});return s(ve,{cha\
-nge:d,refusal:t,question:{title:\`Delete the queue \${S(o)}?\`,body:f,verb:"\
-Delete",name:o},isDangerous:!0,children:"Delete the queue"})}var Bh={tone:"p\
-lain",text:"Still counting"},xf=[["Waiting",({waiting:e})=>e],["Active",({ac\
-tive:e})=>e],["Delayed",({delayed:e})=>e],["Dead",({dead:e})=>e],["Done",({d\
-one:e})=>e],["Workers",({workers:e})=>e.length]];function Gh(e){let t=n=>Yr(\
-n).concat(e.has(n)?Ul:[]);return[{title:"Name",cell:({log:n,name:o})=>s(C,{c\
-hildren:[s("a",{href:H(["logs",n,"queues",o]),children:S(o)}),s("span",{clas\
-s:"sub",children:S(n)})]}),rank:({name:n})=>n},{title:"Status",kind:"wide",c\
-ell:n=>s(tn,{of:t(n).concat(n.counting?Bh:[])}),rank:n=>br(t(n))},...xf.map(\
-([n,o])=>({title:n,kind:"number",cell:r=>k(o(r)),rank:o}))]}function Xr(e){l\
-et t=e===void 0?["queues"]:["logs",e,"queues"];return J(t.join("/"),async n=\
->n.list(t))}function Xl(e){return xf.map(([t,n])=>{let o=e&&le(e,n);return[t\
-,ge(o,k),t==="Dead"&&!!o&&"bad"]})}function kf({logs:e}){let t=Xr();return s\
-(C,{children:[s(Je,{title:"Queues",children:s(li,{logs:e})}),s(Pe,{as:"tiles\
-",facts:Xl(t.value)}),s(ea,{queues:t,logs:e})]})}function ea(e){let{queues:t\
-,logs:n=[],tools:o}=e,r=new Map(n.map(({name:l,partitions:a})=>[rt(l),a])),i\
-=Ys(t.value??[],l=>r.get(l)??1);return s(C,{children:[s(G,{of:t,what:"the qu\
-eues"}),s(_t,{title:"All queues",columns:Gh(new Set(i)),tools:o,rows:t.value\
-,hasFailed:t.problem!==void 0,idOf:({id:l})=>l,textOf:({log:l,name:a})=>\`\$\
-{l}/\${a}\`,order:"Status",empty:"There are no queues. Create one, or start \
-a worker."})]})}var Pf=({records:e})=>e,Sf=({slowest:e})=>e?.lag??-1,Uh=[{ti\
-tle:"Name",cell:({name:e,partitions:t})=>s(C,{children:[s("a",{href:H([t>1?"\
-topics":"logs",e]),children:S(e)}),t>1&&s("span",{class:"sub",children:he(t,\
-"partition")})]}),rank:({name:e})=>e},{title:"Status",kind:"wide",cell:({con\
-cerns:e,isChecked:t})=>t||e.length>0?s(tn,{of:e}):"\\u2013",rank:e=>br(e.con\
-cerns)*1e15+(e.concerns.length>0?Sf(e):0)},{title:"Records/s",kind:"number",\
-cell:({rate:e})=>ge(e,Jt),rank:({rate:e})=>e??0},{title:"Records",kind:"numb\
-er",cell:e=>Ss(e.records,e.hasHoles),rank:Pf},{title:"Size",kind:"number",ce\
-ll:({bytes:e})=>Ye(e),rank:({bytes:e})=>e},{title:"Slowest consumer",kind:"l\
-ong",cell:({slowest:e})=>e?s(Kh,{cursor:e}):"\\u2013"},{title:"Lag",kind:"nu\
-mber",cell:({slowest:e})=>ge(e?.lag,k),rank:Sf}];function Kh({cursor:e}){let\
-{log:t,name:n,group:o}=e,r=o===void 0?H(["logs",t],{tab:"cursors"}):H(["grou\
-ps",o]);return s("a",{href:r,children:S(o??n)})}function Mf({logs:e}){let t=\
-J("cursors",async u=>u.list(["cursors"]),{isPaused:e.value===void 0}),n=Xr()\
-,o=Ht(()=>e.value&&nf(e.value.logs,t.value,n.value),[e.value,t.value,n.value\
-]),r=t.value&&o?.filter(({concerns:u})=>u.length>0).length,i=t.value&&le(t.v\
-alue,u=>u.lag),l=o?.some(u=>u.hasHoles)===!0,a=n.value&&le(n.value,u=>u.dead\
-);return s(C,{children:[s(Je,{title:"Logs",children:s(cf,{})}),s(G,{of:e,wha\
-t:"the logs"}),s(G,{of:t,what:"the cursors"}),s(G,{of:n,what:"the queues"}),\
-s("div",{class:"summary",children:[s(Pe,{as:"tiles",facts:[["Logs",ge(o?.len\
-gth,k)],[Go(l),ge(o&&le(o,Pf),k)],["Size",ge(o&&le(o,({bytes:u})=>u),Ye)],["\
-Need attention",ge(r,k),!!r&&"warn"],["Total lag",ge(i,k)],["Dead jobs",ge(a\
-,k),!!a&&"bad"]]}),s(ta,{title:"Appends to all logs",of:e.value})]}),s(_t,{t\
-itle:"All logs",columns:Uh,rows:o,hasFailed:e.problem!==void 0,idOf:({id:u})\
-=>u,textOf:({name:u,slowest:d})=>\`\${u} \${d?.group??d?.name??""}\`,order:"\
-Status",empty:"There are no logs that you may read."}),s(_c,{})]})}function \
-ta(e){let t=[["Records/s","blue"]];return s(hn,{title:e.title,lines:t,points\
-:e.of?.points,format:Jt})}var Yh=1e3,Zh=5e3;function Cf(e){let{status:t}=e,n\
-=qr(t===void 0);if(t===void 0)return s(Je,{title:"Cluster"});let{tone:o,titl\
-e:r,text:i}=Ns(t),l=t.readOnly||t.leader===null;return s(C,{children:[s(Je,{\
-title:"Cluster",children:s("span",{class:"note",children:["Id ",s("code",{ch\
-ildren:t.clusterId??"none yet"})]})}),s("p",{id:"verdict",class:\`notice \${\
-o}\`,children:[s("strong",{children:[r,"."]})," ",S(i)]}),s(Pe,{as:"tiles",f\
-acts:[["Leader",S(t.leader?.name??"none")],["Writes",l?"refused":"accepted",\
-l&&"bad"],["Term",k(t.term)],["Commit index",k(t.commitIndex)],["Applied ind\
-ex",k(t.appliedIndex)],["Default log's end",k(t.endOffset)]]}),s(ey,{status:\
-t}),s("div",{class:"pair",children:[s(ta,{title:"Appends to all logs",of:e.l\
-ogs.value}),s(ny,{status:t})]}),s(xc,{of:n}),s(Hr,{findings:n?.findings??[]}\
-)]})}var ai=({node:e},t)=>t===e.id&&e.name===Yo.value;function Tf(e){let t=H\
-u(e.httpAddr,location);return t===void 0?s(C,{children:S(e.name)}):s("a",{hr\
-ef:t,children:S(e.name)})}function na(e){return e!==null?s(C,{children:k(e)}\
-):s("span",{class:"note",children:"unknown"})}var Xh=[{title:"Role",cell:({r\
-ole:e,voter:t})=>s(C,{children:[s("span",{class:\`chip \${e}\`,children:e}),\
-s("span",{class:"sub",children:t?"voter":"no vote"})]})},{title:"Health",cel\
-l:({alive:e,lastContactMs:t})=>s(C,{children:[s(Oe,{tone:e?"good":"bad",chil\
-dren:e?"reachable":"unreachable"}),s("span",{class:"sub",children:t===null?"\
-":t===0?"now":\`\${He(t)} ago\`})]})},{title:"Lag in entries",kind:"number",\
-cell:({lag:e})=>(e??0)<Yh?na(e):s("b",{class:"warn",children:na(e)})},{title\
-:"Match index",kind:"number",cell:({matchIndex:e})=>na(e)},{title:"gRPC addr\
-ess",cell:({rpcAddr:e})=>s("code",{children:S(e)})}];function ey({status:e})\
-{let{members:t,node:n,leader:o,source:r}=e,i=\`As only \${S(n.name)} sees th\
-em, because it has no contact with a leader\`,l=r==="leader"?"As the leader \
-sees them":i,a=ai(e,o?.id)?"As this node, the leader, sees them":l;return s(\
-re,{id:"members",title:"Members",tools:s("span",{class:"note",children:a}),c\
-hildren:s(et,{title:"Members",columns:[{title:"Member",cell:d=>{let f=Object\
-.entries(d.tags??{}).map(p=>p.join("="));return s(C,{children:[ai(e,d.id)?S(\
-d.name):s(Tf,{...d}),ai(e,d.id)&&s("span",{class:"note",children:" this node\
-"}),s("code",{class:"sub",children:S([d.httpAddr,...f].join(" "))})]})}},...\
-Xh],rows:t.toSorted((d,f)=>d.name.localeCompare(f.name,"en",{numeric:!0})),i\
-dOf:({id:d})=>d,empty:"This node doesn't belong to a cluster yet."})})}funct\
-ion ty(e,t){let n={atMs:Ge.wallNow(),histogram:Nu(e)},{samples:o=[],points:r\
-}=t??{},i=o.filter(u=>u.atMs>=n.atMs-Zh),l=i[0]??o.at(-1),a=[.5,.99].map(u=>\
-Lu(l?.histogram,n.histogram,u)).map(u=>u&&u*1e3);return{samples:[...i,n],poi\
-nts:yo(r,{atMs:n.atMs,values:a})}}function ny({status:e}){let{leader:t}=e,n=\
-ai(e,t?.id),{value:o,problem:r}=J("metrics",async(l,a)=>ty(await l.text("met\
-rics"),a),{hasRates:!0,weight:4,isPaused:!n});return s(hn,{title:"Append lat\
-ency",lines:[["p50","blue"],["p99","amber"]],points:o?.points,format:He,chil\
-dren:[n?r?.message??"Appends that this node answered, estimated from buckets\
-.":"Only the leader measures appends.",!n&&t&&s(C,{children:[" See ",s(Tf,{.\
-..t}),"."]})]})}var Rf=5,oy={stable:"good",rebalancing:"warn",empty:"plain"}\
-;function oa(e=""){return J(e,async t=>t.list(["groups"],{topic:e}))}functio\
-n ra({state:e}){return s(Oe,{tone:oy[e],children:e})}function Of({logs:e}){r\
-eturn s(C,{children:[s(Je,{title:"Consumer groups"}),s(sa,{groups:oa(),logs:\
-e})]})}function sa(e){let{groups:t}=e,n=Xs(e.logs);return s(C,{children:[s(G\
-,{of:t,what:"the groups"}),s(_t,{title:"All consumer groups",columns:[{title\
-:"Name",cell:({name:r})=>s("a",{href:H(["groups",r]),children:S(r)}),rank:({\
-name:r})=>r},{title:"Status",kind:"wide",cell:r=>s(tn,{of:Zr(r,n)}),rank:r=>\
-br(Zr(r,n))},{title:"State",cell:({state:r})=>s(ra,{state:r})},{title:"Membe\
-rs",kind:"number",cell:({memberCount:r})=>k(r),rank:({memberCount:r})=>r},{t\
-itle:"Lag",kind:"number",cell:r=>s(rr,{...r}),rank:({lag:r})=>r},{title:"Top\
-ics",kind:"long",cell:({topics:r})=>s(ry,{topics:r})}],rows:t.value,hasFaile\
-d:t.problem!==void 0,idOf:({name:r})=>r,textOf:({name:r,topics:i})=>[r,...i.\
-map(({topic:l})=>l)].join(" "),order:"Status",empty:"There are no groups. A \
-group appears when a Kafka consumer joins it."})]})}function ry({topics:e}){\
-let t=e.length-Rf;return s("span",{class:"row",children:[e.slice(0,Rf).map((\
-{topic:n})=>s("a",{href:H(["topics",n]),children:S(n)})),t>0&&s("span",{clas\
-s:"note",children:["and ",k(t)," more"]}),e.length===0&&"\\u2013"]})}functio\
-n Nf(e){let t=Kl(e.name),n=J(t,async i=>i.json(t)),o=n.problem?.code==="unkn\
-own-cursor",r=o?void 0:n.value;return s(C,{children:[s(Je,{title:e.name,abov\
-e:[["Consumer groups",H(["groups"])]],beside:r&&s(tn,{of:Zr(r,Xs(e.logs))})}\
-),s(G,{of:o?{problem:n.problem}:n,what:"this group"}),r&&s(sy,{group:r})]})}\
-function sy({group:e}){let{state:t,memberCount:n,topics:o,partitions:r,lag:i\
-,deleted:l=0}=e,a=te.value.query.tab==="members"?"members":"lag";return s(C,\
-{children:[s(Pe,{as:"tiles",facts:[["State",s(ra,{state:t})],["Members",k(n)\
-],["Topics",k(o.length)],["Partitions",k(r.length)],["Lag",k(i)],["Deleted u\
-nread",k(l),l>0&&"bad"]]}),s(Bn,{current:a,tabs:[["lag","Lag"],["members","M\
-embers",k(n)]]}),a==="lag"&&s(iy,{group:e}),a==="lag"&&s(ly,{group:e}),a==="\
-members"&&s(ay,{group:e})]})}function iy({group:e}){let t=vt();return s(re,{\
-id:"topics",title:"Topics",children:s(et,{title:"Topics",columns:[{title:"To\
-pic",cell:({topic:o})=>s("a",{href:H(["topics",o]),children:S(o)})},{title:"\
-Lag",kind:"number",cell:({lag:o})=>k(o)},{title:"Actions",kind:"actions",cel\
-l:({topic:o})=>s(cy,{group:e,topic:o,refusal:t})}],rows:e.topics,idOf:({topi\
-c:o})=>o,empty:"The group hasn't read a topic yet."})})}function ly({group:e\
-}){let t=new Map(e.members.map(o=>[o.id,o]));return s(_t,{title:"Partitions"\
-,columns:[{title:"Name",cell:({topic:o,partition:r,log:i,offset:l})=>s(C,{ch\
-ildren:[s("a",{href:H(["logs",i],{from:l??""}),children:["Partition ",r]}),s\
-("span",{class:"sub",children:S(o)})]}),rank:({topic:o,partition:r})=>\`\${o\
-} \${r}\`},{title:"Offset",kind:"number",cell:({offset:o})=>ge(o,k)},{title:\
-"End offset",kind:"number",cell:({endOffset:o})=>k(o)},{title:"Lag",kind:"nu\
-mber",cell:o=>s(rr,{...o}),rank:({lag:o})=>o??-1},{title:"Member",kind:"long\
-",cell:({member:o})=>S(t.get(o??"")?.clientId||(o??"\\u2013"),200)},{title:"\
-Last moved",kind:"tight",cell:({movedAt:o})=>o===null?"\\u2013":s(wt,{at:o})\
-}],rows:e.partitions,idOf:({log:o})=>o,textOf:({log:o,member:r})=>\`\${o} \$\
+"warn",text:"Consumer behind"}]:[]}function br(e){return e.some(({tone:t})=>\
+t==="bad")?2:Math.min(1,e.length)}function Xs(e){let t=Kr(e,({name:n})=>rt(n\
+));return new Map([...t].map(([n,o])=>[n,le(o,r=>r.rate??0)]))}function Zr(e\
+,t){return Zs(e,le(e.topics,({topic:n})=>t.get(n)??0))}var Ul={tone:"warn",t\
+ext:"Queue misses partitions"};function nf(e,t,n){let o=Kr(t??[],({log:l})=>\
+rt(l)),r=Kr(n??[],({log:l})=>rt(l)),i=t!==void 0&&n!==void 0;return Array.fr\
+om(Kr(e,l=>rt(l.name)),([l,a])=>{let[u]=a,d=u.rate===null?null:le(a,y=>y.rat\
+e??0),f=Rh(o.get(l)??[]),p=r.get(l)??[],b=Ys(p,y=>y===l?a.length:1);return{n\
+ame:l,id:u.id,rate:d,slowest:f,isChecked:i,partitions:a.length,records:le(a,\
+y=>y.endOffset-y.startOffset),hasHoles:a.some(en),bytes:le(a,y=>y.bytes),con\
+cerns:[...Yr(...p),...b.length>0?[Ul]:[],...f===void 0?[]:Zs(f,d)]}})}functi\
+on Rh(e){return Array.from(Kr(e,({name:n})=>n).values(),n=>({...n[0],lag:le(\
+n,({lag:o})=>o),deleted:le(n,({deleted:o=0})=>o)})).sort((n,o)=>o.deleted-n.\
+deleted||o.lag-n.lag)[0]}function Kr(e,t){let n=new Map;for(let o of e){let \
+r=t(o),i=n.get(r);i===void 0?n.set(r,[o]):i.push(o)}return n}var Mn={logs:2,\
+cursors:2,queues:3,topics:3,details:3,floors:3,formatEntries:3,cursorTerms:3\
+,separateProducers:3,describedBackups:3,groups:4,schedules:4,holes:4,wipes:4\
+,bucket:4,compression:4,newerQueues:4,producerDigests:4,statedFormat:4,uniqu\
+eSchedules:5,jobOutcomes:5,provisionalQueues:5,notedJobs:5,bucketNotes:5,los\
+ses:5,atomicAppends:5,recoveries:6,jobOptions:6,chainedAppends:7,newerGroups\
+Refused:7,queueEvents:7,keyPages:8};var ei={retentionBytes:{kind:"sizeLimit"\
+,format:Mn.logs},retentionMs:{kind:"ageLimit",format:Mn.logs},keys:{kind:"sw\
+itch",format:Mn.logs},compact:{kind:"switch",format:Mn.holes},compactAfterMs\
+:{kind:"duration",format:Mn.holes},tombstoneMs:{kind:"duration",format:Mn.ho\
+les},localBytes:{kind:"sizeLimit",format:Mn.bucket},localMs:{kind:"ageLimit"\
+,format:Mn.bucket}},ti=Object.keys(ei),of=ti.filter(e=>ei[e].kind==="switch"\
+),rf=ti.filter(e=>ei[e].kind!=="switch"),fw=ti.filter(e=>ei[e].format>Mn.log\
+s);function sf(e,t=ti){let n=t.filter(o=>e[o]!==void 0);return Object.fromEn\
+tries(n.map(o=>[o,e[o]]))}function vr(e){return J(e,async(t,n)=>{let o=await\
+ t.json(V(["logs",e])),i=(await t.list(["logs"],{prefix:\`\${e}~\`})).filter\
+(({name:l})=>rt(l)===e);return i.sort((l,a)=>st(l.name)-st(a.name)),er([o,..\
+.i],n)})}function Kl(e,...t){return V(["groups","-",...t],{name:e})}function\
+ Yl(e){let{compactAfterMs:t,tombstoneMs:n}={...Uo,...e};return[["Compaction"\
+,e.compact===!0?"on":"off"],["Compact after",t===0?"no delay":fn(t)],["Tombs\
+tone retention",fn(n)]]}function lf({log:e,partitions:t,refusal:n}){let[o,r]\
+=oe({count:0}),i=async()=>{let d=[];for(let p of t){let b=await it(...af(p,{\
+waitMs:0}));d.push({...Re(await b.text()),log:p})}return r({count:o.count+1,\
+passes:d}),\`Started to compact \${t.length===1?"":\`all \${k(t.length)} par\
+titions of \`}\${e.name}.\`},l=e.compact===!0,a=s(ve,{change:i,refusal:n??(l\
+?void 0:"Turn compaction on first."),children:"Compact now"}),u=[...Yl(e),..\
+.l?Oh(t):[]];return s(re,{id:"compaction",title:"Compaction",tools:a,childre\
+n:s("div",{class:"card-body",children:[s("p",{class:"note",children:["Compac\
+tion keeps only the newest record of each key. Offsets don't change."," ",s(\
+"a",{href:ne({tab:"settings"}),children:"Go to the settings"})]}),s(Pe,{as:"\
+list",facts:u}),o.passes&&s(Nh,{first:o.passes},o.count)]})})}function Oh(e)\
+{let t=({startOffset:r,compactedOffset:i=0})=>Math.max(r,i),n=le(e,r=>r.endO\
+ffset-t(r)),o=["Compacted up to",\`offset \${k(le(e,t))}\`];return[...e.leng\
+th===1?[o]:[],["Not compacted yet",he(n,"record")]]}function af({name:e,id:t\
+},n){let o=JSON.stringify({...n,logId:t});return[V(["logs",e,"compaction"]),\
+{method:"POST",body:o}]}function Nh({first:e}){let[t,n]=oe(!1),o=J("passes",\
+async(u,d=e)=>{let f=[...d];for(let[p,{log:b,offset:y,isDone:x}]of d.entries\
+()){if(x)continue;let T=await u.json(...af(b,{offset:y,waitMs:1e3}));if(f[p]\
+={...T,log:b},!T.isDone)break}return f},{everyMs:200,isPaused:t}),r=o.value?\
+?e;!t&&r.every(u=>u.isDone)&&n(!0);let i=le(r,({progress:u})=>u)/r.length,l=\
+Ye(le(r,({log:u})=>u.bytes)),a=Ye(le(r,({bytes:u})=>u));return s(C,{children\
+:[s("p",{id:"pass",role:"status",children:t?\`The pass has ended. The size w\
+ent from \${l} to \${a}.\`:"Compacting\\u2026"}),!t&&s("progress",{"aria-lab\
+el":"Compacted",value:i,max:1}),o.problem&&s(G,{of:o,what:"the progress"})]}\
+)}var uf=Object.fromEntries(of.map(e=>[e,!1])),Lh=Object.fromEntries(rf.map(\
+e=>[e,0]));function cf(){let e={fields:cl,values:uf},t=async o=>{let r=An(o,\
+"name");return await Zo(V(["logs",r]),Yn(o,e),\`The log \${r}\`),Xe(H(["logs\
+",r])),\`Created the log \${r}.\`},n=s(C,{children:[s(lr,{title:"Name",name:\
+"name"}),s(Un,{...e})]});return s(ve,{form:{title:"Create a log",body:n,verb\
+:"Create",submit:t},refusal:vt(void 0,"admin"),isPrimary:!0,children:"Create\
+ a log"})}function ni({topic:e}){let t=vr(e),n=vt(e,"admin"),o=t.value?.logs\
+??[],[r]=o;if(r===void 0)return s(G,{of:t,what:"the settings"});let{id:i,ret\
+entionMs:l,retentionBytes:a,keys:u}=r;return s(re,{id:"settings",title:"Sett\
+ings",tools:s(C,{children:[s(jh,{log:r,partitions:o,refusal:n}),s(Ah,{log:r,\
+partitions:o,refusal:n})]}),children:s("div",{class:"card-body",children:[s(\
+df,{log:r,partitions:o}),s(Pe,{as:"list",facts:[["Retention by age",l===0?"n\
+o limit":fn(l)],["Retention by size",a===0?"no limit":Ye(a)],["Index by key"\
+,u===!0?Dh(o):"off"],...Yl(r),...kc(r,o),["Id",i]]})]})})}function Dh(e){let\
+ t=le(e,r=>r.endOffset-(r.indexedOffset??r.endOffset)),n=le(e,({indexBytes:r\
+=0})=>r),o=n>0?\`on, \${Ye(n)} on disk\`:"on";return t>0?\`\${o}; this node \
+still has to index \${he(t,"record")}\`:o}function df({log:e,partitions:t}){\
+return t.length===1?null:s("p",{children:["These settings apply to each of t\
+he ",k(t.length)," partitions of the topic"," ",S(e.name),"."]})}function jh\
+({log:e,partitions:t,refusal:n}){let{name:o,id:r}=e,i={...uf,...Lh,...Uo,...\
+sf(e)},l={fields:cl,values:i},a=async d=>{let f=JSON.stringify(Yn(d,l));retu\
+rn f==="{}"?"Nothing was changed.":(await it(V(["logs",o,"cursors"],{logId:r\
+})).catch(ho),await Ue(V(["logs",o]),{method:"PUT",body:f}),\`Changed the se\
+ttings of \${t.length===1?"":\`all \${k(t.length)} partitions of \`}\${o}.\`\
+)},u=s(C,{children:[s(df,{log:e,partitions:t}),s(Un,{...l}),s("p",{class:"no\
+te",children:"A lower retention deletes the older records permanently. So do\
+es compaction, with all but the newest record of each key. Records beyond th\
+e local retention stay only in the bucket, if there is one."})]});return s(v\
+e,{form:{title:\`Change the settings of \${S(o)}\`,body:u,verb:"Save",submit\
+:a},refusal:n,label:"Change the settings",children:"Change"})}function Ah({l\
+og:{name:e,id:t},partitions:n,refusal:o}){let r=n.length===1?"log":"topic",i\
+=n.length===1?"":\`all \${k(n.length)} partitions with \`,l=le(n,d=>d.endOff\
+set-d.startOffset),a=async()=>(await Ue(V(["logs",e],{id:t}),{method:"DELETE\
+"}),Xe(H([]),"replace"),\`Deleted the \${r} \${e}.\`),u=s("p",{children:["Th\
+is deletes ",i,Ms(n),he(l,"record"),", and the ",r,"'s cursors, queues and s\
+chedules. You can't undo it."]});return s(ve,{change:a,refusal:o??(t===0?"Th\
+e default log can't be deleted.":void 0),question:{title:\`Delete the \${r} \
+\${S(e)}?\`,body:u,verb:"Delete",name:e},isDangerous:!0,children:["Delete th\
+e ",r]})}var oi="proglog-job";function ri({attempt:e,addedAtMs:t,startedAtMs\
+:n,endedAtMs:o},r){if(n===void 0)return{waitMs:null,runMs:null};let i=r?.end\
+edAtMs??(e===1?t:void 0);return{waitMs:i===void 0?null:Math.max(0,n-i),runMs\
+:Math.max(0,o-n)}}function ff({timestampMs:e,headers:t},{offset:n,endedAtMs:\
+o},r){return e>o&&t?.[oi]!==\`\${r}/\${n}\`}var Zl=2e4,$h=2e3,Eh=12*2**20;as\
+ync function pf(e,{queueId:t,fromMs:n,toMs:o},r){let i=\`timestamp:\${new Da\
+te(n).toISOString()}\`,{messages:l,startOffset:a,endOffset:u}=Re(await e({fr\
+om:i,limit:1})),d=l[0]?.offset??u,f=Math.max(d,u-Zl),p=r!==void 0&&r.next<=u\
+?r:void 0,b=p?.held.filter(({offset:M})=>M>=f)??[],y=Math.max(f,p?.next??0);\
+for(let M=Eh;y<u&&M>0;){let N=await e({from:y,limit:Math.min($h,u-y)}),_=Re(\
+N);if(_.next<=y)break;b.push(..._.messages.map(j=>Vh(j,t))),[y,M]=[_.next,M-\
+N.length]}let x=b.at(-1)?.atMs??o,T=f>d||y<u?"limit":f===a?"start":void 0;re\
+turn{held:b,next:y,gap:T,fromMs:T===void 0?n:b[0]?.atMs??o,toMs:y<u?x:Math.m\
+ax(x,o)}}function Vh({offset:e,timestamp:t,headers:n,message:o},r){let{error\
+:i,worker:l,result:a,...u}=Object(o),d=n?.[oi]===\`\${r}/\${u.offset}\`;retu\
+rn{offset:e,atMs:Date.parse(t),...d&&Number.isFinite(u.endedAtMs)&&{event:u}\
+}}function gf({held:e,fromMs:t,toMs:n},{spanMs:o,stepMs:r}){let i=Math.floor\
+((n-o)/r)*r,l=Array.from({length:o/r+1},()=>[]),a=new Map;for(let{atMs:f,eve\
+nt:p}of e){if(p===void 0)continue;let b=ri(p,a.get(p.offset));l[Math.floor((\
+f-i)/r)]?.push({outcome:p.outcome,...b}),a.set(p.offset,p)}let u=l.flat();if\
+(u.length===0)return;let d=f=>({total:f(u),points:l.map((p,b)=>{let y=i+b*r;\
+return{atMs:y,values:y+r<=t?[null,null]:f(p)}})});return{ends:d(f=>[f.filter\
+(({outcome:p})=>p==="done").length,f.filter(({outcome:p})=>p==="retry"||p===\
+"dead").length]),waiting:d(f=>mf(f.flatMap(({waitMs:p})=>p??[]))),running:d(\
+f=>mf(f.flatMap(({runMs:p})=>p??[])))}}function mf(e){return e.sort((t,n)=>t\
+-n),[.5,.95].map(t=>e[Math.ceil(t*e.length)-1]??null)}var si={hour:{spanMs:3\
+6e5,stepMs:6e4,step:"minute"},day:{spanMs:864e5,stepMs:18e5,step:"half hour"\
+}},hf={keys:!0,retentionMs:7*si.day.spanMs},Fh=[["Done","green"],["Failed","\
+red"]],Ih=[["Median","blue"],["p95","amber"]];function yf({queue:e,log:t}){l\
+et n=te.value.query.period==="day"?"day":"hour",{spanMs:o,step:r}=si[n],i=J(\
+\`\${t} \${n}\`,async(f,p)=>{let b=async x=>f.text(V(["logs",t,"data"],{...x\
+,consistency:"local"})),y=Mu();return pf(b,{queueId:e.id,fromMs:y-o,toMs:y},\
+p)},{everyMs:5e3,everyMsMax:12e4}),l=i.value,a=Ht(()=>l&&gf(l,si[n]),[l]),u=\
+\`the last \${n}\`,d={period:u,lines:Ih,format:He};return l===void 0&&i.prob\
+lem?s(G,{of:i,what:"the events"}):s("div",{id:"trends",children:[s("div",{cl\
+ass:"row",children:[s("nav",{class:"switch","aria-label":"Period of the plot\
+s",children:Object.keys(si).map(f=>s("a",{href:ne({period:f}),"aria-current"\
+:f===n?"true":void 0,children:["Last ",f]}))}),s("span",{class:"note",childr\
+en:[l===void 0&&"Loading\\u2026",l&&!a&&l.gap!=="limit"&&\`No events in \${u\
+}.\`,a&&l?.gap==="start"&&\`The oldest event is from \${Dn(l.fromMs)}. \`,a&\
+&\`Each point is one \${r}. Waiting includes delays and backoff.\`]})]}),s(G\
+,{of:i,what:"the events"}),l?.gap==="limit"&&s("p",{class:"notice warn",chil\
+dren:[s("strong",{children:["This doesn't cover the whole ",n,"."]})," The p\
+age reads at most"," ",k(Zl)," events of the log ",S(t),". It has those from\
+"," ",Dn(l.fromMs)," to ",Dn(l.toMs),"."]}),a&&s("div",{class:"trio",childre\
+n:[s(hn,{title:"Attempts",period:u,lines:Fh,format:Jt,...a.ends}),s(hn,{titl\
+e:"Waiting",...d,...a.waiting}),s(hn,{title:"Running",...d,...a.running})]})\
+]})}function ii(e){return s("div",{id:"events-offer",class:"row",children:[s\
+("span",{class:"note",children:"With events, you see each job's attempts, an\
+d plots of the last hour and day."}),s(qh,{...e})]})}async function bf({log:\
+e,name:t,id:n},o){let r=JSON.stringify({id:n,events:o});await Ue(V(["logs",e\
+,"queues",t]),{method:"PUT",body:r})}function qh({queue:e,refusal:t}){let n=\
+async r=>{let i=An(r,"events"),l=V(["logs",i]);return await it(l).catch(asyn\
+c a=>ht(a).code==="unknown-log"?Zo(l,hf,\`The log \${i}\`):ho(a)),await bf(e\
+,i),\`From now on, each attempt has an event in the log \${i}.\`},o=s(C,{chi\
+ldren:[s("p",{children:"The end of each attempt appends a record to another \
+log. Earlier attempts get none."}),s("label",{children:["Log for the events"\
+,s("input",{name:"events",type:"text",required:!0,spellcheck:!1,autocapitali\
+ze:"off",defaultValue:\`\${e.log.replace(/[^\\w.-]/g,"-")}-events\`})]}),s("\
+p",{class:"note",children:["It needs an index by key. A missing log is creat\
+ed, and keeps its records for"," ",He(hf.retentionMs),". That needs the admi\
+n permission."]})]});return s(ve,{form:{title:"Turn on events",body:o,verb:"\
+Turn on",submit:n},refusal:t,children:"Turn on events"})}function vf({queue:\
+e,refusal:t}){return s(ve,{change:async()=>bf(e,null).then(()=>"Turned off t\
+he events."),question:{title:"Turn off events?",body:s("p",{children:"Later \
+attempts get no event. The log keeps the events that it has."}),verb:"Turn o\
+ff"},refusal:t,children:"Turn off events"})}var Hh=20,{events:C_,...wf}={...\
+Ku,...ll};function li(e){let t={fields:dl,values:wf},n=async r=>{let[i,l]=[e\
+.log?.name??An(r,"log"),An(r,"name")],a=fe(r,"from"),u=a==="offset"?Number(f\
+e(r,"offset")):a,d=["logs",i,"queues",l],f={...Yn(r,t),from:u,logId:e.log?.i\
+d};return await Zo(V(d),f,\`The queue \${l}\`),Xe(H(d)),\`Created the queue \
+\${l}.\`},o=s(C,{children:[s(Jh,{...e}),s(lr,{title:"Name",name:"name"}),s(z\
+h,{}),s(Un,{...t})]});return s(ve,{form:{title:"Create a queue",body:o,verb:\
+"Create",submit:n},refusal:vt(e.log?.name),isPrimary:e.log===void 0,children\
+:"Create a queue"})}function Jh({log:e,logs:t}){let[n,o]=oe(""),r=e??t.find(\
+({name:l})=>l===n.trim()),i=t.filter(({name:l})=>l.includes(n)).slice(0,Hh);\
+return s(C,{children:[e===void 0&&s("label",{children:["Log",s("input",{name\
+:"log",list:"log-names",required:!0,spellcheck:!1,autocapitalize:"off",onInp\
+ut:l=>o(l.currentTarget.value)})]}),s("datalist",{id:"log-names",children:i.\
+map(({name:l})=>s("option",{value:l}))}),r?.partitions!==void 0&&s("p",{clas\
+s:"notice warn",role:"status",children:["The queue gets only the records of \
+partition ",st(r.name),". The topic"," ",S(rt(r.name))," has ",k(r.partition\
+s)," partitions, and each needs its own queue."]})]})}function zh(){let[e,t]\
+=oe(!1);return s("div",{class:"settings",children:[s("label",{children:["Fir\
+st job",s("select",{name:"from",onChange:n=>t(n.currentTarget.value==="offse\
+t"),children:[s("option",{value:"earliest",children:"the oldest record"}),s(\
+"option",{value:"latest",children:"the next new record"}),s("option",{value:\
+"offset",children:"at an offset"})]})]}),e&&s("label",{children:["Offset",s(\
+"input",{name:"offset",type:"number",min:0,required:!0})]})]})}function _f(e\
+){let{queue:t}=e,{only:n,activeMax:o,startsMax:r,startsPerMs:i}={...ll,...t}\
+,l=\`\${k(r)} in \${He(i)}\`,a=s(C,{children:[s(Wh,{...e}),t.events!=null&&s\
+(vf,{...e}),s(Qh,{...e})]});return s(re,{id:"settings",title:"Settings",tool\
+s:a,children:s("div",{class:"card-body",children:s(Pe,{as:"list",facts:[["At\
+tempts",k(t.attempts)],["Initial backoff",He(t.backoffMs)],["Maximum backoff\
+",He(t.backoffMsMax)],["Lease",He(t.leaseMs)],["Dead job retention",He(t.dea\
+dMs)],["Order",t.order==="key"?"by key":"none"],["Jobs run per key",n==="new\
+est"?"only the newest":"all"],["Concurrency limit",o===0?"no limit":k(o)],["\
+Rate limit",r===0?"no limit":l],["Priorities",t.priorities===!0?"on":"off"],\
+["Events",t.events==null?"off":s("a",{href:H(["logs",t.events]),children:S(t\
+.events)})],["Id",t.id]]})})})}function Wh({queue:e,refusal:t}){let{log:n,na\
+me:o,id:r,workers:i,events:l,...a}=e,u={fields:dl,values:{...wf,...a}},d=asy\
+nc p=>{let b=Yn(p,u);if(Object.keys(b).length===0)return"Nothing was changed\
+.";let y=JSON.stringify({...b,id:r});return await Ue(V(["logs",n,"queues",o]\
+),{method:"PUT",body:y}),\`Changed the settings of \${o}.\`},f=s(Un,{...u});\
+return s(ve,{form:{title:\`Change the settings of \${S(o)}\`,body:f,verb:"Sa\
+ve",submit:d},refusal:t,label:"Change the settings",children:"Change"})}func\
+tion Qh({queue:e,refusal:t}){let{log:n,name:o,id:r,waiting:i,active:l,delaye\
+d:a,dead:u}=e,d=async()=>(await Ue(V(["logs",n,"queues",o],{id:r}),{method:"\
+DELETE"}),Xe(H(["logs",n],{tab:"queues"}),"replace"),\`Deleted the queue \${\
+o}.\`),f=s("p",{children:["The queue has ",he(i+l+a+u,"unfinished job"),". T\
+he records stay in the log ",S(n),". A worker that starts later may create t\
+he queue again, and then gets jobs that were already done."]});return s(ve,{\
+change:d,refusal:t,question:{title:\`Delete the queue \${S(o)}?\`,body:f,ver\
+b:"Delete",name:o},isDangerous:!0,children:"Delete the queue"})}var Bh={tone\
+:"plain",text:"Still counting"},xf=[["Waiting",({waiting:e})=>e],["Active",(\
+{active:e})=>e],["Delayed",({delayed:e})=>e],["Dead",({dead:e})=>e],["Done",\
+({done:e})=>e],["Workers",({workers:e})=>e.length]];function Gh(e){let t=n=>\
+Yr(n).concat(e.has(n)?Ul:[]);return[{title:"Name",cell:({log:n,name:o})=>s(C\
+,{children:[s("a",{href:H(["logs",n,"queues",o]),children:S(o)}),s("span",{c\
+lass:"sub",children:S(n)})]}),rank:({name:n})=>n},{title:"Status",kind:"wide\
+",cell:n=>s(tn,{of:t(n).concat(n.counting?Bh:[])}),rank:n=>br(t(n))},...xf.m\
+ap(([n,o])=>({title:n,kind:"number",cell:r=>k(o(r)),rank:o}))]}function Xr(e\
+){let t=e===void 0?["queues"]:["logs",e,"queues"];return J(t.join("/"),async\
+ n=>n.list(t))}function Xl(e){return xf.map(([t,n])=>{let o=e&&le(e,n);retur\
+n[t,ge(o,k),t==="Dead"&&!!o&&"bad"]})}function kf({logs:e}){let t=Xr();retur\
+n s(C,{children:[s(Je,{title:"Queues",children:s(li,{logs:e})}),s(Pe,{as:"ti\
+les",facts:Xl(t.value)}),s(ea,{queues:t,logs:e})]})}function ea(e){let{queue\
+s:t,logs:n=[],tools:o}=e,r=new Map(n.map(({name:l,partitions:a})=>[rt(l),a])\
+),i=Ys(t.value??[],l=>r.get(l)??1);return s(C,{children:[s(G,{of:t,what:"the\
+ queues"}),s(_t,{title:"All queues",columns:Gh(new Set(i)),tools:o,rows:t.va\
+lue,hasFailed:t.problem!==void 0,idOf:({id:l})=>l,textOf:({log:l,name:a})=>\`\
+\${l}/\${a}\`,order:"Status",empty:"There are no queues. Create one, or star\
+t a worker."})]})}var Pf=({records:e})=>e,Sf=({slowest:e})=>e?.lag??-1,Uh=[{\
+title:"Name",cell:({name:e,partitions:t})=>s(C,{children:[s("a",{href:H([t>1\
+?"topics":"logs",e]),children:S(e)}),t>1&&s("span",{class:"sub",children:he(\
+t,"partition")})]}),rank:({name:e})=>e},{title:"Status",kind:"wide",cell:({c\
+oncerns:e,isChecked:t})=>t||e.length>0?s(tn,{of:e}):"\\u2013",rank:e=>br(e.c\
+oncerns)*1e15+(e.concerns.length>0?Sf(e):0)},{title:"Records/s",kind:"number\
+",cell:({rate:e})=>ge(e,Jt),rank:({rate:e})=>e??0},{title:"Records",kind:"nu\
+mber",cell:e=>Ss(e.records,e.hasHoles),rank:Pf},{title:"Size",kind:"number",\
+cell:({bytes:e})=>Ye(e),rank:({bytes:e})=>e},{title:"Slowest consumer",kind:\
+"long",cell:({slowest:e})=>e?s(Kh,{cursor:e}):"\\u2013"},{title:"Lag",kind:"\
+number",cell:({slowest:e})=>ge(e?.lag,k),rank:Sf}];function Kh({cursor:e}){l\
+et{log:t,name:n,group:o}=e,r=o===void 0?H(["logs",t],{tab:"cursors"}):H(["gr\
+oups",o]);return s("a",{href:r,children:S(o??n)})}function Mf({logs:e}){let \
+t=J("cursors",async u=>u.list(["cursors"]),{isPaused:e.value===void 0}),n=Xr\
+(),o=Ht(()=>e.value&&nf(e.value.logs,t.value,n.value),[e.value,t.value,n.val\
+ue]),r=t.value&&o?.filter(({concerns:u})=>u.length>0).length,i=t.value&&le(t\
+.value,u=>u.lag),l=o?.some(u=>u.hasHoles)===!0,a=n.value&&le(n.value,u=>u.de\
+ad);return s(C,{children:[s(Je,{title:"Logs",children:s(cf,{})}),s(G,{of:e,w\
+hat:"the logs"}),s(G,{of:t,what:"the cursors"}),s(G,{of:n,what:"the queues"}\
+),s("div",{class:"summary",children:[s(Pe,{as:"tiles",facts:[["Logs",ge(o?.l\
+ength,k)],[Go(l),ge(o&&le(o,Pf),k)],["Size",ge(o&&le(o,({bytes:u})=>u),Ye)],\
+["Need attention",ge(r,k),!!r&&"warn"],["Total lag",ge(i,k)],["Dead jobs",ge\
+(a,k),!!a&&"bad"]]}),s(ta,{title:"Appends to all logs",of:e.value})]}),s(_t,\
+{title:"All logs",columns:Uh,rows:o,hasFailed:e.problem!==void 0,idOf:({id:u\
+})=>u,textOf:({name:u,slowest:d})=>\`\${u} \${d?.group??d?.name??""}\`,order\
+:"Status",empty:"There are no logs that you may read."}),s(_c,{})]})}functio\
+n ta(e){let t=[["Records/s","blue"]];return s(hn,{title:e.title,lines:t,poin\
+ts:e.of?.points,format:Jt})}var Yh=1e3,Zh=5e3;function Cf(e){let{status:t}=e\
+,n=qr(t===void 0);if(t===void 0)return s(Je,{title:"Cluster"});let{tone:o,ti\
+tle:r,text:i}=Ns(t),l=t.readOnly||t.leader===null;return s(C,{children:[s(Je\
+,{title:"Cluster",children:s("span",{class:"note",children:["Id ",s("code",{\
+children:t.clusterId??"none yet"})]})}),s("p",{id:"verdict",class:\`notice \$\
+{o}\`,children:[s("strong",{children:[r,"."]})," ",S(i)]}),s(Pe,{as:"tiles",\
+facts:[["Leader",S(t.leader?.name??"none")],["Writes",l?"refused":"accepted"\
+,l&&"bad"],["Term",k(t.term)],["Commit index",k(t.commitIndex)],["Applied in\
+dex",k(t.appliedIndex)],["Default log's end",k(t.endOffset)]]}),s(ey,{status\
+:t}),s("div",{class:"pair",children:[s(ta,{title:"Appends to all logs",of:e.\
+logs.value}),s(ny,{status:t})]}),s(xc,{of:n}),s(Hr,{findings:n?.findings??[]\
+})]})}var ai=({node:e},t)=>t===e.id&&e.name===Yo.value;function Tf(e){let t=\
+Hu(e.httpAddr,location);return t===void 0?s(C,{children:S(e.name)}):s("a",{h\
+ref:t,children:S(e.name)})}function na(e){return e!==null?s(C,{children:k(e)\
+}):s("span",{class:"note",children:"unknown"})}var Xh=[{title:"Role",cell:({\
+role:e,voter:t})=>s(C,{children:[s("span",{class:\`chip \${e}\`,children:e})\
+,s("span",{class:"sub",children:t?"voter":"no vote"})]})},{title:"Health",ce\
+ll:({alive:e,lastContactMs:t})=>s(C,{children:[s(Oe,{tone:e?"good":"bad",chi\
+ldren:e?"reachable":"unreachable"}),s("span",{class:"sub",children:t===null?\
+"":t===0?"now":\`\${He(t)} ago\`})]})},{title:"Lag in entries",kind:"number"\
+,cell:({lag:e})=>(e??0)<Yh?na(e):s("b",{class:"warn",children:na(e)})},{titl\
+e:"Match index",kind:"number",cell:({matchIndex:e})=>na(e)},{title:"gRPC add\
+ress",cell:({rpcAddr:e})=>s("code",{children:S(e)})}];function ey({status:e}\
+){let{members:t,node:n,leader:o,source:r}=e,i=\`As only \${S(n.name)} sees t\
+hem, because it has no contact with a leader\`,l=r==="leader"?"As the leader\
+ sees them":i,a=ai(e,o?.id)?"As this node, the leader, sees them":l;return s\
+(re,{id:"members",title:"Members",tools:s("span",{class:"note",children:a}),\
+children:s(et,{title:"Members",columns:[{title:"Member",cell:d=>{let f=Objec\
+t.entries(d.tags??{}).map(p=>p.join("="));return s(C,{children:[ai(e,d.id)?S\
+(d.name):s(Tf,{...d}),ai(e,d.id)&&s("span",{class:"note",children:" this nod\
+e"}),s("code",{class:"sub",children:S([d.httpAddr,...f].join(" "))})]})}},..\
+.Xh],rows:t.toSorted((d,f)=>d.name.localeCompare(f.name,"en",{numeric:!0})),\
+idOf:({id:d})=>d,empty:"This node doesn't belong to a cluster yet."})})}func\
+tion ty(e,t){let n={atMs:Ge.wallNow(),histogram:Nu(e)},{samples:o=[],points:\
+r}=t??{},i=o.filter(u=>u.atMs>=n.atMs-Zh),l=i[0]??o.at(-1),a=[.5,.99].map(u=\
+>Lu(l?.histogram,n.histogram,u)).map(u=>u&&u*1e3);return{samples:[...i,n],po\
+ints:yo(r,{atMs:n.atMs,values:a})}}function ny({status:e}){let{leader:t}=e,n\
+=ai(e,t?.id),{value:o,problem:r}=J("metrics",async(l,a)=>ty(await l.text("me\
+trics"),a),{hasRates:!0,weight:4,isPaused:!n});return s(hn,{title:"Append la\
+tency",lines:[["p50","blue"],["p99","amber"]],points:o?.points,format:He,chi\
+ldren:[n?r?.message??"Appends that this node answered, estimated from bucket\
+s.":"Only the leader measures appends.",!n&&t&&s(C,{children:[" See ",s(Tf,{\
+...t}),"."]})]})}var Rf=5,oy={stable:"good",rebalancing:"warn",empty:"plain"\
+};function oa(e=""){return J(e,async t=>t.list(["groups"],{topic:e}))}functi\
+on ra({state:e}){return s(Oe,{tone:oy[e],children:e})}function Of({logs:e}){\
+return s(C,{children:[s(Je,{title:"Consumer groups"}),s(sa,{groups:oa(),logs\
+:e})]})}function sa(e){let{groups:t}=e,n=Xs(e.logs);return s(C,{children:[s(\
+G,{of:t,what:"the groups"}),s(_t,{title:"All consumer groups",columns:[{titl\
+e:"Name",cell:({name:r})=>s("a",{href:H(["groups",r]),children:S(r)}),rank:(\
+{name:r})=>r},{title:"Status",kind:"wide",cell:r=>s(tn,{of:Zr(r,n)}),rank:r=\
+>br(Zr(r,n))},{title:"State",cell:({state:r})=>s(ra,{state:r})},{title:"Memb\
+ers",kind:"number",cell:({memberCount:r})=>k(r),rank:({memberCount:r})=>r},{\
+title:"Lag",kind:"number",cell:r=>s(rr,{...r}),rank:({lag:r})=>r},{title:"To\
+pics",kind:"long",cell:({topics:r})=>s(ry,{topics:r})}],rows:t.value,hasFail\
+ed:t.problem!==void 0,idOf:({name:r})=>r,textOf:({name:r,topics:i})=>[r,...i\
+.map(({topic:l})=>l)].join(" "),order:"Status",empty:"There are no groups. A\
+ group appears when a Kafka consumer joins it."})]})}function ry({topics:e})\
+{let t=e.length-Rf;return s("span",{class:"row",children:[e.slice(0,Rf).map(\
+({topic:n})=>s("a",{href:H(["topics",n]),children:S(n)})),t>0&&s("span",{cla\
+ss:"note",children:["and ",k(t)," more"]}),e.length===0&&"\\u2013"]})}functi\
+on Nf(e){let t=Kl(e.name),n=J(t,async i=>i.json(t)),o=n.problem?.code==="unk\
+nown-cursor",r=o?void 0:n.value;return s(C,{children:[s(Je,{title:e.name,abo\
+ve:[["Consumer groups",H(["groups"])]],beside:r&&s(tn,{of:Zr(r,Xs(e.logs))})\
+}),s(G,{of:o?{problem:n.problem}:n,what:"this group"}),r&&s(sy,{group:r})]})\
+}function sy({group:e}){let{state:t,memberCount:n,topics:o,partitions:r,lag:\
+i,deleted:l=0}=e,a=te.value.query.tab==="members"?"members":"lag";return s(C\
+,{children:[s(Pe,{as:"tiles",facts:[["State",s(ra,{state:t})],["Members",k(n\
+)],["Topics",k(o.length)],["Partitions",k(r.length)],["Lag",k(i)],["Deleted \
+unread",k(l),l>0&&"bad"]]}),s(Bn,{current:a,tabs:[["lag","Lag"],["members","\
+Members",k(n)]]}),a==="lag"&&s(iy,{group:e}),a==="lag"&&s(ly,{group:e}),a===\
+"members"&&s(ay,{group:e})]})}function iy({group:e}){let t=vt();return s(re,\
+{id:"topics",title:"Topics",children:s(et,{title:"Topics",columns:[{title:"T\
+opic",cell:({topic:o})=>s("a",{href:H(["topics",o]),children:S(o)})},{title:\
+"Lag",kind:"number",cell:({lag:o})=>k(o)},{title:"Actions",kind:"actions",ce\
+ll:({topic:o})=>s(cy,{group:e,topic:o,refusal:t})}],rows:e.topics,idOf:({top\
+ic:o})=>o,empty:"The group hasn't read a topic yet."})})}function ly({group:\
+e}){let t=new Map(e.members.map(o=>[o.id,o]));return s(_t,{title:"Partitions\
+",columns:[{title:"Name",cell:({topic:o,partition:r,log:i,offset:l})=>s(C,{c\
+hildren:[s("a",{href:H(["logs",i],{from:l??""}),children:["Partition ",r]}),\
+s("span",{class:"sub",children:S(o)})]}),rank:({topic:o,partition:r})=>\`\${\
+o} \${r}\`},{title:"Offset",kind:"number",cell:({offset:o})=>ge(o,k)},{title\
+:"End offset",kind:"number",cell:({endOffset:o})=>k(o)},{title:"Lag",kind:"n\
+umber",cell:o=>s(rr,{...o}),rank:({lag:o})=>o??-1},{title:"Member",kind:"lon\
+g",cell:({member:o})=>S(t.get(o??"")?.clientId||(o??"\\u2013"),200)},{title:\
+"Last moved",kind:"tight",cell:({movedAt:o})=>o===null?"\\u2013":s(wt,{at:o}\
+)}],rows:e.partitions,idOf:({log:o})=>o,textOf:({log:o,member:r})=>\`\${o} \$\
 {r??""}\`,order:"Name",empty:"The group has no partitions."})}function ay({g\
 roup:e}){let t=new Map;for(let{member:i,lag:l}of e.partitions)t.set(i,(t.get\
 (i)??0)+(l??0));let n=({id:i})=>t.get(i)??0;return s(_t,{title:"Members",col\
@@ -2320,135 +2320,135 @@ r})=>r},{title:"Holder",cell:({holder:r})=>S(r??"\\u2013")},{title:"Last mov\
 ed",kind:"tight",cell:({movedAt:r})=>s(wt,{at:r})},{title:"Actions",kind:"ac\
 tions",cell:r=>s(Dy,{...e,cursor:r})}],rows:n.value,hasFailed:n.problem!==vo\
 id 0,idOf:({id:r})=>r,textOf:({name:r,group:i,holder:l})=>\`\${i??r} \${l??"\
-"}\`,order:"Lag",empty:"This log has no cursors. A cursor appears when a rea\
-der first saves its place."})]})}function Ly({name:e,group:t}){return t===vo\
-id 0?s(C,{children:S(e)}):s(C,{children:[s("a",{href:H(["groups",t]),childre\
-n:S(t)})," ",s("span",{class:"sub",children:"Kafka group"})]})}function Dy({\
-log:e,refusal:t,cursor:n}){let o=S(n.group??n.name),r=async a=>{let u=Number\
-(fe(a,"offset")),d=JSON.stringify({offset:u,reset:!0,id:n.id,logId:e.id});re\
-turn await Ue(V(["logs",e.name,"cursors",n.name]),{method:"PUT",body:d}),\`T\
-he cursor \${o} is at offset \${k(u)} now.\`},i=n.holder===null?void 0:"A re\
-ader holds this cursor. Stop it first.",l=s(jy,{log:e,cursor:n});return s(ve\
-,{refusal:t??i,label:\`Reset \${o}\`,form:{title:\`Reset the cursor \${o}?\`\
-,body:l,verb:"Reset",submit:r},children:"Reset"})}function jy(e){let{startOf\
-fset:t}=e.log,{offset:n,lag:o,deleted:r=0}=e.cursor,i=Math.max(e.log.endOffs\
-et,n+r+o),[l,a]=oe(String(n));return s(C,{children:[s("p",{children:["It is \
-at offset ",k(n),". If you move it back, its reader gets records again. If y\
-ou move it forward, its reader skips records."]}),s("p",{children:"Stop its \
-readers first. A running Kafka consumer would overwrite the new offset."}),s\
-(wr,{log:e.log,children:"The other partitions stay as they are."}),s("label"\
-,{children:["New offset",s("input",{name:"offset",type:"number",required:!0,\
-min:t,max:i,value:l,onInput:u=>a(u.currentTarget.value)})]}),s("div",{class:\
-"row",children:[s("button",{type:"button",onClick:()=>a(String(t)),children:\
-["Start: ",k(t)]}),s("button",{type:"button",onClick:()=>a(String(i)),childr\
-en:["End: ",k(i)]})]})]})}var Ay=[{title:"Offset",kind:"tight",cell:({offset\
-:e})=>s("a",{href:ne({record:e}),"aria-label":\`Read offset \${e}\`,children\
-:k(e)})},{title:"Time",kind:"tight",cell:({timestamp:e})=>s(wt,{at:e})},{tit\
-le:"Key",cell:e=>s(Co,{record:e})},{title:"Value",kind:"wide",cell:e=>s(Cn,{\
-record:e})}];function Gf({log:e}){let{from:t="",key:n="",record:o=""}=te.val\
-ue.query,r=t==="",i=\`\${t} \${n}\`,[l,a]=oe(void 0);Sn(()=>a(void 0),[i]);l\
-et u=l===i,d=J(i,r?Iu(e,n):Fu(e,t,n),r?{everyMs:500,everyMsMax:3e3,isPaused:\
-u}:{everyMs:1/0}),{value:f,problem:p}=d,b=u?"Paused":f&&!p?"Live":"Connectin\
-g",y=cn(o),x=r&&s(C,{children:[s(Oe,{tone:b==="Live"?"good":"plain",children\
-:b}),s("button",{type:"button",onClick:()=>a(u?void 0:i),children:u?"Resume"\
-:"Pause"})]}),T=r?f?.records.at(-1)?.offset:void 0;return s("div",{class:y==\
-=void 0?"split":"split open",children:[y!==void 0&&s(di,{log:e,offset:y}),s(\
-re,{id:"records",title:r?"Newest records":"Records",tools:x,children:[s("div\
-",{class:"toolbar",children:[s(Fy,{}),s(Ey,{log:e,page:f})]}),s(G,{of:d,what\
-:"the records"}),p?.code==="keys-not-kept"&&s("p",{class:"card-body",childre\
-n:s("a",{href:H(["logs",e.name],{tab:"search",key:n}),children:"Search witho\
-ut an index"})}),s(et,{title:r?"Records, newest first":"Records, oldest firs\
-t",columns:Ay,rows:r?f?.records.toReversed():f?.records,idOf:({offset:M})=>M\
-,chosenId:y,empty:r?$y(e,n):"There are no records on this page.",hasFailed:p\
-!==void 0})]}),s(sr,{text:T===void 0?"":\`Newest offset: \${T}.\`,everyMs:2e\
-4})]})}function $y(e,t){let{startOffset:n,endOffset:o}=e;return t===""||n===\
-o?"There are no records yet.":\`None of \${Ms([e])}\${he(o-n,"record")} has \
-this key.\`}function Ey(e){let{from:t="",key:n=""}=te.value.query,{log:o,pag\
-e:r}=e,i=r?.records[0]?.offset??Math.min(r?.next??0,o.endOffset),l=\`before:\
-\${i}\`,a=r?.next??1/0,u=t!=="earliest"&&i>Math.max(o.startOffset,r?.startOf\
-fset??0);return s("nav",{class:"row","aria-label":"Pages of records",childre\
-n:[n!==""&&s(Ne,{to:ne({key:"",from:""}),children:["Clear key ",S(n,30)]}),s\
-(Ne,{to:t!=="earliest"&&ne({from:"earliest"}),children:"Oldest"}),s(Ne,{to:n\
-===""&&u&&ne({from:l}),children:"Older"}),s(Ne,{to:t!==""&&a<o.endOffset&&ne\
-({from:a}),children:"Newer"}),s(Ne,{to:t!==""&&ne({from:""}),children:"Follo\
-w"})]})}function Vy(e,t){if(e==="Key")return ne({key:t,from:"",record:""});i\
-f(e==="Offset"){let o=cn(t);return o===void 0?void 0:ne({key:"",from:o,recor\
-d:o})}let n=new Date(t);if(!Number.isNaN(n.getTime()))return ne({from:\`time\
-stamp:\${n.toISOString()}\`,record:""})}function Fy(){let[e,t]=oe(te.value.q\
-uery.key?"Key":"Offset"),[n,o]=oe(!1),r=l=>{let a=Vy(e,fe(l,"place"));o(a===\
-void 0),a!==void 0&&Xe(a)},i={name:"place","aria-label":e,"aria-invalid":n};\
-return s("form",{class:"row",autocomplete:"off",onSubmit:l=>{l.preventDefaul\
-t(),r(l.currentTarget)},children:[s("select",{"aria-label":"Jump to",value:e\
-,onChange:l=>{t(l.currentTarget.value),o(!1)},children:["Offset","Time","Key\
-"].map(l=>s("option",{value:l,children:l}))}),e==="Time"?s("input",{...i,typ\
-e:"datetime-local",step:1},e):s("input",{...i,type:"text",placeholder:e==="K\
-ey"?"order-7":"0"},e),e==="Time"&&s("span",{class:"note",children:zt}),s("bu\
-tton",{type:"submit",children:"Go"}),n&&s("p",{class:"fault",role:"alert",ch\
-ildren:e==="Time"?"Enter a day and a time.":"An offset is a whole number fro\
-m 0."})]})}var Uf={pending:["warn","Some member still has the records"],"val\
-ues-removed":["plain","Only the tombstone still has the key"],done:["good","\
-No member has the key or its records"]},Iy=[{title:"Offset",kind:"tight",cel\
-l:({offset:e})=>k(e),rank:e=>e.offset},{title:"Started",kind:"tight",cell:({\
-startedAt:e})=>s(wt,{at:e})},{title:"State",kind:"long",cell:({state:e})=>s(\
-C,{children:[s(Oe,{tone:Uf[e][0],children:e}),s("span",{class:"sub",children\
-:Uf[e][1]})]})},{title:"Waits for",kind:"long",cell:({waitsFor:e,unseenBy:t}\
-)=>s(C,{children:[S(e.join("; "),1e3)||"\\u2013",t&&s("span",{class:"sub",ch\
-ildren:["Not yet seen by ",S(t.join(", "),1e3)]})]})}];function Kf(e){let{lo\
-g:t,refusal:n}=e,o=J(t.name,async i=>qy(i,t),{isPaused:n!==void 0}),r=\`\${h\
-e(t.erasing??0,"erasure")} under way.\`;return s(C,{children:[s(Hy,{...e}),s\
-(G,{of:o,what:"the erasures"}),s(_t,{title:"Erasures",columns:Iy,rows:n===vo\
-id 0?o.value:[],hasFailed:o.problem!==void 0,idOf:({offset:i})=>i,textOf:({o\
-ffset:i,state:l})=>\`\${i} \${l}\`,order:"Offset",empty:n===void 0?"No key h\
-as been erased.":\`\${r} \${n}\`})]})}async function qy(e,{name:t,id:n}){let\
- o=[];for(let r=0;r!==null;){let i=V(["logs",t,"erasures"],{logId:n,from:r,i\
-sPassive:"true"}),l=await e.json(i);o.push(...l.erasures),r=l.next}return o}\
-function Hy({log:e,partitions:t,refusal:n}){let{name:o,id:r,keys:i=!1,tombst\
-oneMs:l=Uo.tombstoneMs}=e,[a,u]=oe(""),[d,f]=oe(""),p=async()=>{let M=JSON.s\
-tringify({key:a,logId:r,...d!==""&&{encoding:d}}),N=await Ue(V(["logs",o,"er\
-asures"]),{method:"POST",body:M});return u(""),\`Started the erasure \${k(Re\
-(await N.text()).offset)}.\`},b=t.length===1?"":\`all \${k(t.length)} partit\
-ions of \`,y=\`"\${S(a,500)}"\`,x=s(C,{children:[s("p",{children:["This remo\
-ves all records of the key ",s("code",{class:"exact",children:y})," from"," \
-",b+S(o),", on every member. You can't undo it."]}),s("p",{class:"note",chil\
-dren:["A tombstone with the key stays for ",fn(l),". Backups aren't changed.\
-"]})]}),T=i?void 0:"Turn on the index by key in the settings first.";return \
-s(re,{id:"erase",title:"Erase a key",children:s("div",{class:"card-body",chi\
-ldren:[s("p",{class:"note",children:["An erasure permanently removes all rec\
-ords that a key has so far. ",T]}),s("div",{class:"row",children:[s("input",\
-{type:"text","aria-label":"Key to erase",placeholder:"Key",spellcheck:!1,aut\
-ocapitalize:"off",autocomplete:"off",value:a,onInput:M=>u(M.currentTarget.va\
-lue)}),s("select",{"aria-label":"Form of the key",onChange:M=>f(M.currentTar\
-get.value),children:[s("option",{value:"",children:"text"}),s("option",{valu\
-e:"base64",children:"bytes in base64"})]}),s(ve,{change:p,refusal:n??T??(a==\
-=""?"Type a key first.":void 0),question:{title:\`Erase a key in \${S(o)}?\`\
-,body:x,verb:"Erase",name:o},isDangerous:!0,children:"Erase the key"})]})]})\
-})}function bi({name:e}){let t=vr(e),n=vt(e,"admin"),o=t.value?.logs??[],[r]\
-=o;if(r===void 0)return s(G,{of:t,what:"compaction and erasures"});let i=o.s\
-ome(({compact:l,erasing:a})=>(l??a)!==void 0);return s(C,{children:[s(lf,{lo\
-g:r,partitions:o,refusal:n}),s(Kf,{log:r,partitions:o,refusal:n}),i&&s(vc,{c\
-odes:["compaction-behind","compaction-with-retention","erasure-stuck","erasu\
-res-refused"]})]})}var Yf={records:1e4,characters:32*2**20},vi=class{logCoun\
-t;hasHoles;searched=0;matchCount=0;mayLackKeys=!1;matches=[];#t=0;#e;#n;#o;c\
-onstructor(t,n,o){let{contains:r,key:i,since:l,until:a}=n,u=l===""?"earliest\
-":\`timestamp:\${l}\`,d=a===""?"":\`timestamp:\${a}\`;this.logCount=t.length\
-,this.hasHoles=t.some(en),this.#e=t.map(f=>({log:f,from:u,to:d})),this.#n={c\
-ontains:r,key:i,scan:"true"},this.#o=o}get isDone(){return this.#e.length===\
-0}get isFull(){return this.matches.length>=Yf.records||this.#t>=Yf.character\
-s}get total(){let t=({log:n,from:o,to:r})=>(typeof r=="number"?r:n.endOffset\
-)-(typeof o=="number"?o:n.startOffset);return this.searched+le(this.#e,n=>Ma\
-th.max(0,t(n)))}dropMatches(){this.matches=[],this.#t=0}async run(t,n){for(l\
-et[o]=this.#e;o!==void 0&&!this.isFull;[o]=this.#e){let r=await this.#r(o,t)\
-;if(t.aborted)return;this.#s(o,r),n()}}async#r({log:t,from:n,to:o},r){try{re\
-turn await this.#o(t,{...this.#n,from:n,to:o},r)}catch(i){if(i.code!=="offse\
-t-trimmed")throw i;return this.#o(t,{...this.#n,from:"earliest",to:o},r)}}#s\
-({log:t,to:n},o){let{records:r,next:i,from:l,to:a,keysMayBeMissing:u}=go(o);\
-if(i===null||l===void 0||a===void 0)throw new Error("it doesn't say how far \
-the search has come");let d=wu(o),f=r.map((p,b)=>({log:t,record:p,text:d[b]?\
-?""}));f.length>0&&(this.matches=[...this.matches,...f].sort(Jy)),this.match\
-Count+=f.length,this.#t+=le(d,({length:p})=>p),this.searched+=Math.min(i,a)-\
-l,this.mayLackKeys||=u===!0,this.#e.shift(),i<a&&this.#e.push({log:t,from:i,\
-to:t.compact===!0?n:a})}lines(){return this.matches.map(({log:t,text:n})=>\`\
-{\${this.logCount>1?\`"partition":\${st(t.name)},\`:""}\${n.slice(1)}
+"}\`,order:"Lag",empty:"This log has no cursors. A cursor appears when a con\
+sumer first commits."})]})}function Ly({name:e,group:t}){return t===void 0?s\
+(C,{children:S(e)}):s(C,{children:[s("a",{href:H(["groups",t]),children:S(t)\
+})," ",s("span",{class:"sub",children:"Kafka group"})]})}function Dy({log:e,\
+refusal:t,cursor:n}){let o=S(n.group??n.name),r=async a=>{let u=Number(fe(a,\
+"offset")),d=JSON.stringify({offset:u,reset:!0,id:n.id,logId:e.id});return a\
+wait Ue(V(["logs",e.name,"cursors",n.name]),{method:"PUT",body:d}),\`The cur\
+sor \${o} is at offset \${k(u)} now.\`},i=n.holder===null?void 0:"A consumer\
+ holds this cursor. Stop it first.",l=s(jy,{log:e,cursor:n});return s(ve,{re\
+fusal:t??i,label:\`Reset \${o}\`,form:{title:\`Reset the cursor \${o}?\`,bod\
+y:l,verb:"Reset",submit:r},children:"Reset"})}function jy(e){let{startOffset\
+:t}=e.log,{offset:n,lag:o,deleted:r=0}=e.cursor,i=Math.max(e.log.endOffset,n\
++r+o),[l,a]=oe(String(n));return s(C,{children:[s("p",{children:["It is at o\
+ffset ",k(n),". If you move it back, its reader gets records again. If you m\
+ove it forward, its reader skips records."]}),s("p",{children:"Stop its cons\
+umers first. A running Kafka consumer would overwrite the new offset."}),s(w\
+r,{log:e.log,children:"The other partitions stay as they are."}),s("label",{\
+children:["New offset",s("input",{name:"offset",type:"number",required:!0,mi\
+n:t,max:i,value:l,onInput:u=>a(u.currentTarget.value)})]}),s("div",{class:"r\
+ow",children:[s("button",{type:"button",onClick:()=>a(String(t)),children:["\
+Start: ",k(t)]}),s("button",{type:"button",onClick:()=>a(String(i)),children\
+:["End: ",k(i)]})]})]})}var Ay=[{title:"Offset",kind:"tight",cell:({offset:e\
+})=>s("a",{href:ne({record:e}),"aria-label":\`Read offset \${e}\`,children:k\
+(e)})},{title:"Time",kind:"tight",cell:({timestamp:e})=>s(wt,{at:e})},{title\
+:"Key",cell:e=>s(Co,{record:e})},{title:"Value",kind:"wide",cell:e=>s(Cn,{re\
+cord:e})}];function Gf({log:e}){let{from:t="",key:n="",record:o=""}=te.value\
+.query,r=t==="",i=\`\${t} \${n}\`,[l,a]=oe(void 0);Sn(()=>a(void 0),[i]);let\
+ u=l===i,d=J(i,r?Iu(e,n):Fu(e,t,n),r?{everyMs:500,everyMsMax:3e3,isPaused:u}\
+:{everyMs:1/0}),{value:f,problem:p}=d,b=u?"Paused":f&&!p?"Live":"Connecting"\
+,y=cn(o),x=r&&s(C,{children:[s(Oe,{tone:b==="Live"?"good":"plain",children:b\
+}),s("button",{type:"button",onClick:()=>a(u?void 0:i),children:u?"Resume":"\
+Pause"})]}),T=r?f?.records.at(-1)?.offset:void 0;return s("div",{class:y===v\
+oid 0?"split":"split open",children:[y!==void 0&&s(di,{log:e,offset:y}),s(re\
+,{id:"records",title:r?"Newest records":"Records",tools:x,children:[s("div",\
+{class:"toolbar",children:[s(Fy,{}),s(Ey,{log:e,page:f})]}),s(G,{of:d,what:"\
+the records"}),p?.code==="keys-not-kept"&&s("p",{class:"card-body",children:\
+s("a",{href:H(["logs",e.name],{tab:"search",key:n}),children:"Search without\
+ an index"})}),s(et,{title:r?"Records, newest first":"Records, oldest first"\
+,columns:Ay,rows:r?f?.records.toReversed():f?.records,idOf:({offset:M})=>M,c\
+hosenId:y,empty:r?$y(e,n):"There are no records on this page.",hasFailed:p!=\
+=void 0})]}),s(sr,{text:T===void 0?"":\`Newest offset: \${T}.\`,everyMs:2e4}\
+)]})}function $y(e,t){let{startOffset:n,endOffset:o}=e;return t===""||n===o?\
+"There are no records yet.":\`None of \${Ms([e])}\${he(o-n,"record")} has th\
+is key.\`}function Ey(e){let{from:t="",key:n=""}=te.value.query,{log:o,page:\
+r}=e,i=r?.records[0]?.offset??Math.min(r?.next??0,o.endOffset),l=\`before:\$\
+{i}\`,a=r?.next??1/0,u=t!=="earliest"&&i>Math.max(o.startOffset,r?.startOffs\
+et??0);return s("nav",{class:"row","aria-label":"Pages of records",children:\
+[n!==""&&s(Ne,{to:ne({key:"",from:""}),children:["Clear key ",S(n,30)]}),s(N\
+e,{to:t!=="earliest"&&ne({from:"earliest"}),children:"Oldest"}),s(Ne,{to:n==\
+=""&&u&&ne({from:l}),children:"Older"}),s(Ne,{to:t!==""&&a<o.endOffset&&ne({\
+from:a}),children:"Newer"}),s(Ne,{to:t!==""&&ne({from:""}),children:"Follow"\
+})]})}function Vy(e,t){if(e==="Key")return ne({key:t,from:"",record:""});if(\
+e==="Offset"){let o=cn(t);return o===void 0?void 0:ne({key:"",from:o,record:\
+o})}let n=new Date(t);if(!Number.isNaN(n.getTime()))return ne({from:\`timest\
+amp:\${n.toISOString()}\`,record:""})}function Fy(){let[e,t]=oe(te.value.que\
+ry.key?"Key":"Offset"),[n,o]=oe(!1),r=l=>{let a=Vy(e,fe(l,"place"));o(a===vo\
+id 0),a!==void 0&&Xe(a)},i={name:"place","aria-label":e,"aria-invalid":n};re\
+turn s("form",{class:"row",autocomplete:"off",onSubmit:l=>{l.preventDefault(\
+),r(l.currentTarget)},children:[s("select",{"aria-label":"Jump to",value:e,o\
+nChange:l=>{t(l.currentTarget.value),o(!1)},children:["Offset","Time","Key"]\
+.map(l=>s("option",{value:l,children:l}))}),e==="Time"?s("input",{...i,type:\
+"datetime-local",step:1},e):s("input",{...i,type:"text",placeholder:e==="Key\
+"?"order-7":"0"},e),e==="Time"&&s("span",{class:"note",children:zt}),s("butt\
+on",{type:"submit",children:"Go"}),n&&s("p",{class:"fault",role:"alert",chil\
+dren:e==="Time"?"Enter a day and a time.":"An offset is a whole number from \
+0."})]})}var Uf={pending:["warn","Some member still has the records"],"value\
+s-removed":["plain","Only the tombstone still has the key"],done:["good","No\
+ member has the key or its records"]},Iy=[{title:"Offset",kind:"tight",cell:\
+({offset:e})=>k(e),rank:e=>e.offset},{title:"Started",kind:"tight",cell:({st\
+artedAt:e})=>s(wt,{at:e})},{title:"State",kind:"long",cell:({state:e})=>s(C,\
+{children:[s(Oe,{tone:Uf[e][0],children:e}),s("span",{class:"sub",children:U\
+f[e][1]})]})},{title:"Waits for",kind:"long",cell:({waitsFor:e,unseenBy:t})=\
+>s(C,{children:[S(e.join("; "),1e3)||"\\u2013",t&&s("span",{class:"sub",chil\
+dren:["Not yet seen by ",S(t.join(", "),1e3)]})]})}];function Kf(e){let{log:\
+t,refusal:n}=e,o=J(t.name,async i=>qy(i,t),{isPaused:n!==void 0}),r=\`\${he(\
+t.erasing??0,"erasure")} under way.\`;return s(C,{children:[s(Hy,{...e}),s(G\
+,{of:o,what:"the erasures"}),s(_t,{title:"Erasures",columns:Iy,rows:n===void\
+ 0?o.value:[],hasFailed:o.problem!==void 0,idOf:({offset:i})=>i,textOf:({off\
+set:i,state:l})=>\`\${i} \${l}\`,order:"Offset",empty:n===void 0?"No key has\
+ been erased.":\`\${r} \${n}\`})]})}async function qy(e,{name:t,id:n}){let o\
+=[];for(let r=0;r!==null;){let i=V(["logs",t,"erasures"],{logId:n,from:r,isP\
+assive:"true"}),l=await e.json(i);o.push(...l.erasures),r=l.next}return o}fu\
+nction Hy({log:e,partitions:t,refusal:n}){let{name:o,id:r,keys:i=!1,tombston\
+eMs:l=Uo.tombstoneMs}=e,[a,u]=oe(""),[d,f]=oe(""),p=async()=>{let M=JSON.str\
+ingify({key:a,logId:r,...d!==""&&{encoding:d}}),N=await Ue(V(["logs",o,"eras\
+ures"]),{method:"POST",body:M});return u(""),\`Started the erasure \${k(Re(a\
+wait N.text()).offset)}.\`},b=t.length===1?"":\`all \${k(t.length)} partitio\
+ns of \`,y=\`"\${S(a,500)}"\`,x=s(C,{children:[s("p",{children:["This remove\
+s all records of the key ",s("code",{class:"exact",children:y})," from"," ",\
+b+S(o),", on every member. You can't undo it."]}),s("p",{class:"note",childr\
+en:["A tombstone with the key stays for ",fn(l),". Backups aren't changed."]\
+})]}),T=i?void 0:"Turn on the index by key in the settings first.";return s(\
+re,{id:"erase",title:"Erase a key",children:s("div",{class:"card-body",child\
+ren:[s("p",{class:"note",children:["An erasure permanently removes all recor\
+ds that a key has so far. ",T]}),s("div",{class:"row",children:[s("input",{t\
+ype:"text","aria-label":"Key to erase",placeholder:"Key",spellcheck:!1,autoc\
+apitalize:"off",autocomplete:"off",value:a,onInput:M=>u(M.currentTarget.valu\
+e)}),s("select",{"aria-label":"Form of the key",onChange:M=>f(M.currentTarge\
+t.value),children:[s("option",{value:"",children:"text"}),s("option",{value:\
+"base64",children:"bytes in base64"})]}),s(ve,{change:p,refusal:n??T??(a==="\
+"?"Type a key first.":void 0),question:{title:\`Erase a key in \${S(o)}?\`,b\
+ody:x,verb:"Erase",name:o},isDangerous:!0,children:"Erase the key"})]})]})})\
+}function bi({name:e}){let t=vr(e),n=vt(e,"admin"),o=t.value?.logs??[],[r]=o\
+;if(r===void 0)return s(G,{of:t,what:"compaction and erasures"});let i=o.som\
+e(({compact:l,erasing:a})=>(l??a)!==void 0);return s(C,{children:[s(lf,{log:\
+r,partitions:o,refusal:n}),s(Kf,{log:r,partitions:o,refusal:n}),i&&s(vc,{cod\
+es:["compaction-behind","compaction-with-retention","erasure-stuck","erasure\
+s-refused"]})]})}var Yf={records:1e4,characters:32*2**20},vi=class{logCount;\
+hasHoles;searched=0;matchCount=0;mayLackKeys=!1;matches=[];#t=0;#e;#n;#o;con\
+structor(t,n,o){let{contains:r,key:i,since:l,until:a}=n,u=l===""?"earliest":\
+\`timestamp:\${l}\`,d=a===""?"":\`timestamp:\${a}\`;this.logCount=t.length,t\
+his.hasHoles=t.some(en),this.#e=t.map(f=>({log:f,from:u,to:d})),this.#n={con\
+tains:r,key:i,scan:"true"},this.#o=o}get isDone(){return this.#e.length===0}\
+get isFull(){return this.matches.length>=Yf.records||this.#t>=Yf.characters}\
+get total(){let t=({log:n,from:o,to:r})=>(typeof r=="number"?r:n.endOffset)-\
+(typeof o=="number"?o:n.startOffset);return this.searched+le(this.#e,n=>Math\
+.max(0,t(n)))}dropMatches(){this.matches=[],this.#t=0}async run(t,n){for(let\
+[o]=this.#e;o!==void 0&&!this.isFull;[o]=this.#e){let r=await this.#r(o,t);i\
+f(t.aborted)return;this.#s(o,r),n()}}async#r({log:t,from:n,to:o},r){try{retu\
+rn await this.#o(t,{...this.#n,from:n,to:o},r)}catch(i){if(i.code!=="offset-\
+trimmed")throw i;return this.#o(t,{...this.#n,from:"earliest",to:o},r)}}#s({\
+log:t,to:n},o){let{records:r,next:i,from:l,to:a,keysMayBeMissing:u}=go(o);if\
+(i===null||l===void 0||a===void 0)throw new Error("it doesn't say how far th\
+e search has come");let d=wu(o),f=r.map((p,b)=>({log:t,record:p,text:d[b]??"\
+"}));f.length>0&&(this.matches=[...this.matches,...f].sort(Jy)),this.matchCo\
+unt+=f.length,this.#t+=le(d,({length:p})=>p),this.searched+=Math.min(i,a)-l,\
+this.mayLackKeys||=u===!0,this.#e.shift(),i<a&&this.#e.push({log:t,from:i,to\
+:t.compact===!0?n:a})}lines(){return this.matches.map(({log:t,text:n})=>\`{\$\
+{this.logCount>1?\`"partition":\${st(t.name)},\`:""}\${n.slice(1)}
 \`)}};function Jy(e,t){return e.log===t.log?e.record.offset-t.record.offset:\
 Date.parse(e.record.timestamp)-Date.parse(t.record.timestamp)||st(e.log.name\
 )-st(t.log.name)}function wi({logs:e}){let{contains:t="",key:n="",since:o=""\

@@ -30,7 +30,7 @@ import { WeakValues } from "./weak-values.js";
 export interface LogOptions {
   /**
    * True, or the settings of a new log: the first call creates the log if it doesn't
-   * exist. The caller then needs the right `admin`. A log that exists keeps its settings, and
+   * exist. The caller then needs `admin` permission. A log that exists keeps its settings, and
    * `onWarning` hears if they differ.
    */
   readonly create?: boolean | LogSettings | undefined;

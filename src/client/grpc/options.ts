@@ -41,9 +41,9 @@ export interface ProducerLimits {
    */
   readonly bufferedBytesMax: number;
   /**
-   * What `produce` does when `bufferedBytesMax` is reached: `wait` for room (the default), or
+   * What `produce` does when `bufferedBytesMax` is reached: `wait` for space (the default), or
    * `reject` the call with `overloaded`. At most 65 536 calls can wait. Don't change the bytes of a
-   * value while its call waits, because they are copied only when there is room.
+   * value while its call waits, because they are copied only when they fit.
    */
   readonly whenFull: "wait" | "reject";
   /** How long an append may take, retries included, in milliseconds; default 30 000. */

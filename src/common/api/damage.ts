@@ -30,7 +30,7 @@ export interface LostRange {
 export interface DamageReport {
   /** Names this search. */
   readonly run: string;
-  /** False while the search goes on. */
+  /** False while the search continues. */
   readonly isDone: boolean;
   /** From 0 to 1. */
   readonly progress: number;

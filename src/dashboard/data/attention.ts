@@ -65,7 +65,7 @@ export function readerConcerns(
 ): Concern[] {
   const concern = cursorConcernOf(reader, rate ?? 0);
   if (concern === "deleted") return [{ tone: "bad", text: "Unread records deleted" }];
-  return concern === "behind" ? [{ tone: "warn", text: "Reader behind" }] : [];
+  return concern === "behind" ? [{ tone: "warn", text: "Consumer behind" }] : [];
 }
 
 /** Higher for what is more serious; 0 if nothing needs attention. */

@@ -60,7 +60,7 @@ export function CursorList(
         idOf={({ id }) => id}
         textOf={({ name, group, holder }) => `${group ?? name} ${holder ?? ""}`}
         order="Lag"
-        empty="This log has no cursors. A cursor appears when a reader first saves its place."
+        empty="This log has no cursors. A cursor appears when a consumer first commits."
       />
     </>
   );
@@ -86,7 +86,7 @@ function Reset({ log, refusal, cursor }: InLog & { readonly cursor: CursorDescri
     });
     return `The cursor ${name} is at offset ${count(offset)} now.`;
   };
-  const held = cursor.holder === null ? undefined : "A reader holds this cursor. Stop it first.";
+  const held = cursor.holder === null ? undefined : "A consumer holds this cursor. Stop it first.";
   const body = <Target log={log} cursor={cursor} />;
   return (
     <Action
@@ -113,7 +113,7 @@ function Target(props: {
         It is at offset {count(offset)}. If you move it back, its reader gets records again. If you
         move it forward, its reader skips records.
       </p>
-      <p>Stop its readers first. A running Kafka consumer would overwrite the new offset.</p>
+      <p>Stop its consumers first. A running Kafka consumer would overwrite the new offset.</p>
       <PartitionNotice log={props.log}>The other partitions stay as they are.</PartitionNotice>
       <label>
         New offset

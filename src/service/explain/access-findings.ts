@@ -28,7 +28,7 @@ export function explainAccess(member: NamedMember, facts: AccessFacts | undefine
     action: "Check the provider, and jwks in the access file. The server keeps trying.",
   }));
   if (facts?.problem === undefined) return findings;
-  const detail = `${member.name} keeps its former rights for callers. ${facts.problem}`;
+  const detail = `${member.name} keeps its previous permissions for callers. ${facts.problem}`;
   const action = "Correct the file that --access-file names, before the server's next start.";
   return [
     { code: "access-not-replaced", severity: "warning", member, detail, action },

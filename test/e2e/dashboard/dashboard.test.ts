@@ -85,7 +85,7 @@ describe("the overview", () => {
     await stage.open("");
     await stage.shows(
       "tbody",
-      /^reminders\s+4 dead jobs[^]*payments\s+Reader behind\s+\S+\s+500\s.*ledger\s+500\s+default\s+OK/,
+      /^reminders\s+4 dead jobs[^]*payments\s+Consumer behind\s+\S+\s+500\s.*ledger\s+500\s+default\s+OK/,
     );
     await stage.shows(
       ".tiles",
@@ -97,7 +97,7 @@ describe("the overview", () => {
       return rates.filter((rate) => /[1-9]/.test(rate)).length === 2 ? true : undefined;
     });
     await stage.press(stage.link("ledger"));
-    await stage.shows("tbody", /^ledger\s+Reader behind\s+0\s+5\d\d\s[^]*audit\s+OK\s+490\s/);
+    await stage.shows("tbody", /^ledger\s+Consumer behind\s+0\s+5\d\d\s[^]*audit\s+OK\s+490\s/);
     await stage.keepWorker("reminders");
     await stage.visit("queues");
     await stage.shows("tbody", /^senders\s+reminders\s+4 dead jobs\s+0\s+0\s+4\s+4\s+0\s+1$/);
@@ -311,10 +311,10 @@ describe("the page of a log", () => {
     await stage.send("PUT", cursor, { offset: 0 });
     await stage.send("POST", `${cursor}/claim`, { holder: "worker-7" });
     await stage.open("logs/default?tab=cursors");
-    expect(await page.getByTitle("A reader holds this cursor").isDisabled()).toBe(true);
+    expect(await page.getByTitle("A consumer holds this cursor").isDisabled()).toBe(true);
     await stage.shows("[data-title=Holder]", /^worker-7$/);
     await stage.button("Reset held").press("Enter");
-    await stage.shows("#result", /^A reader holds this cursor/);
+    await stage.shows("#result", /^A consumer holds this cursor/);
   });
 
   test("appends only once if the answer is lost and the button is pressed again", async () => {

@@ -297,7 +297,7 @@ describe("logs and queues", () => {
 describe("topics and groups", () => {
   test("a topic is one row with one alarm, and a partition says that it is one", async () => {
     await openAs("read", "?search=click");
-    await stage.shows("tbody", /^clicks\s+6 partitions\s+Reader behind\s+\S+\s+720\s[^]*\s720$/);
+    await stage.shows("tbody", /^clicks\s+6 partitions\s+Consumer behind\s+\S+\s+720\s[^]*\s720$/);
     expect(await stage.texts("tbody tr")).toEqual([expect.stringMatching(hostileShown)]);
     await expectSound();
     await stage.press(stage.link("clicks"));
@@ -316,7 +316,7 @@ describe("topics and groups", () => {
     await stage.shows("tbody th", hostileShown);
     await expectSound();
     await stage.visit("groups");
-    await stage.shows("tbody", /^click stats\/[^]*Reader behind\s+empty\s+0\s+720\s+clicks$/);
+    await stage.shows("tbody", /^click stats\/[^]*Consumer behind\s+empty\s+0\s+720\s+clicks$/);
     await expectSound();
   });
 

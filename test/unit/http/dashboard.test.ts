@@ -396,9 +396,9 @@ describe("what needs attention", () => {
 
   test.each([
     [901, null, []],
-    [900, null, ["Reader behind"]],
+    [900, null, ["Consumer behind"]],
     [900, 21, []],
-    [500, 20, ["Reader behind"]],
+    [500, 20, ["Consumer behind"]],
     [499, null, ["Unread records deleted"]],
   ])(
     "in a log from 500 to 1000 with its slowest reader at %i and the rate %s is %j",

@@ -20,7 +20,7 @@ import type { Deadline } from "../retries.js";
 
 /** Options of `compact`. */
 export interface CompactOptions {
-  /** Ends the call, which throws the signal's reason. The pass goes on. */
+  /** Ends the call, which throws the signal's reason. The pass continues. */
   readonly signal?: AbortSignal | undefined;
   /**
    * How long to wait for the end of the pass, in milliseconds. By default, the call waits for as

@@ -204,7 +204,7 @@ export class Table<Row> {
 
   /**
    * Calls a function after each change, with the key and its new record, or with undefined if the
-   * key was removed. If the function throws or rejects, the table goes on.
+   * key was removed. If the function throws or rejects, the table continues.
    *
    * @returns A function that removes the listener.
    */

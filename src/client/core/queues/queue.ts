@@ -109,7 +109,7 @@ export const adderParts = new WeakMap<object, AdderParts>();
  * Shares the records of a log among workers, as jobs. `log.queue(name)` returns one.
  *
  * Each call throws `unknown-queue` once the queue is deleted, even if a new one gets its name. Only
- * `add()` without `unique` may go on, because it appends to the log. See docs/guide/queues.md.
+ * `add()` without `unique` may continue, because it appends to the log. See docs/guide/queues.md.
  */
 export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
   readonly name: string;
@@ -363,7 +363,7 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
     });
   }
 
-  /** Lets no more jobs start, in any worker. Running jobs go on. */
+  /** Lets no more jobs start, in any worker. Running jobs continue. */
   async pause(options?: CallOptions): Promise<void> {
     await this.set({ paused: true }, options);
   }

@@ -47,7 +47,7 @@ export interface WorkOptions<Job = AnyJob> {
   /**
    * Hears of failed attempts and lost leases, with their job. Without a job, the cluster doesn't
    * answer, or the worker has ended with this error. Default: `console.error`. If it throws or
-   * rejects, the worker prints that and goes on.
+   * rejects, the worker prints that and continues.
    */
   readonly onError?: ((error: unknown, job?: Job) => void) | undefined;
   /** Closes the worker, as `close()` does. */
@@ -72,7 +72,7 @@ export interface QueueWorker {
 
 /** A worker as `queue.work()` returns it. */
 export interface RunningWorker extends Required<QueueWorker> {
-  /** Changes how many jobs run at once. With 0, the worker pauses. Running jobs go on. */
+  /** Changes how many jobs run at once. With 0, the worker pauses. Running jobs continue. */
   set(options: { readonly concurrency: number }): void;
 }
 

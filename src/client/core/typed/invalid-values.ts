@@ -27,7 +27,7 @@ type Untyped<Item> = Item extends { readonly data: infer Data }
 export interface InvalidOptions<Item> {
   /**
    * Only in a typed log: gets each record whose value doesn't fit. The call awaits the function,
-   * and goes on unless it throws. Default: the error is thrown.
+   * and continues unless it throws. Default: the error is thrown.
    */
   readonly onInvalid?: ((error: ProglogError, record: Untyped<Item>) => unknown) | undefined;
 }
