@@ -43,6 +43,8 @@ export class RaftLogSchedule {
   /** The appends since then, in order. */
   #issued: Issued[] = [];
   #term = 0;
+  /** The log may drop the entries up to here. */
+  #releasedIndex = 0;
   /**
    * If all frames have the same size, the remains of a torn write fit exactly after new frames.
    */
@@ -99,6 +101,8 @@ export class RaftLogSchedule {
   async #compare({ log, hardState, configurations }: OpenLog): Promise<void> {
     const found = await contents(log);
     const { firstIndex } = log.places;
+    if (firstIndex > this.#releasedIndex + 1)
+      throw new ScheduleError(`R-S3: entry ${String(firstIndex - 1)} is gone, but wasn't released`);
     const held = [`${String(hardState.term)} for ${hardState.vote}`, ...found].join("\n");
     const acked = this.#issued.filter((item) => item.isAcked).length;
     const states: string[] = [];
@@ -154,7 +158,11 @@ export class RaftLogSchedule {
         durable = model.lastIndex;
       }
       // Only committed entries, which are durable, are ever released, and those are never cut.
-      if (this.#random.next() < 0.3) log.truncatePrefix(durable - 20 - this.#pick(30));
+      if (this.#random.next() < 0.3) {
+        const index = durable - 20 - this.#pick(30);
+        this.#releasedIndex = Math.max(this.#releasedIndex, index);
+        log.truncatePrefix(index);
+      }
     }
     if (!isCutOff && this.#random.next() < 0.5) await log.close();
   }
