@@ -12,6 +12,11 @@ const program = join(import.meta.dirname, "child.ts");
 
 /** A run that takes longer than this is stuck in a loop. Most take less than a second. */
 const runMsMax = 300_000;
+/**
+ * A process is replaced after this many runs. Simulated nodes end amid their waits and connections,
+ * and Node.js keeps those signals and HTTP parsers alive, with about 3 MB for each run.
+ */
+const runsPerProcess = 250;
 
 /** Does all runs. Calls `onResult` after each one. */
 export async function runMany(
@@ -24,14 +29,16 @@ export async function runMany(
   const bundle = new Bundle();
   const work = async (): Promise<void> => {
     let child: ChildProcess | undefined;
+    let count = 0;
     try {
       for (let next = waiting.next(); next.done !== true; next = waiting.next()) {
         const run = next.value;
         child ??= bundle.start(options);
         const result = await answerOf(child, run);
         const isOver = typeof result === "string";
+        count += 1;
         // The process may spin, so it must be killed. The next run gets another one.
-        if (isOver) child = void child.kill("SIGKILL");
+        if (isOver || count % runsPerProcess === 0) child = void child.kill("SIGKILL");
         const counted = isOver
           ? unfinished(run, `${result}; repeat it with ${replayCommand(run)}`)
           : result;
