@@ -50,6 +50,12 @@ export const carelessMutants: readonly Mutant[] = [
         find: "if (signal?.aborted !== true) this.note(error);",
         replace: "this.note(error);",
       },
+      {
+        // The error names its log, which would hide the bug.
+        file: "src/client/core/log-lookup.ts",
+        find: "if (log === this.name && logId === this.#id) this.#miss();",
+        replace: "if (logId === this.#id) this.#miss();",
+      },
     ],
   },
   {

@@ -19,7 +19,17 @@ export const livenessMutants: readonly Mutant[] = [
     name: "leader-with-hung-disk-stays",
     why: "the leader can't read what a member lacks, so nothing commits",
     replace: 'if (state.role === "leader" && !isDiskStalled(state)) checkCommits(state);',
-    also: [{ file: check.file, find: " || progress.loading", replace: "" }],
+    also: [
+      {
+        // It leaves only if the others commit. Each of the other reasons would hide the bug.
+        file: check.file,
+        find: "if (progress === undefined) return false;",
+        replace:
+          "if (progress === undefined) return false;" +
+          "if (isDiskStalled(state)) return progress.matchIndex >= index;",
+      },
+    ],
+    needs: ({ fillsDisks }) => fillsDisks !== true,
   },
   {
     name: "only-the-leaders-disk-is-checked",

@@ -64,6 +64,18 @@ describe("a read from disk for a slow follower", () => {
 
   const loaded = { type: "loaded", peer: "3", entries: commands(2, 4) } as const;
 
+  test("is a reason to step down if that disk hangs, although nothing commits", () => {
+    const core = loading();
+    core.propose(1);
+    const effects = Array.from({ length: 32 }, () => [
+      ...core.appendAnswer({ from: "2", index: core.raft.status().lastIndex }),
+      // It has advanced since it lost entries, so only the read excuses it.
+      ...core.appendAnswer({ from: "3", index: 2 }),
+      ...core.tick(),
+    ]).flat();
+    expect(only(effects, "stateChanged")).toMatchObject([{ cause: "disk-stalled" }]);
+  });
+
   test("isn't sent if the follower has acknowledged some of its entries in the meantime", () => {
     const core = loading();
     expect(only(core.appendAnswer({ from: "3", index: 3 }), "load")).toEqual([]);
