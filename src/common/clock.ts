@@ -12,6 +12,8 @@ import { onAbort } from "./abort.js";
  * cancelled.
  */
 export interface Timer {
+  /** Lets the process exit before the timer fires. Only for clocks whose timers prevent that. */
+  unref?(): void;
   cancel(): void;
 }
 

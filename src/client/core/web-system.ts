@@ -21,6 +21,8 @@ export const webClock: Clock = {
       cancel: () => {
         clearTimeout(timer);
       },
+      // In browsers, a timer is a number.
+      unref: () => void (Object(timer) as { unref?: () => unknown }).unref?.(),
     };
   },
   defer(run) {

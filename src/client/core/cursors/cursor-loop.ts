@@ -21,6 +21,7 @@ import type { Calls } from "../calls.js";
 import { beforeChange, hasCode, invalid, notApplied, trimmedTo } from "../errors.js";
 import type { LogLookup } from "../log-lookup.js";
 import type { AfterLoop } from "../options/append-options.js";
+import { isPassing } from "../queues/worker-calls.js";
 import type { Deadline } from "../retries.js";
 import { CursorMoves } from "./cursor-moves.js";
 import type { Stretch } from "./cursor-moves.js";
@@ -54,6 +55,8 @@ const renewMsMax = 5000;
 const [lineMs, answerMs] = [30_000, 5000];
 /** How long a change may take that the program hasn't asked for: a release, or a skip. */
 const ownChangeMs = 2000;
+/** The pause between the tries of a release during an outage, and their number: an hour or more. */
+const lateRelease = { pauseMs: 1000, triesMax: 3600 };
 /** How long a closing client waits for a release. */
 const closingMs = 1000;
 /** How often the cursor is moved past records that the filter has left out. */
@@ -323,8 +326,8 @@ export class CursorLoop {
         if (!(error instanceof ProglogError)) throw error;
         this.#createdAtEnd = 0;
         // Somebody may have deleted the cursor.
-        const isPassing = error.code === "cursor-taken" || error.code === "unknown-cursor";
-        if (!isPassing && error.outcome !== "unknown") throw error;
+        const mayPass = error.code === "cursor-taken" || error.code === "unknown-cursor";
+        if (!mayPass && error.outcome !== "unknown") throw error;
       }
     }
   }
@@ -503,13 +506,25 @@ export class CursorLoop {
       this.#renewal?.cancel();
       if (!this.#hasClaim) return;
       this.#release = "sent";
-      // If this fails, the claim ends by itself, because nobody renews it.
-      await this.#calls
-        .within({ timeoutMs: ownChangeMs }, async (limits) => this.#sendRelease(limits))
-        .catch(() => undefined);
+      await this.#tryRelease(lateRelease.triesMax);
     };
     await this.#calls.attend(this.#moves.inTurn(end));
     this.#calls.releases?.delete(this.#releaseNow);
+  }
+
+  /**
+   * Tries once, and then in the background, because a new leader gives each claim a whole lease.
+   * Never rejects. If all tries fail, the claim expires.
+   */
+  async #tryRelease(triesLeft: number): Promise<void> {
+    if (this.#release === "done") return;
+    try {
+      await this.#calls.within({ timeoutMs: ownChangeMs }, async (one) => this.#sendRelease(one));
+    } catch (error) {
+      if (!isPassing(error) || this.#calls.isClosed || triesLeft === 1) return;
+      const again = (): void => void this.#tryRelease(triesLeft - 1);
+      this.#calls.parts.clock.setTimer(lateRelease.pauseMs, again).unref?.();
+    }
   }
 
   /** For a client that closes, and so starts no more calls. If this fails, the claim expires. */

@@ -249,3 +249,21 @@ describe.each(clientKinds)("over %s, a worker", (kind) => {
     expect(world.cursor).toMatchObject({ offset: 1 });
   });
 });
+
+describe.each(clientKinds)("over %s, a worker that ends during an outage", (kind) => {
+  test("releases its claim afterwards", async () => {
+    const world = new CursorWorld();
+    const { clock } = world;
+    const stop = new AbortController();
+    const worker = world.worker(kind, stop.signal);
+    await clock.advance(1000);
+    worker.way.isCut = true;
+    stop.abort();
+    await clock.advance(10_000);
+    const next = world.worker(kind);
+    worker.way.isCut = false;
+    world.append("a");
+    await clock.advance(10_000);
+    expect(next.offsets).toEqual([0]);
+  });
+});
