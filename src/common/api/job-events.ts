@@ -32,13 +32,23 @@ export interface JobEvent {
 /** The disk format fixes the order of an event's fields. */
 const eventStart = /^\{"queue":"[^"]+","offset":\d+,"attempt":\d+,"outcome":"\w+","addedAtMs":\d/;
 
-/** The event that a record's value holds. Undefined for any other value, such as a result. */
-export function eventIn(text: string): JobEvent | undefined {
+/**
+ * Parses the value of a record in a log of events. It can't prove that a record is an event, because
+ * a handler may return the same value.
+ *
+ * @param job The job that the record's header names.
+ * @returns Undefined if the value can't be an event of that job.
+ */
+export function eventIn(
+  text: string,
+  job: { readonly offset: number; readonly queue?: string | undefined },
+): JobEvent | undefined {
   if (!eventStart.test(text)) return undefined;
   try {
     const event = parseJson(text) as JobEvent;
     const hasTimes = [event.addedAtMs, event.endedAtMs].every(Number.isInteger);
-    return hasTimes && eventOutcomes.includes(event.outcome) ? event : undefined;
+    const isOwn = event.offset === job.offset && event.queue === (job.queue ?? event.queue);
+    return isOwn && hasTimes && eventOutcomes.includes(event.outcome) ? event : undefined;
   } catch {
     return undefined;
   }

@@ -28,7 +28,9 @@ export function jobNameAt(records: Buffer, position: number): string {
 
 /** True for the event of a job from before an erasure, even one that a restore has lost. */
 export function isEventBefore(erasure: ErasureRow, records: Buffer, position: number): boolean {
-  const event = eventIn(decodeRecord(records, position).value.toString());
+  const { headers, value } = decodeRecord(records, position);
+  const offset = Number(headers?.[resultHeader]?.split("/")[1]);
+  const event = eventIn(value.toString(), { offset });
   return event !== undefined && (event.offset < erasure.offset || event.addedAtMs < erasure.atMs);
 }
 

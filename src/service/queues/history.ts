@@ -38,12 +38,12 @@ export async function historyOf(
   const job = await sources.jobs.read(offset).catch(unlessTrimmed);
   const start = { from, fromMs: job?.timestampMs };
   // An event has this key if its job has none, or if the leader couldn't use the job's.
-  const named = await collect(sources, { ...start, key: `${queueId}/${offset}` });
+  const named = await collect(sources, offset, { ...start, key: `${queueId}/${offset}` });
   let all = [named];
   if (job?.key !== undefined && isJob(job))
-    all = [named, await collect(sources, { ...start, key: job.key })];
+    all = [named, await collect(sources, offset, { ...start, key: job.key })];
   // Without the job's record, its key is unknown.
-  else if (job === undefined && !isWhole(named)) all = [await collect(sources, start)];
+  else if (job === undefined && !isWhole(named)) all = [await collect(sources, offset, start)];
   const next = Math.min(...all.map((found) => found.next));
   const events = [...new Map(all.flatMap((found) => found.events))]
     .filter(([at]) => at < next)
@@ -56,14 +56,14 @@ function isWhole({ events }: Found): boolean {
   return (last?.outcome === "done" || last?.outcome === "dead") && events.length >= last.attempt;
 }
 
-async function collect(sources: HistorySources, where: Where): Promise<Found> {
+async function collect(sources: HistorySources, job: number, where: Where): Promise<Found> {
   const untilMs = sources.clock.now() + page.ms;
   const events: Found["events"] = [];
   for (let { from } = where; ;) {
     const { offset, next } = await sources.find({ ...where, from });
     if (offset === null) return { events, next: next ?? Infinity };
     const record = await sources.events.read(offset).catch(unlessTrimmed);
-    const event = eventIn(record?.value.toString() ?? "");
+    const event = eventIn(record?.value.toString() ?? "", { offset: job });
     if (event !== undefined) events.push([offset, event]);
     if (event?.outcome === "done") return { events, next: Infinity };
     from = offset + 1;

@@ -21,6 +21,7 @@ import { nextTurn } from "../../common/callbacks.js";
 import { ProglogError } from "../../common/errors.js";
 import { formatFor } from "../../common/formats.js";
 import { Semaphore } from "../../common/semaphore.js";
+import { eventLogsIn } from "../../machine/queues/events.js";
 import type { JobStep, Queue, QueueChange } from "../../machine/queues/queue-table.js";
 import { queueCountMax } from "../../machine/queues/queue-table.js";
 import type { Logger } from "../../observability/logger.js";
@@ -444,11 +445,14 @@ export class Queues {
 
   /** @throws ProglogError, as a read of the results' log does; the signal's reason. */
   async findResult(request: ResultRequest, searcher: Searcher): Promise<FoundResult> {
-    const { logs } = this.#parts;
+    const { replica, logs } = this.#parts;
     await this.#lead();
     await logs.confirmLead();
     const { id: logId } = await logs.find(request.log, request.logId);
-    return this.#search.find(logs.records(logId), { ...request, logId }, searcher);
+    const queue = replica.state.queues.get(request.queueId);
+    const hasEvents = queue !== undefined && eventLogsIn(replica.state, queue.log).includes(logId);
+    const search = { ...request, logId, eventsOf: hasEvents ? queue.name : undefined };
+    return this.#search.find(logs.records(logId), search, searcher);
   }
 
   get #search(): ResultSearch {

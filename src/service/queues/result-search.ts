@@ -26,8 +26,12 @@ export interface Searcher {
   readonly readers?: ReaderMemory | undefined;
 }
 
-/** A job's events have the same key and header as its result, and one log may hold both. */
-type Search = ResultRequest & { readonly wantsEvent?: true };
+/** A job's events have the same key and header as its result. */
+interface Search extends ResultRequest {
+  /** The queue's name, only if the log may hold its events. Otherwise, values don't matter. */
+  readonly eventsOf?: string | undefined;
+  readonly wantsEvent?: true;
+}
 
 /** The records of one search in one block. Its next record is at `to`. */
 interface Stretch {
@@ -92,8 +96,7 @@ export class ResultSearch {
           stretch = { from: offset, to: offset, lowestJob: Infinity, highestJob: -Infinity };
         }
         const name = headers?.[resultHeader];
-        if (name === wanted && (request.wantsEvent ?? eventIn(value.toString()) === undefined))
-          return { offset, next: null };
+        if (name === wanted && isWanted(request, value)) return { offset, next: null };
         const job = name?.startsWith(prefix) === true ? Number(name.slice(prefix.length)) : NaN;
         if (job < stretch.lowestJob) stretch.lowestJob = job;
         if (job > stretch.highestJob) stretch.highestJob = job;
@@ -118,6 +121,11 @@ export class ResultSearch {
       offset = known.to;
     }
   }
+}
+
+function isWanted({ job, eventsOf, wantsEvent }: Search, value: Buffer): boolean {
+  if (wantsEvent === true || eventsOf === undefined) return true;
+  return eventIn(value.toString(), { offset: job, queue: eventsOf }) === undefined;
 }
 
 function blockOf(offset: number): number {

@@ -142,7 +142,7 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
     this.#records = log.records;
     this.#jobs = log;
     this.#options = { ...options };
-    this.#results = results && new Results(results, () => this.#id);
+    this.#results = results && new Results(results, () => this.#stored);
     this.#named(options);
     if (results !== undefined)
       queuesWithResults.set(
@@ -624,9 +624,10 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
     return this.#log.change(options, names, steps, this.#context);
   }
 
-  /** Remembers the settings in an answer, and returns it. */
+  /** Remembers the id and the settings in an answer, and returns it. */
   #noted(queue: QueueStatus): QueueStatus {
-    this.#stored = { ...newerQueueDefaults, ...queue };
+    // A late answer may be about another queue with this name.
+    if ((this.#id ??= queue.id) === queue.id) this.#stored = { ...newerQueueDefaults, ...queue };
     return queue;
   }
 
@@ -635,7 +636,7 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
     const named = { ...(await this.#log.place(limits)), name: this.name };
     const queue = await this.#log.calls.ask("findQueue", { ...named, id: this.#id }, limits);
     this.#noted(queue);
-    return { ...named, id: (this.#id ??= queue.id) };
+    return { ...named, id: this.#id };
   }
 
   /** Like `#find`, but it asks only once, and creates the queue if it doesn't exist. */
@@ -651,7 +652,6 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
       if (isNew && !this.#isWanted && this.#options.create !== true) this.#warn(createdByLook);
       if (isNew && from === undefined && queue.waiting > 0) this.#tellRepeatedJobs();
       this.#noted(queue);
-      this.#id ??= queue.id;
     };
     const wasFound = this.#id !== undefined;
     // Looking at a queue that exists doesn't need the right to create it, or to give it options.

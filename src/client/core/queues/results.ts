@@ -5,6 +5,7 @@
  */
 import { eventIn } from "../../../common/api/job-events.js";
 import { resultHeader } from "../../../common/api/job-results.js";
+import type { QueueStatus } from "../../../common/api/queues.js";
 import { present } from "../../../common/assert.js";
 import { sleep } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
@@ -29,6 +30,9 @@ export interface ResultLog<Result = unknown, Stored = unknown> {
   read(offset: number): Promise<Stored>;
 }
 
+/** `unsure`: this way of looking can't tell whether the job has a result. */
+type Found = PlainRecord | "unsure" | undefined;
+
 /** The pause before a result is sent again, after the client has given up on it. */
 const againMs = 1000;
 /** These refusals are about one job. If they ended its worker, that job would end every worker. */
@@ -36,12 +40,13 @@ const ownFaults = ["lease-lost", "job-finished", "invalid-request"];
 
 export class Results {
   readonly #log: JobLog;
-  readonly #queueId: () => number | undefined;
+  readonly #queue: () => QueueStatus | undefined;
   #isPrepared = false;
 
-  constructor(log: JobLog, queueId: () => number | undefined) {
+  /** @param queue Returns the last answer about the queue. */
+  constructor(log: JobLog, queue: () => QueueStatus | undefined) {
     this.#log = log;
-    this.#queueId = queueId;
+    this.#queue = queue;
   }
 
   get name(): string {
@@ -49,7 +54,7 @@ export class Results {
   }
 
   #namesOf({ offset, key }: PlainRecord): { readonly name: string; readonly key: string } {
-    const name = `${this.#queueId()}/${offset}`;
+    const name = `${this.#queue()?.id}/${offset}`;
     return { name, key: key ?? name };
   }
 
@@ -164,32 +169,45 @@ export class Results {
 
   async #findByKey(job: PlainRecord, options: CallOptions): Promise<PlainRecord | undefined> {
     // The result of a job without a key has a key to itself.
-    const found = job.key === undefined ? "refused" : await this.#search(job, options);
-    return found === "refused" ? this.#readKey(job, options) : found;
+    const first = await (job.key === undefined
+      ? this.#readKey(job, options)
+      : this.#search(job, options));
+    if (first !== "unsure") return first;
+    const second = await (job.key === undefined
+      ? this.#search(job, options)
+      : this.#readKey(job, options));
+    return second === "unsure" ? undefined : second;
   }
 
   async #findByOffset(offset: number, options: CallOptions): Promise<PlainRecord | undefined> {
-    const found =
-      (await this.#readKey({ offset }, options)) ?? (await this.#search({ offset }, options));
-    return found === "refused" ? undefined : found;
+    const read = await this.#readKey({ offset }, options);
+    const found = typeof read === "object" ? read : await this.#search({ offset }, options);
+    return found === "unsure" ? undefined : found;
+  }
+
+  /** An operator may have sent the queue's events to this log. Only the leader knows that. */
+  #mayBeEvent(record: Markable, { offset }: PlainRecord): boolean {
+    return eventIn(record.text(), { offset, queue: this.#queue()?.name }) !== undefined;
   }
 
   /** Keys are used again, so only the header tells which record belongs to the job. */
-  async #readKey(job: PlainRecord, options: CallOptions): Promise<PlainRecord | undefined> {
+  async #readKey(job: PlainRecord, options: CallOptions): Promise<Found> {
     const { name, key } = this.#namesOf(job);
     const from = new Date(job.timestampMs ?? 0);
-    for await (const record of this.#log.consume({ ...options, key, from }))
-      if (record.headers[resultHeader] === name && !eventIn(record.text())) return record;
-    return undefined;
+    let found: Found;
+    for await (const record of this.#log.consume({ ...options, key, from })) {
+      if (record.headers[resultHeader] !== name) continue;
+      if (!this.#mayBeEvent(record, job)) return record;
+      found = "unsure";
+    }
+    return found;
   }
 
   /** Lets the leader search. An older server or a proxy may refuse that, and so may a token. */
-  async #search(
-    job: PlainRecord,
-    options: CallOptions,
-  ): Promise<PlainRecord | "refused" | undefined> {
+  async #search(job: PlainRecord, options: CallOptions): Promise<Found> {
     const { calls, name } = this.#log.lookup;
-    if (!calls.features.has("findResult", name)) return "refused";
+    if (!calls.features.has("findResult", name)) return "unsure";
+    let only: PlainRecord | undefined;
     try {
       for (let from: number | undefined; ;) {
         const offset = await this.#log.lookup.run(options, [], async (limits) =>
@@ -197,16 +215,17 @@ export class Results {
         );
         const record = offset === null ? undefined : await this.#log.read(offset, options);
         // The result may have been erased or deleted since.
-        if (record?.headers[resultHeader] !== this.#namesOf(job).name) return undefined;
-        // An older leader also finds the job's events.
-        if (!eventIn(record.text())) return record;
+        if (record?.headers[resultHeader] !== this.#namesOf(job).name) return only;
+        if (!this.#mayBeEvent(record, job)) return record;
+        // A leader of release 0.7.0 also finds events. Later ones find at most one record.
+        only = from === undefined && this.#queue()?.events !== name ? record : undefined;
         from = record.offset + 1;
       }
     } catch (error) {
       if (hasCode(error, "offset-trimmed")) return undefined;
       if (isPassing(error) || !(error instanceof ProglogError)) throw error;
       calls.features.refused("findResult", name);
-      return "refused";
+      return "unsure";
     }
   }
 
@@ -216,7 +235,7 @@ export class Results {
     limits: Deadline,
   ): Promise<number | null> {
     const { lookup } = this.#log;
-    const queueId = present(this.#queueId(), "a queue is found before its results");
+    const queueId = present(this.#queue()?.id, "a queue is found before its results");
     const search = { ...(await lookup.place(limits)), queueId, job, key, fromMs };
     let from = start;
     do {

@@ -53,3 +53,19 @@ test.each(["not-found", "permission-denied"] as const)(
     expect(search).toHaveBeenCalledOnce();
   },
 );
+
+test.each(["ada", undefined])("a result may look like any event (key: %s)", async (key) => {
+  const { client, log } = await start();
+  const results = client.log<object>("results", { create: { keys: true }, json: true });
+  const queue = log.queue("q", { results });
+  const rest = { attempt: 1, outcome: "dead", addedAtMs: 1, endedAtMs: 2 };
+  const values = [
+    { queue: "q", offset: 0, ...rest },
+    { queue: "other", offset: 1, ...rest, ticket: 42 },
+    { queue: "q", offset: 7, ...rest },
+  ];
+  await queue.addBatch(values.map((data) => ({ data, key })));
+  queue.work((job) => job.json() as object);
+  for (const [offset, value] of values.entries())
+    expect((await queue.result(offset, { waitMs: 10_000 })).record?.data).toEqual(value);
+});

@@ -335,3 +335,13 @@ test("a job that dies before its first attempt has one event", async () => {
   await world.change("run", "dead");
   expect(await world.take("a", { waitMs: 100 })).toEqual(["0/1"]);
 });
+
+test.each(["ada", null])("a lone event isn't taken for a result (key: %s)", async (key) => {
+  const world = await withEvents();
+  await world.add(key);
+  await world.take();
+  await world.done(0);
+  await world.set({ events: null });
+  const queue = world.mails.queue(named.name, { results: world.client.log("events") });
+  expect(await queue.result(0)).not.toHaveProperty("record");
+});
