@@ -1,7 +1,7 @@
 /** The built `proglog queues work`, with real programs. */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
+import { mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
@@ -32,7 +32,12 @@ afterAll(async () => {
 });
 
 /** By default, each job is a line of shell. The queue has the name of another command. */
-async function start(log: string, flags: readonly string[], program = ["sh"], name = "backup") {
+async function start(
+  log: string,
+  flags: readonly string[],
+  program = ["sh"],
+  { name = "backup", cwd = directory } = {},
+) {
   const { client, rpcAddr } = node;
   const queue = client
     .log(log, { create: true })
@@ -40,7 +45,7 @@ async function start(log: string, flags: readonly string[], program = ["sh"], na
   await queue.status();
   const env = { ...cleanEnvironment(), PROGLOG_SERVER: rpcAddr, PROGLOG_TOKEN: "s3", COPY: "s3" };
   const words = ["queues", "work", name, "--log", log, ...flags, "--", ...program];
-  const child = spawn(process.execPath, [join(root, "bin/proglog.js"), ...words], { env });
+  const child = spawn(process.execPath, [join(root, "bin/proglog.js"), ...words], { env, cwd });
   onTestFinished(() => void child.kill("SIGKILL"));
   const printed = { out: "", errors: "" };
   child.stdout.on("data", (chunk) => (printed.out += String(chunk)));
@@ -120,12 +125,15 @@ test("a missing program or a mistyped queue costs no job an attempt", async () =
   expect(await (await start("missing", [], [path])).ended).toBe(2);
   await writeFile(path, "#!/no/interpreter\n", { mode: 0o755 });
   expect(await (await start("missing", [], [path])).ended).toBe(2);
-  await writeFile(path, "#!/bin/sh\nrm $0\n");
-  const { queue, ended, printed, run } = await start("missing", [], [path]);
-  await run("removes the program");
+  const cwd = join(directory, "release");
+  await mkdir(cwd);
+  await writeFile(join(cwd, "script"), "#!/bin/sh\n", { mode: 0o755 });
+  const { queue, ended, printed, run } = await start("missing", [], ["./script"], { cwd });
+  await run("job");
+  await rm(cwd, { recursive: true });
   await queue.add("job");
   expect([await ended, printed.errors]).toEqual([1, expect.stringContaining("Can't start")]);
-  expect(await (await start("missing", [], ["true"], "bakup")).ended).toBe(1);
+  expect(await (await start("missing", [], ["true"], { name: "bakup" })).ended).toBe(1);
   expect(await node.client.log("missing").queues()).toMatchObject([{ waiting: 1, dead: 0 }]);
 });
 

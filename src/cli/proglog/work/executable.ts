@@ -1,9 +1,9 @@
 /**
- * Checks a program when the worker starts, because the first job may come at night.
- * It must never refuse a program that the system would run.
+ * Checks that a program and its interpreter exist. A worker does so when it starts, because the
+ * first job may come at night. It must never refuse a program that the system would run.
  */
 import { accessSync, closeSync, constants, openSync, readSync, statSync } from "node:fs";
-import { basename, delimiter, resolve } from "node:path";
+import { basename, delimiter, join } from "node:path";
 
 import { UsageError } from "../../../common/usage-error.js";
 
@@ -25,9 +25,15 @@ export function refuseMissing(file: string, env: NodeJS.ProcessEnv): void {
   throw new UsageError(`${what} ${fault}.${remedy}`);
 }
 
+/** The interpreter that the program's first line names, if that is missing. */
+export function lostInterpreter(file: string, env: NodeJS.ProcessEnv): string | undefined {
+  const [path] = pathsOf(file, env);
+  return path === undefined ? undefined : missingInterpreter(path, env);
+}
+
 function pathsOf(file: string, { PATH = "/usr/bin:/bin" }: NodeJS.ProcessEnv): string[] {
   const folders = file.includes("/") ? [""] : PATH.split(delimiter);
-  return folders.map((folder) => resolve(folder, file)).filter(canRun);
+  return folders.map((folder) => join(folder, file)).filter(canRun);
 }
 
 function missingInterpreter(path: string, env: NodeJS.ProcessEnv): string | undefined {

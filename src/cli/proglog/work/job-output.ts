@@ -64,7 +64,7 @@ export async function passLines(chunks: Chunks, to: Outlet, signal: AbortSignal)
 
 /** The standard error of one attempt. */
 export class ErrorText {
-  tail = "";
+  #tail = "";
 
   /** Yields the start of the text, and keeps its end. */
   async *read(chunks: Chunks): AsyncGenerator<Buffer, void> {
@@ -72,7 +72,7 @@ export class ErrorText {
     let bytes = 0;
     for await (const chunk of chunks) {
       const text = decoder.write(chunk);
-      this.tail = (this.tail + text).slice(-tailLengthMax);
+      this.#tail = (this.#tail + text).slice(-tailLengthMax);
       if (bytes > errorBytesMax) continue;
       bytes += Buffer.byteLength(text);
       yield Buffer.from(bytes > errorBytesMax ? `${text}\n(The rest is left out.)\n` : text);
@@ -81,7 +81,7 @@ export class ErrorText {
 
   /** Lists show only an error's first line, but programs usually give the reason in their last. */
   messageAfter(status: string): string {
-    const text = this.tail.trim();
+    const text = this.#tail.trim();
     if (text === "") return status;
     const lastLine = (text.split(/[\r\n]/).at(-1) ?? "").trim();
     const last = Buffer.from(lastLine).subarray(0, messageBytesMax);

@@ -2,7 +2,8 @@
  * A program together with the processes that it starts. They have a session of their own, so they
  * can all be found, and Ctrl-C on the terminal doesn't reach them.
  *
- * Invariant: no signal is sent after a stop has ended, because the ids may be in use again.
+ * Invariants: no signal is sent after a stop has ended, because the ids may be in use again. The
+ * process table is read only to stop a program or its children (ADR-0105).
  */
 import { spawnSync } from "node:child_process";
 import type { ChildProcess } from "node:child_process";
@@ -10,7 +11,6 @@ import { once } from "node:events";
 
 import { sleep } from "../../../common/clock.js";
 import type { Clock } from "../../../common/clock.js";
-import { failureOf, shellFor } from "./exit-status.js";
 import { Pipe } from "./pipe.js";
 import { groupsIn, sharedProcessTable } from "./process-table.js";
 import type { ProcessTable } from "./process-table.js";
@@ -24,11 +24,13 @@ const times = {
   /** From SIGTERM to SIGKILL. A second after an abort, the next job of the key may start. */
   killMs: 800,
   pollMs: 20,
+  /** How long after a program's end we trust that no other process has its id. */
+  reuseMs: 10_000,
 };
 const isWindows = process.platform === "win32";
 
 interface Ending {
-  /** As `failureOf` returns it. */
+  /** The exit code or the signal, as text. Undefined if the program has succeeded. */
   readonly failure: string | undefined;
   /** False if a child still had standard output open. */
   readonly isWhole: boolean;
@@ -48,7 +50,7 @@ export class ProcessGroup {
   constructor(words: readonly string[], input: Uint8Array, env: NodeJS.ProcessEnv, clock: Clock) {
     this.#clock = clock;
     const options = { env, detached: !isWindows, windowsHide: true };
-    const { child, stdout, stderr } = spawnWithInput([...shellFor(env), ...words], input, options);
+    const { child, stdout, stderr } = spawnWithInput(words, input, options);
     this.child = child;
     if (child.pid !== undefined && !isWindows) this.#sessions.add(child.pid);
     this.stdout = new Pipe(stdout, clock);
@@ -92,14 +94,20 @@ export class ProcessGroup {
     const drain = async (outputMs: number, signal?: AbortSignal) =>
       Promise.all([stdout.drain(outputMs, signal), stderr.drain(times.drainMs, signal)]);
     await once(child, "exit");
-    const failure = failureOf(child);
+    const failure =
+      child.exitCode === 0 ? undefined : (child.signalCode ?? `exit code ${child.exitCode}`);
     const outputMs = failure === undefined ? times.filterMs : times.drainMs;
-    const draining = drain(outputMs, this.#stopping.signal);
-    // A reader can stall for days, and the id of an empty session is soon used again.
-    const groups = groupsIn(await sharedProcessTable(this.#clock), this.#sessions);
-    if (!groups.some((group) => send(group, 0))) this.#sessions.clear();
-    const [isWhole] = await draining;
-    if (this.#sessions.size > 0) await this.stop();
+    const isGroupAlive = (): boolean => [...this.#sessions].some((group) => send(group, 0));
+    // A reader can stall for days, and a stop must not signal a process that has reused the id.
+    const expiry = this.#clock.setTimer(times.reuseMs, () => {
+      if (!isGroupAlive()) this.#sessions.clear();
+    });
+    const [isWhole, areErrorsWhole] = await drain(outputMs, this.#stopping.signal);
+    expiry.cancel();
+    // Without the process table, an open pipe is the only sign of a child in another group.
+    const hasChildren = !isWhole || !areErrorsWhole || isGroupAlive();
+    await (hasChildren ? this.stop() : this.#stopped);
+    this.#sessions.clear();
     await drain(times.drainMs);
     return { failure, isWhole };
   }

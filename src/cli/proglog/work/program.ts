@@ -7,8 +7,7 @@
 import { GiveUp } from "../../../client/core/queues/job.js";
 import { onAbort } from "../../../common/abort.js";
 import type { Session } from "../command.js";
-import { refuseMissing } from "./executable.js";
-import { startFaultIn } from "./exit-status.js";
+import { lostInterpreter, refuseMissing } from "./executable.js";
 import { ErrorText, keep, passBytes, passLines, resultBytesMax } from "./job-output.js";
 import type { Outlets } from "./outlet.js";
 import { ProcessGroup } from "./process-group.js";
@@ -59,15 +58,17 @@ export class Program {
 
   /** @returns The job's result. @throws what fails the attempt. */
   async run(job: Job): Promise<Buffer | undefined> {
-    const { hasResults, warn } = this.#parts;
+    const { words, hasResults, warn } = this.#parts;
     const errors = new ErrorText();
     const { failure, isWhole, result } = await this.#follow(await this.#start(job), errors, job);
     if (hasResults && result === undefined)
       throw new GiveUp(`The output is too large for a result: over ${resultBytesMax} bytes.`);
     job.signal.throwIfAborted();
     if (failure !== undefined) {
-      const fault = startFaultIn(errors.tail);
-      if (fault !== undefined) await this.#giveBack(job.signal, fault);
+      // A script with `#!/usr/bin/env NAME` starts even if NAME is gone, and exits with 127.
+      const lost = failure === "exit code 127" && lostInterpreter(words[0] ?? "", this.#env);
+      if (typeof lost === "string")
+        await this.#giveBack(job.signal, `its interpreter ${JSON.stringify(lost)} isn't found`);
       // The worker's stack says nothing about the program.
       throw Object.assign(new Error(errors.messageAfter(failure)), { code: failure, stack: "" });
     }
