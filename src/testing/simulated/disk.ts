@@ -149,7 +149,7 @@ class SimulatedFile implements DiskFile {
       { operation: "write", path: this.path, position, bytes: bytes.length },
       (trouble) => this.#performWrite(position, bytes, trouble),
       ({ error }) => {
-        assert(bytes.equals(Buffer.concat(buffers)), "buffers do not change until the callback");
+        assert(isConcatenation(bytes, buffers), "buffers do not change until the callback");
         this.#leave("write");
         done(error);
       },
@@ -638,6 +638,16 @@ export class SimulatedDisk implements Disk, CallHost {
     inode.current.write(position, bytes);
     inode.settle();
   }
+}
+
+/** Compares without a copy, because a write may have megabytes. */
+function isConcatenation(bytes: Buffer, parts: readonly Buffer[]): boolean {
+  let at = 0;
+  for (const part of parts) {
+    if (!part.equals(bytes.subarray(at, at + part.length))) return false;
+    at += part.length;
+  }
+  return at === bytes.length;
 }
 
 function troubleOf(verdict: "ok" | DiskFault): DiskTrouble {

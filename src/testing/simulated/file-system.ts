@@ -22,6 +22,7 @@ import { randomInteger } from "../../common/random.js";
 import type { Random } from "../../common/random.js";
 
 const pageBytes = 4096;
+const zeroPage = Buffer.alloc(pageBytes);
 /** A power cut keeps, loses or tears each sector independently. */
 export const sectorBytes = 512;
 
@@ -38,17 +39,20 @@ export const sectorBytes = 512;
 export type CrashMode = "kill" | "lose-unsynced" | "keep-some" | "tear";
 
 /**
- * Bytes, with holes that read as zeros. Pages never change in place, so copying an image copies
- * only its table of pages.
+ * Bytes, with holes that read as zeros. Pages are copied on write, so copying an image copies only
+ * its table of pages.
  */
 export class SparseImage {
   #pages: Map<number, Buffer>;
+  /** The ordinals of the pages that no other image shares. Only these may change in place. */
+  readonly #unshared = new Set<number>();
   #size: number;
   #version = 0;
 
   constructor(source?: SparseImage) {
     this.#pages = new Map(source === undefined ? [] : source.#pages);
     this.#size = source === undefined ? 0 : source.#size;
+    if (source !== undefined) source.#unshared.clear();
   }
 
   get size(): number {
@@ -79,10 +83,10 @@ export class SparseImage {
       const ordinal = Math.floor((position + at) / pageBytes);
       const within = (position + at) % pageBytes;
       const count = Math.min(pageBytes - within, bytes.length - at);
-      const page = Buffer.alloc(pageBytes);
-      this.#pages.get(ordinal)?.copy(page);
-      bytes.copy(page, within, at, at + count);
-      this.#pages.set(ordinal, page);
+      // Nodes fill whole files with zeros. Such pages stay holes, which is much quicker.
+      const isHole = count === pageBytes && zeroPage.compare(bytes, at, at + count) === 0;
+      if (isHole) this.#pages.delete(ordinal);
+      else bytes.copy(this.#writablePage(ordinal), within, at, at + count);
       at += count;
     }
     if (bytes.length > 0) this.#size = Math.max(this.#size, position + bytes.length);
@@ -94,12 +98,18 @@ export class SparseImage {
     if (bytes < this.#size) {
       const last = Math.floor(bytes / pageBytes);
       for (const ordinal of this.#pages.keys()) if (ordinal > last) this.#pages.delete(ordinal);
-      const page = this.#pages.get(last);
-      if (page !== undefined) {
-        this.#pages.set(last, Buffer.from(page).fill(0, bytes - last * pageBytes));
-      }
+      if (this.#pages.has(last)) this.#writablePage(last).fill(0, bytes - last * pageBytes);
     }
     this.#size = bytes;
+  }
+
+  #writablePage(ordinal: number): Buffer {
+    const old = this.#pages.get(ordinal);
+    if (old !== undefined && this.#unshared.has(ordinal)) return old;
+    const page = Buffer.from(old ?? zeroPage);
+    this.#pages.set(ordinal, page);
+    this.#unshared.add(ordinal);
+    return page;
   }
 }
 

@@ -79,10 +79,9 @@ export function quickDisk(seed = 1, options: Partial<SimulatedDiskOptions> = {})
 export function unevenDisk(seed: number): SimulatedDisk {
   const random = randomFrom(seed);
   const runAfter = (hops: number, run: () => void): void => {
-    queueMicrotask(() => {
-      if (hops === 0) run();
-      else runAfter(hops - 1, run);
-    });
+    if (hops === 0) queueMicrotask(run);
+    // A promise callback takes the same place in the queue, and costs much less.
+    else void Promise.resolve().then(() => runAfter(hops - 1, run));
   };
   const schedule = (_delayMs: number, run: () => void): void => {
     runAfter(random.next() < 0.2 ? randomInteger(random, 100) : randomInteger(random, 4), run);
