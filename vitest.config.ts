@@ -93,6 +93,25 @@ const clusterVariables = { ...allVersions, PROGLOG_TEST_TLS: "yes" };
 const memory = memoryDirectory();
 const inMemory = memory === undefined ? {} : { TMPDIR: memory };
 
+/**
+ * Simulated disks allocate many buffers. By default, V8 then collects the whole heap again and
+ * again, which takes up to a third of the time. With these flags, a process needs over 1 GB instead.
+ */
+const rareCollections = [
+  "--initial-old-space-size=512",
+  "--no-memory-reducer",
+  // CI's version. Older ones don't have this flag.
+  ...(process.version.startsWith("v24.") ? ["--external-memory-accounted-in-global-limit"] : []),
+];
+
+const collectorFlags = [
+  "--max-semi-space-size=64",
+  // As for the simulator. No processor is idle, so threads for garbage collection only cost.
+  "--single-threaded-gc",
+  // Fuzzing checks the memory of its process.
+  ...(process.env["PROGLOG_FUZZ_SECONDS"] === undefined ? rareCollections : []),
+];
+
 function e2e(...files: string[]): Suite {
   return {
     group: 2,
@@ -163,7 +182,7 @@ export default defineConfig({
     alias: { "string-width": join(import.meta.dirname, "src/cli/text-width.ts") },
     server: { deps: { inline: [/node_modules\/(yargs|cliui|wrap-ansi)\//] } },
     maxWorkers: processorCount,
-    setupFiles: ["test/support/processor-time.ts"],
+    setupFiles: ["test/support/processor-time.ts", "test/support/speed-ups.ts"],
     sequence: { sequencer: LongestFirst },
     reporters: [
       "default",
@@ -187,8 +206,7 @@ export default defineConfig({
         exclude: Object.values(suites).slice(0, place).flatMap(patternsOf),
         maxWorkers: suite.workers ?? processorCount,
         isolate: suite.sharesProcesses !== true,
-        // As for the simulator. No processor is idle, so threads for garbage collection only cost.
-        execArgv: suite.group === 0 ? ["--max-semi-space-size=64", "--single-threaded-gc"] : [],
+        execArgv: suite.group === 0 ? collectorFlags : [],
         testTimeout: suite.timeoutMs,
         hookTimeout: suite.timeoutMs,
         env: suite.env ?? inMemory,

@@ -43,6 +43,11 @@ describe("source files", () => {
     expect(linesThat(sourceFiles(), (line) => line.length > columnsMax)).toEqual([]);
   });
 
+  // test/support/speed-ups.ts relies on this.
+  test("export no variable that can be reassigned", () => {
+    expect(linesThat(sourceFiles(), (line) => /^export (let|var) /.test(line))).toEqual([]);
+  });
+
   test("end with one line break and have no trailing spaces", () => {
     const ragged = ours.filter((path) => !/[^\n]\n$/.test(read(path)) && read(path) !== "");
     expect(ragged).toEqual([]);
