@@ -4,6 +4,7 @@ import { afterEach, expect, test } from "vitest";
 import type { Member } from "../../../../src/raft/index.js";
 import type { Replica } from "../../../../src/replica/replica.js";
 import { DamageError } from "../../../../src/storage/damage.js";
+import { stride } from "../../../support/sample.js";
 import { ReplicaNet, append, texts, until } from "../replica-net.js";
 
 let net: ReplicaNet;
@@ -148,7 +149,7 @@ test("R-S3: after a power cut at any disk call of a snapshot, the node starts an
   // `after` is the number of disk calls between the first one in the incoming directory and the
   // power cut.
   let isDone = false;
-  for (let after = 0; !isDone && after < 400; after += 7) {
+  for (let after = 0; !isDone && after < 400; after += 7 * stride(3)) {
     const { leader, member } = await behind(34);
     const disk = net.disk(member.id);
     let first: number | undefined;

@@ -13,6 +13,7 @@ import { readWholeFile, syncFile, writeAll } from "../../../../src/storage/disk/
 import type { Disk } from "../../../../src/storage/disk/disk.js";
 import { SimulatedCheckpoints } from "../../../../src/testing/simulated/checkpoints.js";
 import type { SimulatedDisk } from "../../../../src/testing/simulated/disk.js";
+import { stride } from "../../../support/sample.js";
 import { countingOpenFiles, outcomeOf, quickDisk, settled, unevenDisk } from "../simulated.js";
 import { add, openCommitLog, readAll, uncached } from "./commit-log-bench.js";
 
@@ -221,10 +222,10 @@ describe("a crash at any call", () => {
   }
 
   test("during trims and checkpoints leaves the log that the newest checkpoint names", async () => {
-    for (const mode of [...crashModes, "kill"] as const) {
+    for (const [turn, mode] of ([...crashModes, "kill"] as const).entries()) {
       let isDone = false;
       let foundMost = 0;
-      for (let ordinal = 0; !isDone; ordinal += 1) {
+      for (let ordinal = turn % stride(3); !isDone; ordinal += stride(3)) {
         const disk = unevenDisk(ordinal);
         disk.onCall = (call) => ({ hangs: call.ordinal >= ordinal });
         const work = async (): Promise<void> => {
@@ -263,9 +264,9 @@ describe("a crash at any call", () => {
     donor.log.trim(donor.log.state().segments[4]?.baseOffset ?? 0);
     const snapshot = donor.log.state();
     await donor.log.close();
-    for (const mode of crashModes) {
+    for (const [turn, mode] of crashModes.entries()) {
       let isDone = false;
-      for (let ordinal = 0; !isDone; ordinal += 1) {
+      for (let ordinal = turn % stride(3); !isDone; ordinal += stride(3)) {
         const disk = unevenDisk(ordinal);
         const { log } = await openCommitLog(disk);
         fill(log, 3);

@@ -16,6 +16,7 @@ import type { Disk } from "../../../../src/storage/disk/disk.js";
 import { NodeDisk } from "../../../../src/storage/disk/node-disk.js";
 import { frameBytes, frameHeaderBytes } from "../../../../src/storage/frame.js";
 import type { SimulatedDisk } from "../../../../src/testing/simulated/disk.js";
+import { stride } from "../../../support/sample.js";
 import {
   countingOpenFiles,
   outcomeOf,
@@ -303,9 +304,9 @@ describe("a commit log", () => {
   });
 
   test("opens at its last checkpoint after a power cut at any disk call", async () => {
-    for (const mode of ["lose-unsynced", "keep-some", "tear"] as const) {
+    for (const [turn, mode] of (["lose-unsynced", "keep-some", "tear"] as const).entries()) {
       let isDone = false;
-      for (let ordinal = 0; !isDone; ordinal += 1) {
+      for (let ordinal = turn % stride(3); !isDone; ordinal += stride(3)) {
         const disk = unevenDisk(ordinal);
         disk.onCall = (call) => ({ hangs: call.ordinal >= ordinal });
         let checkpoint: CommitLogState = emptyCommitLog;
@@ -342,9 +343,9 @@ describe("a commit log", () => {
     for (let batch = 0; batch < 120; batch += 1) add(donor.log, 4);
     const snapshot = donor.log.state();
     await donor.log.close();
-    for (const mode of ["lose-unsynced", "keep-some", "tear"] as const) {
+    for (const [turn, mode] of (["lose-unsynced", "keep-some", "tear"] as const).entries()) {
       let isDone = false;
-      for (let ordinal = 0; !isDone; ordinal += 1) {
+      for (let ordinal = turn % stride(3); !isDone; ordinal += stride(3)) {
         const disk = unevenDisk(ordinal);
         const { log } = await openCommitLog(disk);
         for (let batch = 0; batch < 50; batch += 1) add(log, 4);

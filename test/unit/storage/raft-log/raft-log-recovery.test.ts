@@ -23,6 +23,7 @@ import {
 } from "../../../../src/storage/raft-log/raft-file.js";
 import type { RaftLogStore, RaftLogAppend } from "../../../../src/storage/raft-log/raft-log.js";
 import type { CrashMode, SimulatedDisk } from "../../../../src/testing/simulated/disk.js";
+import { stride } from "../../../support/sample.js";
 import { quickDisk, randomFrom, settled, unevenDisk } from "../simulated.js";
 import { JournalModel, append, contents, entries, entry, openLog } from "./raft-log-bench.js";
 
@@ -146,7 +147,7 @@ describe("a torn tail", () => {
     "with %s, at every byte, loses nothing that was acknowledged",
     async (_name, tear) => {
       const { disk, path, from, tail } = await torn();
-      for (let cut = 0; cut <= tail.length; cut += 1) {
+      for (let cut = tail.length; cut >= 0; cut -= stride(5)) {
         const crashed = disk.fork("lose-unsynced");
         await overwrite(crashed, path, from, tear(tail, cut));
         const { log, hardState } = await openLog(crashed);
@@ -179,7 +180,7 @@ describe("a torn tail", () => {
     }
     const { path, bytes } = await activeFile(disk);
     const tail = bytes.subarray(raftFileHeaderBytes, endOfFrames(bytes));
-    for (let cut = 0; cut < tail.length; cut += 1) {
+    for (let cut = 0; cut < tail.length; cut += stride(3)) {
       const crashed = durable.fork("lose-unsynced");
       await overwrite(crashed, path, raftFileHeaderBytes, tail.subarray(0, cut));
       const again = await openLog(crashed);
@@ -564,9 +565,9 @@ describe("a crash after any disk call", () => {
   });
 
   test("while many files are released at once leaves no gap between files", async () => {
-    for (const mode of powerCuts) {
+    for (const [turn, mode] of powerCuts.entries()) {
       let isDone = false;
-      for (let ordinal = 0; !isDone; ordinal += 1) {
+      for (let ordinal = turn % stride(7); !isDone; ordinal += stride(7)) {
         const disk = unevenDisk(ordinal);
         const { log } = await openLog(disk);
         await append(log, { hardState: { term: 1, vote: "a" }, frames: entries(1, 400, 1) });
@@ -596,9 +597,9 @@ describe("a crash after any disk call", () => {
   });
 
   test("keeps term and vote when a checkpoint covers the only file before a new one", async () => {
-    for (const mode of powerCuts) {
+    for (const [turn, mode] of powerCuts.entries()) {
       let isDone = false;
-      for (let ordinal = 0; !isDone; ordinal += 1) {
+      for (let ordinal = turn % stride(7); !isDone; ordinal += stride(7)) {
         const disk = unevenDisk(ordinal);
         const { log } = await openLog(disk);
         await append(log, { hardState: { term: 5, vote: "a" }, frames: [entry(1, 5)] });
@@ -723,7 +724,8 @@ describe("a crash after any disk call", () => {
     async (mode) => {
       for (const seed of [1, 2]) {
         let isDone = false;
-        for (let ordinal = 3; !isDone; ordinal += 1) isDone = await crashAt(ordinal, seed, mode);
+        for (let ordinal = 3 + (seed % stride(7)); !isDone; ordinal += stride(7))
+          isDone = await crashAt(ordinal, seed, mode);
       }
     },
     120_000,

@@ -6,10 +6,11 @@
  */
 import { expect, test } from "vitest";
 
+import { stride } from "../../../support/sample.js";
 import { RaftLogSchedule } from "./raft-log-schedule.js";
 
 const only = process.env["RAFT_LOG_SEED"];
-const seedCount = Number(process.env["RAFT_LOG_SEED_COUNT"] ?? 60);
+const seedCount = Number(process.env["RAFT_LOG_SEED_COUNT"] ?? 60 / stride(5));
 const seeds =
   only === undefined ? Array.from({ length: seedCount }, (_, at) => at + 1) : [Number(only)];
 

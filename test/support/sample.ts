@@ -1,0 +1,23 @@
+/**
+ * The slowest tests try a fixed sample of their crash points and seeds. With PROGLOG_TEST_ALL=yes,
+ * which `.ci/run --all` sets, they try all of them.
+ */
+
+const triesAll = process.env["PROGLOG_TEST_ALL"] === "yes";
+
+/**
+ * The step from one tried case to the next: `step` for a sample, or 1 for all cases. Choose an odd
+ * step for disk calls, because writes and syncs alternate.
+ */
+export function stride(step: number): number {
+  return triesAll ? 1 : step;
+}
+
+/**
+ * Every `step`th case, or all cases.
+ *
+ * @param turn Shifts the sample, so that the variants of a test try different cases.
+ */
+export function sample<T>(cases: readonly T[], step: number, turn = 0): T[] {
+  return cases.filter((_case, at) => at % stride(step) === turn % stride(step));
+}
