@@ -189,7 +189,7 @@ function licenceOf(directory: string): string {
     /^licen[cs]e|notice/i.test(name),
   );
   // A few parts of AWS's library lack the file. They are under the licence of the whole.
-  const isAwsPart = directory.startsWith("node_modules/@aws-sdk/") && directory !== awsLibrary;
+  const isAwsPart = directory.includes("node_modules/@aws-sdk/") && directory !== awsLibrary;
   if (files.length === 0 && isAwsPart) {
     if (manifestOf(directory).license === manifestOf(awsLibrary).license) {
       return licenceOf(awsLibrary);

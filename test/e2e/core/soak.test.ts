@@ -5,7 +5,6 @@
  * PROGLOG_SOAK_SECONDS sets the duration (default 60), and PROGLOG_SOAK_SEED the random choices.
  * The test runs only on Linux, because it tells links apart by what Linux shows about sockets.
  */
-import { mkdtempSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { performance } from "node:perf_hooks";
@@ -13,17 +12,15 @@ import { performance } from "node:perf_hooks";
 import { afterAll, beforeAll, expect, test } from "vitest";
 
 import { check } from "../../simulation/history/check.js";
-import { textOf } from "../../simulation/history/history.js";
 import type { FinalLog, History } from "../../simulation/history/history.js";
 import { Chance } from "../../simulation/history/random.js";
 import { faultKinds, Nemesis } from "../../support/cluster/faults.js";
 import type { DiaryLine } from "../../support/cluster/faults.js";
-import { readAll } from "../../support/cluster/http-client.js";
-import { report, until } from "../../support/cluster/poll.js";
+import { report } from "../../support/cluster/poll.js";
 import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
-import { nameOfMessage } from "./soak/messages.js";
+import { finalLogs, saveEvidence, textOfLine } from "./soak/evidence.js";
 import { LinkedCluster } from "./soak/peer-links.js";
-import { SoakWorkload } from "./soak/soak-workload.js";
+import { soakFlags, SoakWorkload } from "./soak/soak-workload.js";
 import { availabilityOf, listOf, outcomesOf } from "./soak/summary.js";
 import type { Span } from "./soak/summary.js";
 import { Watch } from "./soak/watch.js";
@@ -37,12 +34,6 @@ const nodeCount = 5;
 /** Longer than any fault and the elections after it. */
 const strangeGapMs = 10_000;
 
-/** Small files and frequent checkpoints, so that nodes that were away receive snapshots. */
-const flags = [
-  ...["--checkpoint-bytes", "1MiB", "--raft-log-keep-bytes", "0", "--raft-log-file-bytes", "1MiB"],
-  ...["--segment-bytes", "1MiB", "--max-record-bytes", "64KiB", "--tail-cache-bytes", "256KiB"],
-];
-
 let linked: LinkedCluster;
 showLogsOnFailure(() => linked?.cluster);
 
@@ -50,7 +41,7 @@ const isLinux = process.platform === "linux";
 
 beforeAll(async () => {
   if (!isLinux) return;
-  linked = await LinkedCluster.start(nodeCount, flags);
+  linked = await LinkedCluster.start(nodeCount, soakFlags);
 });
 
 afterAll(async () => {
@@ -66,7 +57,7 @@ test.runIf(isLinux)(
     let logs: FinalLog[] = [];
     try {
       workload.start({ writers: 10, tails: 5, readers: 5 });
-      await untilAcknowledged(workload);
+      await workload.untilAcknowledged(100);
       const startMs = performance.now();
       await nemesis.run(seconds * 1000);
       const endMs = performance.now();
@@ -75,7 +66,7 @@ test.runIf(isLinux)(
       await recover(workload, endMs);
       await Promise.all([workload.end(), watch.end()]);
       report(`${watch.leaderCount} terms had a leader, the last was ${watch.highestTerm}`);
-      logs = await finalLogs();
+      logs = await finalLogs(linked.cluster, linked.nodes);
       report(`${lateCount(workload, logs)} appends with an unknown outcome are in the log`);
       expect(check(workload.recorder.history(logs))).toEqual([]);
       expect(workload.ackTimesMs.length).toBeGreaterThan(seconds);
@@ -96,34 +87,15 @@ test.runIf(isLinux)(
   (seconds + 240) * 1000,
 );
 
-/** Waits for this many more acknowledged writes. */
-async function untilAcknowledged(workload: SoakWorkload, more = 100): Promise<void> {
-  const goal = workload.ackTimesMs.length + more;
-  await until(`${more} more acknowledged writes`, async () => {
-    return workload.ackTimesMs.length >= goal ? true : undefined;
-  });
-}
-
 /** Waits until all nodes agree on one leader, and writes and reads work as before the faults. */
 async function recover(workload: SoakWorkload, healedMs: number): Promise<void> {
-  await untilAcknowledged(workload, 1);
+  await workload.untilAcknowledged(1);
   const servedMs = performance.now() - healedMs;
   await linked.cluster.untilVoters(nodeCount);
   const wholeMs = performance.now() - healedMs;
-  await untilAcknowledged(workload);
+  await workload.untilAcknowledged(100);
   await workload.untilFollowed();
   report(`healed: a write after ${Math.round(servedMs)} ms, whole after ${Math.round(wholeMs)} ms`);
-}
-
-async function finalLogs(): Promise<FinalLog[]> {
-  await linked.cluster.untilLevel();
-  const logs: FinalLog[] = [];
-  for (const node of linked.nodes) {
-    const held = await readAll(node.httpUrl);
-    const records = held.map(({ offset, message }) => ({ offset, value: nameOfMessage(message) }));
-    logs.push({ node: node.name, records });
-  }
-  return logs;
 }
 
 /**
@@ -159,18 +131,9 @@ function summarize(nemesis: Nemesis, workload: SoakWorkload, span: Span): number
   return gap.endMs - gap.startMs;
 }
 
-function textOfLine({ atMs, what }: DiaryLine, startMs: number): string {
-  return `${((atMs - startMs) / 1000).toFixed(2)} s: ${what}`;
-}
-
 /** Saves what is needed to explain a failure. */
 function keep(history: History, diary: readonly DiaryLine[]): void {
-  const directory = mkdtempSync(join(tmpdir(), `proglog-soak-${seed}-`));
-  writeFileSync(join(directory, "history.json"), textOf(history));
-  const lines = diary.map((line) => `${textOfLine(line, diary[0]?.atMs ?? 0)}\n`);
-  writeFileSync(join(directory, "faults.txt"), lines.join(""));
-  for (const node of linked.nodes) {
-    writeFileSync(join(directory, `${node.name}.log`), node.log(64 * 1024 * 1024));
-  }
+  const prefix = join(tmpdir(), `proglog-soak-${seed}-`);
+  const directory = saveEvidence(prefix, { history, diary, nodes: linked.nodes });
   process.stderr.write(`seed ${seed}; saved in ${directory}; again: ${replay}\n`);
 }

@@ -2,12 +2,12 @@
  * Bits that flip in sealed segments on the disks of running nodes. The damaged record is never
  * served. A read or the scrub finds the damage, and it's repaired within seconds, byte for byte.
  */
-import { open, readFile, readdir } from "node:fs/promises";
-import { join } from "node:path";
+import { readFile } from "node:fs/promises";
 import { performance } from "node:perf_hooks";
 
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 
+import { counterOf, flipBit, storesOf } from "../../support/cluster/damage.js";
 import { TestCluster } from "../../support/cluster/harness.js";
 import type { NodeProcess } from "../../support/cluster/harness.js";
 import { ask, problemOf, produce } from "../../support/cluster/http-client.js";
@@ -47,13 +47,6 @@ async function filled(further: readonly string[]): Promise<TestCluster> {
   return cluster;
 }
 
-/** Paths of the segments, oldest first. */
-async function storesOf(node: NodeProcess): Promise<string[]> {
-  const names = await readdir(join(node.dataDir, "log"));
-  const stores = names.filter((name) => name.endsWith(".log")).sort();
-  return stores.map((name) => join(node.dataDir, "log", name));
-}
-
 /**
  * Flips a bit in a record on disk, without the node's knowledge.
  *
@@ -61,13 +54,7 @@ async function storesOf(node: NodeProcess): Promise<string[]> {
  */
 async function flip(node: NodeProcess, ordinal: number, share: number): Promise<number> {
   const path = (await storesOf(node))[ordinal] ?? "";
-  const file = await open(path, "r+");
-  const position = Math.floor((await file.stat()).size * share);
-  const byte = Buffer.alloc(1);
-  await file.read(byte, 0, 1, position);
-  byte[0] = (byte[0] ?? 0) ^ 0x10;
-  await file.write(byte, 0, 1, position);
-  await file.close();
+  const position = await flipBit(path, share);
   const base = Number(/(\d{20})\.log$/.exec(path)?.[1]);
   const perRecord = (recordBytes + 16) * 1.001;
   return base + Math.floor(position / perRecord);
@@ -79,11 +66,6 @@ async function isSameOnAll(cluster: TestCluster, ordinal: number): Promise<boole
     cluster.nodes.map(async (node) => readFile((await storesOf(node))[ordinal] ?? "")),
   );
   return all.every((bytes) => all[0]?.equals(bytes));
-}
-
-async function counterOf(node: NodeProcess, name: string): Promise<number> {
-  const { text } = await ask(`${node.httpUrl}/metrics`);
-  return Number(new RegExp(`^${name} (\\d+)$`, "m").exec(text)?.[1]);
 }
 
 /**

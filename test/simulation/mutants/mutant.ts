@@ -40,3 +40,14 @@ export interface Mutant extends Edit {
 export function editsOf(mutant: Mutant): readonly Edit[] {
   return [mutant, ...(mutant.also ?? []), ...(mutant.tuning ?? [])];
 }
+
+/** Returns a file's text with the edits that belong to that file. */
+export function withEdits(path: string, text: string, edits: readonly Edit[]): string {
+  return edits.filter(({ file }) => file === path).reduce(edited, text);
+}
+
+function edited(text: string, { file, find, replace }: Edit): string {
+  const parts = text.split(find);
+  if (parts.length === 2) return parts.join(replace);
+  throw new Error(`${file} has this text ${parts.length - 1} times instead of once:\n${find}`);
+}

@@ -30,12 +30,6 @@ export interface TrialResult {
   readonly message?: string | undefined;
 }
 
-function edited(text: string, { file, find, replace }: Edit): string {
-  const parts = text.split(find);
-  if (parts.length === 2) return parts.join(replace);
-  throw new Error(`${file} has this text ${parts.length - 1} times instead of once:\n${find}`);
-}
-
 export class Workshop {
   readonly #bundle = new Bundle();
   #child: ChildProcess | undefined;
@@ -43,9 +37,7 @@ export class Workshop {
   /** Replaces the earlier edits with these. Without edits, the code is unchanged. */
   async plant(edits: readonly Edit[]): Promise<void> {
     this.#end();
-    await this.#bundle.build(join(import.meta.dirname, "try-seeds.ts"), (path, text) =>
-      edits.filter(({ file }) => file === path).reduce(edited, text),
-    );
+    await this.#bundle.build(join(import.meta.dirname, "try-seeds.ts"), edits);
   }
 
   /** Runs a seed on the planted code. @returns undefined if it didn't end in time. */

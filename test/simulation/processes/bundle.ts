@@ -12,8 +12,16 @@ import { build } from "esbuild";
 import type { Plugin } from "esbuild";
 
 import { quickNode } from "../../support/node-releases.js";
+import { withEdits } from "../mutants/mutant.js";
+import type { Edit } from "../mutants/mutant.js";
 
 const root = join(import.meta.dirname, "../../..");
+
+/** A process that is busy with a seed wouldn't notice that its parent has ended. */
+const running = new Set<ChildProcess>();
+process.prependOnceListener("exit", () => {
+  for (const child of running) child.kill("SIGKILL");
+});
 
 export class Bundle {
   readonly #directory = mkdtempSync(join(tmpdir(), "proglog-simulation-"));
@@ -23,13 +31,13 @@ export class Bundle {
     symlinkSync(join(root, "node_modules"), join(this.#directory, "node_modules"));
   }
 
-  /** @param edit Returns the text to use for a file. The path is from the root of the project. */
-  async build(entry: string, edit = (_path: string, text: string): string => text): Promise<void> {
-    const edits: Plugin = {
+  /** @param edits The bugs to plant in the bundle. */
+  async build(entry: string, edits: readonly Edit[] = []): Promise<void> {
+    const planting: Plugin = {
       name: "edits",
       setup: (builder) => {
         builder.onLoad({ filter: /\.ts$/ }, ({ path }) => ({
-          contents: edit(relative(root, path), readFileSync(path, "utf8")),
+          contents: withEdits(relative(root, path), readFileSync(path, "utf8"), edits),
           loader: "ts",
         }));
       },
@@ -43,19 +51,21 @@ export class Bundle {
       format: "esm",
       target: "node20",
       logLevel: "silent",
-      plugins: [edits],
+      plugins: [planting],
     });
   }
 
   start(options: { readonly silent?: boolean; readonly env?: NodeJS.ProcessEnv }): ChildProcess {
     const execArgv = ["--max-semi-space-size=64", "--single-threaded-gc"];
     const output = options.silent === true ? "ignore" : "inherit";
-    return fork(this.#file, {
+    const child = fork(this.#file, {
       execPath: quickNode(),
       execArgv,
       env: options.env,
       stdio: [output, output, output, "ipc"],
     });
+    running.add(child);
+    return child.once("exit", () => running.delete(child));
   }
 
   remove(): void {

@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { Bundle } from "./bundle.js";
 import { replayCommand } from "./failure.js";
 import type { SeedRun } from "../families.js";
+import type { Edit } from "../mutants/mutant.js";
 import type { SeedResult } from "./summary.js";
 import { Summary, unfinished } from "./summary.js";
 
@@ -18,10 +19,18 @@ const runMsMax = 300_000;
  */
 const runsPerProcess = 250;
 
+export interface ManyOptions {
+  /** The number of processes. */
+  readonly jobs: number;
+  readonly env?: NodeJS.ProcessEnv;
+  /** The bugs to plant in the code that runs. */
+  readonly edits?: readonly Edit[];
+}
+
 /** Does all runs. Calls `onResult` after each one. */
 export async function runMany(
   runs: Iterable<SeedRun>,
-  { jobs, ...options }: { readonly jobs: number; readonly env?: NodeJS.ProcessEnv },
+  { jobs, edits, ...options }: ManyOptions,
   onResult: (result: SeedResult) => void = () => undefined,
 ): Promise<Summary> {
   const summary = new Summary();
@@ -50,7 +59,7 @@ export async function runMany(
     }
   };
   try {
-    await bundle.build(program);
+    await bundle.build(program, edits);
     await Promise.all(Array.from({ length: jobs }, work));
   } finally {
     bundle.remove();

@@ -81,9 +81,10 @@ export class Run {
 
   /** @param logPath Output is appended to this file. */
   constructor(args: readonly string[], logPath: string, launch: Launch = {}) {
-    if (!existsSync(join(root, "dist"))) throw new Error("run `npm run build` first");
+    const checkout = launch.checkout ?? root;
+    if (!existsSync(join(checkout, "dist"))) throw new Error("run `npm run build` first");
     const log = openSync(logPath, "a");
-    const nodeBin = join(launch.checkout ?? root, "bin", "proglog-node.js");
+    const nodeBin = join(checkout, "bin", "proglog-node.js");
     const node = [launch.program ?? process.execPath, nodeBin, ...args];
     const [command = process.execPath, ...words] = [...(launch.command ?? []), ...node];
     this.#child = spawn(command, words, {

@@ -9,6 +9,7 @@
 import type { Socket } from "node:net";
 
 import { NodeProcess, TestCluster } from "../../../support/cluster/harness.js";
+import type { Launch } from "../../../support/cluster/harness.js";
 import { freePort } from "../../../support/cluster/ports.js";
 import { ownerOf } from "../../../support/cluster/socket-owner.js";
 import { TcpProxy } from "../../../support/cluster/tcp-proxy.js";
@@ -19,16 +20,22 @@ type Change = (proxy: TcpProxy, scope: Scope) => void;
 export class LinkedCluster {
   readonly cluster = new TestCluster();
   readonly #proxies = new Map<string, TcpProxy>();
+  readonly #launch: Launch;
+
+  constructor(launch: Launch) {
+    this.#launch = launch;
+  }
 
   /** Starts n1, n2 and so on, and waits until all of them are voters. */
   static async start(
     nodeCount: number,
     flags: readonly string[] | (() => Promise<string[]>),
+    launch: Launch = {},
   ): Promise<LinkedCluster> {
-    const linked = new LinkedCluster();
+    const linked = new LinkedCluster(launch);
     try {
       for (let at = 0; at < nodeCount; at += 1) {
-        (await linked.#prepare(typeof flags === "function" ? await flags() : flags)).start();
+        (await linked.prepare(typeof flags === "function" ? await flags() : flags)).start();
       }
       await linked.cluster.untilVoters(nodeCount);
     } catch (error) {
@@ -88,7 +95,8 @@ export class LinkedCluster {
     await Promise.all([...this.#proxies.values()].map(async (proxy) => proxy.close()));
   }
 
-  async #prepare(flags: readonly string[]): Promise<NodeProcess> {
+  /** Creates the next node and its proxy, without starting the node. */
+  async prepare(flags: readonly string[]): Promise<NodeProcess> {
     const [httpPort, rpcPort, proxyPort] = [await freePort(), await freePort(), await freePort()];
     const name = `n${this.nodes.length + 1}`;
     const proxy = await TcpProxy.listen(proxyPort, rpcPort, {
@@ -102,6 +110,7 @@ export class LinkedCluster {
       rpcPort,
       join,
       directory: this.cluster.directory,
+      launch: this.#launch,
       flags: ["--advertise-rpc-addr", `127.0.0.1:${proxyPort}`, ...flags],
     });
     this.cluster.nodes.push(node);

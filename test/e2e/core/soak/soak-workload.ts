@@ -11,19 +11,37 @@ import { HistoryRecorder } from "../../../simulation/history/history.js";
 import { Chance } from "../../../simulation/history/random.js";
 import type { NodeProcess } from "../../../support/cluster/harness.js";
 import { produce } from "../../../support/cluster/http-client.js";
+import type { ProduceResult } from "../../../support/cluster/http-client.js";
 import { briefly, until } from "../../../support/cluster/poll.js";
 import { LogStub } from "./log-stub.js";
-import { messageOf } from "./messages.js";
+import { messageOf, nameOfMessage } from "./messages.js";
 import { followLog, readOffsets } from "./readers.js";
 import type { ReaderParts } from "./readers.js";
 
-const timeoutMs = 3_000;
 const tailTypes = ["ndjson", "grpc", "sse", "grpc", "ndjson"] as const;
+
+/** Small files and frequent checkpoints, so that nodes that were away receive snapshots. */
+export const soakFlags = [
+  ...["--checkpoint-bytes", "1MiB", "--raft-log-keep-bytes", "0", "--raft-log-file-bytes", "1MiB"],
+  ...["--segment-bytes", "1MiB", "--max-record-bytes", "64KiB", "--tail-cache-bytes", "256KiB"],
+];
 
 export interface SoakCounts {
   readonly writers: number;
   readonly tails: number;
   readonly readers: number;
+}
+
+export interface SoakOptions {
+  /** For each request. Default: 3 s. */
+  readonly timeoutMs?: number;
+  /** True if a writer stays with its node until an append fails, as most programs do. */
+  readonly isSticky?: boolean;
+}
+
+export interface Writer {
+  readonly client: string;
+  readonly over: "http" | "grpc";
 }
 
 export class SoakWorkload {
@@ -35,6 +53,8 @@ export class SoakWorkload {
   readonly readFailures = new Map<string, number>();
   readonly #nodes: readonly NodeProcess[];
   readonly #seed: number;
+  readonly #timeoutMs: number;
+  readonly #isSticky: boolean;
   readonly #stubs = new Map<NodeProcess, LogStub>();
   /** The next offset of each client that follows the log. */
   readonly #nextOffsets = new Map<string, number>();
@@ -42,14 +62,18 @@ export class SoakWorkload {
   #loops: Promise<void>[] = [];
   #clientCount = 0;
 
-  constructor(nodes: readonly NodeProcess[], seed: number) {
+  constructor(nodes: readonly NodeProcess[], seed: number, options: SoakOptions = {}) {
     this.#nodes = nodes;
     this.#seed = seed;
+    this.#timeoutMs = options.timeoutMs ?? 3_000;
+    this.#isSticky = options.isSticky ?? false;
   }
 
   start({ writers, tails, readers }: SoakCounts): void {
     for (let at = 0; at < writers; at += 1) {
-      this.#loops.push(this.#write(`writer-${at}`, at % 2 === 0 ? "http" : "grpc"));
+      this.#loops.push(
+        this.#write({ client: `writer-${at}`, over: at % 2 === 0 ? "http" : "grpc" }),
+      );
     }
     for (let at = 0; at < tails; at += 1) {
       const type = tailTypes[at % tailTypes.length] ?? "ndjson";
@@ -63,6 +87,37 @@ export class SoakWorkload {
     for (let at = 0; at < readers; at += 1) {
       this.#loops.push(readOffsets(this.#reader(`reader-${at}`)));
     }
+  }
+
+  /** Sends a message once, and records the outcome. No other append may have the same message. */
+  async append(
+    { client, over }: Writer,
+    node: NodeProcess,
+    message: string,
+  ): Promise<ProduceResult> {
+    const request = { client, values: [nameOfMessage(message)], invokedAt: performance.now() };
+    const attempt = this.recorder.beginAppend(request);
+    const result = await (over === "http"
+      ? produce(node.httpUrl, message, this.#timeoutMs)
+      : this.#stubOf(node).produce(message, this.#timeoutMs));
+    const returnedAt = performance.now();
+    if (result.kind === "acknowledged") {
+      const outcome = { type: "ok", offset: result.offset } as const;
+      this.recorder.endAppend(attempt, { returnedAt, outcome });
+      this.ackTimesMs.push(returnedAt);
+    } else {
+      this.recorder.endAppend(attempt, { returnedAt, outcome: { type: result.kind } });
+      count(this.refusals, `${over} ${result.why}`);
+    }
+    return result;
+  }
+
+  /** Waits for this many more acknowledged writes. */
+  async untilAcknowledged(more: number): Promise<void> {
+    const goal = this.ackTimesMs.length + more;
+    await until(`${more} more acknowledged writes`, async () => {
+      return this.ackTimesMs.length >= goal ? true : undefined;
+    });
   }
 
   /**
@@ -107,7 +162,7 @@ export class SoakWorkload {
       client,
       nodes: this.#nodes,
       recorder: this.recorder,
-      timeoutMs,
+      timeoutMs: this.#timeoutMs,
       stubOf: (node) => this.#stubOf(node),
       chance: this.#chance(),
       signal: this.#over.signal,
@@ -117,26 +172,13 @@ export class SoakWorkload {
     };
   }
 
-  async #write(client: string, over: "http" | "grpc"): Promise<void> {
+  async #write(writer: Writer): Promise<void> {
     const chance = this.#chance();
+    let kept: NodeProcess | undefined;
     for (let at = 0; !this.#over.signal.aborted; at += 1) {
-      const node = chance.of(this.#nodes);
-      const name = `${client}:${at}`;
-      const message = messageOf(name);
-      const request = { client, values: [name], invokedAt: performance.now() };
-      const attempt = this.recorder.beginAppend(request);
-      const result = await (over === "http"
-        ? produce(node.httpUrl, message, timeoutMs)
-        : this.#stubOf(node).produce(message, timeoutMs));
-      const returnedAt = performance.now();
-      if (result.kind === "acknowledged") {
-        const outcome = { type: "ok", offset: result.offset } as const;
-        this.recorder.endAppend(attempt, { returnedAt, outcome });
-        this.ackTimesMs.push(returnedAt);
-      } else {
-        this.recorder.endAppend(attempt, { returnedAt, outcome: { type: result.kind } });
-        count(this.refusals, `${over} ${result.why}`);
-      }
+      const node = kept ?? chance.of(this.#nodes);
+      const { kind } = await this.append(writer, node, messageOf(`${writer.client}:${at}`));
+      kept = this.#isSticky && kind === "acknowledged" ? node : undefined;
       await briefly(chance.between(5, 40));
     }
   }
