@@ -1,0 +1,161 @@
+/**
+ * Runs one scenario on a new cluster of three real nodes, with the soak test's load, and gives all
+ * that the clients saw to the checker of histories.
+ */
+import { performance } from "node:perf_hooks";
+
+import { finalLogs, saveEvidence } from "../e2e/core/soak/evidence.js";
+import { LinkedCluster } from "../e2e/core/soak/peer-links.js";
+import { soakFlags, SoakWorkload } from "../e2e/core/soak/soak-workload.js";
+import { availabilityOf } from "../e2e/core/soak/summary.js";
+import type { Span } from "../e2e/core/soak/summary.js";
+import { Watch } from "../e2e/core/soak/watch.js";
+import type { Election } from "../e2e/core/soak/watch.js";
+import { check } from "../simulation/history/check.js";
+import type { AppendAttempt, FinalLog, History } from "../simulation/history/history.js";
+import { Chance } from "../simulation/history/random.js";
+import type { DiaryLine } from "../support/cluster/faults.js";
+import type { NodeProcess } from "../support/cluster/harness.js";
+import { briefly } from "../support/cluster/poll.js";
+import { alwaysChecked, Breach, guaranteeOf } from "./guarantees.js";
+import type { RealScenario } from "./real-scenarios.js";
+import type { Result } from "./scenario.js";
+
+const nodeCount = 3;
+const clients = { writers: 6, tails: 3, readers: 3 };
+/** A longer timeout would measure how long writers wait for a paused node, and not the outage. */
+const load = { timeoutMs: 1_000, isSticky: true };
+/** How long the load runs before the fault and after the recovery, for comparison. */
+const calmMs = 1_200;
+
+export interface RealSetup {
+  readonly seed: number;
+  /** The built copy of the code. */
+  readonly checkout: string;
+  /** A failure's files go into a directory whose path starts like this. Without it, none stay. */
+  readonly evidencePrefix: string | undefined;
+}
+
+/** What the picture shows. All times are from `performance.now()`. */
+export interface Timeline {
+  readonly span: Span;
+  readonly outage: Span;
+  readonly appends: readonly AppendAttempt[];
+  readonly diary: readonly DiaryLine[];
+  readonly elections: readonly Election[];
+}
+
+export interface RealResult extends Result {
+  readonly timeline: Timeline;
+}
+
+/** @throws Error if the cluster doesn't start. */
+export async function runReal(scenario: RealScenario, setup: RealSetup): Promise<RealResult> {
+  const linked = await LinkedCluster.start(nodeCount, soakFlags, { checkout: setup.checkout });
+  try {
+    return await new RealRun(linked, scenario, setup).result();
+  } finally {
+    await linked.close();
+  }
+}
+
+class RealRun {
+  readonly #linked: LinkedCluster;
+  readonly #scenario: RealScenario;
+  readonly #setup: RealSetup;
+  readonly #workload: SoakWorkload;
+  readonly #watch: Watch;
+  readonly #down = new Set<NodeProcess>();
+  readonly #diary: DiaryLine[] = [];
+  readonly #breaches: Breach[] = [];
+  #startMs = performance.now();
+
+  constructor(linked: LinkedCluster, scenario: RealScenario, setup: RealSetup) {
+    this.#linked = linked;
+    this.#scenario = scenario;
+    this.#setup = setup;
+    this.#workload = new SoakWorkload(linked.nodes, setup.seed, load);
+    this.#watch = new Watch(linked.cluster);
+  }
+
+  async result(): Promise<RealResult> {
+    const { cluster, nodes } = this.#linked;
+    const { recorder, ackTimesMs } = this.#workload;
+    const done = await this.#guarded(async () => this.#breakAndRecover());
+    const span = { startMs: this.#startMs, endMs: performance.now() };
+    await Promise.all([this.#workload.end(), this.#watch.end()]);
+    // A cluster that hasn't recovered can't be asked for its records.
+    const logs: FinalLog[] | undefined =
+      done === undefined
+        ? undefined
+        : await this.#guarded(async () => finalLogs(cluster, cluster.awake));
+    const history = recorder.history(logs ?? []);
+    if (logs !== undefined) this.#check(history);
+    for (const node of nodes.filter((each) => !each.isRunning && !this.#down.has(each))) {
+      const exit = JSON.stringify(await node.exit());
+      this.#add(new Breach("stability", `${node.name} ended by itself with ${exit}`));
+    }
+    const { gap: outage } = availabilityOf(ackTimesMs, span);
+    const { elections } = this.#watch;
+    return {
+      done: done ?? this.#scenario.title,
+      acknowledged: ackTimesMs.length,
+      outageMs: outage.endMs - outage.startMs,
+      checked: [...alwaysChecked, ...(this.#scenario.checks ?? [])],
+      breaches: this.#breaches,
+      hint: this.#keep(history),
+      timeline: { span, outage, appends: history.appends, diary: this.#diary, elections },
+    };
+  }
+
+  async #breakAndRecover(): Promise<string> {
+    const [linked, workload] = [this.#linked, this.#workload];
+    await this.#scenario.prepare?.({ linked, workload });
+    workload.start(clients);
+    await workload.untilAcknowledged(50);
+    this.#startMs = performance.now();
+    await briefly(calmMs);
+    const done = await this.#scenario.run({
+      linked,
+      workload,
+      watch: this.#watch,
+      chance: new Chance(this.#setup.seed),
+      leader: await linked.cluster.leader(),
+      down: this.#down,
+      note: (what) => this.#diary.push({ atMs: performance.now(), what }),
+    });
+    await linked.cluster.untilVoters(nodeCount);
+    await Promise.all([briefly(calmMs), workload.untilAcknowledged(50)]);
+    await workload.untilFollowed();
+    return done;
+  }
+
+  /** The harness throws if a wait reaches its deadline, which means that the cluster is stuck. */
+  async #guarded<T>(work: () => Promise<T>): Promise<T | undefined> {
+    try {
+      return await work();
+    } catch (error) {
+      const { message } = error as Error;
+      this.#add(error instanceof Breach ? error : new Breach("availability", message));
+      return undefined;
+    }
+  }
+
+  #check(history: History): void {
+    for (const { kind, message } of check(history)) {
+      this.#add(new Breach(guaranteeOf(kind), message));
+    }
+  }
+
+  #add(breach: Breach): void {
+    const isNew = this.#breaches.every(({ guarantee }) => guarantee !== breach.guarantee);
+    if (isNew) this.#breaches.push(breach);
+  }
+
+  #keep(history: History): string | undefined {
+    const { evidencePrefix } = this.#setup;
+    if (this.#breaches.length === 0 || evidencePrefix === undefined) return undefined;
+    const evidence = { history, diary: this.#diary, nodes: this.#linked.nodes };
+    return `The history and the nodes' output are in ${saveEvidence(evidencePrefix, evidence)}`;
+  }
+}
