@@ -241,7 +241,7 @@ export class Invariants {
       this.#broken(
         "I7",
         node,
-        `considers entry ${index} committed, but it is durable only on ${on}`,
+        `considers entry ${index} committed, but it is durable on ${on === "" ? "no voter" : `only ${on}`}`,
       );
     }
     // The log on a damaged disk looks shorter than it is, and its node won't start.
