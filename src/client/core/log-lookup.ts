@@ -20,6 +20,7 @@ import { hasCode } from "./errors.js";
 import type { Consistency } from "./options/read-options.js";
 import { UnusedSettings } from "./options/unused-settings.js";
 import type { Deadline } from "./retries.js";
+import { SharedLookups } from "./shared-lookups.js";
 
 /** The name of the log that every cluster has. */
 export const defaultLogName = "default";
@@ -60,6 +61,8 @@ export class LogLookup {
   readonly order: AppendOrder;
   /** What the log's `ready()` waits for. */
   readonly readiness = new Readiness();
+  /** For what appends must ask before they are sent, besides the log's id. */
+  readonly lookups = new SharedLookups();
   /** If defined, the first call creates a missing log with these settings. */
   #newSettings: LogSettings | undefined;
   readonly #unused = new UnusedSettings(this);
@@ -306,10 +309,10 @@ export class LogLookup {
     return id;
   }
 
-  /** Tells the program of a likely mistake, unless it has already heard this message. */
-  warn(message: string): void {
-    if (this.#warnings.has(message) || this.#warnings.size >= warningsMax) return;
-    this.#warnings.add(message);
+  /** Tells the program of a likely mistake, unless it has already heard of this topic. */
+  warn(message: string, topic = message): void {
+    if (this.#warnings.has(topic) || this.#warnings.size >= warningsMax) return;
+    this.#warnings.add(topic);
     const { onWarning = printWarning } = this.calls.parts;
     callSafely(
       () => onWarning(message),

@@ -130,12 +130,18 @@ export class AppendQueue<Call extends AppendCall> {
     const { move } = call;
     const ifUnchanged = conditionsOf(options.ifUnchanged);
     const ownCheck = ifUnchanged && checkConditions?.(call.size, ifUnchanged);
-    const checks = [options[checkFirst], ownCheck].filter((check) => check !== undefined);
+    const shared =
+      (question: string, check: AppendCheck): AppendCheck =>
+      async (limits) =>
+        log.lookups.share(question, limits, check);
+    const checks = [options[checkFirst], ownCheck && shared("conditions", ownCheck)].filter(
+      (check) => check !== undefined,
+    );
     call.terms = this.#termsOf(options, ifUnchanged);
     const { expectedOffset, sequence, w } = call.terms;
     // Older nodes would ignore these options.
     if (!this.#calls.hasJobOptions && hasRules(options))
-      checks.push(async (limits) => this.#calls.requireJobOptions(log.name, limits));
+      checks.push(shared("options", async (one) => this.#calls.requireJobOptions(log.name, one)));
     call.isHeld = move !== undefined || checks.length > 0;
     call.isAlone ||= (expectedOffset ?? ifUnchanged ?? sequence) !== undefined;
     call.isAlone ||= move !== undefined && (w ?? checks[0]) !== undefined;
@@ -179,8 +185,7 @@ export class AppendQueue<Call extends AppendCall> {
   /** Lets a held call be sent once its checks have passed, and its `step` is known. */
   async #hold(call: Call, checks: readonly AppendCheck[]): Promise<void> {
     try {
-      for (const check of checks)
-        await this.#calls.lookups.run(undefined, async () => this.#pass(call, check));
+      for (const check of checks) await this.#pass(call, check);
       call.step = await call.move;
       call.isHeld = false;
       if (call.state === "waiting") this.backlog.review();

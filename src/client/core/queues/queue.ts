@@ -210,17 +210,31 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
   async #prepare(jobs: readonly CheckedJob[], limits: Deadline): Promise<void> {
     const isFirst = !this.#isPlaced;
     this.#isWanted = true;
-    await this.#place(limits);
+    if (isFirst || !jobs.every((job) => this.#isReady(job))) {
+      // A program may make a new queue object for each job.
+      const needs = [...new Set(jobs.map((job) => job.needs))];
+      const options = { ...this.#options, ...this.#named(this.#options) };
+      const question = JSON.stringify([this.name, this.#id, isFirst, options, needs]);
+      const ask = async (one: Deadline): Promise<QueueStatus> => this.#lookUp(jobs, one);
+      this.#noted(await this.#log.lookups.share(question, limits, ask));
+      this.#isPlaced = true;
+    }
     const unused = isFirst && !this.#hasWorker ? this.#unusedOptions() : undefined;
     if (unused !== undefined) this.#log.warn(unused);
-    if (jobs.some(({ needs }) => needs !== "queue"))
-      await this.#log.calls.requireJobOptions(this.#log.name, limits);
-    // Somebody may have changed the setting.
-    if (!jobs.every((job) => this.#isReady(job))) await this.#find(limits);
     const nth = jobs.findIndex((job) => !this.#isReady(job));
     if (nth < 0) return;
     const error = invalid("Option priority needs a queue with the setting priorities. Call set().");
     throw jobs.length === 1 ? error : inJob(error, nth);
+  }
+
+  async #lookUp(jobs: readonly CheckedJob[], limits: Deadline): Promise<QueueStatus> {
+    await this.#log.findForAppend(limits);
+    await this.#place(limits);
+    if (jobs.some(({ needs }) => needs !== "queue"))
+      await this.#log.calls.requireJobOptions(this.#log.name, limits);
+    // Somebody may have changed the setting.
+    if (!jobs.every((job) => this.#isReady(job))) await this.#find(limits);
+    return present(this.#stored, "a placed queue has an answer");
   }
 
   /**

@@ -26,7 +26,7 @@ async function chained(count: number, batchRecordsMax = 1) {
         [nodes.appends.texts[nth], "@", sequence, isChained === true ? "+" : ""].join(""),
       )
       .join(" ");
-  return { nodes, calls, sent };
+  return { nodes, client, calls, sent };
 }
 
 test("at most five appends are under way, and at most four follow one without an answer", async () => {
@@ -82,6 +82,14 @@ test("a refused append gives up its sequence, so that a late chained one can't f
   await nodes.clock.advance(300);
   await nodes.appends.apply(1);
   expect(sent()).toBe("0@1 1@2+ 0@3 1@4");
+});
+
+test("a call that was chained to a refused append is known not to be applied", async () => {
+  const { nodes, client, calls } = await chained(2);
+  await nodes.appends.refuse(refusal("overloaded"), 0);
+  await client.close();
+  await turns();
+  expect(calls[1]?.end).toMatchObject({ outcome: "not_applied" });
 });
 
 test.each([true, false])(

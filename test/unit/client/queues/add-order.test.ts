@@ -1,10 +1,11 @@
 /** A call with `after` waits for earlier jobs, so it must never be in their way. */
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 
 import { unlessAborted } from "../../../../src/common/abort.js";
+import { present } from "../../../../src/common/assert.js";
 import { turns } from "../hand-clock.js";
 import { endsOf, range, textsOf, withHttp } from "../pipelines/scene.js";
-import { all } from "./cluster.js";
+import { all, start as simulated } from "./cluster.js";
 
 const start = withHttp();
 
@@ -33,4 +34,35 @@ test("a step that fails after its call was aborted isn't an unhandled rejection"
   const step = Promise.reject(new Error("late"));
   await expect(unlessAborted(step, AbortSignal.abort("gone"))).rejects.toBe("gone");
   await turns();
+});
+
+test("new queue objects share their look-ups, and keep the order of their jobs", async () => {
+  const { cluster, log } = await simulated();
+  const find = vi.spyOn(present(cluster.leader()?.life, "it runs").core.queues, "status");
+  await Promise.all(range(100).map(async (text) => log.queue("q").add(text)));
+  expect(find).toHaveBeenCalledOnce();
+  expect(await textsOf(log)).toEqual(range(100));
+});
+
+test("look-ups that hang in one log don't hold up another log", async () => {
+  const { cluster, client, log } = await simulated();
+  const { queues } = present(cluster.leader()?.life, "it runs").core;
+  vi.spyOn(queues, "status").mockReturnValue(new Promise(() => undefined));
+  const stuck = endsOf(range(40).map(async (name) => log.queue(name).add("x")));
+  await cluster.advance(50);
+  await client.log("other", { create: true }).produce("x", { timeoutMs: 5000 });
+  await client.close();
+  expect(await stuck).toEqual(range(40).fill("unavailable not_applied"));
+});
+
+test("a shared look-up outlasts the call that started it, and respects each one's options", async () => {
+  const { log } = await simulated();
+  const stop = new AbortController();
+  const ends = endsOf([
+    log.queue("q").add("a", { signal: stop.signal }),
+    log.queue("q").add("b"),
+    log.queue("new", { create: false }).add("c"),
+  ]);
+  stop.abort();
+  expect(await ends).toEqual(["unavailable not_applied", "ok", "unknown-queue not_applied"]);
 });
