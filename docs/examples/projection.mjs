@@ -19,7 +19,10 @@ async function project(tx, list) {
   await Promise.all([...sums].map(add));
 }
 
-for await (const list of sales.batches({ cursor: "totals", exclusive: true, max: 500 })) {
+// If sales are keyed by customer, erasing a customer's sales also erases the total.
+const onErased = ({ key }) => totals.erase(key);
+
+for await (const list of sales.batches({ cursor: "totals", exclusive: true, max: 500, onErased })) {
   await client.transaction((tx) => project(tx, list), { after: list.at(-1) });
 }
 await client.close();

@@ -62,7 +62,7 @@ import {
 } from "./schedules.js";
 import type { ScheduleOptions, ScheduleValue } from "./schedules.js";
 import { fitsOf, siftingOf } from "./typed/invalid-values.js";
-import type { InvalidOptions } from "./typed/invalid-values.js";
+import type { InvalidOptions, TypedConsumeOptions } from "./typed/invalid-values.js";
 import { WaitLimit } from "./wait-limit.js";
 import { warnOfUndefined } from "./options/undefined-options.js";
 
@@ -94,7 +94,7 @@ export interface Range extends Deadline {
 export interface RecordTransport<Item, Value, Terms extends KeyTerms>
   extends KeyAppends<Value, Terms>, JobRecords {
   read(offset: number, consistency: Consistency, limits: Deadline): Promise<Item>;
-  /** Reads the untyped records of a key in one call. Returns undefined if that has failed. */
+  /** Finds the log, and reads a key's untyped records in one call. Undefined if that has failed. */
   readonly readKey?: (
     request: KeyReadRequest,
     limits: Deadline,
@@ -237,13 +237,13 @@ export class LogBase<
    *   `cursor-taken` or `cursor-moved` once another reader has taken over; the signal's reason.
    */
   consume(
-    options: ConsumeOptions & InvalidOptions<CursorItem> & { readonly cursor: string },
+    options: ConsumeOptions & TypedConsumeOptions<CursorItem> & { readonly cursor: string },
   ): Loop<CursorItem>;
   // Without the forms that lack `onInvalid`, a union of both clients' logs couldn't be called.
   consume(
     options: ConsumeOptions & { readonly cursor: string },
   ): AsyncGenerator<CursorItem, void, undefined>;
-  consume(options: ConsumeOptions & InvalidOptions<Item>): Loop<Item>;
+  consume(options: ConsumeOptions & TypedConsumeOptions<Item>): Loop<Item>;
   consume(options?: ConsumeOptions): AsyncGenerator<Item, void, undefined>;
   consume(options: ConsumeOptions = {}): Loop<Item> {
     warnOfUndefined(this.#calls, "loop", options, this.#log.context);
@@ -257,12 +257,12 @@ export class LogBase<
    * @throws the errors of `consume`.
    */
   batches(
-    options: BatchesOptions & InvalidOptions<CursorItem> & { readonly cursor: string },
+    options: BatchesOptions & TypedConsumeOptions<CursorItem> & { readonly cursor: string },
   ): Loop<CursorItem[]>;
   batches(
     options: BatchesOptions & { readonly cursor: string },
   ): AsyncGenerator<CursorItem[], void, undefined>;
-  batches(options: BatchesOptions & InvalidOptions<Item>): Loop<Item[]>;
+  batches(options: BatchesOptions & TypedConsumeOptions<Item>): Loop<Item[]>;
   batches(options?: BatchesOptions): AsyncGenerator<Item[], void, undefined>;
   batches(options: BatchesOptions = {}): Loop<Item[]> {
     warnOfUndefined(this.#calls, "loop", options, this.#log.context);
@@ -280,7 +280,7 @@ export class LogBase<
   }
 
   async *#lists(
-    options: ConsumeOptions & InvalidOptions<object>,
+    options: ConsumeOptions & TypedConsumeOptions<object>,
     { left, ...size }: { max: number; waitMs: number; left: AbortSignal },
     loop: CursorLoop | undefined,
   ): Loop<Item[]> {
@@ -289,11 +289,17 @@ export class LogBase<
     const { clock } = this.#calls.parts;
     const onProgress = progressOf(loop, options.onProgress);
     const lists = new RecordLists<Item>({ clock, signal, onProgress, ...size });
-    const onInvalid: typeof options.onInvalid = async (...found) => {
-      await lists.until("handled");
-      return options.onInvalid?.(...found);
+    const inOrder = <Found extends unknown[]>(callback?: (...found: Found) => unknown) =>
+      callback &&
+      (async (...found: Found): Promise<unknown> => {
+        await lists.until("handled");
+        return callback(...found);
+      });
+    const range = {
+      ...options,
+      onInvalid: inOrder(options.onInvalid),
+      onErased: inOrder(options.onErased),
     };
-    const range = { ...options, ...(options.onInvalid && { onInvalid }) };
     const limit = this.#limitOf(options);
     const ahead = { pass: (offset: number) => lists.pass(offset), limit };
     const records = this.#records(range, { left: signal, ready: {}, loop, ahead });
@@ -376,7 +382,7 @@ export class LogBase<
     checkConsume(options);
     const { follow = false, consistency = "linearizable" } = options;
     const pass = ahead?.pass ?? progressOf(loop, onProgress ?? options.onProgress);
-    const { source, sift } = siftingOf(this.#transport, options, pass);
+    const { source, sift } = siftingOf(this.#transport, options, { log: this.#log, pass });
     const [from, match] = [startOf(options), matchOf(options, last)];
     const limit = ahead?.limit ?? this.#limitOf(options);
     const open = this.#calls.begin(options.signal, limit.signal, left, loop?.lost);
@@ -426,10 +432,10 @@ export class LogBase<
       // The stream adds what a typed record has besides.
       readFirst:
         readKey &&
-        ((options, last) =>
-          this.#ask(options, (_, limits) => readKey({ key, last }, limits), "loop") as Promise<
-            FirstRecords<Item> | undefined
-          >),
+        (async (options, last) => {
+          const read = async (limits: Deadline) => readKey({ key, last }, limits);
+          return this.#log.run(options, [], read) as Promise<FirstRecords<Item> | undefined>;
+        }),
       consume: (options, last) => this.#untyped().#loop(options, { last }) as Loop<Item>,
     });
   }

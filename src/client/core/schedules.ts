@@ -15,7 +15,7 @@ import type { CallOptions } from "./calls.js";
 import { beforeChange, hasCode, invalid } from "./errors.js";
 import type { LogLookup } from "./log-lookup.js";
 import { refuseUnknownOptions } from "./options/known-options.js";
-import { checkRecord, json, JsonValue } from "./options/record-input.js";
+import { checkRecord, json, JsonValue, warnOfLoss } from "./options/record-input.js";
 import type { RecordInput, RecordValue } from "./options/record-input.js";
 import type { Deadline } from "./retries.js";
 
@@ -41,6 +41,7 @@ export async function putSchedule(
 ): Promise<Schedule> {
   const put = async (limits: Deadline): Promise<Schedule> => {
     const asked = { name: checkName(name), ...checkRule(rule), ...contentOf(value, options) };
+    warnOfLoss(log, value);
     const logId = await beforeChange(log.find(limits, "linearizable", "append"));
     if (hasRules(options)) await log.calls.requireJobOptions(log.name, limits);
     const request = { ...asked, log: log.name, logId };

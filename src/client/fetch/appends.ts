@@ -25,6 +25,7 @@ import type { JsonValue, RecordInput } from "../core/options/record-input.js";
 import { copiesMs } from "../core/producer-pool.js";
 import { withDelay } from "../core/queues/delay.js";
 import type { SharedBuffer } from "../core/shared-buffer.js";
+import { warnOfLoss } from "../core/options/record-input.js";
 import { copyOf, HttpCall, mayFillUrl, newerNames, requestOf } from "./append-request.js";
 import type { HttpBatch } from "./append-request.js";
 import { asError } from "./errors.js";
@@ -132,6 +133,7 @@ export class HttpAppends implements AppendTransport {
     move?: Promise<AfterStep>,
   ): Promise<HttpReceipt> {
     const call = new HttpCall(withDelay(given.map(copyOf), options, this.#parts.clock));
+    for (const { value } of call.records) warnOfLoss(this.#parts.log, value);
     const isKeyed = options.idempotencyKey !== undefined;
     call.isAlone = move === undefined && mayFillUrl(call.records);
     call.fitsSeries = !call.isAlone || isKeyed || options.ifUnchanged !== undefined;

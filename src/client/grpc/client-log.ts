@@ -140,7 +140,10 @@ export class ClientLog extends LogBase<ConsumedRecord, CursorRecord, StreamValue
       reader: parts.reader,
       attendLoop: parts.attendLoop as AttendLoop | undefined,
       read: async (...asked) => new ConsumedRecord(await reads.read(...asked)),
-      readKey: ({ key, last }, limits) => keyReads.read({ key, last, ...whichLog(log) }, limits),
+      readKey: async ({ key, last }, limits) => {
+        await log.find(limits, "linearizable", "loop");
+        return keyReads.read({ key, last, ...whichLog(log) }, limits);
+      },
       records: (range, loop) => this.#groups(range, loop),
       loopOf: (after) => CursorRecord.loopOf(after),
       offsetOf: async (...asked) => (await reads.placeOf(...asked)).start,

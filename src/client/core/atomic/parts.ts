@@ -20,7 +20,7 @@ import { checkInteger } from "../options/append-options.js";
 import type { AppendTerms } from "../options/append-options.js";
 import { conditionsOf } from "../options/key-options.js";
 import { refuseUnknownOptions } from "../options/known-options.js";
-import { inputOf } from "../options/record-input.js";
+import { inputOf, warnOfLoss } from "../options/record-input.js";
 import type { RecordInput } from "../options/record-input.js";
 import { warnOfUndefined } from "../options/undefined-options.js";
 import { withDelay } from "../queues/delay.js";
@@ -123,6 +123,7 @@ function checkPart<Records>(
   check(delayName, () => withDelay([], terms, calls.parts.clock));
   const conditions = check("ifUnchanged", () => conditionsOf(terms.ifUnchanged));
   const inputs = check("records", () => inputsOf(log, records));
+  for (const { value } of inputs) warnOfLoss(lookup, value);
   return {
     lookup,
     log: lookup.name,

@@ -1,7 +1,7 @@
 /**
  * Gathers the records of a loop into the lists of `batches()`. It reads one list ahead.
  *
- * Invariant: the program hears of a place in the log, by progress, `onInvalid` or an error, only
+ * Invariant: the program hears of a place in the log, by progress, a callback or an error, only
  * after it has handled all earlier records. Otherwise, it could move a cursor past them.
  */
 import type { Clock, Timer } from "../../../common/clock.js";

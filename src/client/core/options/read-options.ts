@@ -106,6 +106,7 @@ const consumeNames = [
   "limit",
   "cursor",
   "onInvalid",
+  "onErased",
   ...Object.keys(needs),
   ...matchNames,
   ...readNames,
@@ -160,8 +161,10 @@ export function checkConsume(options: object, names: readonly string[] = consume
     throw invalid("Option leaseMs must be an integer from 1000 to 30 000.");
   }
   if (typeof (given["holder"] ?? "") !== "string") throw invalid("Option holder must be a string.");
-  if (!["undefined", "function"].includes(typeof given["onInvalid"]))
-    throw invalid("Option onInvalid must be a function.");
+  for (const name of ["onInvalid", "onErased"]) {
+    if (!["undefined", "function"].includes(typeof given[name]))
+      throw invalid(`Option ${name} must be a function.`);
+  }
   checkFrom("from", from);
   checkFrom("start", start);
   const { to = 0 } = given;

@@ -5,8 +5,11 @@
  */
 import { shareClass } from "../../../common/shared-class.js";
 import { parseJson } from "../../../common/text/parse-json.js";
+import { messageIn } from "../error-context.js";
+import type { Context } from "../error-context.js";
 import { invalid } from "../errors.js";
 import { dropReadDelay } from "../queues/delay.js";
+import { lossIn, nullLike } from "./json-losses.js";
 
 /** A value that is stored as JSON, and that the REST API returns as JSON. Made by `json(value)`. */
 export class JsonValue {
@@ -27,10 +30,34 @@ export class JsonValue {
   }
 }
 
+/** A value of which JSON has lost a part. The log to which it's appended warns of that. */
+class LossyValue extends JsonValue {
+  readonly #loss: string;
+
+  constructor(text: string, loss: string) {
+    super(text);
+    this.#loss = loss;
+  }
+
+  static lossOf(value: unknown): string | undefined {
+    return typeof value === "object" && value !== null && #loss in value ? value.#loss : undefined;
+  }
+}
+
+/** Warns once for each log if `json()` has lost a part of a value. */
+export function warnOfLoss(
+  log: { readonly context: Context; warn(message: string, topic: string): void },
+  value: unknown,
+): void {
+  const loss = LossyValue.lossOf(value);
+  if (loss !== undefined) log.warn(messageIn(`A value has ${loss}.`, log.context), "loss");
+}
+
 /**
  * Makes a value that is stored as JSON: `client.produce(json({ order: 7 }))`.
  *
- * @throws ProglogError `invalid-request` if JSON can't represent the value, such as a function.
+ * @throws ProglogError `invalid-request` if JSON can't represent the value, such as a function or
+ *   `NaN`.
  */
 export function json(value: unknown): JsonValue {
   let text: unknown;
@@ -40,7 +67,11 @@ export function json(value: unknown): JsonValue {
     throw invalid("The value can't be written as JSON.", error);
   }
   if (typeof text !== "string") throw invalid("The value can't be written as JSON.");
-  return new JsonValue(text);
+  const what = text === "null" ? nullLike(value) : undefined;
+  if (what !== undefined)
+    throw invalid(`The value is ${what}. JSON would store it as null, which deletes a key.`);
+  const loss = lossIn(value, text);
+  return loss === undefined ? new JsonValue(text) : new LossyValue(text, loss);
 }
 
 /** The value of a record: bytes, a string (stored as UTF-8), or `json(value)`. */

@@ -19,6 +19,7 @@ import { LogBase, partsOf } from "../log-base.js";
 import type { LogParts } from "../log-base.js";
 import type { LogLookup } from "../log-lookup.js";
 import { refuseUnknownOptions } from "../options/known-options.js";
+import { warnOfLoss } from "../options/record-input.js";
 import type { RecordInput } from "../options/record-input.js";
 import type { AdderParts } from "../queues/adder.js";
 import type { Delay } from "../queues/delay.js";
@@ -152,6 +153,7 @@ export class Draft<Records> {
 
   #write(lookup: LogLookup, record: RecordInput, delay: Delay): void {
     const { piece } = this.#wire.encode([record], delay);
+    warnOfLoss(lookup, record.value);
     const part = this.#partFor(lookup);
     part.pieces.push(piece);
     part.hasJobOptions ||= hasRules(delay);

@@ -1,13 +1,16 @@
 /**
- * Lets the loops, streams and tables of a typed log go on after a value that doesn't fit.
+ * Lets the loops, streams and tables of a typed log go on after a value that doesn't fit, and tells
+ * its consumers of erasures.
  *
- * Invariant: the loop, and so its cursor, passes such a record only after `onInvalid` has ended
- * without an error.
+ * Invariant: the loop, and so its cursor, passes such a record only after `onInvalid` or `onErased`
+ * has ended without an error.
  */
 import type { ProglogError } from "../../../common/errors.js";
+import { messageIn } from "../error-context.js";
 import { hasCode, invalid } from "../errors.js";
 import { tellsOfErasure } from "../keys/markers.js";
 import type { Markable } from "../keys/markers.js";
+import type { LogLookup } from "../log-lookup.js";
 import type { JobRecords } from "../queues/worker.js";
 
 /** A record of a typed log. */
@@ -30,6 +33,22 @@ export interface InvalidOptions<Item> {
    * and continues unless it throws. Default: the error is thrown.
    */
   readonly onInvalid?: ((error: ProglogError, record: Untyped<Item>) => unknown) | undefined;
+}
+
+/** The options that only the consumers of a typed log have. */
+export interface TypedConsumeOptions<Item> extends InvalidOptions<Item> {
+  /**
+   * Only in a typed log: gets the tombstone of each erasure, so that you can delete your copies of
+   * its `key`. The consumer awaits the function, and continues unless it throws. Default: the
+   * consumer skips the tombstone, and warns once.
+   */
+  readonly onErased?: ((tombstone: Untyped<Item>) => unknown) | undefined;
+}
+
+export function warnOfErasure(log: LogLookup): void {
+  const what = "A typed consumer has skipped an erasure, and unseenBy won't list its cursor.";
+  const remedy = "Give it the option onErased, and delete your copies of the key there.";
+  log.warn(messageIn(`${what} ${remedy}`, log.context));
 }
 
 /** Runs the check of a record's value. Resolves with false if `onInvalid` has got the record. */
@@ -64,20 +83,29 @@ type Sift = <Item extends Markable & { readonly offset: number }>(
 /**
  * Says where a loop gets its records. With `sift`, they have no `data` until they have passed it.
  *
- * @param pass Hears the offset after each record that is left out.
+ * `pass` is called with the offset after each record that is left out.
+ *
  * @throws ProglogError `invalid-request`
  */
 export function siftingOf<Source extends JobRecords & { readonly untyped?: object }>(
   transport: Source,
   options: object,
-  pass: (offset: number) => void,
+  { log, pass }: { readonly log: LogLookup; readonly pass: (offset: number) => void },
 ): { readonly source: Source; readonly sift?: Sift } {
   const { addData, untyped } = transport;
   const fits = fitsOf(transport, options);
-  if (fits === undefined || addData === undefined) return { source: transport };
+  const { onErased } = options as TypedConsumeOptions<object>;
+  if (onErased !== undefined && addData === undefined)
+    throw invalid("Option onErased needs a log with schema or json. Other logs yield tombstones.");
+  if ((fits ?? onErased) === undefined || addData === undefined) return { source: transport };
   const sift: Sift = async function* (items) {
     for (const item of items) {
-      if (!tellsOfErasure(item) && (await fits(item, addData))) yield item;
+      if (tellsOfErasure(item)) {
+        if (onErased === undefined) warnOfErasure(log);
+        else await onErased(item);
+        pass(item.offset + 1);
+      } else if (fits === undefined) yield addData(item as never) as typeof item;
+      else if (await fits(item, addData)) yield item;
       else pass(item.offset + 1);
     }
   };

@@ -3,7 +3,7 @@
  * `data`. Everything else is the log's own: its producers, its order of appends, and its cursors.
  *
  * Invariant: without `onInvalid`, a loop ends with an error at a record whose value is invalid. The
- * tombstone of an erasure has no value, so a loop passes over it.
+ * tombstone of an erasure has no value, so a loop gives it to `onErased`, or else warns.
  */
 import type { ReadyOptions } from "../appends/workload.js";
 import { ProglogError } from "../../../common/errors.js";
@@ -17,8 +17,10 @@ import type { Markable } from "../keys/markers.js";
 import type { Keyed } from "../keys/table.js";
 import { LogBase, partsOf } from "../log-base.js";
 import type { RecordTransport } from "../log-base.js";
+import type { LogLookup } from "../log-lookup.js";
 import { refuseUnknownOptions } from "../options/known-options.js";
 import type { JsonValue, RecordInput } from "../options/record-input.js";
+import { warnOfErasure } from "./invalid-values.js";
 import type { WithData } from "./invalid-values.js";
 import type { Values } from "./values.js";
 
@@ -61,8 +63,8 @@ export class TypedView<Input, Output, K extends Kinds> extends LogBase<
 
   constructor(plain: PlainLog<K>, given: Values<Input, Output>) {
     const { log, transport, keyLock } = partsOf<K["item"], K["streamTerms"]>(plain);
-    const values = given.in(log.context);
-    super(log, typed(transport, values), keyLock);
+    const values = given.in(log);
+    super(log, typed(transport, values, log), keyLock);
     this.#plain = plain;
     this.#values = values;
   }
@@ -131,6 +133,7 @@ export class TypedView<Input, Output, K extends Kinds> extends LogBase<
 function typed<Item extends Kinds["item"], Input, Output, Terms extends KeyTerms>(
   plain: RecordTransport<Item, never, Terms>,
   values: Values<Input, Output>,
+  log: LogLookup,
 ): RecordTransport<WithData<Item, Output>, Input, Terms> {
   const withData = (record: Item): WithData<Item, Output> =>
     standsForRemoved(record) || tellsOfErasure(record)
@@ -145,7 +148,7 @@ function typed<Item extends Kinds["item"], Input, Output, Terms extends KeyTerms
     async *records(...asked) {
       for await (const items of plain.records(...asked)) {
         if (typeof items === "number") yield items;
-        else yield* typedGroups(items, withData);
+        else yield* typedGroups(items, withData, log);
       }
     },
     rowOf: (record) => {
@@ -160,6 +163,7 @@ function typed<Item extends Kinds["item"], Input, Output, Terms extends KeyTerms
 function* typedGroups<Item extends Kinds["item"], Typed>(
   items: Iterator<Item, void>,
   withData: (record: Item) => Typed,
+  log: LogLookup,
 ): Generator<Generator<Typed, void> | number, void> {
   const stops: ({ readonly next: number } | { readonly error: unknown })[] = [];
   // A group must never throw, so it ends early, and the loop throws.
@@ -178,6 +182,7 @@ function* typedGroups<Item extends Kinds["item"], Typed>(
     const stop = stops.pop();
     if (stop === undefined) return;
     if ("error" in stop) throw stop.error;
+    warnOfErasure(log);
     yield stop.next;
   }
 }

@@ -10,8 +10,10 @@ import { parseJson } from "../../../common/text/parse-json.js";
 import { errorIn } from "../error-context.js";
 import type { Context } from "../error-context.js";
 import { invalid } from "../errors.js";
+import type { LogLookup } from "../log-lookup.js";
 import { json } from "../options/record-input.js";
 import type { JsonValue } from "../options/record-input.js";
+import { SchemaCheck } from "./schema-check.js";
 
 interface Issue {
   readonly message: string;
@@ -32,10 +34,13 @@ export interface StandardSchema<Input = unknown, Output = Input> {
 
 /** How many of a schema's issues an error names. */
 const issuesMax = 3;
+/** A program may open a typed view of its log for each append. */
+const schemaChecks = new WeakMap<LogLookup, SchemaCheck>();
 
 export class Values<Input, Output> {
   readonly context: Context;
   readonly #schema: StandardSchema<Input, Output> | undefined;
+  #schemaCheck: SchemaCheck | undefined;
 
   /** @param schema Undefined: every JSON value fits. @throws ProglogError `invalid-request` */
   constructor(schema: StandardSchema<Input, Output> | undefined, context: Context = {}) {
@@ -47,15 +52,27 @@ export class Values<Input, Output> {
     this.context = context;
   }
 
-  /** The same checks, with errors that name a log. */
-  in(context: Context): Values<Input, Output> {
-    return new Values(this.#schema, context);
+  /** The same checks, with errors that name a log, and that log's warnings. */
+  in(log: LogLookup): Values<Input, Output> {
+    const values = new Values(this.#schema, log.context);
+    values.#schemaCheck = schemaChecks.get(log) ?? new SchemaCheck(log);
+    schemaChecks.set(log, values.#schemaCheck);
+    return values;
   }
 
   /** @throws ProglogError `invalid-value` */
   encode(data: Input): JsonValue {
-    const value = this.#attempt(() => json(data), "The value can't be written as JSON.");
-    if (this.#schema !== undefined) this.#check(parseJson(value.text));
+    let value: JsonValue;
+    try {
+      value = json(data);
+    } catch (cause) {
+      throw this.#unfit(ProglogError.from(cause).message, undefined, cause);
+    }
+    if (this.#schema === undefined) return value;
+    const { text } = value;
+    const output = this.#check(parseJson(text));
+    if (this.#schemaCheck?.isDone === false)
+      this.#schemaCheck.check({ parse: (input) => this.#check(input), text, output });
     return value;
   }
 

@@ -22,7 +22,7 @@ import { invalid } from "../../core/errors.js";
 import { checkInteger, termNames } from "../../core/options/append-options.js";
 import type { AfterStep, AppendTerms } from "../../core/options/append-options.js";
 import { noOptions, refuseUnknownOptions } from "../../core/options/known-options.js";
-import { inputOf } from "../../core/options/record-input.js";
+import { inputOf, warnOfLoss } from "../../core/options/record-input.js";
 import { warnOfUndefined } from "../../core/options/undefined-options.js";
 import { withDelay } from "../../core/queues/delay.js";
 import { SharedBuffer } from "../../core/shared-buffer.js";
@@ -171,6 +171,7 @@ export class Producer implements AsyncDisposable {
   produce(value: RecordValue, options: ProduceOptions = noOptions): Promise<Receipt> {
     const contents = (): NewContent[] => {
       refuseUnknownOptions(options, produceNames);
+      warnOfLoss(this.#parts.log, value);
       return [contentOf({ value, key: options.key, headers: options.headers })];
     };
     return promised(() => this.#append(contents, options, receiptOf), this.#parts.log.context);
@@ -189,7 +190,11 @@ export class Producer implements AsyncDisposable {
       refuseUnknownOptions(options, appendNames);
       const isList: boolean = Array.isArray(records);
       if (!isList) throw invalid("A batch must be a list of records.");
-      return records.map((record) => contentOfInput(inputOf(record)));
+      return records.map((record) => {
+        const input = inputOf(record);
+        warnOfLoss(this.#parts.log, input.value);
+        return contentOfInput(input);
+      });
     };
     return promised(
       () => this.#append(contents, options, (receipt) => receipt),

@@ -100,6 +100,29 @@ describe.each(["Client", "HttpClient"])("%s", (kind) => {
     expect(await log.erasures()).toMatchObject([{ offset: 3 }]);
   });
 
+  test.each(["consume", "batches"] as const)("%s() awaits onErased, in order", async (method) => {
+    const { log, typed } = await logWith("a", {});
+    await log.produce(json(1), { key: "b" });
+    await log.erase("c");
+    await log.produce(json(3), { key: "b" });
+    const seen: unknown[] = [];
+    const run = async (onErased: (tombstone: { key?: string | undefined }) => unknown) => {
+      for await (const got of typed[method]({ cursor: "c", onErased })) {
+        for (const record of [got].flat()) {
+          await record.commit();
+          seen.push(record.data);
+        }
+      }
+    };
+    await expect(run(async () => Promise.reject(new Error("down")))).rejects.toThrow("down");
+    expect(await log.erasures()).toMatchObject([{ unseenBy: ["c"] }]);
+    await run(({ key }) => seen.push(key));
+    expect(seen).toEqual([0, 1, "c", 3]);
+    expect((await log.erasures())[0]).not.toHaveProperty("unseenBy");
+    await expect(all(log.consume({ onErased: String }))).rejects.toThrow("schema or json");
+    await expect(all(typed.consume({ onErased: 1 as never }))).rejects.toThrow("a function");
+  });
+
   test("reaches the end of a log whose last record is removed", async () => {
     const { log, typed } = await logWith("ab", { tombstoneMs: 0 });
     await log.erase(new TextEncoder().encode("b"));

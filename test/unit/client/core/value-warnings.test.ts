@@ -1,0 +1,114 @@
+/** A program is told if what it stores, or reads, isn't what it meant. */
+import { describe, expect, onTestFinished, test, vi } from "vitest";
+import { z } from "zod";
+
+import { json } from "../../../../src/index.js";
+import type { Client, StandardSchema } from "../../../../src/index.js";
+import { refusedWith } from "../../../support/refused.js";
+import { range, withHttp } from "../pipelines/scene.js";
+import { all, start } from "../queues/cluster.js";
+
+const overHttp = withHttp();
+
+async function watched() {
+  const { cluster } = await start({ create: true });
+  const warnings: string[] = [];
+  const client = cluster.client({ onWarning: (text) => void warnings.push(text) });
+  return { client, warnings };
+}
+
+test("a whole value that JSON would make a tombstone is refused", async () => {
+  const { client } = await watched();
+  const log = client.log("jobs", { json: true });
+  for (const value of [NaN, Infinity, -Infinity, new Date(NaN)]) {
+    expect(() => json(value)).toThrow("deletes a key");
+    await expect(log.produce(value)).rejects.toEqual(refusedWith("invalid-value", "deletes a key"));
+  }
+  for (const value of [null, json(null)]) await log.produce(value);
+  expect(await log.endOffset()).toBe(2);
+});
+
+test("each log warns once of a part that JSON loses", async () => {
+  const { client, warnings } = await watched();
+  const values = [
+    { items: [{ cents: NaN }] },
+    new Map([[1, 2]]),
+    { tags: new Set([1]) },
+    [new Date(NaN)],
+    { fine: [null, {}, "null", new Date(0), Object.assign(new Map(), { toJSON: () => ({}) })] },
+  ];
+  for (const [nth, value] of values.entries()) {
+    const log = client.log(`log-${nth}`, { create: true, json: true });
+    await log.produceBatch([{ data: value }, { data: [value] }]);
+  }
+  expect(warnings.map((text) => text.replace(/\. Context.*/, ""))).toEqual([
+    "A value has NaN at items.0.cents, which JSON stores as null",
+    "A value has a Map, which JSON stores as {}",
+    "A value has a Set at tags, which JSON stores as {}",
+    "A value has an invalid Date at 0, which JSON stores as null",
+  ]);
+});
+
+describe.each(["Client", "HttpClient"])("%s", (kind) => {
+  test("warns of a loss in every kind of write", async () => {
+    const client: Client = (await (kind === "Client" ? start({ create: true }) : overHttp()))
+      .client;
+    const warn = vi.spyOn(console, "warn").mockReturnValue();
+    onTestFinished(() => warn.mockRestore());
+    const value = json({ cents: Infinity });
+    const open = (name: string) => client.log(`lossy-${name}`, { create: true });
+    await open("one").produce(value);
+    await open("batch").produceBatch([value]);
+    await open("job").queue("q").add({ cents: NaN });
+    await open("schedule").schedule("s", { everyMs: 3_600_000 }, value);
+    await client.produceAtomic([{ log: open("atomic"), records: [value] }]);
+    await client.transaction((tx) => tx.produce(open("transaction"), value));
+    expect(warn.mock.calls.filter((line) => line.join().includes(" at cents"))).toHaveLength(6);
+  });
+});
+
+test("each log warns once of a schema that generates or drops fields", async () => {
+  const { client, warnings } = await watched();
+  let count = 0;
+  const user = z.object({ name: z.string(), secret: z.string() });
+  const schemas: Record<string, StandardSchema<unknown, unknown>> = {
+    generated: z.object({ user, id: z.number().default(() => (count += 1)) }),
+    slow: z.object({ user, at: z.date().default(() => new Date(slowMs)) }),
+    dropped: z.object({ user: user.pick({ name: true }) }),
+    renamed: z.object({ user }).transform((given) => ({ owner: new Set([given.user]) })),
+    constant: z.object({ user, at: z.date().default(() => new Date(0)) }),
+  };
+  let slowMs = 0;
+  for (const [name, schema] of Object.entries(schemas)) {
+    for (slowMs = 0; slowMs < 3; slowMs += 1)
+      await client.log(name, { create: true, schema }).produce({ user: { name, secret: "s" } });
+  }
+  expect(warnings).toEqual([
+    expect.stringMatching(/different id each time.*"generated"/),
+    expect.stringMatching(/different at each time.*"slow"/),
+    expect.stringMatching(/drops the field user\.secret,.*"dropped"/),
+  ]);
+});
+
+test("after a log's first appends, its schema runs once for each", async () => {
+  const { client } = await watched();
+  const validate = vi.fn((value: unknown) => ({ value }));
+  const schema = { "~standard": { version: 1 as const, validate } };
+  await client.log("jobs", { schema }).produceBatch(range(8).map((data) => ({ data })));
+  validate.mockClear();
+  await client.log("jobs", { schema }).produce("x");
+  expect(validate).toHaveBeenCalledOnce();
+});
+
+test("a typed consumer without onErased warns once that it skips an erasure", async () => {
+  const { client, warnings } = await watched();
+  for (const [nth, options] of [{}, { onInvalid: String }, { onErased: String }].entries()) {
+    const log = client.log(`log-${nth}`, { create: { keys: true }, json: true });
+    for (const key of ["ann", "bob"]) await log.erase(key);
+    expect(await all(log.consume(options))).toEqual([]);
+  }
+  expect(warnings).toEqual([
+    expect.stringMatching(/onErased.*"log-0"/),
+    expect.stringMatching(/onErased.*"log-1"/),
+  ]);
+});
