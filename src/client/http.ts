@@ -50,6 +50,7 @@ import { Transactions } from "./core/transactions/transactions.js";
 import { webClock, webRandom } from "./core/web-system.js";
 import { atomicOverFetch } from "./fetch/atomic-wire.js";
 import { logPath } from "./fetch/bindings.js";
+import { HttpKeyReads } from "./fetch/key-reads.js";
 import { HttpLog } from "./fetch/log.js";
 import type { HttpKinds, HttpLogParts, HttpTypedLog } from "./fetch/log.js";
 import type { HttpCursorRecord } from "./fetch/record.js";
@@ -239,6 +240,7 @@ export class HttpClient extends HttpLog {
     const parts = {
       ...shared,
       servers,
+      keyReads: new HttpKeyReads(transport),
       pending: new Map<Promise<unknown>, LogLookup>(),
       buffer: new SharedBuffer(appendsWaitingMax),
       // A program may make several calls after each `ready()`.

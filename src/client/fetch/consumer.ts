@@ -77,7 +77,7 @@ export async function placeOf(
   consistency: Consistency,
   limits: Deadline,
 ): Promise<ReturnType<typeof pageStartOf>> {
-  if (typeof from === "number" && from >= 0) return { start: from, end: Infinity };
+  if (typeof from === "number" && from >= 0) return { start: from, end: Infinity, logStart: 0 };
   const start = from instanceof Date ? `timestamp:${from.toISOString()}` : String(from);
   const path = dataPath(
     log,
@@ -119,8 +119,17 @@ export class HttpConsumer {
 
   /** Yields the records. @throws ProglogError that a retry can't fix; the signal's reason. */
   async *groups(loop: CursorLoop | undefined): Groups {
-    const { from, consistency } = this.#range;
-    const { start, end } = await placeOf(this.#parts, from, consistency, this.#range);
+    const { from, consistency, match } = this.#range;
+    // A page at the start would bring the log's oldest record, which the filter may not want.
+    const isFiltered = from === "earliest" && match !== undefined;
+    const place = await placeOf(
+      this.#parts,
+      isFiltered ? "latest" : from,
+      consistency,
+      this.#range,
+    );
+    const { end } = place;
+    const start = isFiltered ? place.logStart : place.start;
     this.#start = this.#next = start;
     this.#resumption.bookmark.begin(start);
     this.#startMax = startMaxOf(this.#range, end);

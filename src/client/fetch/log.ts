@@ -30,6 +30,7 @@ import type {
 } from "./appends.js";
 import { dataPath } from "./bindings.js";
 import { HttpConsumer, placeOf } from "./consumer.js";
+import type { HttpKeyReads } from "./key-reads.js";
 import { HttpCursorRecord, recordOf } from "./record.js";
 import type { HttpConsumedRecord } from "./record.js";
 import { toJson } from "./servers.js";
@@ -58,6 +59,7 @@ export type HttpTypedLog<Input, Output = Input> = TypedView<Input, Output, HttpK
 
 export interface HttpLogParts extends Omit<HttpAppendsParts, "log"> {
   readonly transport: FetchTransport;
+  readonly keyReads: HttpKeyReads;
   /** The client's appends that haven't ended, each with its log. */
   readonly pending: Map<Promise<unknown>, LogLookup>;
 }
@@ -95,6 +97,7 @@ export class HttpLog extends LogBase<
         const path = dataPath(log, `offset=${String(offset)}&consistency=${consistency}`);
         return parts.transport.get(path, limits, async (answer) => recordOf(await toJson(answer)));
       },
+      readKey: async (request, limits) => parts.keyReads.read(log, request, limits),
       offsetOf: async (...asked) => (await placeOf(own, ...asked)).start,
       records: (range, loop) => new HttpConsumer(own, range).groups(loop),
       rowOf: (record) =>

@@ -38,11 +38,16 @@ export interface HttpRecord extends RecordDetails {
  *
  * @throws ProglogError `unavailable`
  */
-export function pageStartOf(shown: unknown): { readonly start: number; readonly end: number } {
-  const { messages, next, endOffset } = Object(shown) as Readonly<Record<string, unknown>>;
+export function pageStartOf(
+  shown: unknown,
+): Readonly<Record<"start" | "end" | "logStart", number>> {
+  const { messages, next, startOffset, endOffset } = Object(shown) as Readonly<
+    Record<string, unknown>
+  >;
   if (!Array.isArray(messages) || typeof next !== "number") throw notOfNode();
   const start = messages.length === 0 ? next : recordOf(messages[0]).offset;
-  return { start, end: typeof endOffset === "number" ? endOffset : start };
+  const logStart = typeof startOffset === "number" ? startOffset : 0;
+  return { start, end: typeof endOffset === "number" ? endOffset : start, logStart };
 }
 
 /** If a line of a stream by key has no record, returns where the stream can continue. */

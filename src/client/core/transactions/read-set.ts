@@ -88,10 +88,22 @@ export class ReadSet {
     await this.#readAgain(this.keys.filter((seen) => seen !== this.#latest));
   }
 
-  /** A commit compares only offsets, and after a restore, other records may have the same ones. */
+  /**
+   * A commit compares only offsets, and after a restore, other records may have the same ones.
+   *
+   * No restore fits between the reads of one `restoreMsMin`, and a restore keeps a prefix of each
+   * log. So if the highest record of those reads is still there, the others are too.
+   */
   async checkOldReads(nowMs: number): Promise<void> {
-    const old = this.keys.filter(({ seenMs }) => nowMs - seenMs >= restoreMsMin);
-    await this.#readAgain(old.filter(({ version }) => version.lastOffset !== null));
+    const highest = new Map<string, SeenKey>();
+    for (const seen of this.keys) {
+      const age = Math.floor((nowMs - seen.seenMs) / restoreMsMin);
+      const group = `${seen.lookup.name}/${age}`;
+      const offset = seen.version.lastOffset ?? -1;
+      if (age > 0 && offset > (highest.get(group)?.version.lastOffset ?? -1))
+        highest.set(group, seen);
+    }
+    await this.#readAgain([...highest.values()]);
   }
 
   async #readAgain(keys: readonly SeenKey[]): Promise<void> {

@@ -145,6 +145,19 @@ describe.each(["Client", "HttpClient"])("%s", (kind) => {
     expect(await textsOf(client.log(name))).toEqual([]);
   });
 
+  test("never puts a write through an old handle into the recreated log", async () => {
+    const { client, a, name } = await start();
+    await a.produce("x");
+    await client.deleteLog(name);
+    await client.createLog(name, { keys: true });
+    const call = client.transaction((tx) => {
+      tx.produce(client.log(name), "new");
+      tx.produce(a, "old");
+    });
+    await expect(call).rejects.toEqual(refusedWith("unknown-log"));
+    expect(await textsOf(client.log(name))).toEqual([]);
+  });
+
   test("moves a cursor in the order of the calls, with conflicts and without writes", async () => {
     const { client, a, b, source } = await start();
     await source.produceBatch(range(6));
@@ -220,6 +233,29 @@ test("a transaction without writes only reads, and reads a single key once", asy
   expect(sent.filter(({ method }) => method !== "GET")).toEqual([]);
   const keys = sent.flatMap(({ url }) => new URL(url).searchParams.get("key") ?? []);
   expect(keys).toEqual([key, "a", "b", "a"]);
+  expect(sent.filter(({ url }) => url.includes("/data?"))).toHaveLength(keys.length);
+});
+
+test("the first reads of a log don't each look it up", async () => {
+  const spy = vi.fn(fetch);
+  vi.stubGlobal("document", {});
+  const { client } = await overHttp(spy).finally(() => vi.unstubAllGlobals());
+  await client.createLog("unopened", { keys: true });
+  await Promise.all(range(30).map(async (name) => client.log("unopened").stream(name).last()));
+  const urls = spy.mock.calls.map(([url]) => new Request(url).url);
+  expect(urls.filter((url) => url.includes("unopened/data?from=latest")).length).toBeLessThan(20);
+});
+
+test("a consumer of one key doesn't download the log's oldest record", async () => {
+  const bodies: string[] = [];
+  const { log } = await overHttp(async (url, init) => {
+    const response = await fetch(url, init);
+    bodies.push(await response.text());
+    return new Response(bodies.at(-1), response);
+  });
+  await log.produceBatch(["oldest", key].map((name) => ({ key: name, value: name })));
+  expect(await all(log.consume({ key }))).toMatchObject([{ offset: 1 }]);
+  expect(bodies.join()).not.toContain("oldest");
 });
 
 test("the read that is answered last isn't taken for the newest", async () => {
