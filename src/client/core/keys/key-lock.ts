@@ -3,24 +3,51 @@
  * each other start again. Transactions use it too.
  *
  * The lock only saves work. It isn't needed for safety, because the cluster checks each append
- * anyway. So an update waits only briefly for an earlier update that hangs, and never waits past
- * its own deadline.
+ * anyway. So a lock expires if its holder takes much longer than expected, and nobody waits past
+ * their own deadline.
  */
 import { onAbort } from "../../../common/abort.js";
 import type { Clock } from "../../../common/clock.js";
+import { ProglogError } from "../../../common/errors.js";
 import { FewMap } from "../../../common/few.js";
 import { Workload } from "../appends/workload.js";
 
-/** How long an update may hold the lock. After this time, the next update starts anyway. */
-const holdMsMax = 1000;
+/** A lock lasts this long, plus twice the time of its holder's last run. */
+export const holdMsMin = 1000;
+
+interface LockTerms {
+  readonly signal: AbortSignal;
+  readonly waitMs: number;
+  /** How long the caller's last run took, if it has had one. */
+  readonly runMs?: number | undefined;
+}
+
+/** A place in the line for one key. */
+interface Place {
+  /** Resolves when the earlier places are left, or the wait is over. Never rejects. */
+  readonly reached: Promise<void> | undefined;
+  readonly leave: () => void;
+}
+
+/** The error of a call that has met conflicts until its timeout. A later call may well succeed. */
+export function contendedError(
+  cause: ProglogError,
+  { timeoutMs, runs }: { readonly timeoutMs: number; readonly runs: number },
+): ProglogError {
+  const { log, key } = cause.fields;
+  const which = typeof key === "string" ? `the key ${JSON.stringify(key)}` : "a long key";
+  const where = typeof log === "string" ? ` of the log ${JSON.stringify(log)}` : "";
+  const late = `Nothing was committed in ${timeoutMs} ms, because other calls kept changing`;
+  const detail = `${late} ${which}${where}. The function ran ${runs === 1 ? "once" : `${runs} times`}.`;
+  const fields = { ...cause.fields, runs };
+  return new ProglogError("key-changed", detail, { retryable: true, fields, cause });
+}
 
 export class KeyLock {
   /** The open updates of the log, except those of loops with a cursor. */
   readonly workload = new Workload();
   readonly #clock: Clock;
-  /**
-   * For each key, a promise that resolves when the last update has ended or run for `holdMsMax`.
-   */
+  /** For each key, a promise that resolves when the last update has ended, or its lock has. */
   readonly #last = new FewMap<string, Promise<void>>();
 
   constructor(clock: Clock) {
@@ -37,29 +64,43 @@ export class KeyLock {
    * @returns A function that releases the lock.
    * @throws the signal's reason.
    */
-  async take(
-    key: string,
-    { signal, waitMs }: { readonly signal: AbortSignal; readonly waitMs: number },
+  async take(key: string, terms: LockTerms): Promise<() => void> {
+    return KeyLock.takeAll([{ keyLock: this, key }], terms);
+  }
+
+  /**
+   * Like `take`, for keys of any logs. It joins all lines in one step, so that no two callers wait
+   * for each other. The locks' time starts when the caller has all of them.
+   */
+  static async takeAll(
+    keys: readonly { readonly keyLock: KeyLock; readonly key: string }[],
+    { signal, waitMs, runMs = 0 }: LockTerms,
   ): Promise<() => void> {
+    const places = keys.map(({ keyLock, key }) => keyLock.#join(key, signal, waitMs));
+    for (const { reached } of places) if (reached !== undefined) await reached;
+    const leave = (): void => {
+      timer?.cancel();
+      for (const place of places) place.leave();
+    };
+    const [first] = keys;
+    const timer = first && first.keyLock.#clock.setTimer(holdMsMin + 2 * runMs, leave);
+    if (signal.aborted) leave();
+    signal.throwIfAborted();
+    return leave;
+  }
+
+  #join(key: string, signal: AbortSignal, waitMs: number): Place {
     const before = this.#last.get(key);
-    let end = (): void => undefined;
-    const ended = new Promise<void>((resolve) => {
-      end = resolve;
+    let leave = (): void => undefined;
+    const left = new Promise<void>((resolve) => {
+      leave = resolve;
     });
-    const released = ended.then(async () => before);
+    const released = left.then(async () => before);
     this.#last.set(key, released);
     void released.then(() => {
       if (this.#last.get(key) === released) this.#last.delete(key);
     });
-    if (before !== undefined) await this.#wait(before, signal, waitMs);
-    const timer = this.#clock.setTimer(holdMsMax, end);
-    const leave = (): void => {
-      timer.cancel();
-      end();
-    };
-    if (signal.aborted) leave();
-    signal.throwIfAborted();
-    return leave;
+    return { reached: before && this.#wait(before, signal, waitMs), leave };
   }
 
   /** Waits until the promise resolves, the signal aborts, or the time is over. */

@@ -28,6 +28,7 @@ import type { RecordInput } from "../options/record-input.js";
 import type { JobRecords } from "../queues/worker.js";
 import { fitsOf } from "../typed/invalid-values.js";
 import type { InvalidOptions } from "../typed/invalid-values.js";
+import { contendedError, holdMsMin } from "./key-lock.js";
 import type { KeyLock } from "./key-lock.js";
 import { tellsOfErasure } from "./markers.js";
 import type { Markable } from "./markers.js";
@@ -400,9 +401,13 @@ export class KeyStream<Item extends Placed, Value, Terms extends KeyTerms> {
     let leave: (() => void) | undefined;
     try {
       if (move !== undefined) await attend(this.#within(move, signal, timeoutMs));
-      const waitMs = Math.max(1, deadlineMs - clock.now());
-      leave = await attend(keyLock.take(this.key, { signal, waitMs }));
+      const lock = async (runMs?: number): Promise<() => void> => {
+        const waitMs = Math.max(1, deadlineMs - clock.now());
+        return attend(keyLock.take(this.key, { signal, waitMs, runMs }));
+      };
+      leave = await lock();
       for (let tries = 0; ; tries += 1) {
+        const startMs = clock.now();
         const all = await this.#read({ signal, timeoutMs: leftMs() });
         const newest = all.at(-1);
         const readMs = clock.now();
@@ -420,8 +425,15 @@ export class KeyStream<Item extends Placed, Value, Terms extends KeyTerms> {
           return await this.#append(values, terms, move);
         } catch (error) {
           if (expected !== undefined || !this.#isConflict(error)) throw error;
+          const runMs = clock.now() - startMs;
           await attend(sleep(clock, backoffMs(random, tries, backoff), signal));
-          if (clock.now() >= deadlineMs) throw error;
+          // The lock wouldn't last for another run, so the client's quicker calls would always win.
+          if (2 * runMs >= holdMsMin) {
+            leave();
+            leave = await lock(runMs);
+          }
+          if (clock.now() >= deadlineMs)
+            throw contendedError(error, { timeoutMs, runs: tries + 1 });
         }
       }
     } finally {
@@ -481,7 +493,7 @@ export class KeyStream<Item extends Placed, Value, Terms extends KeyTerms> {
   }
 
   /** True if the append was refused because of a newer record with this key. */
-  #isConflict(error: unknown): boolean {
+  #isConflict(error: unknown): error is ProglogError {
     if (!(error instanceof ProglogError) || error.code !== "key-changed") return false;
     return error.outcome === "not_applied" && error.fields["key"] === this.key;
   }

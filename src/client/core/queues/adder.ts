@@ -110,18 +110,22 @@ export class Adder {
   /** Takes the turn of `after` once for all tries, and uses it even if nothing is added. */
   async #sendAfter(call: Call, after: NonNullable<JobTerms["after"]>): Promise<AddedJob[]> {
     const { lookup, records } = this.#parts.log;
+    const held = heldOf(after);
     let added: AddedJob[] = [];
     const run = async (step: PendingStep): Promise<AddedJob | undefined> => {
       const move = behind(step, lookup.order.all);
       await this.#prepare(call, move);
       added = await this.#send(call, move);
-      return added.find(({ duplicate }) => !duplicate);
+      const first = added.find(({ duplicate }) => !duplicate);
+      if (first === undefined)
+        await held?.finish({ signal: call.terms.signal, timeoutMs: this.#leftMs(call) });
+      return first;
     };
     const first = await records.loopOf(after).append(after.offset + 1, lookup.calls, run);
-    if (first !== undefined) return added;
+    if (first !== undefined || held !== undefined) return added;
     // `loopOf` has refused anything but a job or a cursor's record.
     const record = after as typeof after & { commit(): Promise<unknown> };
-    await lookup.calls.attend(heldOf(after)?.finish() ?? record.commit());
+    await lookup.calls.attend(record.commit());
     return added;
   }
 
@@ -177,9 +181,14 @@ export class Adder {
     }
   }
 
+  #leftMs({ startMs, timeoutMs }: Call): number {
+    const nowMs = this.#parts.log.lookup.calls.parts.clock.now();
+    return Math.min(timeoutMs, Math.max(1, Math.ceil(startMs + timeoutMs - nowMs)));
+  }
+
   async #append(
     jobs: readonly CheckedJob[],
-    { terms, timeoutMs, startMs }: Call,
+    call: Call,
     move: PendingStep | undefined,
     isAgain: boolean,
   ): Promise<{ readonly offset: number; readonly duplicate?: boolean }> {
@@ -188,10 +197,9 @@ export class Adder {
       log.lookup.watch(prepare(jobs, limits), limits, context);
     const ids = jobs.flatMap(({ id }) => id ?? []);
     const state = jobs.some(({ unique }) => unique === "waiting") ? "waiting" : "unfinished";
-    const leftMs = Math.max(1, Math.ceil(startMs + timeoutMs - log.lookup.calls.parts.clock.now()));
     const own = {
-      ...terms,
-      ...((isAgain || move !== undefined) && { timeoutMs: Math.min(timeoutMs, leftMs) }),
+      ...call.terms,
+      ...((isAgain || move !== undefined) && { timeoutMs: this.#leftMs(call) }),
       ...(isAgain && { [isResend]: true }),
       ...(!jobs.every(isReady) && { [checkFirst]: check }),
       ...(ids.length > 0 && { ifUnchanged: ifFree(ids, { queue, while: state }) }),

@@ -4,6 +4,7 @@
  *
  * Invariant: no append is sent for a job whose lease the worker has given up.
  */
+import { unlessAborted } from "../../../common/abort.js";
 import { secondAfterAdvice } from "../../../common/api/atomic.js";
 import type { Failure, JobFinish } from "../../../common/api/queues.js";
 import { queueRanges } from "../../../common/api/queues.js";
@@ -12,9 +13,10 @@ import { ProglogError } from "../../../common/errors.js";
 import type { FewSet } from "../../../common/few.js";
 import { shareClass } from "../../../common/shared-class.js";
 import { shownValue } from "../../../common/shown-value.js";
+import type { CallOptions, Calls } from "../calls.js";
 import { errorIn, refusalIn } from "../error-context.js";
 import type { Context } from "../error-context.js";
-import { hasCode, invalid } from "../errors.js";
+import { closedError, hasCode, invalid } from "../errors.js";
 import { hideDelay } from "./delay.js";
 
 /** The members of every job, whichever client has taken it. */
@@ -75,15 +77,16 @@ export function leaseLost(why = ""): ProglogError {
 /** How an attempt has ended. */
 export type Outcome = "done" | "cancelled" | Failure;
 
+type Answer = "done" | "lost" | "unknown";
+
 /** The leases of a worker, as each of them needs them. */
 export interface Holder {
-  readonly calls: object;
+  readonly calls: Calls;
   readonly place: { readonly log: string; readonly name: string };
   /** The leases that are in force, as far as the worker knows. */
   readonly all: FewSet<object>;
   readonly progress: { report(held: Held<AnyJob>, value: unknown): void };
   settle(held: Held<AnyJob>, outcome: Outcome): void;
-  renew(): Promise<void>;
 }
 
 /** As a base class, it makes the constructor of a subclass work on the given object. */
@@ -152,6 +155,8 @@ export class Held<Item extends AnyJob> {
   hasAppended = false;
   /** True once the worker appends the handler's value, which may take several tries. */
   isStoring = false;
+  /** Set by `finish`. Gets the leader's answer, or `unknown` if no answer can tell. */
+  onSettled: ((answer: Answer) => void) | undefined;
   readonly #holder: Holder;
   #controller: AbortController | undefined;
   #isFinished = false;
@@ -185,11 +190,41 @@ export class Held<Item extends AnyJob> {
     this.#holder.progress.report(this, value);
   }
 
-  /** Finishes the job without an append, as if its handler had returned. */
-  async finish(): Promise<void> {
-    if (this.reason !== undefined) return;
+  /**
+   * Finishes the job without an append. Resolves only if this call has finished it.
+   *
+   * @throws ProglogError `lease-lost`, `job-finished`, `outcome-unknown`; the reason of the job's
+   *   signal, or of one that had already aborted.
+   */
+  async finish(options: CallOptions & { readonly timeoutMs: number }): Promise<void> {
+    const { calls } = this.#holder;
+    const ended = this.#whyEnded();
+    if (ended !== undefined) throw errorIn(ended, this.context);
+    if (this.reason !== undefined) throw this.reason;
+    if (calls.isClosed) throw closedError("not_applied");
+    const open = calls.begin(options.signal, this.signal);
+    const timer = calls.parts.clock.setTimer(options.timeoutMs, () =>
+      open.abort(new Error(`The leader didn't answer in ${Math.round(options.timeoutMs)} ms.`)),
+    );
+    const settled = new Promise<Answer>((resolve) => (this.onSettled = resolve));
+    // From here on, this says whether a try of this call has gone unanswered.
+    this.mayBeOver = false;
     this.#holder.settle(this, "done");
-    await this.#holder.renew();
+    let cause: unknown;
+    const answer = await calls
+      .attend(unlessAborted(settled, open.signal))
+      .catch((reason: unknown): Answer => {
+        cause = reason;
+        return "unknown";
+      });
+    timer.cancel();
+    open.end();
+    if (answer === "done") return;
+    if (answer === "lost") this.outcome = undefined;
+    const why = cause instanceof Error ? cause.message : "No answer has confirmed it.";
+    const detail = `The job may or may not have been finished by this call. ${why}`;
+    const error = answer === "lost" ? this.#whyEnded() : undefined;
+    throw errorIn(error ?? new ProglogError("outcome-unknown", detail, { cause }), this.context);
   }
 
   /** Runs an append that finishes the job. A cursor's loop has the same method. */

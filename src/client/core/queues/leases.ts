@@ -123,6 +123,7 @@ export class Leases<Job extends AnyJob> {
   }
 
   #lose(held: Held<Job>): void {
+    held.onSettled?.("unknown");
     if (!this.all.delete(held) || held.isCancelled) return;
     const blockedMs = Math.round(this.#lateMs);
     const remedy = "Lower concurrency, or raise leaseMs.";
@@ -233,7 +234,11 @@ export class Leases<Job extends AnyJob> {
     this.leaseMs = answer.leaseMs;
     this.cancel(answer.cancelled);
     for (const held of ended) {
-      if (lost.has(held.lease) && !held.mayBeOver) this.#lose(held);
+      const isLost = lost.has(held.lease);
+      // An unanswered try may have finished the job, which also ends its lease.
+      const loss = held.mayBeOver && !held.isCancelled ? "unknown" : "lost";
+      if (held.onSettled !== undefined) held.onSettled(isLost ? loss : "done");
+      else if (isLost && !held.mayBeOver) this.#lose(held);
       if (!this.all.delete(held) || held.isCancelled || held.refusal === undefined) continue;
       this.#parts.onError(held.refusal, held.job);
     }

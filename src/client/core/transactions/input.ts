@@ -4,7 +4,7 @@
  * Invariant: a transaction takes one turn for all its runs, and finishes its input within that
  * turn. So a conflict isn't a failed result, and the cursor never passes an earlier failure.
  */
-import { unlessAborted } from "../../../common/abort.js";
+import { present } from "../../../common/assert.js";
 import { ProglogError } from "../../../common/errors.js";
 import type { Gate, OpenAppends } from "../appends/append-order.js";
 import type { CallOptions, Calls } from "../calls.js";
@@ -25,11 +25,14 @@ export class Input {
    * yet. Later appends may be waiting for the transaction, so it must not wait for them.
    */
   readonly #earlier = new Map<OpenAppends, Gate | undefined>();
+  /** The earlier calls with the same job in `after`. Only one of them may succeed. */
+  readonly #rivals: readonly Promise<unknown>[];
 
   constructor(calls: Calls, after: object, step: Promise<AfterStep>) {
     this.step = step;
     this.#calls = calls;
     this.#held = heldOf(after);
+    this.#rivals = [...(this.#held?.appends ?? [])];
     for (const appends of calls.openAppends) this.#earlier.set(appends, appends.gate());
     // A failure matters only in the logs that the transaction goes on to use.
     for (const gate of this.#earlier.values()) gate?.opened.catch(() => undefined);
@@ -39,27 +42,26 @@ export class Input {
   async prepare(parts: readonly { readonly lookup: LogLookup }[]): Promise<void> {
     for (const appends of parts.flatMap(({ lookup }) => lookup.order.all))
       await this.#earlier.get(appends)?.opened;
+    // The leader can't tell apart the calls of one lease, unless they append.
+    if (parts.length === 0) await Promise.allSettled(this.#rivals);
     // An empty append checks that the worker still has the job.
     await this.#held?.append(0, this.#calls, async () => undefined);
   }
 
   /** Finishes the input of a transaction without writes. @throws ProglogError; `job.signal`'s. */
-  async finish(options: CallOptions): Promise<void> {
+  async finish(options: CallOptions & { readonly timeoutMs: number }): Promise<void> {
     const calls = this.#calls;
     const step = await this.step;
-    if (this.#held?.reason !== undefined) throw this.#held.reason;
-    const send = async (limits: Deadline): Promise<unknown> => {
-      if ("lease" in step) return this.#held && unlessAborted(this.#held.finish(), limits.signal);
-      const { from, to: offset, ...cursor } = step;
-      const put = { type: "put", offset, ...cursor, ...(from > 0 && { from }) } as const;
-      return calls.ask("changeCursor", put, limits, { repeat: "safe" });
-    };
+    if ("lease" in step) return present(this.#held, "only a job has a lease").finish(options);
+    const { from, to: offset, ...cursor } = step;
+    const put = { type: "put", offset, ...cursor, ...(from > 0 && { from }) } as const;
+    const send = async (limits: Deadline): Promise<unknown> =>
+      calls.ask("changeCursor", put, limits, { repeat: "safe" });
     await calls.change(options, [], send).catch((cause: unknown) => {
       const isAborted = options.signal?.aborted === true;
       const aborted =
         isAborted && new ProglogError("outcome-unknown", "The call was aborted.", { cause });
-      const input = "lease" in step ? this.#held?.context : { log: step.log, cursor: step.name };
-      throw errorIn(aborted || cause, { ...input });
+      throw errorIn(aborted || cause, { log: step.log, cursor: step.name });
     });
   }
 }

@@ -17,6 +17,7 @@ import type { Calls, OpenCall } from "../calls.js";
 import type { PendingStep } from "../cursors/joined-moves.js";
 import { errorIn } from "../error-context.js";
 import { beforeChange, closedError, hasCode, invalid } from "../errors.js";
+import { contendedError, KeyLock } from "../keys/key-lock.js";
 import { lastTryMs, sideBySideWeight } from "../keys/key-stream.js";
 import type { LogLookup } from "../log-lookup.js";
 import { refuseUnknownOptions } from "../options/known-options.js";
@@ -95,8 +96,9 @@ class TransactionCall<Records extends Sized> {
   #draft: Draft<Records> | undefined;
   /** From this time on, the current run is to blame for a timeout, and not the last conflict. */
   #stuckAtMs = Infinity;
-  /** For each locked key, the function that releases it. */
-  readonly #locks = new Set<() => void>();
+  #runs = 0;
+  /** Releases the keys that are locked. */
+  #unlock = (): void => undefined;
 
   constructor(calls: Calls, atomic: AtomicProducer<Records>, options: Options, input?: Input) {
     refuseUnknownOptions(options, ["after", "timeoutMs", "signal"]);
@@ -123,6 +125,7 @@ class TransactionCall<Records extends Sized> {
         const startMs = clock.now();
         const draft = new Draft(this.#calls, this.#atomic.wire, new ReadSet({ signal, timeoutMs }));
         this.#draft = draft;
+        this.#runs += 1;
         // Not attended: simulated time must stand still while the function does real I/O.
         const result = await beforeChange(unlessAborted(draft.fill(fn), signal));
         this.#conflict = await this.#settle(draft, result);
@@ -130,14 +133,14 @@ class TransactionCall<Records extends Sized> {
           if ("error" in result) throw result.error;
           return result.value;
         }
-        if (clock.now() >= this.#deadlineMs) throw this.#conflict;
+        if (clock.now() >= this.#deadlineMs) throw this.#contended(this.#conflict);
         this.#stuckAtMs = Infinity;
         const baseMs = Math.max(pause.baseMs, clock.now() - startMs);
         const maxMs = Math.min(pause.maxMs, pause.runs * baseMs);
         await this.#wait(sleep(clock, backoffMs(random, tries, { baseMs, maxMs }), signal));
         // One change of a key that everybody reads shouldn't put them all into one queue.
-        await this.#wait(this.#lock(tries === 0 ? draft.updated : draft.reads.keys));
-        const dueMs = clock.now() + 2 * baseMs;
+        await this.#wait(this.#lock(tries === 0 ? draft.updated : draft.reads.keys, baseMs));
+        const dueMs = clock.now() + baseMs + Math.min(baseMs, lastTryMs);
         // Under overload, each call would get its turn too late, and use up the next one's time.
         if (dueMs >= this.#deadlineMs) this.#unlock();
         this.#stuckAtMs = dueMs + Math.max(lastTryMs, timeoutMs / 2);
@@ -185,19 +188,16 @@ class TransactionCall<Records extends Sized> {
     return parts;
   }
 
-  /** Joins the queues of all keys in one step, so that no two transactions wait for each other. */
-  async #lock(keys: readonly SeenKey[]): Promise<void> {
+  /** @param runMs How long the last run took, if the locks are for another one. */
+  async #lock(keys: readonly SeenKey[], runMs?: number): Promise<void> {
     // A lock that was kept for several runs would expire, and let more and more rivals in.
     this.#unlock();
-    const limits = { signal: this.#open.signal, waitMs: this.#timeoutMs };
-    const take = async (seen: SeenKey): Promise<unknown> =>
-      this.#locks.add(await seen.keyLock.take(seen.key, limits));
-    await Promise.all(keys.map(take));
+    const terms = { signal: this.#open.signal, waitMs: this.#timeoutMs, runMs };
+    this.#unlock = await KeyLock.takeAll(keys, terms);
   }
 
-  #unlock(): void {
-    for (const release of this.#locks) release();
-    this.#locks.clear();
+  #contended(conflict: ProglogError): ProglogError {
+    return contendedError(conflict, { timeoutMs: this.#timeoutMs, runs: this.#runs });
   }
 
   async #wait<T>(step: Promise<T>): Promise<T> {
@@ -206,7 +206,7 @@ class TransactionCall<Records extends Sized> {
 
   #lateError(): ProglogError {
     const isStuck = this.#calls.parts.clock.now() >= this.#stuckAtMs;
-    if (this.#conflict !== undefined && !isStuck) return this.#conflict;
+    if (this.#conflict !== undefined && !isStuck) return this.#contended(this.#conflict);
     const late = `The transaction wasn't ready to commit in ${this.#timeoutMs} ms.`;
     const why = "The cluster didn't answer, or the function or an earlier call took too long.";
     const error = new ProglogError("unavailable", `${late} ${why}`);

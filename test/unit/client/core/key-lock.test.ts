@@ -142,3 +142,19 @@ test("an update that is given up ends at once, although another has the turn", a
   await turns();
   expect(ended).toBe(2);
 });
+
+test("a lock of several keys lasts from when it has them all, and longer after a slow run", async () => {
+  const { clock, had, take, keyTurns } = start();
+  const terms = { signal: new AbortController().signal, waitMs: 60_000 };
+  await keyTurns.take("b", { ...terms, runMs: 2000 });
+  void KeyLock.takeAll(
+    ["a", "b"].map((key) => ({ keyLock: keyTurns, key })),
+    terms,
+  );
+  void take("next");
+  await clock.advance(5000);
+  await clock.advance(999);
+  expect(had).toEqual([]);
+  await clock.advance(1);
+  expect(had).toEqual(["next"]);
+});

@@ -97,7 +97,8 @@ test("each step of an update gets the time that is left, but at least a second",
   // The pauses after the conflicts last 4 and 8 ms. After a slow decision, the key is read again.
   expect(reads.map(({ timeoutMs }) => timeoutMs)).toEqual([5000, 3000, 2996, 1000, 1000, 1000]);
   expect(appends.map(({ timeoutMs }) => timeoutMs)).toEqual([3000, 1000, 1000]);
-  expect(update.error).toBe(conflict);
+  expect(update.error).toMatchObject({ code: "key-changed", retryable: true, fields: { runs: 3 } });
+  expect((update.error as Error).cause).toBe(conflict);
 });
 
 test("an update that is given up in the pause after a conflict ends at once", async () => {

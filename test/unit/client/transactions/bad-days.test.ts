@@ -1,8 +1,11 @@
 /** Transactions under contention, faults and limits, in simulated time. */
-import { expect, test, vi } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 
+import { present } from "../../../../src/common/assert.js";
+import { ProglogError } from "../../../../src/common/errors.js";
 import { json } from "../../../../src/index.js";
 import type { Transaction } from "../../../../src/index.js";
+import { Dispatcher } from "../../../../src/service/queues/dispatcher.js";
 import { refusedWith } from "../../../support/refused.js";
 import { endsOf, range, simulated, textsOf } from "../pipelines/scene.js";
 
@@ -50,6 +53,39 @@ test("quick transactions don't starve a slow one of the same client", async () =
   const ends = endsOf([slow]).finally(() => (isOver = true));
   while (!isOver) await client.transaction(change(1));
   expect(await ends).toEqual(["ok"]);
+});
+
+test.each(["transaction", "update"])("a %s of seconds wins its second run", async (kind) => {
+  const { cluster, client, log } = await start();
+  const change = async (think: () => Promise<unknown>) =>
+    kind === "update"
+      ? log.stream(key).update(async () => think().then(() => "x"))
+      : client.transaction(async (tx) => {
+          await tx.last(log, key).then(think);
+          tx.produce(log, "x", { key });
+        });
+  let isOver = false;
+  const slow = vi.fn(async () => cluster.clock.sleep(1500));
+  const ends = endsOf([change(slow)]).finally(() => (isOver = true));
+  while (!isOver) await change(async () => undefined).then(async () => cluster.advance(300));
+  expect([await ends, slow.mock.calls.length]).toEqual([["ok"], 2]);
+});
+
+test.each(["transaction", "update"])("a %s that only meets conflicts says so", async (kind) => {
+  const { client, log } = await start();
+  let runs = 0;
+  const rival = async () => log.produce(`${(runs += 1)}`, { key }).then(() => "x");
+  const lose = async (tx: Transaction) => {
+    await tx.last(log, key);
+    tx.produce(log, await rival(), { key });
+  };
+  const options = { timeoutMs: 200 };
+  const call =
+    kind === "update" ? log.stream(key).update(rival, options) : client.transaction(lose, options);
+  const error = ProglogError.from(await call.catch((thrown: unknown) => thrown));
+  expect(error).toMatchObject({ code: "key-changed", retryable: true, fields: { key, log: "a" } });
+  expect(error.message).toMatch(/^Nothing .* the key "k" of the log "a"\. .* ran \d+ times\.$/);
+  expect(error.fields["runs"]).toBeGreaterThanOrEqual(runs);
 });
 
 test("the timeout ends endless conflicts, and a slow function", async () => {
@@ -202,4 +238,60 @@ test.each([true, false])("a job that is cancelled meanwhile fails it (%s)", asyn
   });
   await cluster.until(() => ends.length > 0);
   expect(ends).toEqual(["job-finished not_applied"]);
+});
+
+test.each([
+  ["transaction", "its lease has ended", "lease-lost not_applied"],
+  ["transaction", "it is cancelled", "job-finished not_applied"],
+  ["transaction", "an answer is lost, and then the lease", "outcome-unknown unknown"],
+  ["transaction", "no answer comes", "outcome-unknown unknown"],
+  ["duplicate", "its lease has ended", "lease-lost not_applied"],
+])("a %s that writes nothing doesn't finish its job if %s", async (kind, trouble, end) => {
+  const { cluster, client, log } = await start();
+  const queue = log.queue("q", { leaseMs: 600_000 });
+  await queue.add("job");
+  await queue.add("job", { key, unique: true, delayMs: 600_000 });
+  const settle = vi.spyOn(Dispatcher.prototype, "settle");
+  onTestFinished(() => settle.mockRestore());
+  settle.mockImplementation(async ({ done: lost = [] }) =>
+    trouble === "no answer comes"
+      ? new Promise(() => undefined)
+      : { lost, cancelled: trouble === "it is cancelled" ? lost : [], leaseMs: 600_000 },
+  );
+  if (trouble.startsWith("an answer"))
+    settle.mockRejectedValueOnce(new ProglogError("outcome-unknown", "Lost."));
+  const ends: string[] = [];
+  queue.work(async (after) => {
+    const options = { after, timeoutMs: 1000 };
+    const call =
+      kind === "transaction"
+        ? client.transaction(() => "refused", options)
+        : queue.add("job", { key, unique: true, ...options });
+    ends.push(...(await endsOf([call])));
+  });
+  await cluster.until(() => ends.length > 0, { timeoutMs: 5000 });
+  expect(ends[0]).toBe(end);
+});
+
+test("of two transactions without writes, only one finishes the job", async () => {
+  const { cluster, client, log } = await start();
+  await log.produce("job");
+  let ends: string[] = [];
+  log.queue("q").work(async (after) => {
+    ends = await endsOf(range(2).map(async () => client.transaction(String, { after })));
+  });
+  await cluster.until(() => ends.length > 0);
+  expect(ends).toEqual(["ok", "job-finished not_applied"]);
+});
+
+test("a write with a job's options is refused if a server would ignore them", async () => {
+  const { cluster, client, log } = await start();
+  const { queues } = present(cluster.leader()?.life, "it runs").core;
+  const older = new ProglogError("unsafe-change", "Too old.", { retryable: false });
+  vi.spyOn(queues, "checkJobOptions").mockRejectedValue(older);
+  const call = client.transaction((tx) => {
+    tx.produce(log, "x", { attempts: 3 });
+    tx.produce(log, "plain");
+  });
+  expect(await endsOf([call])).toEqual(["unsafe-change not_applied"]);
 });
