@@ -31,7 +31,7 @@ async function insert(rows) {
 async function onErased({ key }) {
   if (key === undefined) return; // a binary key, which no row has
   await change((table) => {
-    for (const row of Object.values(table)) if (row.key === key) delete table[row.id];
+    for (const row of Object.values(table)) if (row.key === key) table[row.id] = undefined;
   });
 }
 

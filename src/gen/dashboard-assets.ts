@@ -453,43 +453,44 @@ var zt=new Intl.DateTimeFormat().resolvedOptions().timeZone;function cn(e){l\
 et t=e.replace(/\\s/g,"");return/^\\d+$/.test(t)&&Number.isSafeInteger(Numbe\
 r(t))?Number(t):void 0}var Ge={now:()=>typeof performance>"u"?Date.now():per\
 formance.now(),wallNow:()=>Date.now(),setTimer(e,t){let n=setTimeout(t,e);re\
-turn{cancel:()=>{clearTimeout(n)}}},defer(e){setTimeout(e,0)}},Ps={next:()=>\
-Math.random(),uuid(){let e=crypto.getRandomValues(new Uint8Array(16)),t=[...\
-e].map(a=>a.toString(16).padStart(2,"0")).join(""),n=(e[8]??0)&63|128,[o,r,i\
-]=[t.slice(0,8),t.slice(8,12),t.slice(13,16)],l=n.toString(16)+t.slice(18,20\
-);return\`\${o}-\${r}-4\${i}-\${l}-\${t.slice(20)}\`}};function en({compact:\
-e,compactedOffset:t,purgeCount:n,erasing:o}){return(e??t??n??o)!==void 0}fun\
-ction Ms(e){return e.some(en)?"at most ":""}async function hu(e,{start:t,end\
-:n},o){let[r,i,l]=[e,n,e],a=1/0;for(;r>0&&i>t;){let u=Math.max(t,i-l),d=awai\
-t o({start:u,end:i},r);d===void 0&&i-u>1?a=u:[r,i]=[r-(d??1),u],l=i>a?Math.c\
-eil((i-a)/2):l*8}return i}var Ym="proglog-erased",Uo={compactAfterMs:0,tombs\
-toneMs:864e5};function Dr({isNull:e,producedAtMs:t,headerList:n,headers:o}){\
-return e!==!0||t!==void 0||n!==void 0?!1:o?.[Ym]==="true"&&Object.keys(o).le\
-ngth===1}var Zm=/\\\\.[^"\\\\]*"\\s*:/,yu=/\\s*:/y;function Re(e){let t=JSON\
-.parse(e);if(!e.includes("\\\\")||!Zm.test(e))return t;let{numbered:n,names:\
-o}=Xm(e);return ep(JSON.parse(n),o)}function Xm(e){let t=[],[n,o]=["",0];for\
-(let r=e.indexOf('"');r>=0;){let i=r+1;for(;e[i]!=='"';)i+=e[i]==="\\\\"?2:1\
-;i+=1,yu.lastIndex=i,yu.test(e)&&(n+=\`\${e.slice(o,r)}"\${t.length}"\`,t.pu\
-sh(JSON.parse(e.slice(r,i))),o=i),r=e.indexOf('"',i)}return{numbered:n+e.sli\
-ce(o),names:t}}function ep(e,t){let n={root:e},o=[n];for(let r=o.pop();r!==v\
-oid 0;r=o.pop())for(let[i,l]of Object.entries(r)){if(typeof l!="object"||l==\
-=null)continue;let a=Array.isArray(l)?l:tp(l,t);r[i]=a,o.push(a)}return n.ro\
-ot}function tp(e,t){let n=Object.entries(e);return Object.fromEntries(n.map(\
-([o,r])=>[t[Number(o)]??"",r]))}var nl=/"[^"\\\\]*(?:\\\\.[^"\\\\]*)*"|[{}[\\\
-]:,]|[^\\s{}[\\]:,"]+/g;function Ko(e){return bu(Re(e),vu(e,1)[0])}function \
-go(e){let{messages:t,jobs:n,...o}=Re(e),r=vu(e,3);return{...o,records:(t??n?\
-?[]).map((i,l)=>bu(i,r[l]))}}function bu(e,t=""){let{message:n,isNull:o,enco\
-ding:r}=e;return o===!0?{...e,message:"",form:"null"}:typeof n!="string"||e.\
-json?{...e,message:t,form:"JSON"}:{...e,message:n,form:r==="base64"?"bytes":\
-"text"}}function vu(e,t){let n=[],[o,r,i]=[0,-1,""];for(let{0:l,index:a}of e\
-.matchAll(nl))o===t&&l===":"&&i==='"message"'&&(r=a+1),o===t&&r>=0&&(l===","\
-||l==="}")&&(n.push(e.slice(r,a)),r=-1),o+=Cs(l),i=l;return n}function wu(e)\
-{let t=[],[n,o]=[0,0];for(let{0:r,index:i}of e.matchAll(nl))n===2&&r==="{"&&\
-(o=i),n+=Cs(r),n===2&&r==="}"&&t.push(e.slice(o,i+1));return t.map(r=>r.repl\
-ace(/[\\r\\n]/g," "))}function Cs(e){return e==="{"||e==="["?1:e==="}"||e===\
-"]"?-1:0}function _u(e,t=1/0){try{Re(e)}catch{return}let n=[];for(let{0:r,in\
-dex:i}of e.matchAll(nl)){if(i>=t)break;n.push(r.slice(0,t-i))}let o=0;return\
- n.map((r,i)=>{let l=Cs(r);o+=l;let a=Cs(n[i+l]??"")===-l,u=l!==0&&a?"":\`
+turn{cancel:()=>{clearTimeout(n)},unref:()=>{Object(n).unref?.()}}},defer(e)\
+{setTimeout(e,0)}},Ps={next:()=>Math.random(),uuid(){let e=crypto.getRandomV\
+alues(new Uint8Array(16)),t=[...e].map(a=>a.toString(16).padStart(2,"0")).jo\
+in(""),n=(e[8]??0)&63|128,[o,r,i]=[t.slice(0,8),t.slice(8,12),t.slice(13,16)\
+],l=n.toString(16)+t.slice(18,20);return\`\${o}-\${r}-4\${i}-\${l}-\${t.slic\
+e(20)}\`}};function en({compact:e,compactedOffset:t,purgeCount:n,erasing:o})\
+{return(e??t??n??o)!==void 0}function Ms(e){return e.some(en)?"at most ":""}\
+async function hu(e,{start:t,end:n},o){let[r,i,l]=[e,n,e],a=1/0;for(;r>0&&i>\
+t;){let u=Math.max(t,i-l),d=await o({start:u,end:i},r);d===void 0&&i-u>1?a=u\
+:[r,i]=[r-(d??1),u],l=i>a?Math.ceil((i-a)/2):l*8}return i}var Ym="proglog-er\
+ased",Uo={compactAfterMs:0,tombstoneMs:864e5};function Dr({isNull:e,produced\
+AtMs:t,headerList:n,headers:o}){return e!==!0||t!==void 0||n!==void 0?!1:o?.\
+[Ym]==="true"&&Object.keys(o).length===1}var Zm=/\\\\.[^"\\\\]*"\\s*:/,yu=/\\\
+s*:/y;function Re(e){let t=JSON.parse(e);if(!e.includes("\\\\")||!Zm.test(e)\
+)return t;let{numbered:n,names:o}=Xm(e);return ep(JSON.parse(n),o)}function \
+Xm(e){let t=[],[n,o]=["",0];for(let r=e.indexOf('"');r>=0;){let i=r+1;for(;e\
+[i]!=='"';)i+=e[i]==="\\\\"?2:1;i+=1,yu.lastIndex=i,yu.test(e)&&(n+=\`\${e.s\
+lice(o,r)}"\${t.length}"\`,t.push(JSON.parse(e.slice(r,i))),o=i),r=e.indexOf\
+('"',i)}return{numbered:n+e.slice(o),names:t}}function ep(e,t){let n={root:e\
+},o=[n];for(let r=o.pop();r!==void 0;r=o.pop())for(let[i,l]of Object.entries\
+(r)){if(typeof l!="object"||l===null)continue;let a=Array.isArray(l)?l:tp(l,\
+t);r[i]=a,o.push(a)}return n.root}function tp(e,t){let n=Object.entries(e);r\
+eturn Object.fromEntries(n.map(([o,r])=>[t[Number(o)]??"",r]))}var nl=/"[^"\\\
+\\]*(?:\\\\.[^"\\\\]*)*"|[{}[\\]:,]|[^\\s{}[\\]:,"]+/g;function Ko(e){return\
+ bu(Re(e),vu(e,1)[0])}function go(e){let{messages:t,jobs:n,...o}=Re(e),r=vu(\
+e,3);return{...o,records:(t??n??[]).map((i,l)=>bu(i,r[l]))}}function bu(e,t=\
+""){let{message:n,isNull:o,encoding:r}=e;return o===!0?{...e,message:"",form\
+:"null"}:typeof n!="string"||e.json?{...e,message:t,form:"JSON"}:{...e,messa\
+ge:n,form:r==="base64"?"bytes":"text"}}function vu(e,t){let n=[],[o,r,i]=[0,\
+-1,""];for(let{0:l,index:a}of e.matchAll(nl))o===t&&l===":"&&i==='"message"'\
+&&(r=a+1),o===t&&r>=0&&(l===","||l==="}")&&(n.push(e.slice(r,a)),r=-1),o+=Cs\
+(l),i=l;return n}function wu(e){let t=[],[n,o]=[0,0];for(let{0:r,index:i}of \
+e.matchAll(nl))n===2&&r==="{"&&(o=i),n+=Cs(r),n===2&&r==="}"&&t.push(e.slice\
+(o,i+1));return t.map(r=>r.replace(/[\\r\\n]/g," "))}function Cs(e){return e\
+==="{"||e==="["?1:e==="}"||e==="]"?-1:0}function _u(e,t=1/0){try{Re(e)}catch\
+{return}let n=[];for(let{0:r,index:i}of e.matchAll(nl)){if(i>=t)break;n.push\
+(r.slice(0,t-i))}let o=0;return n.map((r,i)=>{let l=Cs(r);o+=l;let a=Cs(n[i+\
+l]??"")===-l,u=l!==0&&a?"":\`
 \${"  ".repeat(Math.min(o,16))}\`;return l<0?{kind:"plain",text:u+r}:l>0||r=\
 ==","?{kind:"plain",text:r+u}:r===":"?{kind:"plain",text:": "}:r.startsWith(\
 '"')?{kind:n[i+1]===":"?"name":"string",text:r}:{kind:"literal",text:r}})}fu\

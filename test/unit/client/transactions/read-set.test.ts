@@ -1,4 +1,4 @@
-/** Which keys a transaction reads again, in case a restore has replaced their records. */
+/** A transaction reads some keys again, in case a restore has replaced their records. */
 import { expect, test } from "vitest";
 
 import { KeyLock } from "../../../../src/client/core/keys/key-lock.js";
