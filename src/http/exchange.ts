@@ -423,7 +423,15 @@ export class Exchange {
     const { headers, complete } = this.request;
     if (complete) return false;
     const length = headers["content-length"];
-    return headers["transfer-encoding"] !== undefined || (length !== undefined && length !== "0");
+    return this.isStreamed || (length !== undefined && length !== "0");
+  }
+
+  /**
+   * True for a chunked body, which must never be redirected. Its stream is used up, so some clients
+   * would send the leader an empty body, and that is a valid record.
+   */
+  get isStreamed(): boolean {
+    return this.request.headers["transfer-encoding"] !== undefined;
   }
 
   /**

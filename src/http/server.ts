@@ -322,7 +322,7 @@ export class HttpServer {
 
   /**
    * Replaces a redirect with `no-leader` if the leader's address is unknown, or is this node's own
-   * address.
+   * address. The same goes for a streamed body, if the leader has changed while it was relayed.
    */
   #redirectable(error: ProglogError, exchange: Exchange): ProglogError {
     if (error.code !== "not-leader") return error;
@@ -332,7 +332,7 @@ export class HttpServer {
       leader.httpAddr !== "" &&
       leader.id !== this.#host.cluster.identify().member.id &&
       leader.httpAddr !== exchange.request.headers.host;
-    if (isElsewhere) return error;
+    if (isElsewhere && !exchange.isStreamed) return error;
     return new ProglogError("no-leader", "This node doesn't know the leader yet; try again.", {
       cause: error,
     });

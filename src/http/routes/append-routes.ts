@@ -188,10 +188,12 @@ async function serveAtomic(exchange: Exchange): Promise<void> {
 
 /**
  * True if a redirect to the leader may lead the caller nowhere, or to another cluster. That holds
- * for a web page, for `HttpClient`, which names its cluster, and for anybody behind a proxy.
+ * for a web page, for `HttpClient`, which names its cluster, and for anybody behind a proxy. Also
+ * true if the caller may be unable to send its body again.
  */
-function needsRelay({ request: { headers } }: Exchange): boolean {
-  return "origin" in headers || "x-proglog-cluster-id" in headers || isFromProxy(headers);
+function needsRelay({ request: { headers }, isStreamed }: Exchange): boolean {
+  const namesCluster = "x-proglog-cluster-id" in headers;
+  return isStreamed || namesCluster || "origin" in headers || isFromProxy(headers);
 }
 
 async function serveAppend(

@@ -520,6 +520,16 @@ describe("an append on a node that doesn't lead", () => {
     expect(follower.node.endOffset).toBe(0);
   });
 
+  test("is never redirected if its body is a stream, even if the relay finds another leader", async () => {
+    const gateway = await startGateway();
+    gateway.node.follow(elsewhere);
+    const body = new Blob(["order 7, ", "paid"]).stream();
+    const response = await call(gateway, "/Data", { method: "POST", body, duplex: "half" });
+    expect(response.headers.get("location")).toBeNull();
+    await expectProblem(response, 503, "no-leader");
+    expect(gateway.node.requests).toMatchObject([{ relay: true }]);
+  });
+
   test("gets 503 if a redirect would lead nowhere or back to the same node", async () => {
     const gateway = await startGateway();
     const { node } = gateway;
