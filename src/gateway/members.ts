@@ -21,7 +21,9 @@ import type { LeaderHint } from "../common/errors.js";
 import type { Random } from "../common/random.js";
 import type { Logger } from "../observability/logger.js";
 import type { ClusterStatus } from "../service/api.js";
+import { missingText } from "../service/leader.js";
 import { isRefusal, withoutRefusal } from "../wire/call-errors.js";
+import { Detours } from "./detours.js";
 import { KnownBounds } from "./known-bounds.js";
 
 export interface GatewayMembersOptions {
@@ -72,6 +74,7 @@ const refusedMax = 64;
 
 export class GatewayMembers {
   readonly servers: Servers;
+  readonly detours: Detours;
   readonly clock: Clock;
   /** The bounds of the default log. */
   readonly bounds = new KnownBounds();
@@ -103,6 +106,7 @@ export class GatewayMembers {
     this.#parts = parts;
     this.clock = clock;
     this.#options = { ...defaults, ...options };
+    this.detours = new Detours(parts);
     this.servers = new Servers({
       seeds: join,
       discovery: true,
@@ -110,7 +114,7 @@ export class GatewayMembers {
       refreshMs: Infinity,
       clock,
       random,
-      ask: async (address) => this.#ask(address),
+      ask: async (address) => this.detours.applied(await this.#ask(address)),
       channels,
       standing: parts.standing,
       onReplaced: (formerId) => {
@@ -119,7 +123,7 @@ export class GatewayMembers {
         if (!this.#isClosed) parts.onReplaced?.(this.servers.choice.standing);
       },
       onMembers: (addresses) => {
-        channels.keepOnly(addresses);
+        channels.keepOnly(new Set([...addresses, ...this.detours.addresses]));
         if (!this.#isClosed) this.#compare();
       },
     });
@@ -224,7 +228,9 @@ export class GatewayMembers {
   /** Finds a leader other than `former`, which has refused. @throws ProglogError if none. */
   async #findLeader(former: LeaderHint | undefined, refusal?: ProglogError): Promise<LeaderHint> {
     const named = refusal?.leader;
-    if (named !== undefined && named.rpcAddr !== "" && named.id !== former?.id) return named;
+    if (named !== undefined && named.rpcAddr !== "" && named.id !== former?.id) {
+      return this.detours.to(named);
+    }
     // Ask twice: a round that is under way may have started before the former leader failed.
     for (let round = 0; round < 2; round += 1) {
       await this.refresh(former?.rpcAddr);
@@ -252,12 +258,20 @@ export class GatewayMembers {
   noLeader(cause?: ProglogError): ProglogError {
     if (this.count === 0 || this.replacement !== undefined) return this.noMember();
     const options = { retryAfterMs: 1000, cause };
+    const named = this.#newest?.leader ?? null;
+    if (named !== null && this.detours.isOutOfReach(named)) {
+      const detail =
+        `This gateway can't reach the leader ${named.name} at ${named.rpcAddr}, or through ` +
+        "--join. Check the network between them, and the leader's --advertise-rpc-addr.";
+      return new ProglogError("no-leader", detail, options);
+    }
     if (this.hasQuorum) {
       const detail = "There is no leader at the moment: an election is under way. Retry.";
       return new ProglogError("no-leader", detail, options);
     }
-    const detail =
-      "Too few voters can be reached to elect a leader. Records can still be read. Retry later.";
+    const missing = this.#members.filter((one) => one.voter && this.#addressOf(one) === undefined);
+    const what = `Too few voters can be reached to elect a leader.${missingText(missing)}`;
+    const detail = `${what} Records can still be read. Retry later.`;
     return new ProglogError("no-quorum", detail, options);
   }
 
@@ -294,6 +308,7 @@ export class GatewayMembers {
       for (const address of this.#parts.join) addresses.add(address);
     }
     for (const address of addresses) this.#ask(address).catch(() => undefined);
+    void this.detours.search();
     if (this.clusterId !== null) void this.servers.choice.settle();
     if (this.leader === undefined) this.#leaderlessSinceMs ??= clock.now();
     else this.#leaderlessSinceMs = undefined;
@@ -341,10 +356,14 @@ export class GatewayMembers {
   #hear(address: string, status: ClusterStatus): void {
     if (this.#isClosed) return;
     const { logger } = this.#parts;
-    const { clusterId, node, term, leader, commitIndex, appliedIndex } = status;
+    const { clusterId, node, term, commitIndex, appliedIndex } = status;
     if (this.#newest === undefined) logger.info({ address, clusterId }, "cluster-found");
     if (this.#newest === undefined || !isNewer(this.#newest, status)) this.#newest = status;
-    this.servers.take(status);
+    this.detours.list(this.#newest.members);
+    this.detours.answered({ id: node.id, rpcAddr: address });
+    const reachable = this.detours.applied(status);
+    const { leader } = reachable;
+    this.servers.take(reachable);
     this.#refused.delete(address);
     const isNews = this.#answers.get(address)?.node.id !== node.id;
     this.#answers.set(address, status);
@@ -372,6 +391,7 @@ export class GatewayMembers {
     if (this.#isClosed) return;
     const { logger } = this.#parts;
     this.servers.failed(address, error);
+    this.detours.missed(address);
     const member = this.#members.find(({ rpcAddr }) => rpcAddr === address);
     if (this.#answers.delete(address) && member !== undefined) {
       const { id, name, rpcAddr } = member;

@@ -37,12 +37,20 @@ export function noLeaderError(replica: Replica): ProglogError {
     const detail = "There is no leader at the moment: an election is under way. Retry.";
     return new ProglogError("no-leader", detail, { retryAfterMs: 1000 });
   }
+  const { id: own, configuration } = replica.status();
+  const missing = configuration.voters.filter(({ id }) => id !== own && !replica.isHeard(id));
   const detail =
-    replica.status().configuration.voters.length === 0
+    configuration.voters.length === 0
       ? "This node doesn't belong to a cluster yet. Ask a member, or retry when it has joined."
-      : "Too few voters can be reached to elect a leader. Records that this node has can be " +
-        "read. Retry later.";
+      : `Too few voters can be reached to elect a leader.${missingText(missing)} Records that ` +
+        "this node has can be read. Retry later.";
   return new ProglogError("no-quorum", detail, { retryAfterMs: 1000 });
+}
+
+/** A sentence that names the voters that don't answer, after a space. Empty if there are none. */
+export function missingText(voters: readonly Pick<LeaderHint, "name" | "rpcAddr">[]): string {
+  const listed = voters.map(({ name, rpcAddr }) => `${name} at ${rpcAddr}`).join(", ");
+  return voters.length === 0 ? "" : ` Missing: ${listed}.`;
 }
 
 /**

@@ -38,6 +38,8 @@ export interface FakeMember {
   readonly id: string;
   readonly name: string;
   rpcAddr: string;
+  /** The address that it tells others, if that isn't where it answers the gateway. */
+  advertised?: string;
   readonly httpAddr: string;
   /** If false, connections to it are refused. */
   isUp: boolean;
@@ -194,7 +196,7 @@ export class GatewayWorld implements PeerCalls, ClientChannels {
   #hint(id: string | null): LeaderHint | null {
     const leader = this.members.find((member) => member.id === id);
     if (leader === undefined) return null;
-    const { name, rpcAddr, httpAddr } = leader;
+    const { name, advertised: rpcAddr = leader.rpcAddr, httpAddr } = leader;
     return { id: leader.id, name, rpcAddr, httpAddr };
   }
 
@@ -385,7 +387,7 @@ export class GatewayWorld implements PeerCalls, ClientChannels {
 }
 
 function memberStatus(member: FakeMember, isLeader: boolean): MemberStatus {
-  const { id, name, rpcAddr, httpAddr } = member;
+  const { id, name, advertised: rpcAddr = member.rpcAddr, httpAddr } = member;
   const since = { roleSince: null, aliveSince: null };
   const known = { alive: true, matchIndex: null, lag: null, lastContactMs: null, ...since };
   const role = isLeader ? "leader" : "follower";
