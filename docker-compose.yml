@@ -4,10 +4,11 @@
 #   curl -H 'content-type: application/json' -d '{"message": "hello"}' http://localhost:5000/Data
 #
 # All nodes get the same --join: the name of their service, which resolves to all of them. New nodes
-# join the cluster that they find there, or form one together. docs/operate/start.md says how to add and
-# remove nodes, how to stop and start the cluster, and how to use TLS.
-x-proglog: &proglog
-  image: proglog
+# join the cluster that they find there, or form one together. docs/operate/compose.md says how to add
+# and remove nodes, how to stop and start the cluster, and how to use TLS.
+x-proglog:
+  &proglog # With the version in the name, Compose builds a new release even without --build.
+  image: proglog:0.9.0
   environment:
     PROGLOG_JOIN: proglog-node:8400
   read_only: true
@@ -27,6 +28,8 @@ services:
     command: [start]
     environment:
       PROGLOG_JOIN: proglog-node:8400
+      # Each replica locks a slot of this volume, and keeps its node there.
+      PROGLOG_SLOTS_DIR: /slots
       # Replicas that are removed by scaling leave the cluster. If all are stopped, none leaves.
       PROGLOG_LEAVE_ON_TERMINATE: "true"
       # A replica that was killed is removed after this many seconds, as soon as that's safe.
@@ -46,9 +49,8 @@ services:
       AWS_SESSION_TOKEN:
       AWS_REGION:
       AWS_EC2_METADATA_DISABLED:
-    # One volume for each replica. It keeps the node's identity and its copy of the log when the
-    # replica is stopped and started. When a replica is removed, its volume stays behind.
-    volumes: [/data]
+    # Up to 0.8.0, each replica kept its node in /data. Such a node moves into a slot by itself.
+    volumes: [/data, "slots:/slots"]
     deploy:
       replicas: 3
 
@@ -58,3 +60,8 @@ services:
     # The image must exist first. A gateway doesn't need any node to start.
     depends_on: [proglog-node]
     ports: ["127.0.0.1:5000:5000"]
+
+volumes:
+  # All records. Only `down --volumes` deletes them. With a fixed `name`, two projects would share
+  # the volume, so it has none.
+  slots:

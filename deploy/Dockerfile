@@ -3,7 +3,7 @@
 #   docker build -f deploy/Dockerfile -t proglog .
 #
 # The final stage contains Node, the built package and its production dependencies. It runs as user
-# 1000 and writes only to /data, so its root can be mounted read-only.
+# 1000 and writes only to its volumes, so its root can be mounted read-only.
 #
 # Without a network the stages that call npm can't run. Replace them with an image that has the
 # package in /app: --build-arg PACKAGE=<image>.
@@ -37,7 +37,8 @@ FROM ${PACKAGE} AS chosen
 FROM ${NODE_IMAGE}
 COPY --from=chosen /app /app
 COPY deploy/healthy.js /app/healthy.js
-RUN mkdir -m 700 /data && chown 1000:1000 /data
+# A new volume gets the owner of the directory where it's mounted. Compose mounts one at /slots.
+RUN mkdir -m 700 /data /slots && chown 1000:1000 /data /slots
 # A node listens on all addresses, of IPv6 and IPv4, and tells others the container's own. Node.js
 # has four threads for disk and DNS calls by default, and reads get half of them.
 ENV NODE_ENV=production \

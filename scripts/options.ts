@@ -20,7 +20,7 @@ const root = resolve(import.meta.dirname, "..");
 /** Options that the chart sets itself, so that its users can't. */
 const chartKeys: ReadonlySet<string> = new Set([
   ...["nodeName", "dataDir", "httpAddr", "rpcAddr", "advertiseHttpAddr", "advertiseRpcAddr"],
-  ...["kafkaAddr", "advertiseKafkaAddr"],
+  ...["slotsDir", "kafkaAddr", "advertiseKafkaAddr"],
   ...["join", "bootstrap", "formation", "formationSettleMs", "leaveOnTerminate"],
   ...["accessFile", "tls", "tlsCert", "tlsKey", "tlsCa", "config"],
 ]);

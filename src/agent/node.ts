@@ -26,6 +26,7 @@ import { addRaftService } from "../rpc/peer/raft-service.js";
 import { segmentHandler, segmentSource } from "../rpc/peer/segment-wire.js";
 import { snapshotHandler, snapshotSource } from "../rpc/peer/snapshot-wire.js";
 import { RpcServer } from "../rpc/server/server.js";
+import { everyLog } from "../security/log-scope.js";
 import type { ClusterStatus, MembershipEvent } from "../service/api.js";
 import { leaderEpochOf, onLeaderLost } from "../service/leader.js";
 import { ClusterBackups } from "../service/logs/cluster-backups.js";
@@ -71,6 +72,14 @@ interface Ports {
   readonly clock: Clock;
   readonly budget: WorkBudget;
   readonly random: Random;
+  /** Finds all addresses behind one address of `--join`. */
+  readonly resolve: (address: string) => Promise<readonly string[]>;
+}
+
+/** A node with what only the agent itself may ask of it. */
+export interface StartedNode extends RunningNode {
+  /** Has the leader remove a member. Resolves once that node is no member, and this is final. */
+  dismiss(id: string): Promise<void>;
 }
 
 /** Where a node listens. */
@@ -92,8 +101,9 @@ export async function startNode(
   options: NodeOptions,
   logger: Logger,
   signal?: AbortSignal,
-): Promise<RunningNode> {
-  const ports = { clock: systemClock, budget: systemBudget, random: systemRandom };
+  resolve: Ports["resolve"] = resolveAll,
+): Promise<StartedNode> {
+  const ports = { clock: systemClock, budget: systemBudget, random: systemRandom, resolve };
   const node = new Node(options, logger, ports);
   const stop = (): void => {
     node.stopReplacing();
@@ -113,7 +123,8 @@ export async function startNode(
 const givingUp =
   "If no copy is left, start with --repair tolerate, and run proglog logs accept-damage.";
 
-function startError(error: unknown, directory: string): StartError {
+/** Says in one line why a node with this data directory didn't start. */
+export function startError(error: unknown, directory: string): StartError {
   const denial = denialIn(directory, error);
   if (denial !== undefined) return new StartError(denial, { cause: error });
   if (isOutOfFiles(error)) return new StartError(outOfFilesText, { cause: error });
@@ -152,7 +163,7 @@ function stopError(error: Error, disk: NodeDisk): Error {
   return new Error(`The disk failed: ${error.message}${code}. ${remedy}`, { cause: error });
 }
 
-class Node implements RunningNode {
+class Node implements StartedNode {
   readonly failed: Promise<Error>;
   backupFault: string | undefined;
   readonly #options: NodeOptions;
@@ -237,10 +248,16 @@ class Node implements RunningNode {
   }
 
   async status(): Promise<ClusterStatus> {
-    if (this.#core === undefined || this.#closed !== undefined) {
-      throw new ProglogError("unavailable", "The node is closed.");
-    }
-    return this.#core.cluster.status();
+    return this.#openedCore().cluster.status();
+  }
+
+  async dismiss(id: string): Promise<void> {
+    await this.#openedCore().call("leave", { id }, { scope: everyLog });
+  }
+
+  #openedCore(): NodeCore {
+    if (this.#core !== undefined && this.#closed === undefined) return this.#core;
+    throw new ProglogError("unavailable", "The node is closed.");
   }
 
   onMembership(listener: (event: MembershipEvent) => void): () => void {
@@ -292,7 +309,7 @@ class Node implements RunningNode {
   }
 
   async #replace(fault: unknown): Promise<void> {
-    const { clock, random } = this.#ports;
+    const { clock, random, resolve } = this.#ports;
     const { join } = this.#options;
     const self = await this.#introduction();
     const opened: GrpcPeerCalls[] = [];
@@ -304,7 +321,7 @@ class Node implements RunningNode {
     const { signal } = this.#stopping;
     const ports = { disk: this.#disk, clock, random, logger: this.#logger, signal };
     try {
-      await replaceDamaged(fault, { ...ports, self, join, peersOf, resolve: resolveAll });
+      await replaceDamaged(fault, { ...ports, self, join, peersOf, resolve });
     } finally {
       for (const peers of opened) await peers.close();
     }
@@ -432,7 +449,6 @@ class Node implements RunningNode {
       self: this.#self,
       snapshots: snapshotSource(transport, this.#ports.clock),
       segments: segmentSource(transport),
-      resolve: resolveAll,
       logger: this.#logger,
       observer,
       compressBlock: compressInPool,

@@ -8,12 +8,13 @@ import yargs from "yargs";
 import type { Argv } from "yargs";
 
 import { gatewayOptionKeys, gatewayOptions } from "../agent/options/gateway-options.js";
+import { optionTable } from "../agent/options/option-table.js";
 import { flagOf, optionKeys } from "../agent/options/options.js";
 import { UsageError } from "../common/usage-error.js";
 import { certsOptions, certsTable, runCerts } from "./proglog-node/certs/certs.js";
 import { clusterOptions, clusterTable, runCluster } from "./proglog-node/cluster.js";
 import { runConfig } from "./proglog-node/config.js";
-import { addFlags, addNodeFlags, optionsFrom } from "./proglog-node/node-flags.js";
+import { addFlags, addNodeFlags, optionsFrom, readFlags } from "./proglog-node/node-flags.js";
 import { addRecoverFlags, recoverOptions, runRecover } from "./proglog-node/recover.js";
 import { exitCodes } from "./surroundings.js";
 import type { Run, Surroundings } from "./surroundings.js";
@@ -65,7 +66,7 @@ lost. If an entry stops every node, add --before-entry with its index.`;
 const helpRequest = /^(?:--help|help$|-[a-z]*h)/i;
 
 /** The commands whose flags differ from those in the main help. */
-const withOwnFlags = ["gateway", "cluster", "certs", "inspect", "recover"];
+const withOwnFlags = ["gateway", "cluster", "certs", "slots", "inspect", "recover"];
 
 /** yargs has this method, but its type declarations lack it. */
 interface ConfigurableArgv extends Argv {
@@ -192,6 +193,18 @@ function addCommands(parser: Argv, { surroundings, choose, isHelpAsked }: Decisi
         choose(async () => {
           const { runGateway } = await import("./proglog-node/gateway.js");
           return runGateway(options, resolved.warnings, surroundings);
+        });
+      },
+    )
+    .command(
+      "slots",
+      "List the data directories in --slots-dir",
+      (command) => addNodeFlags(command, ["slotsDir"]),
+      (split) => {
+        const { slotsDir } = readFlags({ slotsDir: optionTable.slotsDir }, split);
+        choose(async () => {
+          const { listSlots } = await import("./proglog-node/slots.js");
+          return listSlots(slotsDir, surroundings);
         });
       },
     );

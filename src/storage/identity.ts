@@ -17,6 +17,8 @@ import { raftLogDefaults } from "./raft-log/raft-log.js";
 
 const fileName = "identity.json";
 const copyName = "identity-copy.json";
+/** The files that hold an identity. */
+export const identityNames: readonly string[] = [copyName, fileName];
 const formatVersion = 1;
 
 /** A proposal to found a cluster. A fresh node is pledged to at most one proposal. */
@@ -138,7 +140,7 @@ export async function refuseLostIdentity(disk: Disk): Promise<void> {
  */
 export async function writeIdentity(disk: Disk, identity: Identity): Promise<void> {
   const text = encode(identity);
-  for (const name of [copyName, fileName]) await replaceFile(disk, name, Buffer.from(text));
+  for (const name of identityNames) await replaceFile(disk, name, Buffer.from(text));
 }
 
 function encode(identity: Identity): string {

@@ -30,6 +30,12 @@ const identity = {
     help: "Directory for the node's data. Only one process can use it at a time.",
     default: "./proglog-data",
   },
+  slotsDir: {
+    kind: "path",
+    help: "Directory in which each node locks a slot. A node in `--data-dir` moves there.",
+    default: undefined,
+    defaultText: "off",
+  },
   httpAddr: {
     kind: "listenAddress",
     examplePort: 5000,

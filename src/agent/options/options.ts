@@ -14,8 +14,11 @@ import { UsageError } from "../../common/usage-error.js";
 /** The options of a node, and the file that some of them came from. */
 export type OptionValues = ValuesOf<typeof optionTable>;
 
+/** Options that only the command has. A program's node can't use them. */
+export const commandKeys = ["config", "slotsDir"] as const;
+
 /** The options of a node. docs/reference/options.md describes each of them. */
-export type NodeOptions = Omit<OptionValues, "config">;
+export type NodeOptions = Omit<OptionValues, (typeof commandKeys)[number]>;
 
 export type OptionKey = keyof OptionValues;
 
@@ -73,7 +76,8 @@ export function completeOptions(given: Partial<OptionValues>, hostname: string):
 export function nodeOptions(given: Partial<NodeOptions>, hostname: string): NodeOptions {
   const checked: Record<string, unknown> = {};
   for (const [key, value] of Object.entries(given)) {
-    if (!isOptionKey(key) || key === "config") throw new UsageError(`There is no option ${key}.`);
+    const isKnown = isOptionKey(key) && commandKeys.every((one) => one !== key);
+    if (!isKnown) throw new UsageError(`There is no option ${key}.`);
     if (value !== undefined) checked[key] = parseOption(key, value, key);
   }
   return completeOptions(checked, hostname);
@@ -90,6 +94,7 @@ function checkRelations(values: OptionValues): void {
   if (httpAddr === rpcAddr && !httpAddr.endsWith(":0")) {
     throw new UsageError(`--http-addr and --rpc-addr can't both be ${httpAddr}.`);
   }
+  checkSlots(values);
   checkKafka(values);
   checkTls(values);
   checkBucket(values);
@@ -97,6 +102,11 @@ function checkRelations(values: OptionValues): void {
   checkHoldsRecord(values, "pendingBytesMax", 1);
   // A file of the Raft log also needs space for its header and the frame around the record.
   checkHoldsRecord(values, "raftLogFileBytes", 2);
+}
+
+function checkSlots({ slotsDir, join, bootstrap }: OptionValues): void {
+  if (slotsDir === undefined || (join.length > 0 && !bootstrap)) return;
+  throw new UsageError("--slots-dir needs --join, and can't be used with --bootstrap.");
 }
 
 function checkKafka(values: OptionValues): void {

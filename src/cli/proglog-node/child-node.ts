@@ -34,6 +34,7 @@ export interface ChildNodeOptions {
 const ownKeys: readonly OptionKey[] = [
   "nodeName",
   "dataDir",
+  "slotsDir",
   "httpAddr",
   "rpcAddr",
   "advertiseHttpAddr",

@@ -7,9 +7,14 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 
 import type { ResolvedOptions } from "../../agent/options/option-sources.js";
+import type { NodeOptions } from "../../agent/options/options.js";
 import { keepingOwner } from "../../agent/owners.js";
+import type { RunningNode } from "../../agent/running-node.js";
+import { present } from "../../common/assert.js";
+import type { Logger } from "../../observability/logger.js";
 import type { Surroundings } from "../surroundings.js";
 import { runService } from "./service-life.js";
+import type { Started } from "./service-life.js";
 
 /** Runs the node, and resolves with the exit code after everything has been closed. */
 export async function start(
@@ -24,7 +29,7 @@ export async function start(
 
 async function run(resolved: ResolvedOptions, surroundings: Surroundings): Promise<number> {
   const { values, warnings } = resolved;
-  const { nodeName, logLevel, memoryBytes, shutdownTimeoutMs } = values;
+  const { nodeName, logLevel, memoryBytes, shutdownTimeoutMs, slotsDir } = values;
   return runService(
     {
       what: "node",
@@ -34,17 +39,39 @@ async function run(resolved: ResolvedOptions, surroundings: Surroundings): Promi
       shutdownTimeoutMs,
       warnings,
       start: async (logger, signal) => {
-        const node = await surroundings.startNode(values, logger, signal);
+        const started =
+          slotsDir === undefined
+            ? asService(await surroundings.startNode(values, logger, signal))
+            : await startWithSlots({ ...values, slotsDir }, logger, signal);
         surroundings.tellStarter?.();
-        const { id, clusterId, name, httpAddr, rpcAddr, kafkaAddr, dataDirectory } = node;
-        return {
-          fields: { nodeId: id, clusterId, name, httpAddr, rpcAddr, kafkaAddr, dataDirectory },
-          close: async () => node.close(),
-          closeFault: () => node.backupFault,
-          failed: node.failed,
-        };
+        return started;
       },
     },
     surroundings,
   );
+}
+
+function asService(node: RunningNode): Started {
+  const { id, clusterId, name, httpAddr, rpcAddr, kafkaAddr, dataDirectory } = node;
+  return {
+    fields: { nodeId: id, clusterId, name, httpAddr, rpcAddr, kafkaAddr, dataDirectory },
+    close: async () => node.close(),
+    closeFault: () => node.backupFault,
+    failed: node.failed,
+  };
+}
+
+async function startWithSlots(
+  options: NodeOptions & { readonly slotsDir: string },
+  logger: Logger,
+  signal: AbortSignal,
+): Promise<Started> {
+  const { startInSlot } = await import("../../agent/slots/start.js");
+  const host = await startInSlot(options, logger, signal);
+  return {
+    fields: asService(present(host.node, "a host that has started has a node")).fields,
+    close: async () => host.close(),
+    closeFault: () => host.node?.backupFault,
+    failed: host.failed,
+  };
 }

@@ -16,7 +16,7 @@ import { skipWithout } from "../../support/needs.js";
 import { TestAuthority } from "../../support/security/certificates.js";
 import type { TlsParts } from "../../support/security/certificates.js";
 import { Engine, whyNoEngine } from "./engine.js";
-import { buildImage } from "./images.js";
+import { buildImage, composeImage } from "./images.js";
 import { Project } from "./project.js";
 import type { Container } from "./project.js";
 import { Tunnel, dial } from "./tunnel.js";
@@ -147,6 +147,15 @@ async function leadingContainer(): Promise<Container> {
   });
 }
 
+function idsOf({ members }: Status): string[] {
+  return members.map(({ id }) => id).sort();
+}
+
+/** Runs a command of `proglog-node` in a new container, as the manual does. */
+async function runCommand(...words: readonly string[]): Promise<string> {
+  return project.compose("run", "--rm", "-T", "proglog-node", ...words);
+}
+
 describe("the image", () => {
   test("contains the package and its production dependencies, and nothing else", async () => {
     const list =
@@ -200,7 +209,7 @@ describe("docker-compose", () => {
       services: Record<string, { readonly image: string; readonly build?: object }>;
     };
     const all = Object.values(services);
-    expect(new Set(all.map(({ image }) => image))).toEqual(new Set(["proglog"]));
+    expect(new Set(all.map(({ image }) => image))).toEqual(new Set([composeImage]));
     expect(all.filter(({ build }) => build !== undefined)).toHaveLength(1);
   });
 
@@ -280,11 +289,33 @@ describe("docker-compose", () => {
     await project.compose("start");
     const after = await untilMembers(3, 3);
     expect(after.clusterId).toBe(before.clusterId);
-    expect(after.members.map(({ id }) => id).sort()).toEqual(
-      before.members.map(({ id }) => id).sort(),
-    );
+    expect(idsOf(after)).toEqual(idsOf(before));
     await append(20, "after the start");
     await untilAllHoldAll();
+  });
+
+  test("has the same members and log after down and up", async () => {
+    const before = await clusterStatus(gatewayUrl);
+    await project.compose("down");
+    await project.scale(3);
+    expect(idsOf(await untilMembers(3, 3))).toEqual(idsOf(before));
+    await append(20, "after down and up");
+    await untilAllHoldAll();
+  });
+
+  test("comes back with one of three replicas, and deletes the slots of the others", async () => {
+    const { clusterId } = await clusterStatus(gatewayUrl);
+    await project.compose("down");
+    await project.scale(1);
+    const after = await untilMembers(1, 1);
+    expect(after.clusterId).toBe(clusterId);
+    await append(20, "after the rescue");
+    await untilAllHoldAll();
+    const listed = await until("one slot to be left", async () => {
+      const lines = (await runCommand("slots")).split("\n");
+      return lines.length === 1 ? lines[0] : undefined;
+    });
+    expect(listed).toContain(`node ${idsOf(after).join()}, cluster ${clusterId}`);
   });
 
   test.each([1, 7])("forms one cluster of %i nodes at its first start", async (count) => {
@@ -310,7 +341,7 @@ describe("docker-compose", () => {
   });
 });
 
-describe("docker-compose with TLS, as docs/operate/start.md shows it", () => {
+describe("a cluster from before the slots, as the manual upgrades and secures it", () => {
   const repository = join(import.meta.dirname, "../../..");
   let directory = "";
   let client: TlsParts;
@@ -326,7 +357,7 @@ describe("docker-compose with TLS, as docs/operate/start.md shows it", () => {
     const files = { "ca.pem": ca, "localhost.pem": cert, "localhost-key.pem": key };
     for (const [name, text] of Object.entries(files)) writeFileSync(join(directory, name), text);
     chmodSync(directory, 0o755);
-    const page = readFileSync(join(repository, "docs/operate/start.md"), "utf8");
+    const page = readFileSync(join(repository, "docs/operate/compose.md"), "utf8");
     const [, shown = ""] = /```yaml\n( *x-tls: [^]*?)```/.exec(page) ?? [];
     const override = join(directory, "override.yml");
     writeFileSync(override, shown.replace("./tls:", `${directory}:`));
@@ -338,22 +369,44 @@ describe("docker-compose with TLS, as docs/operate/start.md shows it", () => {
     if (directory !== "") rmSync(directory, { recursive: true, force: true });
   });
 
-  test("turns TLS on in a running cluster, whose containers stay healthy", async () => {
+  test("moves into the volume, and leaves no records in the old ones", async () => {
     await project.compose("down", "--volumes", "--timeout", "20");
     acknowledged.clear();
-    await project.scale(3);
+    // As in 0.8.0, each replica keeps its node in an anonymous volume.
+    const withoutSlots = join(directory, "without-slots.yml");
+    const services = { "proglog-node": { environment: { PROGLOG_SLOTS_DIR: "" } } };
+    writeFileSync(withoutSlots, JSON.stringify({ services }));
+    await new Project(running(), "log", withoutSlots).scale(3);
     gatewayUrl = await running().reach("127.0.0.1", 5000);
     const before = await untilMembers(3, 3);
     await append(50, "in plain text");
 
-    project = secured;
     await project.compose("up", "-d", "--no-build", "--scale", "proglog-node=3");
+    expect(idsOf(await untilMembers(3, 3))).toEqual(idsOf(before));
+    await untilAllHoldAll();
+    const list = "console.log(require('fs').readdirSync('/data').join())";
+    for (const { id } of await project.nodes()) {
+      expect(await running().docker(["exec", id, "node", "-e", list])).toBe("lock,raft");
+    }
+  });
+
+  test("turns TLS on in new containers, which stay healthy", async () => {
+    const before = await clusterStatus(gatewayUrl);
+    project = secured;
+    await project.compose(
+      "up",
+      "-d",
+      "--no-build",
+      "--renew-anon-volumes",
+      "--scale",
+      "proglog-node=3",
+    );
     const url = await running().reach("127.0.0.1", 5000);
     tunnel = await Tunnel.open(() => dial(url, client));
     gatewayUrl = tunnel.url;
-    const { clusterId, members } = await untilMembers(3, 3);
-    expect(clusterId).toBe(before.clusterId);
-    expect(members.map(({ id }) => id).sort()).toEqual(before.members.map(({ id }) => id).sort());
+    const after = await untilMembers(3, 3);
+    expect(after.clusterId).toBe(before.clusterId);
+    expect(idsOf(after)).toEqual(idsOf(before));
     await project.untilHealthy();
     expect((await ask(`${url}/Data?offset=0`)).status).toBe(401);
     await append(50, "with TLS");

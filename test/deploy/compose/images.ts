@@ -29,12 +29,18 @@ const [, baseImage = "", baseLine = ""] =
   /^ARG NODE_IMAGE=(node:(\d+)\S*)$/m.exec(dockerfile) ?? [];
 const baseVersion = nodeVersions.find((version) => version.startsWith(`${baseLine}.`)) ?? baseLine;
 const packageImage = "proglog-package";
+const manifest = JSON.parse(readFileSync(join(repository, "package.json"), "utf8")) as {
+  version: string;
+};
 
-/** Builds the image `proglog`. */
+/** The name that docker-compose.yml gives the image. */
+export const composeImage = `proglog:${manifest.version}`;
+
+/** Builds the image `proglog`, and gives it that name too. */
 export async function buildImage(engine: Engine): Promise<void> {
   await importBase(engine);
   await importPackage(engine);
-  const build = ["build", "--file", "deploy/Dockerfile", "--tag", "proglog"];
+  const build = ["build", "--file", "deploy/Dockerfile", "--tag", "proglog", "--tag", composeImage];
   await engine.docker([...build, "--build-arg", `PACKAGE=${packageImage}`, "."]);
 }
 
@@ -49,7 +55,7 @@ async function importBase(engine: Engine): Promise<void> {
     copy(node, join(root, "usr/local/bin/node"));
     for (const library of await librariesOf(node)) copy(library, join(root, library));
     copy(findTool("busybox") ?? "", join(root, "bin/busybox"));
-    for (const applet of ["sh", "mkdir", "chown"])
+    for (const applet of ["sh", "mkdir", "chown", "cp", "rm", "sync"])
       symlinkSync("busybox", join(root, "bin", applet));
     writeFileSync(join(root, "etc/passwd"), "root:x:0:0::/:/bin/sh\nnode:x:1000:1000::/:/bin/sh\n");
     writeFileSync(join(root, "etc/group"), "root:x:0:\nnode:x:1000:\n");

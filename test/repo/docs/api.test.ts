@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 
 import { subjects } from "../../../scripts/api-subjects.js";
-import { optionKeys } from "../../../src/agent/options/options.js";
+import { commandKeys, optionKeys } from "../../../src/agent/options/options.js";
 import { read } from "../tidy/tree.js";
 import { membersIn } from "./tables.js";
 
@@ -22,7 +22,8 @@ test.for(subjects)("$file opens with its main names", ({ file, main }) => {
 });
 
 test("NodeOptions has each option of a node, with its type and its default", () => {
-  expect(membersIn("NodeOptions")).toEqual(optionKeys.filter((key) => key !== "config"));
+  const ofCommand: readonly string[] = commandKeys;
+  expect(membersIn("NodeOptions")).toEqual(optionKeys.filter((key) => !ofCommand.includes(key)));
   expect(all).toMatch(/^- `dataDir: string`<br>\n.+ Default: `.\/proglog-data`/m);
 });
 

@@ -1,0 +1,37 @@
+/**
+ * Chooses and locks the slot in which a process runs its own node.
+ *
+ * Any free slot is safe to take. The order only saves time, because the disk can't tell who is a
+ * member: a node notes that it has left before the leader answers, and may never hear of a removal.
+ */
+import { refuseConflicts } from "./conflicts.js";
+import { hasCluster } from "./volume.js";
+import type { HeldSlot, Slot, Volume } from "./volume.js";
+
+/**
+ * Locks a free slot, or a new one if all are in use.
+ *
+ * @param former Names of slots whose nodes are known to be no members.
+ * @throws StartError, DiskError
+ */
+export async function claim(volume: Volume, former: ReadonlySet<string>): Promise<HeldSlot> {
+  const tried = new Set(former);
+  for (;;) {
+    const slots = await volume.slots();
+    refuseConflicts(slots);
+    const untried = slots.filter(({ name, content }) => content === "data" && !tried.has(name));
+    const [best] = untried.sort((one, other) => rank(one) - rank(other));
+    const name = best?.name ?? (await volume.create("data"));
+    tried.add(name);
+    const held = await volume.lock(name);
+    if (held?.content === "data") return held;
+    await held?.release();
+  }
+}
+
+/** A damaged slot comes last, but before a new one: the node's start then reports the damage. */
+function rank(slot: Slot): number {
+  if (slot.identity === undefined) return slot.fault === undefined ? 3 : 4;
+  if (!hasCluster(slot)) return 2;
+  return slot.identity.hasLeft ? 1 : 0;
+}

@@ -1,0 +1,109 @@
+/**
+ * Starts the node of `proglog-node --slots-dir`. This file gives the other files of its folder the
+ * real disk, clock and nodes.
+ */
+import { statfs } from "node:fs/promises";
+import { join, resolve } from "node:path";
+
+import { systemClock, systemRandom } from "../../common/system.js";
+import type { Logger } from "../../observability/logger.js";
+import { DiskError } from "../../storage/disk/disk.js";
+import { NodeDisk } from "../../storage/disk/node-disk.js";
+import { startError, startNode } from "../node.js";
+import type { StartedNode } from "../node.js";
+import { resolveAll } from "../options/addressing.js";
+import type { NodeOptions } from "../options/options.js";
+import { denialIn } from "../owners.js";
+import { StartError } from "../start-error.js";
+import { refuseUntrusted } from "./file-systems.js";
+import { importNode } from "./import.js";
+import { SlotHost } from "./slot-host.js";
+import type { Tenancy } from "./slot-host.js";
+import { Volume } from "./volume.js";
+
+export function openVolume(directory: string, use: "read" | "write" = "write"): Volume {
+  return new Volume({
+    diskAt: (path) => new NodeDisk(join(directory, path), use),
+    random: systemRandom,
+  });
+}
+
+/**
+ * Resolves when the first node of the process answers requests.
+ *
+ * @throws StartError with the cause and the remedy in one line.
+ */
+export async function startInSlot(
+  options: NodeOptions & { readonly slotsDir: string },
+  logger: Logger,
+  signal: AbortSignal,
+): Promise<SlotHost<StartedNode>> {
+  const directory = resolve(options.slotsDir);
+  const volume = openVolume(directory);
+  let host: SlotHost<StartedNode> | undefined;
+  try {
+    await volume.diskAt("").makeDirectory("");
+    refuseUntrusted(directory, process.platform, (await statfs(directory, { bigint: true })).type);
+    await importNode({ old: new NodeDisk(options.dataDir), volume, logger, signal });
+    signal.throwIfAborted();
+    // Guests aren't at the addresses of `--join`, so the addresses in the slots are added to those.
+    const resolveJoin = async (address: string): Promise<string[]> => [
+      ...(await resolveAll(address)),
+      ...(address === options.join[0] ? await volume.addresses().catch(() => []) : []),
+    ];
+    host = new SlotHost({
+      volume,
+      clock: systemClock,
+      logger,
+      lookMs: options.electionTimeoutMs,
+      startNode: async (tenancy) => {
+        const itsLogger = tenancy.isGuest ? withFields(logger, { guest: tenancy.slot }) : logger;
+        const itsOptions = optionsFor(tenancy, options, directory);
+        return startNode(itsOptions, itsLogger, tenancy.signal, resolveJoin);
+      },
+    });
+    await host.untilStarted(signal);
+    return host;
+  } catch (error) {
+    await host?.close();
+    throw explained(error, directory, resolve(options.dataDir));
+  }
+}
+
+function optionsFor(tenancy: Tenancy, options: NodeOptions, directory: string): NodeOptions {
+  const own = {
+    ...options,
+    dataDir: join(directory, tenancy.slot, "data"),
+    formation: options.formation && tenancy.mayForm,
+  };
+  if (!tenancy.isGuest) return own;
+  const anyPort = (address: string): string => address.replace(/\d+$/, "0");
+  return {
+    ...own,
+    nodeName: `guest-${tenancy.slot}`.slice(0, 63),
+    leaveOnTerminate: false,
+    httpAddr: anyPort(options.httpAddr),
+    rpcAddr: anyPort(options.rpcAddr),
+    kafkaAddr: options.kafkaAddr && anyPort(options.kafkaAddr),
+    advertiseHttpAddr: undefined,
+    advertiseRpcAddr: undefined,
+    advertiseKafkaAddr: undefined,
+  };
+}
+
+function withFields(logger: Logger, more: object): Logger {
+  const at = (level: keyof Logger) => (fields: object, event: string) =>
+    logger[level]({ ...more, ...fields }, event);
+  return { debug: at("debug"), info: at("info"), warn: at("warn"), error: at("error") };
+}
+
+function explained(error: unknown, slotsDir: string, dataDir: string): StartError {
+  if (!(error instanceof DiskError)) return startError(error, dataDir);
+  const denial = denialIn(slotsDir, error) ?? denialIn(dataDir, error);
+  const known: Partial<Record<DiskError["fault"], string>> = {
+    locked: "Another process is using the node in --data-dir. Stop it first.",
+    full: `The disk of ${slotsDir} or ${dataDir} is full. Free some space, and start again.`,
+  };
+  const other = `Can't use ${slotsDir} or ${dataDir} (${error.message}). Check their disks.`;
+  return new StartError(denial ?? known[error.fault] ?? other, { cause: error });
+}
