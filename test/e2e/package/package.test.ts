@@ -22,7 +22,7 @@ import { promisify } from "node:util";
 import { build } from "esbuild";
 import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
 
-import { brokenLinks } from "../../repo/tidy/links.js";
+import { brokenLinks, isSourceTour } from "../../repo/tidy/links.js";
 import { read, root } from "../../repo/tidy/tree.js";
 import { report, until } from "../../support/cluster/poll.js";
 import { freePort } from "../../support/cluster/ports.js";
@@ -257,7 +257,8 @@ test("the installed manual has no internals, and its links lead to installed fil
   expect(paths.filter((path) => /^docs\/(adr|internals)/.test(path))).toEqual([]);
   const pages = paths.filter((path) => path.endsWith(".md") && !path.startsWith("node_modules"));
   expect(pages).toEqual(expect.arrayContaining(["README.md", "CHANGELOG.md", "docs/README.md"]));
-  expect(brokenLinks(installed("."), pages).filter(({ isNamed }) => !isNamed)).toEqual([]);
+  const broken = brokenLinks(installed("."), pages);
+  expect(broken.filter((link) => !link.isNamed && !isSourceTour(link))).toEqual([]);
 });
 
 test("the library imports each dependency and no other package", () => {

@@ -23,6 +23,11 @@ const codeOrLink = new RegExp(
 );
 const leftOut = /^(docs\/(adr|internals)\/[\w-]+|CONTRIBUTING)\.md(#|$)/;
 
+/** The README's tour of the code is for readers of the repository. The package has no source. */
+export function isSourceTour({ page, path }: Link): boolean {
+  return page === "README.md" && path.startsWith("src/");
+}
+
 /** The anchor that GitHub gives a heading. */
 export function anchorOf(heading: string): string {
   return heading

@@ -9,7 +9,7 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 
 import config from "../../../vitest.config.js";
-import { brokenLinks, linksOf } from "./links.js";
+import { brokenLinks, isSourceTour, linksOf } from "./links.js";
 import { filesUnder, read, root, sourceFiles } from "./tree.js";
 
 const columnsMax = 100;
@@ -115,7 +115,7 @@ describe("documents", () => {
         ?.startsWith("!") === false;
     const leaving = documents.filter(isPacked).flatMap((page) =>
       linksOf(page, read(page))
-        .filter(({ path, isNamed }) => !isNamed && !isPacked(path))
+        .filter((link) => !link.isNamed && !isSourceTour(link) && !isPacked(link.path))
         .map(({ path }) => `${page}: ${path}`),
     );
     expect(leaving, "Name the path in code style instead (CONTRIBUTING.md)").toEqual([]);
