@@ -10,7 +10,6 @@ import type { Checkpoint } from "../../../../src/storage/checkpoint/checkpoint.j
 import { commitLogDefaults } from "../../../../src/storage/commit-log/commit-log.js";
 import { indexName, logDirectory, storeName } from "../../../../src/storage/commit-log/segment.js";
 import type { DiskCall, DiskVerdict } from "../../../../src/testing/simulated/disk.js";
-import { sample } from "../../../support/sample.js";
 import { quickDisk, randomFrom, settled } from "../simulated.js";
 import { add, checkpointOf, closeAll, crashed, open } from "./commit-logs-bench.js";
 import type { Node } from "./commit-logs-bench.js";
@@ -119,7 +118,7 @@ function fill(node: Node): number {
   return count;
 }
 
-test.each(sample([1, 2, 3, 4, 5, 6, 7, 8], 3))(
+test.each([1, 2, 3, 4, 5, 6, 7, 8])(
   "the disk has all records of a checkpoint, and only files that a log needs (seed %i)",
   async (seed) => {
     const random = randomFrom(seed);

@@ -19,7 +19,6 @@ import { KeyRun } from "../../../../src/storage/keys/key-run.js";
 import { runName } from "../../../../src/storage/keys/key-runs.js";
 import { holesIn, rewrittenSince } from "../../../../src/storage/keys/live-rows.js";
 import { NotedLog } from "../../../../src/storage/keys/noted-log.js";
-import { sample } from "../../../support/sample.js";
 import { gatedDisk } from "../gated-disk.js";
 import { outcomeOf, quickDisk, randomFrom, settled } from "../simulated.js";
 import { sharedParts } from "./index-parts.js";
@@ -127,7 +126,7 @@ async function written(log: Log): Promise<KeyIndex> {
   return index;
 }
 
-test.each(sample([1, 2, 3, 4, 5, 6, 7, 8], 3))(
+test.each([1, 2, 3, 4, 5, 6, 7, 8])(
   "after a purge, answers and files agree with the log: %i",
   async (seed) => {
     const random = randomFrom(seed);
