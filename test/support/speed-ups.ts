@@ -7,7 +7,10 @@ import type { WorkerGlobalState } from "vitest";
 
 import { keepTicksQuick } from "../../src/cli/proglog-node/gc-tuning.js";
 
-const globals = globalThis as { __vitest_worker__?: WorkerGlobalState; hasSpeedUps?: boolean };
+const globals = globalThis as unknown as {
+  __vitest_worker__: WorkerGlobalState;
+  hasSpeedUps?: boolean;
+};
 
 /**
  * Vitest compares buffers byte by byte and then key by key, which takes seconds for a megabyte. It
@@ -37,9 +40,9 @@ if (globals.hasSpeedUps !== true) {
 }
 
 beforeAll(() => {
-  const source = new URL("../../src/", import.meta.url).pathname;
-  for (const module of globals.__vitest_worker__?.evaluatedModules.idToModuleMap.values() ?? []) {
-    if (module.evaluated && module.id.startsWith(source))
+  const worker = globals.__vitest_worker__;
+  for (const module of worker.evaluatedModules.idToModuleMap.values()) {
+    if (module.evaluated && module.id.startsWith(`${worker.config.root}/src/`))
       flatten(module.exports as Record<string, unknown>);
   }
 });
