@@ -7,17 +7,9 @@ const triesAll = process.env["PROGLOG_TEST_ALL"] === "yes";
 
 /**
  * The step from one tried case to the next: `step` for a sample, or 1 for all cases. Choose an odd
- * step for disk calls, because writes and syncs alternate.
+ * step for disk calls, because writes and syncs alternate. Start each variant of a test at its own
+ * offset, `turn % stride(step)`, so that the variants try different cases.
  */
 export function stride(step: number): number {
   return triesAll ? 1 : step;
-}
-
-/**
- * Every `step`th case, or all cases.
- *
- * @param turn Shifts the sample, so that the variants of a test try different cases.
- */
-export function sample<T>(cases: readonly T[], step: number, turn = 0): T[] {
-  return cases.filter((_case, at) => at % stride(step) === turn % stride(step));
 }
