@@ -33,8 +33,8 @@ export interface JobEvent {
 const eventStart = /^\{"queue":"[^"]+","offset":\d+,"attempt":\d+,"outcome":"\w+","addedAtMs":\d/;
 
 /**
- * Parses the value of a record in a log of events. It can't prove that a record is an event, because
- * a handler may return the same value.
+ * Parses the value of a record in a log of events. It can't prove that a record is an event,
+ * because a handler may return the same value.
  *
  * @param job The job that the record's header names.
  * @returns Undefined if the value can't be an event of that job.

@@ -38,7 +38,8 @@ export function contendedError(
   const which = typeof key === "string" ? `the key ${JSON.stringify(key)}` : "a long key";
   const where = typeof log === "string" ? ` of the log ${JSON.stringify(log)}` : "";
   const late = `Nothing was committed in ${timeoutMs} ms, because other calls kept changing`;
-  const detail = `${late} ${which}${where}. The function ran ${runs === 1 ? "once" : `${runs} times`}.`;
+  const times = runs === 1 ? "once" : `${runs} times`;
+  const detail = `${late} ${which}${where}. The function ran ${times}.`;
   const fields = { ...cause.fields, runs };
   return new ProglogError("key-changed", detail, { retryable: true, fields, cause });
 }

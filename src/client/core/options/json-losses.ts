@@ -1,4 +1,7 @@
-/** Finds the parts of a value that JSON changes without an error. */
+/**
+ * Finds the parts of a value that JSON changes without an error: `NaN`, `Infinity` and an invalid
+ * `Date` become `null`, and a `Map` or a `Set` becomes `{}`.
+ */
 
 /** The search ends after this many parts, so a large value costs no more than a small one. */
 const partsMax = 1000;
@@ -15,25 +18,35 @@ export function nullLike(value: unknown): string | undefined {
  */
 export function lossIn(value: unknown, text: string): string | undefined {
   if (!/null|\{\}/.test(text)) return undefined;
-  let partsLeft = partsMax;
-  const path: (string | number)[] = [];
-  const search = (part: unknown): readonly [what: string, stored: string] | undefined => {
-    partsLeft -= 1;
+  const loss = search(value, { partsLeft: partsMax });
+  if (loss === undefined) return undefined;
+  const place = loss.path.length === 0 ? "" : ` at ${loss.path.join(".")}`;
+  return `${loss.what}${place}, which JSON stores as ${loss.stored}`;
+}
+
+interface Loss {
+  readonly what: string;
+  readonly stored: string;
+  readonly path: (string | number)[];
+}
+
+function search(part: unknown, budget: { partsLeft: number }): Loss | undefined {
+  if (typeof part !== "object" || part === null || "toJSON" in part) {
     const what = nullLike(part);
-    if (what !== undefined) return [what, "null"];
-    if (typeof part !== "object" || part === null || "toJSON" in part) return undefined;
-    if (part instanceof Map) return ["a Map", "{}"];
-    if (part instanceof Set) return ["a Set", "{}"];
-    for (const name of Array.isArray(part) ? part.keys() : Object.keys(part)) {
-      if (partsLeft <= 0) break;
-      const loss = search((part as Record<string | number, unknown>)[name]);
-      if (loss === undefined) continue;
-      path.unshift(name);
-      return loss;
-    }
-    return undefined;
-  };
-  const loss = search(value);
-  const place = path.length === 0 ? "" : ` at ${path.join(".")}`;
-  return loss && `${loss[0]}${place}, which JSON stores as ${loss[1]}`;
+    return what === undefined ? undefined : { what, stored: "null", path: [] };
+  }
+  const isList = Array.isArray(part);
+  const parts: readonly unknown[] = isList ? part : Object.values(part);
+  if (parts.length === 0 && (part instanceof Map || part instanceof Set))
+    return { what: part instanceof Map ? "a Map" : "a Set", stored: "{}", path: [] };
+  for (let nth = 0; nth < parts.length && budget.partsLeft > 0; nth += 1) {
+    budget.partsLeft -= 1;
+    const inner = parts[nth];
+    if (typeof inner === "string" || Number.isFinite(inner)) continue;
+    const loss = search(inner, budget);
+    if (loss === undefined) continue;
+    loss.path.unshift(isList ? nth : (Object.keys(part)[nth] ?? ""));
+    return loss;
+  }
+  return undefined;
 }

@@ -8,12 +8,11 @@ import { unlessAborted } from "../../../common/abort.js";
 import { secondAfterAdvice } from "../../../common/api/atomic.js";
 import type { Failure, JobFinish } from "../../../common/api/queues.js";
 import { queueRanges } from "../../../common/api/queues.js";
-import type { Timer } from "../../../common/clock.js";
+import type { Clock, Timer } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
 import type { FewSet } from "../../../common/few.js";
 import { shareClass } from "../../../common/shared-class.js";
 import { shownValue } from "../../../common/shown-value.js";
-import type { CallOptions, Calls } from "../calls.js";
 import { errorIn, refusalIn } from "../error-context.js";
 import type { Context } from "../error-context.js";
 import { closedError, hasCode, invalid } from "../errors.js";
@@ -79,9 +78,20 @@ export type Outcome = "done" | "cancelled" | Failure;
 
 type Answer = "done" | "lost" | "unknown";
 
+/** The part of `Calls` that a job needs. That file imports this one. */
+interface HolderCalls {
+  readonly parts: { readonly clock: Clock };
+  readonly isClosed: boolean;
+  readonly attend: <T>(work: Promise<T>) => Promise<T>;
+  begin(...signals: (AbortSignal | undefined)[]): Pick<AbortController, "signal"> & {
+    abort(reason: Error): void;
+    end(): void;
+  };
+}
+
 /** The leases of a worker, as each of them needs them. */
 export interface Holder {
-  readonly calls: Calls;
+  readonly calls: HolderCalls;
   readonly place: { readonly log: string; readonly name: string };
   /** The leases that are in force, as far as the worker knows. */
   readonly all: FewSet<object>;
@@ -196,7 +206,10 @@ export class Held<Item extends AnyJob> {
    * @throws ProglogError `lease-lost`, `job-finished`, `outcome-unknown`; the reason of the job's
    *   signal, or of one that had already aborted.
    */
-  async finish(options: CallOptions & { readonly timeoutMs: number }): Promise<void> {
+  async finish(options: {
+    readonly signal?: AbortSignal | undefined;
+    readonly timeoutMs: number;
+  }): Promise<void> {
     const { calls } = this.#holder;
     const ended = this.#whyEnded();
     if (ended !== undefined) throw errorIn(ended, this.context);
