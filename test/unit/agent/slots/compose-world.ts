@@ -42,6 +42,8 @@ export class ComposeWorld {
   /** Called before each change of the disk, and each request to remove a member. */
   onStep: (step: string, by: "host" | "node") => void = () => undefined;
   hostCount = 0;
+  /** In seconds. 0 removes no dead members. */
+  deadServerAfter = 0;
 
   /** @param earlier A world whose volume this one starts with. */
   constructor(seed = 1, earlier?: ComposeWorld) {
@@ -214,6 +216,7 @@ export class Replica {
     const name = isGuest ? `guest${(world.hostCount += 1)}` : this.name;
     const addresses = { rpcAddr: `${name}:8400`, httpAddr: `${name}:5000`, join: [service] };
     const timing = { formation: mayForm, formationSettleMs: 200, shutdownTimeoutMs: 5000 };
+    const { deadServerAfter } = world;
     const resolve = async (address: string): Promise<string[]> =>
       address === service
         ? [...world.replicas.map((one) => `${one.name}:8400`), ...(await this.#volume.addresses())]
@@ -223,7 +226,10 @@ export class Replica {
     const simulated = new SimulatedNode({
       ...world,
       disk: this.#diskOf(slot),
-      options: { ...nodeOptions({ nodeName: name, ...addresses, ...timing }, name), ...sizes },
+      options: {
+        ...nodeOptions({ nodeName: name, deadServerAfter, ...addresses, ...timing }, name),
+        ...sizes,
+      },
       adjust: (parts) => ({ ...parts, resolve }),
       onFailed: (_, error) => fail(error),
     });
