@@ -78,7 +78,7 @@ interface Ports {
 
 /** A node with what only the agent itself may ask of it. */
 export interface StartedNode extends RunningNode {
-  /** Has the leader remove a member. Resolves once that node is no member, and this is final. */
+  /** Has the leader remove a member. Resolves once that node is out, and this is final. */
   dismiss(id: string): Promise<void>;
 }
 

@@ -11,7 +11,7 @@ import type { HeldSlot, Slot, Volume } from "./volume.js";
 /**
  * Locks a free slot, or a new one if all are in use.
  *
- * @param former Names of slots whose nodes are known to be no members.
+ * @param former Names of slots whose nodes the cluster has removed.
  * @throws StartError, DiskError
  */
 export async function claim(volume: Volume, former: ReadonlySet<string>): Promise<HeldSlot> {

@@ -7,7 +7,7 @@
  * 1. The files are copied to the slot's `import`, which no node uses. The identity goes first, so
  *    that other processes see the cluster and don't form another one.
  * 2. A note in the old directory names the slot, and the old identity is removed. Until then, every
- *    start copies anew, because an earlier release may have run on the old files in the meantime.
+ *    start copies again, because an earlier release may have run on the old files meanwhile.
  * 3. `import` becomes `data`.
  * 4. The old files are deleted, because they can hold records that are erased later. A text file
  *    stays in `raft/`. Every release refuses a directory that has something there and no identity,
@@ -110,7 +110,7 @@ async function lockOrFail(name: string, volume: Volume): Promise<HeldSlot> {
 
 /** Steps 3 and 4. */
 async function finish({ old, volume, logger }: ImportParts): Promise<void> {
-  // The identity must be gone for good before the copy can be used.
+  // The identity's removal must be durable before the copy can be used.
   await old.syncDirectory("");
   const [name = "", clusterId] = String(await readWholeFile(old, noteFile)).split(" ");
   const slots = await volume.slots();

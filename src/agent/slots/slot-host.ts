@@ -8,7 +8,7 @@
  * - It deletes the slots of former members.
  *
  * Invariant: a node's slot is deleted only under its lock, and only after the leader has answered
- * that the node is no member and that this can't be undone.
+ * that the node isn't a member, and that this can't be undone.
  */
 import { textOfThrown } from "../../common/callbacks.js";
 import { sleep } from "../../common/clock.js";
@@ -28,7 +28,7 @@ const deleteAfterLooks = 50;
 
 export interface SlotNode extends Pick<RunningNode, "id" | "rpcAddr" | "status" | "close"> {
   readonly failed: Promise<Error>;
-  /** Has the leader remove a member. Resolves once the node is no member, and this is final. */
+  /** Has the leader remove a member. Resolves once the node is out, and this is final. */
   dismiss(id: string): Promise<void>;
 }
 
@@ -237,7 +237,7 @@ export class SlotHost<Node extends SlotNode> {
     }
   }
 
-  /** Logs a problem once. What has failed is tried again at a later look. */
+  /** Logs a problem once. A later look tries again. */
   #warn(error: unknown, slot?: string): undefined {
     const problem = textOfThrown(error);
     if (problem === this.#lastProblem || this.#stopping.signal.aborted) return;
