@@ -1,5 +1,5 @@
 /** A gateway whose members advertise addresses in a network that it isn't in. */
-import { expect, onTestFinished, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 
 import { ProglogError } from "../../../src/common/errors.js";
 import { GatewayMembers } from "../../../src/gateway/members.js";
@@ -24,7 +24,7 @@ async function begin(elsewhere: readonly number[], behindName = [0, 1, 2]) {
   onTestFinished(() => members.close());
   members.start();
   await clock.advance(3000);
-  return { world, members, clock, kept };
+  return { world, channels, members, clock, kept };
 }
 
 test.each([[[0]], [[1, 2]], [[0, 1, 2]]])(
@@ -69,6 +69,22 @@ test("ends a detour when another member answers there", async () => {
   world.resolved = [world.member(1).rpcAddr];
   await clock.advance(3000);
   expect(members.noLeader().message).toContain("can't reach the leader m1 at 172.20.0.1:8400");
+});
+
+test("keeps a detour while its member doesn't answer", async () => {
+  const { world, members, clock } = await begin([1]);
+  const { id, rpcAddr, advertised = "" } = world.member(1);
+  world.kill(world.member(1));
+  await clock.advance(3000);
+  expect(members.detours.to({ id, rpcAddr: advertised }).rpcAddr).toBe(rpcAddr);
+});
+
+test("doesn't repeat a search at once", async () => {
+  const { channels, members } = await begin([1]);
+  await members.detours.search();
+  const resolve = vi.spyOn(channels, "resolve");
+  await members.detours.search();
+  expect(resolve).not.toHaveBeenCalled();
 });
 
 test("goes back to the advertised address once that answers", async () => {

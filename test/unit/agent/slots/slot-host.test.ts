@@ -123,6 +123,19 @@ test("a guest stays while a paused replica is needed for the quorum", async () =
   await world.settle();
 });
 
+test("several short outages don't add up to a rescue", async () => {
+  const world = await cluster(3);
+  followerIn(world).kill();
+  for (let outages = 0; outages < 4; outages += 1) {
+    const away = followerIn(world);
+    away.pause();
+    await world.pass(10 * lookMs);
+    away.resume();
+    await world.pass(20 * lookMs);
+  }
+  expect(world.events).not.toContain("guest-starting");
+});
+
 test("a new node forms no second cluster, and finds the guests that it runs", async () => {
   const world = await cluster(3);
   const old = [...world.replicas];
@@ -158,6 +171,18 @@ describe("a slot that can't be told from a member's", () => {
     const [added] = world.add();
     await world.until("it fails", () => added?.failure !== undefined);
     expect(added?.failure?.message).toContain("the identity is damaged");
+  });
+
+  test("keeps a new node from forming a cluster", async () => {
+    const world = await cluster(1);
+    world.replica(0).pause();
+    world.replicas = [];
+    for (const file of ["identity.json", "identity-copy.json"]) {
+      world.shared.disk.corrupt(`${world.slotNames[0]}/data/${file}`, 30, 1);
+    }
+    const [fresh] = world.add();
+    await world.pass(10_000);
+    expect(fresh?.core?.clusterId).toBeNull();
   });
 
   test("stops the replicas if it belongs to another cluster", async () => {
