@@ -12,12 +12,8 @@ export function nullLike(value: unknown): string | undefined {
   return value instanceof Date && Number.isNaN(value.getTime()) ? "an invalid Date" : undefined;
 }
 
-/**
- * @param text The value as JSON. Only a text with `null` or `{}` can have lost something.
- * @returns The first loss, such as `NaN at items.0.cents, which JSON stores as null`.
- */
-export function lossIn(value: unknown, text: string): string | undefined {
-  if (!/null|\{\}/.test(text)) return undefined;
+/** @returns The first loss, such as `NaN at items.0.cents, which JSON stores as null`. */
+export function lossIn(value: unknown): string | undefined {
   const loss = search(value, { partsLeft: partsMax });
   if (loss === undefined) return undefined;
   const place = loss.path.length === 0 ? "" : ` at ${loss.path.join(".")}`;

@@ -30,26 +30,35 @@ export class JsonValue {
   }
 }
 
-/** A value of which JSON has lost a part. The log to which it's appended warns of that. */
-class LossyValue extends JsonValue {
-  readonly #loss: string;
+/** A value whose text may lack something. It's only searched if a log asks for that. */
+class SuspectValue extends JsonValue {
+  readonly #source: unknown;
 
-  constructor(text: string, loss: string) {
+  constructor(text: string, source: unknown) {
     super(text);
-    this.#loss = loss;
+    this.#source = source;
   }
 
-  static lossOf(value: unknown): string | undefined {
-    return typeof value === "object" && value !== null && #loss in value ? value.#loss : undefined;
+  static lossOf(value: SuspectValue): string | undefined {
+    return lossIn(value.#source);
   }
 }
+
+/** A search costs about as much as writing the JSON, so after these, a log checks only a sample. */
+const searched = { first: 1000, thenOneIn: 101 };
+/** The number of suspect values that each log has had. */
+const suspectCounts = new WeakMap<object, number>();
 
 /** Warns once for each log if `json()` has lost a part of a value. */
 export function warnOfLoss(
   log: { readonly context: Context; warn(message: string, topic: string): void },
   value: unknown,
 ): void {
-  const loss = LossyValue.lossOf(value);
+  if (!(value instanceof SuspectValue)) return;
+  const count = (suspectCounts.get(log) ?? 0) + 1;
+  suspectCounts.set(log, count);
+  if (count > searched.first && count % searched.thenOneIn !== 0) return;
+  const loss = SuspectValue.lossOf(value);
   if (loss !== undefined) log.warn(messageIn(`A value has ${loss}.`, log.context), "loss");
 }
 
@@ -70,8 +79,8 @@ export function json(value: unknown): JsonValue {
   const what = text === "null" ? nullLike(value) : undefined;
   if (what !== undefined)
     throw invalid(`The value is ${what}. JSON would store it as null, which deletes a key.`);
-  const loss = lossIn(value, text);
-  return loss === undefined ? new JsonValue(text) : new LossyValue(text, loss);
+  const mayLack = text.includes("null") || text.includes("{}");
+  return mayLack ? new SuspectValue(text, value) : new JsonValue(text);
 }
 
 /** The value of a record: bytes, a string (stored as UTF-8), or `json(value)`. */

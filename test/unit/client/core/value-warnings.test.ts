@@ -49,6 +49,16 @@ test("each log warns once of a part that JSON loses", async () => {
   ]);
 });
 
+test("after the first values of a log, only a sample is searched", async () => {
+  const { client, warnings } = await watched();
+  const log = client.log("busy", { create: true });
+  await log.produceBatch(range(1000).map(() => json({ coupon: null })));
+  await log.produce(json({ cents: NaN }));
+  expect(warnings).toEqual([]);
+  await log.produceBatch(range(101).map(() => json({ cents: NaN })));
+  expect(warnings).toHaveLength(1);
+});
+
 describe.each(["Client", "HttpClient"])("%s", (kind) => {
   test("warns of a loss in every kind of write", async () => {
     const client: Client = (await (kind === "Client" ? start({ create: true }) : overHttp()))
