@@ -4,6 +4,7 @@
  * Any free slot is safe to take. The order only saves time, because the disk can't tell who is a
  * member: a node notes that it has left before the leader answers, and may never hear of a removal.
  */
+import { StartError } from "../start-error.js";
 import { refuseConflicts } from "./conflicts.js";
 import { hasCluster } from "./volume.js";
 import type { HeldSlot, Slot, Volume } from "./volume.js";
@@ -19,14 +20,26 @@ export async function claim(volume: Volume, former: ReadonlySet<string>): Promis
   for (;;) {
     const slots = await volume.slots();
     refuseConflicts(slots);
+    refuseMisplaced(slots);
     const untried = slots.filter(({ name, content }) => content === "data" && !tried.has(name));
-    const [best] = untried.sort((one, other) => rank(one) - rank(other));
-    const name = best?.name ?? (await volume.create("data"));
+    const bestRank = Math.min(...untried.map(rank));
+    const best = untried.filter((slot) => rank(slot) === bestRank);
+    // By chance, so that a process whose node can't start tries another slot when it's restarted.
+    const name =
+      best[Math.floor(volume.random.next() * best.length)]?.name ?? (await volume.create("data"));
     tried.add(name);
     const held = await volume.lock(name);
     if (held?.content === "data") return held;
     await held?.release();
   }
+}
+
+/** After a restore without `/data` in its path, says why there is no cluster. */
+function refuseMisplaced(slots: readonly Slot[]): void {
+  const misplaced = slots.find(({ content, fault }) => content === undefined && fault);
+  if (misplaced === undefined || slots.some(hasCluster)) return;
+  const remedy = `Move a node's files to ${misplaced.name}/data, and others out of the volume.`;
+  throw new StartError(`${String(misplaced.fault?.message)}. ${remedy}`);
 }
 
 /** A damaged slot comes last, but before a new one: the node's start then reports the damage. */

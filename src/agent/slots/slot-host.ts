@@ -21,10 +21,12 @@ import { refuseConflicts } from "./conflicts.js";
 import { hasCluster } from "./volume.js";
 import type { HeldSlot, Slot, Volume } from "./volume.js";
 
+/** The time between two looks at the cluster and the slots, in election timeouts. */
+const timeoutsPerLook = 4;
 /** Longer than an election, and than the time between the starts of a cluster's containers. */
-const rescueAfterLooks = 16;
+const rescueAfterLooks = 4;
 /** A replica that is being recreated gets this long to take its slot again, with its log. */
-const deleteAfterLooks = 50;
+const deleteAfterLooks = 13;
 
 export interface SlotNode extends Pick<RunningNode, "id" | "rpcAddr" | "status" | "close"> {
   readonly failed: Promise<Error>;
@@ -47,8 +49,7 @@ export interface SlotHostParts<Node extends SlotNode> {
   readonly startNode: (tenancy: Tenancy) => Promise<Node>;
   readonly clock: Clock;
   readonly logger: Logger;
-  /** The time between two looks at the cluster and the slots. Should be an election timeout. */
-  readonly lookMs: number;
+  readonly electionTimeoutMs: number;
 }
 
 export class SlotHost<Node extends SlotNode> {
@@ -146,9 +147,9 @@ export class SlotHost<Node extends SlotNode> {
   }
 
   async #watch(): Promise<void> {
-    const { volume, clock, lookMs } = this.#parts;
+    const { volume, clock, electionTimeoutMs } = this.#parts;
     for (;;) {
-      await sleep(clock, lookMs, this.#stopping.signal);
+      await sleep(clock, timeoutsPerLook * electionTimeoutMs, this.#stopping.signal);
       const slots = await volume.slots().catch((error: unknown) => this.#warn(error));
       if (slots === undefined) continue;
       refuseConflicts(slots);

@@ -9,6 +9,7 @@ import { systemClock, systemRandom } from "../../common/system.js";
 import type { Logger } from "../../observability/logger.js";
 import { DiskError } from "../../storage/disk/disk.js";
 import { NodeDisk } from "../../storage/disk/node-disk.js";
+import { readIdentity } from "../../storage/identity.js";
 import { startError, startNode } from "../node.js";
 import type { StartedNode } from "../node.js";
 import { resolveAll } from "../options/addressing.js";
@@ -44,6 +45,10 @@ export async function startInSlot(
   try {
     await volume.diskAt("").makeDirectory("");
     refuseUntrusted(directory, process.platform, (await statfs(directory, { bigint: true })).type);
+    if ((await readIdentity(volume.diskAt(""))) !== undefined) {
+      const remedy = "To move it into a slot, give it as --data-dir, with another --slots-dir.";
+      throw new StartError(`--slots-dir ${directory} is the directory of a node. ${remedy}`);
+    }
     await importNode({ old: new NodeDisk(options.dataDir), volume, logger, signal });
     signal.throwIfAborted();
     // Guests aren't at the addresses of `--join`, so the addresses in the slots are added to those.
@@ -55,7 +60,7 @@ export async function startInSlot(
       volume,
       clock: systemClock,
       logger,
-      lookMs: options.electionTimeoutMs,
+      electionTimeoutMs: options.electionTimeoutMs,
       startNode: async (tenancy) => {
         const itsLogger = tenancy.isGuest ? withFields(logger, { guest: tenancy.slot }) : logger;
         const itsOptions = optionsFor(tenancy, options, directory);

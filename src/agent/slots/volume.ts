@@ -18,17 +18,19 @@ import { readIdentity, refuseLostIdentity } from "../../storage/identity.js";
 import type { Identity } from "../../storage/identity.js";
 import { parseAddress } from "../../wire/addresses.js";
 
-const slotName = /^slot-[\w.-]+$/;
-const draftName = /^new-[\w.-]+$/;
+const slotName = /^slot-[\w-]+$/;
+const draftName = /^new-[0-9a-f]{12}$/;
+/** What an attempt to lock a deleted slot, or a crash during its deletion, can leave. */
+const remainsName = /^(?:lock|deleted|address(?:\.tmp)?)$/;
 const addressFile = "address";
 
 export interface Slot {
   readonly name: string;
-  /** The directory with the node's files. Undefined if a crash has left only remains of a slot. */
+  /** The directory with the node's files. Undefined for the remains of a slot, or with a fault. */
   readonly content: "data" | "import" | undefined;
   /** Undefined if no node has started here yet, or if the identity can't be read. */
   readonly identity: Identity | undefined;
-  /** Why the identity can't be read. */
+  /** Why the identity can't be read. Such a slot is never deleted. */
   readonly fault?: Error;
 }
 
@@ -45,12 +47,12 @@ export interface VolumeParts {
 
 export class Volume {
   readonly diskAt: VolumeParts["diskAt"];
-  readonly #random: Random;
+  readonly random: Random;
   readonly #root: Disk;
 
   constructor({ diskAt, random }: VolumeParts) {
     this.diskAt = diskAt;
-    this.#random = random;
+    this.random = random;
     this.#root = diskAt("");
   }
 
@@ -67,7 +69,11 @@ export class Volume {
   async #read(name: string): Promise<Slot> {
     const names = await this.#root.list(name);
     const content = (["data", "import"] as const).find((one) => names.includes(one));
-    if (content === undefined) return { name, content, identity: undefined };
+    if (content === undefined) {
+      const remains = { name, content, identity: undefined };
+      if (draftName.test(name) || names.every((one) => remainsName.test(one))) return remains;
+      return { ...remains, fault: new Error(`${name} has files, but no directory named data`) };
+    }
     const disk = this.diskAt(`${name}/${content}`);
     try {
       await refuseLostIdentity(disk);
@@ -107,7 +113,7 @@ export class Volume {
 
   /** Adds an empty slot. Another process may lock it first. @returns Its name. */
   async create(content: "data" | "import"): Promise<string> {
-    const id = this.#random.uuid().slice(-12);
+    const id = this.random.uuid().slice(-12);
     const [draft, name] = [`new-${id}`, `slot-${id}`];
     await this.#root.makeDirectory(`${draft}/${content}`);
     await this.#root.syncDirectory(draft);

@@ -17,11 +17,9 @@ export async function listSlots(
 ): Promise<number> {
   const slotsDir = flag ?? env[environmentNameOf("slotsDir")] ?? "";
   if (slotsDir === "") throw new UsageError("slots needs --slots-dir.");
-  const lines = (await openVolume(slotsDir, "read").slots()).flatMap((slot) =>
-    slot.content === undefined
-      ? []
-      : [`${join(resolve(slotsDir), slot.name, slot.content)}  ${describe(slot)}`],
-  );
+  const lines = (await openVolume(slotsDir, "read").slots())
+    .filter(({ content, fault }) => content !== undefined || fault !== undefined)
+    .map((slot) => `${join(resolve(slotsDir), slot.name, slot.content ?? "")}  ${describe(slot)}`);
   for (const line of lines) print(line);
   if (lines.length > 0) return exitCodes.asAsked;
   complain(`There are no slots in ${slotsDir}.`);
@@ -31,11 +29,10 @@ export async function listSlots(
 function describe({ content, identity, fault }: Slot): string {
   if (fault !== undefined) return `can't be read: ${fault.message}`;
   if (identity === undefined) return "empty";
-  const { nodeId, clusterId, hasLeft } = identity;
+  const { nodeId, clusterId } = identity;
   return [
     `node ${nodeId}`,
     clusterId === null ? "no cluster yet" : `cluster ${clusterId}`,
-    ...(hasLeft ? ["has left"] : []),
     ...(content === "import" ? ["its import isn't finished"] : []),
   ].join(", ");
 }

@@ -312,7 +312,7 @@ describe("docker-compose", () => {
     await append(20, "after the rescue");
     await untilAllHoldAll();
     const listed = await until("one slot to be left", async () => {
-      const lines = (await runCommand("slots")).split("\n");
+      const lines = (await runCommand("slots")).trim().split("\n");
       return lines.length === 1 ? lines[0] : undefined;
     });
     expect(listed).toContain(`node ${idsOf(after).join()}, cluster ${clusterId}`);

@@ -84,7 +84,10 @@ test("three processes take a slot each, and one alone gets the cluster back afte
 
   const { stdout } = await proglogNode(["slots"], { PROGLOG_SLOTS_DIR: slotsDir() });
   expect(stdout).toMatch(new RegExp(`^\\S+/data  node \\S+, cluster ${clusterId}\\n$`));
-  expect(await proglogNode(["inspect", stdout.split(" ")[0] ?? ""])).toMatchObject({ code: 0 });
+  const [dataDir = ""] = stdout.split(" ");
+  expect(await proglogNode(["inspect", dataDir])).toMatchObject({ code: 0 });
+  const { stderr } = await proglogNode(["--slots-dir", dataDir, "--join", rpcOf(0)]);
+  expect(stderr).toContain("is the directory of a node");
 });
 
 test("a file system with unknown locks is refused", async () => {

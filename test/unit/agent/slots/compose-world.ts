@@ -22,7 +22,8 @@ import { Simulation } from "../../../../src/testing/simulation.js";
 import { DiskUser, SharedDisk } from "./shared-disk.js";
 
 const service = "service:8400";
-export const lookMs = 200;
+/** The unit of the hosts' waits. A rescue starts after 16 of them, and a deletion after 52. */
+export const timeoutMs = 200;
 /** Smaller than the options allow, because each start fills a file of the Raft log with zeros. */
 const sizes = { maxRecordBytes: 1024, raftLogFileBytes: 64 * 1024, checkpointBytes: 64 * 1024 };
 
@@ -169,7 +170,7 @@ export class Replica {
       startNode: async (tenancy) => this.#start(tenancy),
       clock: this.#process,
       logger: { debug: () => undefined, info: note, warn: note, error: note },
-      lookMs,
+      electionTimeoutMs: timeoutMs,
     });
     void this.host.failed.then((error) => (this.failure = error));
   }

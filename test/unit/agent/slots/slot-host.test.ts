@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 
 import { present } from "../../../../src/common/assert.js";
 import { everyLog } from "../../../../src/security/log-scope.js";
-import { ComposeWorld, lookMs } from "./compose-world.js";
+import { ComposeWorld, timeoutMs } from "./compose-world.js";
 import type { Replica } from "./compose-world.js";
 
 async function cluster(count: number, seed = 1): Promise<ComposeWorld> {
@@ -34,7 +34,7 @@ test("new replicas take the slots of the old ones, and are the same members", as
   await world.stop();
   world.add(3);
   await world.settle();
-  await world.pass(60 * lookMs);
+  await world.pass(60 * timeoutMs);
   expect({ ids: idsOf(world), slots: world.slotNames }).toEqual(before);
   expect(new Set(world.events)).toEqual(new Set(["slot-claimed"]));
 });
@@ -54,14 +54,14 @@ test.each([
 test("until the guests run, an append names the voters that are missing", async () => {
   const world = await stopped(3);
   world.add();
-  await world.pass(10 * lookMs);
+  await world.pass(10 * timeoutMs);
   await expect(world.append()).rejects.toThrow(/ Missing: r\d at r\d:8400, r\d at r\d:8400\. /);
 });
 
 test("the slot of a replica that has left stays for a while, and is then deleted", async () => {
   const world = await cluster(3);
   await world.stop([world.replica(2)]);
-  await world.pass(30 * lookMs);
+  await world.pass(30 * timeoutMs);
   expect(world.slotNames).toHaveLength(3);
   await world.settle();
   expect(world.events).not.toContain("guest-starting");
@@ -83,7 +83,7 @@ test("the free slot of a member stays as long as the others have a quorum", asyn
   const world = await cluster(3);
   const ids = idsOf(world);
   world.replica(2).kill();
-  await world.pass(80 * lookMs);
+  await world.pass(80 * timeoutMs);
   world.add();
   await world.settle();
   expect(idsOf(world)).toEqual(ids);
@@ -100,7 +100,7 @@ test.each(["killed", "paused"])("a replica that was removed while %s joins anew"
   await world.done(other.call("removeMember", { id }, { scope: everyLog }));
   if (how === "killed") world.add();
   else {
-    await world.pass(60 * lookMs);
+    await world.pass(60 * timeoutMs);
     expect(world.slotNames).toHaveLength(4);
     away.resume();
   }
@@ -129,9 +129,9 @@ test("several short outages don't add up to a rescue", async () => {
   for (let outages = 0; outages < 4; outages += 1) {
     const away = followerIn(world);
     away.pause();
-    await world.pass(10 * lookMs);
+    await world.pass(10 * timeoutMs);
     away.resume();
-    await world.pass(20 * lookMs);
+    await world.pass(20 * timeoutMs);
   }
   expect(world.events).not.toContain("guest-starting");
 });
@@ -166,7 +166,7 @@ describe("a slot that can't be told from a member's", () => {
     for (const file of ["identity.json", "identity-copy.json"]) {
       world.shared.disk.corrupt(`${free}/data/${file}`, 30, 1);
     }
-    await world.pass(60 * lookMs);
+    await world.pass(60 * timeoutMs);
     expect(world.slotNames).toEqual(before);
     const [added] = world.add();
     await world.until("it fails", () => added?.failure !== undefined);
@@ -202,9 +202,42 @@ test("a slot stays until the leader has confirmed that its node is no member", a
   world.onStep = (step) => {
     if (step === "dismiss") throw new Error("The leader doesn't answer.");
   };
-  await world.pass(60 * lookMs);
+  await world.pass(60 * timeoutMs);
   expect(world.slotNames).toHaveLength(2);
   expect(countOf(world, "slot-problem")).toBe(1);
   world.onStep = () => undefined;
   await world.settle();
+});
+
+test("replicas don't always take the same slot first, in case its node can't start", async () => {
+  const earlier = await stopped(3);
+  const ids = new Set<string | undefined>();
+  for (let seed = 1; seed <= 6; seed += 1) {
+    const world = new ComposeWorld(seed, earlier);
+    world.add();
+    await world.pass(100);
+    ids.add(world.replica(0).host.node?.id);
+  }
+  expect(ids.size).toBeGreaterThan(1);
+});
+
+test("other files in the volume stay", async () => {
+  const world = await cluster(1);
+  const names = ["new-backups", "slot-backups"];
+  for (const name of names) await world.done(world.shared.disk.makeDirectory(`${name}/monday`));
+  await world.done(world.shared.disk.create("slot-a.tar.gz"));
+  world.add();
+  await world.pass(60 * timeoutMs);
+  await world.append();
+  expect(world.slotNames).toEqual(expect.arrayContaining([...names, "slot-a.tar.gz"]));
+  expect(world.events).toEqual(["slot-claimed", "slot-claimed"]);
+});
+
+test("no cluster forms beside a node that was restored to the top of a slot", async () => {
+  const world = new ComposeWorld();
+  await world.done(world.shared.disk.makeDirectory("slot-restored/raft"));
+  const [replica] = world.add();
+  await world.until("it fails", () => replica?.failure !== undefined);
+  expect(replica?.failure?.message).toContain("Move a node's files to slot-restored/data");
+  expect(world.slotNames).toEqual(["slot-restored"]);
 });
