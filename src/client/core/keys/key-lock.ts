@@ -7,7 +7,7 @@
  * their own deadline.
  */
 import { onAbort } from "../../../common/abort.js";
-import type { Clock } from "../../../common/clock.js";
+import type { Clock, Timer } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
 import { FewMap } from "../../../common/few.js";
 import { Workload } from "../appends/workload.js";
@@ -24,8 +24,10 @@ interface LockTerms {
 
 /** A place in the line for one key. */
 interface Place {
-  /** Resolves when the earlier places are left, or the wait is over. Never rejects. */
-  readonly reached: Promise<void> | undefined;
+  readonly keyLock: KeyLock;
+  readonly key: string;
+  /** Resolves when the earlier places are left. Never rejects. */
+  readonly before: Promise<void> | undefined;
   readonly leave: () => void;
 }
 
@@ -71,26 +73,41 @@ export class KeyLock {
 
   /**
    * Like `take`, for keys of any logs. It joins all lines in one step, so that no two callers wait
-   * for each other. The locks' time starts when the caller has all of them.
+   * for each other. The locks' time starts again when the caller has reached all of them.
    */
   static async takeAll(
     keys: readonly { readonly keyLock: KeyLock; readonly key: string }[],
     { signal, waitMs, runMs = 0 }: LockTerms,
   ): Promise<() => void> {
-    const places = keys.map(({ keyLock, key }) => keyLock.#join(key, signal, waitMs));
-    for (const { reached } of places) if (reached !== undefined) await reached;
+    const holdMs = holdMsMin + 2 * runMs;
+    const places = keys.map(({ keyLock, key }) => keyLock.#join(key));
+    if (places.some(({ before }) => before !== undefined)) {
+      // Otherwise, the line for one busy key would spread to all other keys of its callers.
+      const expired: Place[] = [];
+      const reach = async (place: Place): Promise<Timer> => {
+        const { keyLock, before } = place;
+        if (before !== undefined) await keyLock.#wait(before, signal, waitMs);
+        return keyLock.#clock.setTimer(holdMs, () => {
+          place.leave();
+          expired.push(place);
+        });
+      };
+      for (const early of await Promise.all(places.map(reach))) early.cancel();
+      // These places only keep later callers out. Waiting for them would hold up the busy key.
+      for (const { keyLock, key } of expired) places.push(keyLock.#join(key));
+    }
     const leave = (): void => {
       timer?.cancel();
       for (const place of places) place.leave();
     };
     const [first] = keys;
-    const timer = first && first.keyLock.#clock.setTimer(holdMsMin + 2 * runMs, leave);
+    const timer = first && first.keyLock.#clock.setTimer(holdMs, leave);
     if (signal.aborted) leave();
     signal.throwIfAborted();
     return leave;
   }
 
-  #join(key: string, signal: AbortSignal, waitMs: number): Place {
+  #join(key: string): Place {
     const before = this.#last.get(key);
     let leave = (): void => undefined;
     const left = new Promise<void>((resolve) => {
@@ -101,7 +118,7 @@ export class KeyLock {
     void released.then(() => {
       if (this.#last.get(key) === released) this.#last.delete(key);
     });
-    return { reached: before && this.#wait(before, signal, waitMs), leave };
+    return { keyLock: this, key, before, leave };
   }
 
   /** Waits until the promise resolves, the signal aborts, or the time is over. */

@@ -151,10 +151,18 @@ test("a lock of several keys lasts from when it has them all, and longer after a
     ["a", "b"].map((key) => ({ keyLock: keyTurns, key })),
     terms,
   );
-  void take("next");
-  await clock.advance(5000);
+  // While it waits for one key, it keeps the other for only a second.
+  const early = take("early");
+  await turns();
   await clock.advance(999);
   expect(had).toEqual([]);
   await clock.advance(1);
-  expect(had).toEqual(["next"]);
+  expect(had).toEqual(["early"]);
+  (await early)();
+  await clock.advance(4000);
+  void take("next");
+  await clock.advance(999);
+  expect(had).toEqual(["early"]);
+  await clock.advance(1);
+  expect(had).toEqual(["early", "next"]);
 });

@@ -71,6 +71,22 @@ test.each(["transaction", "update"])("a %s of seconds wins its second run", asyn
   expect([await ends, slow.mock.calls.length]).toEqual([["ok"], 2]);
 });
 
+test("the queue for a busy key doesn't hold up the other keys of its transactions", async () => {
+  const { cluster, client, log } = await start();
+  const change = async (...keys: string[]) =>
+    client.transaction(async (tx) => {
+      for (const one of keys) await tx.last(log, one);
+      await cluster.clock.sleep(400);
+      for (const one of keys) tx.produce(log, "x", { key: one });
+    });
+  let doneCount = 0;
+  const busy = endsOf(range(20).map(async (name) => change(key, name).then(() => doneCount++)));
+  await cluster.advance(1000);
+  await Promise.all(range(20).map(async (name) => change(name)));
+  expect(doneCount).toBeLessThan(15);
+  expect(new Set(await busy)).toEqual(new Set(["ok"]));
+});
+
 test.each(["transaction", "update"])("a %s that only meets conflicts says so", async (kind) => {
   const { client, log } = await start();
   let runs = 0;
