@@ -42,8 +42,8 @@ export class Input {
   async prepare(parts: readonly { readonly lookup: LogLookup }[]): Promise<void> {
     for (const appends of parts.flatMap(({ lookup }) => lookup.order.all))
       await this.#earlier.get(appends)?.opened;
-    // The leader can't tell apart the calls of one lease, unless they append.
-    if (parts.length === 0) await Promise.allSettled(this.#rivals);
+    // The leader can't tell apart the calls of one lease, unless both append.
+    await Promise.allSettled(this.#rivals);
     // An empty append checks that the worker still has the job.
     await this.#held?.append(0, this.#calls, async () => undefined);
   }

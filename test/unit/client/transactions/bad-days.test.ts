@@ -300,6 +300,20 @@ test("of two transactions without writes, only one finishes the job", async () =
   expect(ends).toEqual(["ok", "job-finished not_applied"]);
 });
 
+test("a transaction that writes doesn't overtake an empty one with the same job", async () => {
+  const { cluster, client, log } = await start();
+  await log.produce("job");
+  let ends: string[] = [];
+  // It ends while the other commit would be on its way.
+  const think = async () => cluster.clock.sleep(0.3);
+  const write = (tx: Transaction) => tx.produce(client, "result");
+  log.queue("q").work(async (after) => {
+    ends = await endsOf([think, write].map(async (fn) => client.transaction(fn, { after })));
+  });
+  await cluster.until(() => ends.length > 0);
+  expect([ends, await client.endOffset()]).toEqual([["ok", "job-finished not_applied"], 0]);
+});
+
 test("a write with a job's options is refused if a server would ignore them", async () => {
   const { cluster, client, log } = await start();
   const { queues } = present(cluster.leader()?.life, "it runs").core;
