@@ -66,3 +66,9 @@ test("a shared look-up outlasts the call that started it, and respects each one'
   stop.abort();
   expect(await ends).toEqual(["unavailable not_applied", "ok", "unknown-queue not_applied"]);
 });
+
+test("queues with different names don't share a look-up", async () => {
+  const { log } = await simulated();
+  await Promise.all(["a", "b"].map(async (name) => log.queue(name).add("x")));
+  expect((await log.queues()).map(({ name }) => name)).toEqual(expect.arrayContaining(["a", "b"]));
+});
