@@ -9,7 +9,7 @@ const seeds = Array.from({ length: 40 / stride(10) }, (_, at) => at + 1);
 async function runCommand(world: ComposeWorld): Promise<void> {
   const { random, replicas } = world;
   const some = replicas.filter(() => random.chance(0.5));
-  const commands = [
+  const commands: (() => unknown)[] = [
     () => world.add(replicas.length < 4 ? 2 : 0),
     () => some.forEach((replica) => replica.kill()),
     () => world.crash("keep-some"),
