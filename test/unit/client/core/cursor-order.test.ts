@@ -192,7 +192,12 @@ test.each(["append", "commit"] as const)(
     // The answer to the renewal comes after the loop has begun to release its claim.
     await end();
     await end("no-leader");
-    expect([closed, clock.timerCount]).toEqual([{ isDone: true, value: undefined }, 0]);
+    expect(closed).toEqual({ isDone: true, value: undefined });
+    // The release is tried again, and the claim is never renewed.
+    await clock.advance(60_000);
+    expect(sent.slice(3)).toEqual([{ type: "release", ...place, epoch: 7 }]);
+    await end();
+    expect(clock.timerCount).toBe(0);
   },
 );
 
