@@ -1,5 +1,5 @@
 /**
- * Finds where the newest records of a key start, for a read with `last`.
+ * Finds the newest records of a key, for a read with `last` and for a page of its history.
  *
  * It reads only the index, from its newest part backwards, so the key's history costs nothing.
  */
@@ -15,7 +15,7 @@ export function stillIndexing(indexedOffset: number, endOffset: number): Proglog
   return new ProglogError("unavailable", detail);
 }
 
-interface IndexWait {
+export interface IndexWait {
   readonly clock: Clock;
   readonly timeoutMs: number;
   readonly signal?: AbortSignal | undefined;
@@ -24,24 +24,24 @@ interface IndexWait {
 }
 
 /**
- * Returns the offset of the first of the key's `last` records in a range, or the range's end.
+ * Returns the offsets of the key's `last` records in a range, ascending; none if the signal aborts.
  *
  * @throws ProglogError `unavailable` if the index doesn't reach the end of the range in time;
  *   DamageError if some of those records may be damaged.
  */
-export async function startOfNewest(
+export async function newestOffsets(
   index: KeyIndex,
   { key, last }: { readonly key: string; readonly last: number },
   range: { readonly from: number; readonly to: number },
   { clock, timeoutMs, signal, later }: IndexWait,
-): Promise<number> {
+): Promise<number[]> {
   const deadline = clock.now() + timeoutMs;
   /** @returns The answer, if the records after the unreadable ones are enough for it. */
-  const reach = async (): Promise<number | undefined> => {
+  const reach = async (): Promise<number[] | undefined> => {
     const wasStuck = index.isStuck;
     const standIn = wasStuck ? await later?.({ from: index.to, to: range.to }) : undefined;
     const found = await standIn?.newest(key, last, range);
-    if (found?.length === last) return found[0];
+    if (found?.length === last) return found;
     await index.reach(range.to).catch((error: unknown) => {
       if (wasStuck || !index.isStuck) throw error;
     });
@@ -54,11 +54,11 @@ export async function startOfNewest(
       const end = await waitFor(clock, reaching, limits);
       if (end === "aborted") break;
       if (end === "timeout") throw stillIndexing(index.to, range.to);
-      const start = await reaching;
-      if (start !== undefined) return start;
+      const found = await reaching;
+      if (found !== undefined) return found;
     }
     const offsets = await index.newest(key, last, range);
-    if (offsets !== undefined) return offsets[0] ?? range.to;
+    if (offsets !== undefined) return offsets;
   }
-  return Math.max(range.from, range.to);
+  return [];
 }

@@ -17,11 +17,13 @@ import type { RecordBatch } from "../../common/record.js";
 import { DamageError } from "../damage.js";
 import { DiskError, removeIfThere } from "../disk/disk.js";
 import { indexedKey, keyStartBytes, mergedRows, wholeKeyBytesMax } from "./key-rows.js";
-import type { KeyRows } from "./key-rows.js";
+import type { KeyRow, KeyRows, KeyWalk } from "./key-rows.js";
 import { KeyRun } from "./key-run.js";
 import type { RunFiles } from "./key-run.js";
 import { mergeable, nextSequence, openRuns, runName } from "./key-runs.js";
 import type { IndexedLog } from "./key-runs.js";
+import { firstKeys, hashedKeys } from "./key-walks.js";
+import type { WalkedParts } from "./key-walks.js";
 import { holesIn, liveRows, logReplaced, rewrittenSince } from "./live-rows.js";
 import type { Covered } from "./live-rows.js";
 import { NotedLog } from "./noted-log.js";
@@ -567,9 +569,40 @@ export class KeyIndex {
       });
       for (const run of runs.toReversed()) {
         if (found.length >= count || run.to <= from) break;
+        if (run.from >= to) continue;
         found = [...(await run.newest({ key, offset: to - 1 }, count - found.length)), ...found];
       }
       return found.filter((offset) => offset >= from).slice(-count);
+    });
+  }
+
+  /**
+   * The first `count` keys of a walk, each with its newest offset, which may have been trimmed.
+   *
+   * @returns undefined as `newest` does.
+   * @throws DiskError
+   */
+  async firstKeys(walk: KeyWalk, count: number): Promise<KeyRow[] | undefined> {
+    return this.#walking(walk.to, async (parts) => firstKeys(parts, walk, count));
+  }
+
+  /**
+   * Like `firstKeys`, for the hashed keys that have these first `keyStartBytes` bytes. They are in
+   * no order. It stops once it has more than `count` whose newest offsets are in the range.
+   */
+  async hashedKeys(
+    start: string,
+    count: number,
+    range: Readonly<Record<"from" | "to", number>>,
+  ): Promise<KeyRow[] | undefined> {
+    return this.#walking(range.to, async (parts) => hashedKeys(parts, { start, ...range }, count));
+  }
+
+  async #walking<T>(to: number, walk: (parts: WalkedParts) => Promise<T>): Promise<T | undefined> {
+    return this.#reading(async (runs) => {
+      if (this.to < to) return undefined;
+      const inMemory = [this.#leaving ?? [], this.#recent].flat();
+      return walk({ runs, inMemory, lane: this.#parts.budget.lane("reads") });
     });
   }
 

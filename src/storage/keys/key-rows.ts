@@ -13,6 +13,18 @@ export interface KeyRow {
 /** Encoded rows in order. Each part has whole rows. */
 export type KeyRows = Iterable<Buffer> | AsyncIterable<Buffer>;
 
+/** The keys from `low` up to, but not including, `high`, in the form of `indexedKey`. */
+export interface KeyRange {
+  readonly low: string;
+  readonly high: string;
+}
+
+/** Asks for each key of a range, in order, with the offset of its newest record before `to`. */
+export interface KeyWalk extends KeyRange {
+  readonly reverse: boolean;
+  readonly to: number;
+}
+
 const offsetBytes = 6;
 /** A longer key is hashed. */
 export const wholeKeyBytesMax = 64;
@@ -30,6 +42,16 @@ export function indexedKey(rawKey: string): string {
   if (rawKey.length <= wholeKeyBytesMax) return rawKey;
   const hash = createHash("sha256").update(rawKey, "latin1").digest().toString("latin1");
   return rawKey.slice(0, keyStartBytes) + hash.slice(0, hashBytes);
+}
+
+/** True if `indexedKey` has hashed this key. Such keys don't sort like the keys of records. */
+export function isHashed(key: string): boolean {
+  return key.length > wholeKeyBytesMax;
+}
+
+/** The range of the keys that start with these bytes. U+0100 sorts after every byte. */
+export function rangeOf(rawPrefix: string): KeyRange {
+  return { low: rawPrefix, high: `${rawPrefix}\u0100` };
 }
 
 /** True if `row` sorts before `other`. */
@@ -79,6 +101,28 @@ export function offsetsOfKey(bytes: Buffer, key: string): number[] {
     if (order === 0) offsets.push(rowOffset(bytes, at));
   }
   return offsets;
+}
+
+/** The newest row of each key that a walk asks for, ascending. It makes no object for others. */
+export function newestRows(bytes: Buffer, { low, high, to }: KeyWalk): KeyRow[] {
+  const rows: KeyRow[] = [];
+  for (let at = 0; at < bytes.length; at = rowEnd(bytes, at)) {
+    const next = rowEnd(bytes, at);
+    if (next < bytes.length && haveSameKey(bytes, at, next) && rowOffset(bytes, next) < to)
+      continue;
+    if (compareKey(bytes, at, high) >= 0) break;
+    if (compareKey(bytes, at, low) >= 0 && rowOffset(bytes, at) < to) rows.push(rowAt(bytes, at));
+  }
+  return rows;
+}
+
+function haveSameKey(bytes: Buffer, one: number, other: number): boolean {
+  if (bytes[one] !== bytes[other]) return false;
+  // Neighbours usually differ near their end.
+  for (let nth = bytes[one] ?? 0; nth > 0; nth -= 1) {
+    if (bytes[one + nth] !== bytes[other + nth]) return false;
+  }
+  return true;
 }
 
 export function encodeRows(rows: readonly KeyRow[]): Buffer {

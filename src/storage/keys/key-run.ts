@@ -11,8 +11,8 @@ import { syncFile } from "../disk/disk.js";
 import type { Disk, DiskFile } from "../disk/disk.js";
 import { PageCache } from "../page-cache.js";
 import type { CachedPages } from "../page-cache.js";
-import { decodeRows, isBefore, offsetsOfKey } from "./key-rows.js";
-import type { KeyRow, KeyRows } from "./key-rows.js";
+import { decodeRows, isBefore, newestRows, offsetsOfKey } from "./key-rows.js";
+import type { KeyRow, KeyRows, KeyWalk } from "./key-rows.js";
 import { damagedRun, decodeSection, pagesWithKey, readTop, writeRun } from "./run-file.js";
 import type { MarkedRange, Page, RunTop } from "./run-file.js";
 
@@ -27,6 +27,8 @@ export function markOf({ count, timestampMs, records }: RecordBatch): number {
 
 /** A reader that goes on gets more pages with each read, up to this many bytes. */
 const readBytesMax = 64 * 1024;
+/** A walk reads this many bytes page by page, through the cache, before it reads more at once. */
+const cachedWalkBytes = 16 * 1024;
 /**
  * Smaller runs aren't synced. A node with many logs writes them often, and one that a power cut
  * damages is only built again.
@@ -144,6 +146,33 @@ export class KeyRun implements MarkedRange {
           const rows = await this.#read(some);
           wantedBytes = Math.min(readBytesMax, wantedBytes + rows.length);
           yield decodeRows(rows);
+        }
+      }
+    } finally {
+      await this.#leave();
+    }
+  }
+
+  /**
+   * Reads the newest row of each key, in the order of the walk. It skips the pages that only have
+   * older rows, so a key's history costs nothing. A key whose rows span two parts is in both.
+   *
+   * @throws DamageError, DiskError
+   */
+  async *walk(walk: KeyWalk): AsyncGenerator<KeyRow[], void, undefined> {
+    this.#readerCount += 1;
+    try {
+      let readBytes = 0;
+      for (const section of pagesFor(this.#sections, walk)) {
+        const all = decodeSection(await this.#readKept(section), section.pagesAt);
+        const wantedBytes = (): number => (readBytes < cachedWalkBytes ? 0 : readBytesMax);
+        for (const some of adjacentIn([...pagesFor(all, walk)], wantedBytes)) {
+          if (walk.reverse) some.reverse();
+          const only = some.length === 1 ? some[0] : undefined;
+          const bytes = await (only === undefined ? this.#read(some) : this.#readKept(only));
+          readBytes += bytes.length;
+          const rows = newestRows(bytes, walk);
+          yield walk.reverse ? rows.reverse() : rows;
         }
       }
     } finally {
@@ -274,6 +303,35 @@ function* groupsOf<Part extends Page>(
   for (let from = 0, to = 0; from < pages.length; from = to) {
     for (let sum = 0; to < pages.length && sum <= bytes(); to += 1) sum += pages[to]?.bytes ?? 0;
     yield pages.slice(from, to);
+  }
+}
+
+/** Like `groupsOf`, but a group also ends where the next page isn't its neighbour in the file. */
+function* adjacentIn(pages: readonly Page[], bytes: () => number): Generator<Page[], void> {
+  const touch = (one: Page, other: Page): boolean =>
+    one.position + one.bytes === other.position || other.position + other.bytes === one.position;
+  let from = 0;
+  for (const [at, page] of pages.entries()) {
+    const next = pages[at + 1];
+    if (next !== undefined && touch(page, next)) continue;
+    yield* groupsOf(pages.slice(from, at + 1), bytes);
+    from = at + 1;
+  }
+}
+
+/** The pages or sections that a walk has to read, in its order. */
+function* pagesFor<Part extends Page>(
+  pages: readonly Part[],
+  { low, high, reverse, to }: KeyWalk,
+): Generator<Part, void> {
+  const first = ordinalWith(pages, { key: low, offset: -1 });
+  const last = ordinalWith(pages, { key: high, offset: -1 });
+  for (let nth = first; nth <= last; nth += 1) {
+    const at = reverse ? first + last - nth : nth;
+    const [page, next] = [pages[at], pages[at + 1]];
+    if (page === undefined || page.key >= high) return;
+    const hasOnlyOlderRows = next?.key === page.key && next.offset < to;
+    if (!hasOnlyOlderRows) yield page;
   }
 }
 

@@ -2,16 +2,19 @@
  * The keys of the newest records of a log, for its index by key. They are in memory until they are
  * written as a run (key-run.ts).
  */
+import { countBefore } from "../../common/count-before.js";
 import { eachKey } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
 import type { NotedKeys } from "../bucket/key-notes.js";
 import { encodeRows, indexedKey } from "./key-rows.js";
-import type { KeyRow } from "./key-rows.js";
+import type { KeyRow, KeyWalk } from "./key-rows.js";
 import { markOf } from "./key-run.js";
 import type { MarkedRange } from "./run-file.js";
 
 /** Minimum number of rows in each part that `rows` returns, except the last one. */
 const partRows = 1024;
+/** Up to this many new keys are inserted among the sorted ones. With more, sorting is quicker. */
+const insertedMax = 256;
 
 export class RecentKeys implements MarkedRange {
   readonly from: number;
@@ -22,6 +25,10 @@ export class RecentKeys implements MarkedRange {
   #mark = 0;
   /** The offsets of each key, in ascending order. */
   readonly #offsets = new Map<string, number[]>();
+  /** The keys that existed at the last walk, in order. */
+  readonly #sorted: string[] = [];
+  /** Yields the keys that `#sorted` lacks. An iterator of a Map also sees later entries. */
+  #unsorted: Iterator<string, undefined> | undefined;
 
   constructor(from: number) {
     this.from = from;
@@ -79,6 +86,42 @@ export class RecentKeys implements MarkedRange {
       part = [];
     }
     yield encodeRows(part);
+  }
+
+  /** Number of keys that the next walk has to sort. */
+  get unsortedCount(): number {
+    return this.#offsets.size - this.#sorted.length;
+  }
+
+  /** The newest rows of the first `count` keys of a walk, among those that pass the filter. */
+  walk(walk: KeyWalk, count: number, filter?: (key: string) => boolean): KeyRow[] {
+    const keys = this.#sortedKeys();
+    const first = countBefore(keys, (key) => key < walk.low);
+    const end = countBefore(keys, (key) => key < walk.high);
+    const rows: KeyRow[] = [];
+    for (let nth = first; nth < end && rows.length < count; nth += 1) {
+      const key = keys[walk.reverse ? first + end - 1 - nth : nth] ?? "";
+      if (filter?.(key) === false) continue;
+      const offset = this.offsetsOf(key).findLast((one) => one < walk.to);
+      if (offset !== undefined) rows.push({ key, offset });
+    }
+    return rows;
+  }
+
+  #sortedKeys(): readonly string[] {
+    const [sorted, count] = [this.#sorted, this.unsortedCount];
+    this.#unsorted ??= this.#offsets.keys();
+    for (let nth = 0; nth < count; nth += 1) {
+      const { value: key = "" } = this.#unsorted.next();
+      if (count > insertedMax) sorted.push(key);
+      else
+        sorted.splice(
+          countBefore(sorted, (one) => one < key),
+          0,
+          key,
+        );
+    }
+    return count > insertedMax ? sorted.sort() : sorted;
   }
 
   /** The offsets of records whose keys start with `prefix`, in any order. */

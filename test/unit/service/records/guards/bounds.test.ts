@@ -4,7 +4,7 @@ import { expect, test, vi } from "vitest";
 import { lastMax } from "../../../../../src/common/api/keys.js";
 import { seriesCountMax } from "../../../../../src/common/api/series.js";
 import { readKey } from "../../../../../src/service/records/key-read.js";
-import { startOfNewest } from "../../../../../src/service/records/newest-of-key.js";
+import { newestOffsets } from "../../../../../src/service/records/newest-of-key.js";
 import { SeriesAppends } from "../../../../../src/service/records/series-appends.js";
 import { DamageError } from "../../../../../src/storage/damage.js";
 import type { KeyIndex } from "../../../../../src/storage/keys/key-index.js";
@@ -51,7 +51,7 @@ test.each([
 const damage = new DamageError("segment", 0, "bad");
 
 test.each([
-  [true, [8, 9], 8],
+  [true, [8, 9], [8, 9]],
   [true, [9], damage],
   [false, [8, 9], damage],
 ])(
@@ -67,12 +67,12 @@ test.each([
       },
     };
     const later = vi.fn().mockResolvedValue({ newest: async () => offsets });
-    const start = startOfNewest(
+    const newest = newestOffsets(
       index as unknown as KeyIndex,
       { key: "k", last: 2 },
       { from: 0, to: 10 },
       { clock: new HandClock(), timeoutMs: 1000, later },
     );
-    expect(await start.catch((error: unknown) => error)).toBe(end);
+    expect(await newest.catch((error: unknown) => error)).toStrictEqual(end);
   },
 );

@@ -8,7 +8,7 @@ import type { StreamRequest } from "../../../../../src/service/api.js";
 import { ReaderMemory } from "../../../../../src/service/readers/reader-memory.js";
 import { readKey } from "../../../../../src/service/records/key-read.js";
 import { MatchReader } from "../../../../../src/service/records/match-reader.js";
-import { startOfNewest } from "../../../../../src/service/records/newest-of-key.js";
+import { newestOffsets } from "../../../../../src/service/records/newest-of-key.js";
 import { searchPage, streamTo } from "../../../../../src/service/records/search.js";
 import { batchesOf, Tails } from "../../../../../src/service/records/tails.js";
 import { offsetTrimmed } from "../../../../../src/storage/commit-log/trimmed.js";
@@ -255,7 +255,10 @@ test.each([1, 2, 5, 2000])("a reader finds each match once in batches of %i", as
 });
 
 test.each([
-  [[7, 8], 7],
+  [
+    [7, 8],
+    [7, 8],
+  ],
   [[8], full],
 ])("of two newest records, %j after damage give %s", async (found, end) => {
   const index = {
@@ -265,8 +268,8 @@ test.each([
     newest: async () => found,
   } as unknown as KeyIndex;
   const wait = { clock: scriptedLeader().parts.clock, timeoutMs: 1, later: async () => index };
-  const start = startOfNewest(index, { key: "k", last: 2 }, { from: 0, to: 10 }, wait);
-  expect(await start.catch((error: unknown) => error)).toBe(end);
+  const newest = newestOffsets(index, { key: "k", last: 2 }, { from: 0, to: 10 }, wait);
+  expect(await newest.catch((error: unknown) => error)).toStrictEqual(end);
 });
 
 test("a reader doesn't pass a match that is trimmed between two reads", async () => {

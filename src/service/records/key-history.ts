@@ -1,0 +1,75 @@
+/**
+ * A page of one key's records, newest first. The index names their offsets, so neither the length
+ * of the history nor the place of the page in it costs anything.
+ *
+ * Invariant: a page has no record from before an erasure of its key, even if it's still stored.
+ */
+import { erasesKey } from "../../common/api/removal.js";
+import { countBefore } from "../../common/count-before.js";
+import { ProglogError } from "../../common/errors.js";
+import { fillPage, pageLimits } from "./key-pages.js";
+import type { HistoryRequest, Moment, PageSource, RecordPage, Step } from "./key-pages.js";
+import { isOffset } from "./log-handle.js";
+import { newestOffsets } from "./newest-of-key.js";
+import { RecordsAt } from "./records-at.js";
+
+/** @throws the errors of `fillPage`, of `newestOffsets` and of a read. */
+export async function historyPage(
+  source: PageSource,
+  request: HistoryRequest,
+): Promise<RecordPage<number>> {
+  if (request.before !== undefined && !isOffset(request.before)) {
+    const detail = "before must be an integer from 0 to 2^53-1.";
+    throw new ProglogError("invalid-request", detail, { fields: { field: "before" } });
+  }
+  return fillPage(source, request, (moment, limit) =>
+    stepsOf(source, moment, { ...request, limit }),
+  );
+}
+
+async function* stepsOf(
+  source: PageSource,
+  moment: Moment,
+  { key, before = Infinity, limit }: HistoryRequest & { readonly limit: number },
+): AsyncGenerator<Step<number>, void, undefined> {
+  const { index, wait } = source;
+  const newest = async (last: number, to: number): Promise<number[]> => {
+    const offsets = await newestOffsets(index, { key, last }, { from: moment.from, to }, wait);
+    moment.check();
+    return offsets.reverse();
+  };
+  const pending = source.erasuresFrom(before).filter(({ removed }) => removed === undefined);
+  const tombstones = pending.map(({ offset }) => offset);
+  if (await hasOneOf(tombstones, async (to) => (await newest(1, to))[0])) return;
+  // One more shows whether anything follows. But a stand-in answers only if it has all of them.
+  let count = index.isStuck ? limit : limit + 1;
+  for (let to = Math.min(before, moment.to); ; count = Math.min(2 * count, pageLimits.countMax)) {
+    const offsets = await newest(count, to);
+    const records = new RecordsAt(source, offsets);
+    for (const offset of offsets) {
+      const found = await records.next();
+      if (found !== undefined && erasesKey(found.record)) return;
+      yield { place: offset, found };
+      to = offset;
+    }
+    if (offsets.length < count) return;
+  }
+}
+
+/**
+ * True if the key has a record at one of these ascending offsets. Each look-up passes at least one
+ * of them and one record of the key, so it's quick if either are few.
+ *
+ * @param newestBelow Finds the key's newest offset below an offset.
+ */
+async function hasOneOf(
+  offsets: readonly number[],
+  newestBelow: (to: number) => Promise<number | undefined>,
+): Promise<boolean> {
+  for (let wanted = offsets.at(-1); wanted !== undefined;) {
+    const own = (await newestBelow(wanted + 1)) ?? -1;
+    wanted = offsets[countBefore(offsets, (offset) => offset <= own) - 1];
+    if (wanted === own) return true;
+  }
+  return false;
+}

@@ -1,0 +1,175 @@
+/**
+ * Fills a page of a log's keys (key-listing.ts), or of one key's history (key-history.ts).
+ *
+ * A page shows the log at one moment: it ignores the records that are appended meanwhile. A trim or
+ * a rewrite may remove records of that moment, so the page then starts again (ADR-0109).
+ *
+ * Invariant: a page has every wanted record from its start up to `next`, and `next` is beyond that
+ * start.
+ */
+import { present } from "../../common/assert.js";
+import { ProglogError } from "../../common/errors.js";
+import type { LogRecord } from "../../common/record.js";
+import type { ErasureRow } from "../../storage/checkpoint/rows.js";
+import type { KeyIndex } from "../../storage/keys/key-index.js";
+import type { LogHandle } from "./log-handle.js";
+import type { IndexWait } from "./newest-of-key.js";
+import type { RecordSource, SizedRecord } from "./records-at.js";
+
+export interface KeysRequest {
+  readonly keyPrefix?: string | undefined;
+  /** The page starts beyond this key, which needn't exist. The empty string means the start. */
+  readonly after?: string | undefined;
+  readonly reverse?: boolean | undefined;
+  readonly limit?: number | undefined;
+}
+
+export interface HistoryRequest {
+  readonly key: string;
+  /** The page has only records below this offset. */
+  readonly before?: number | undefined;
+  readonly limit?: number | undefined;
+}
+
+export interface RecordPage<Next> {
+  readonly records: readonly LogRecord[];
+  /** `after` or `before` of the next page; null if nothing follows. */
+  readonly next: Next | null;
+}
+
+/** A page ends early at `bytesMax`, or `ms` after it has passed its first key or offset. */
+export const pageLimits = { countDefault: 100, countMax: 1000, bytesMax: 4 * 1024 * 1024, ms: 500 };
+
+/** What a page needs of a log whose end the leader has confirmed. */
+export interface PageSource extends RecordSource {
+  readonly log: Pick<LogHandle, "requireTables"> & {
+    readonly records: Readonly<Record<"startOffset" | "endOffset" | "generation", number>>;
+  };
+  readonly index: KeyIndex;
+  readonly wait: IndexWait;
+  /** The erasures whose tombstones are at or after an offset, ascending. */
+  readonly erasuresFrom: (offset: number) => readonly ErasureRow[];
+}
+
+/** The log as a page shows it. */
+export interface Moment {
+  readonly from: number;
+  readonly to: number;
+  /** Throws if the log has been trimmed or rewritten since, or if the caller has left. */
+  readonly check: () => void;
+}
+
+/** One key or offset that a page passes. */
+export interface Step<Next> {
+  /** What `next` is if the page ends after this step. Undefined if it can't end here. */
+  readonly place: Next | undefined;
+  /** Undefined if the page leaves this key or offset out. */
+  readonly found: SizedRecord | undefined;
+  /** True if more follows, but only another page can have it. */
+  readonly endsPage?: boolean | undefined;
+}
+
+/** Yields the steps from the start of a page on, and ends if nothing follows. */
+type Walk<Next> = (moment: Moment, limit: number) => AsyncIterable<Step<Next>>;
+
+/** A longer `next` may not fit into the headers of an HTTP request. */
+const handyLengthMax = 1024;
+
+class LogChanged extends Error {}
+
+/** @throws ProglogError `invalid-request`, `unavailable`; what the walk throws. */
+export async function fillPage<Next extends string | number>(
+  source: PageSource,
+  { limit = pageLimits.countDefault }: Pick<KeysRequest, "limit">,
+  walk: Walk<Next>,
+): Promise<RecordPage<Next>> {
+  if (!Number.isInteger(limit) || limit < 1 || limit > pageLimits.countMax) {
+    const detail = `limit must be an integer from 1 to ${pageLimits.countMax}.`;
+    throw new ProglogError("invalid-request", detail, { fields: { field: "limit" } });
+  }
+  const { clock, timeoutMs, signal } = source.wait;
+  const giveUpMs = clock.now() + timeoutMs;
+  // Sorting long keys may take longer than a page has. If that counted, a page would have one key.
+  let endMs: number | undefined;
+  const isLate = (): boolean => clock.now() >= (endMs ??= clock.now() + pageLimits.ms);
+  for (;;) {
+    const moment = momentOf(source);
+    const page = new Page<Next>(limit);
+    try {
+      for await (const step of walk(moment, limit)) {
+        moment.check();
+        if (!page.add(step) || (page.canEnd && (step.endsPage === true || isLate())))
+          return page.end();
+      }
+      moment.check();
+      return { records: page.records, next: null };
+    } catch (error) {
+      signal?.throwIfAborted();
+      // A full page only reads on to see whether anything follows. The next page meets the error.
+      if (!(error instanceof LogChanged)) {
+        if (page.isFull) return page.end();
+        throw error;
+      }
+      if (page.canEnd && isLate()) return page.end();
+      if (clock.now() < giveUpMs) continue;
+      const detail = "Records were removed from the log during each try to read the page. Retry.";
+      throw new ProglogError("unavailable", detail);
+    }
+  }
+}
+
+function momentOf({ log, wait }: PageSource): Moment {
+  log.requireTables();
+  const { startOffset: from, endOffset: to, generation } = log.records;
+  const check = (): void => {
+    wait.signal?.throwIfAborted();
+    const now = log.records;
+    if (now.generation !== generation || now.startOffset !== from) throw new LogChanged();
+  };
+  return { from, to, check };
+}
+
+class Page<Next extends string | number> {
+  readonly records: LogRecord[] = [];
+  readonly #limit: number;
+  #bytes = 0;
+  #next: Next | undefined;
+  #lastRecordPlace: Next | undefined;
+
+  constructor(limit: number) {
+    this.#limit = limit;
+  }
+
+  get isFull(): boolean {
+    return this.records.length >= this.#limit;
+  }
+
+  get canEnd(): boolean {
+    return this.#next !== undefined;
+  }
+
+  /** @returns False if the step's record belongs to the next page. The first always fits. */
+  add({ place, found }: Step<Next>): boolean {
+    if (found === undefined) {
+      if (place !== undefined && (isHandy(place) || !isHandy(this.#next))) this.#next = place;
+      return true;
+    }
+    this.#bytes += found.bytes;
+    if (this.isFull || (this.records.length > 0 && this.#bytes > pageLimits.bytesMax)) {
+      this.#next = this.#lastRecordPlace;
+      return false;
+    }
+    this.records.push(found.record);
+    [this.#next, this.#lastRecordPlace] = [place, place];
+    return true;
+  }
+
+  /** Ends the page although more may follow. */
+  end(): RecordPage<Next> {
+    return { records: this.records, next: present(this.#next, "the page has made progress") };
+  }
+}
+
+function isHandy(place: string | number | undefined): boolean {
+  return typeof place === "string" ? place.length <= handyLengthMax : place !== undefined;
+}
