@@ -12,6 +12,7 @@
 import { AsyncLocalStorage, createHook } from "node:async_hooks";
 import { isPromise } from "node:util/types";
 
+import { outsideTransactions } from "../client/core/transactions/stray-writes.js";
 import { watchMessages } from "./thread-messages.js";
 
 interface Handler {
@@ -140,14 +141,14 @@ export class Handlers {
     };
   }
 
-  /** Schedules work of the simulation, which must not count as a handler's. */
+  /** Schedules work of the simulation, which must not count as a handler's or a transaction's. */
   apart(schedule: () => void): void {
     if (!this.#isWatching) {
-      schedule();
+      outsideTransactions(schedule);
       return;
     }
     this.#isOwnWork = true;
-    this.#context.run(null, schedule);
+    this.#context.run(null, () => outsideTransactions(schedule));
     this.#isOwnWork = false;
   }
 

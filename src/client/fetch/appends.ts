@@ -26,6 +26,7 @@ import { copiesMs } from "../core/producer-pool.js";
 import { withDelay } from "../core/queues/delay.js";
 import type { SharedBuffer } from "../core/shared-buffer.js";
 import { warnOfLoss } from "../core/options/record-input.js";
+import { warnOfStrayWrite } from "../core/transactions/stray-writes.js";
 import { copyOf, HttpCall, mayFillUrl, newerNames, requestOf } from "./append-request.js";
 import type { HttpBatch } from "./append-request.js";
 import { asError } from "./errors.js";
@@ -132,6 +133,7 @@ export class HttpAppends implements AppendTransport {
     options: HttpBatchOptions,
     move?: Promise<AfterStep>,
   ): Promise<HttpReceipt> {
+    warnOfStrayWrite(this.#parts.log.calls, "append", this.#parts.log.context);
     const call = new HttpCall(withDelay(given.map(copyOf), options, this.#parts.clock));
     for (const { value } of call.records) warnOfLoss(this.#parts.log, value);
     const isKeyed = options.idempotencyKey !== undefined;

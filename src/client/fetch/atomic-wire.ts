@@ -7,12 +7,13 @@ import { olderServerError } from "../../common/api/older-servers.js";
 import { ProglogError } from "../../common/errors.js";
 import type { AtomicWire } from "../core/atomic/atomic-producer.js";
 import { beforeChange, hasCode } from "../core/errors.js";
+import { JsonValue } from "../core/options/record-input.js";
 import type { RecordInput } from "../core/options/record-input.js";
 import { withDelay } from "../core/queues/delay.js";
 import { copyOf, jsonBodyOf, latin1Of } from "./append-request.js";
 import { asError } from "./errors.js";
 import { overdueMs } from "./lookout.js";
-import { HttpCursorRecord } from "./record.js";
+import { HttpCursorRecord, recordOf } from "./record.js";
 import { toJson } from "./servers.js";
 import type { FetchParts } from "./transport.js";
 
@@ -29,6 +30,7 @@ export function atomicOverFetch(
       const piece = withDelay(records.map(copyOf), delay, clock);
       return { records: jsonBodyOf(piece, {}, false), piece };
     },
+    decode: (piece) => recordOf(shownOf((piece as [RecordInput])[0])),
     join: (pieces) => jsonBodyOf(pieces.flat() as RecordInput[], {}, false),
     position: servers.position,
     async prepare(one) {
@@ -50,6 +52,22 @@ export function atomicOverFetch(
     callsMax,
     bytesMax: Infinity,
   };
+}
+
+/** The JSON in which a server would return a record, with a placeholder for its offset. */
+function shownOf({ value, key, headers }: RecordInput): object {
+  const shown = { offset: 0, key, headers: { ...headers } };
+  if (value instanceof JsonValue)
+    return { message: value.text, json: true, unparsed: true, ...shown };
+  // A string that UTF-8 can't represent is stored as JSON.
+  if (typeof value === "string")
+    return { message: value, json: /\p{Surrogate}/u.test(value), ...shown };
+  try {
+    const text = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true }).decode(value);
+    return { message: text, ...shown };
+  } catch {
+    return { message: btoa(latin1Of(value)), encoding: "base64", ...shown };
+  }
 }
 
 function headersOf({ idempotencyKey: key }: AtomicRequest<string>): Record<string, string> {

@@ -3,9 +3,11 @@
  *
  * They must be strictly serializable in the order of the Raft log. The writes of a call come from
  * its last run, and share one entry, just before which all its reads were true. If it only reads or
- * throws, its reads were true together at some entry between its start and its end.
+ * throws, its reads were true together at some entry between its start and its end. A read
+ * also shows the run's earlier writes to its key, whose offsets must be right after the commit.
  */
 import type { Transaction } from "../../../src/client/core/transactions/transaction.js";
+import type { ConsumedRecord } from "../../../src/client/grpc/record.js";
 import { SeededRandom } from "../../../src/testing/seeded-random.js";
 import type { Plan } from "../plan.js";
 import { mayActAt } from "./call.js";
@@ -20,14 +22,23 @@ interface Place {
   readonly key: string;
 }
 
+interface Read extends Place {
+  readonly isWhole: boolean;
+  readonly values: string[];
+  /** What the run had written to the key before the read. */
+  readonly own: string[];
+}
+
 /** One run of a transaction's function. */
 interface Run {
-  readonly reads: (Place & { readonly isWhole: boolean; readonly values: string[] })[];
+  readonly reads: Read[];
   readonly writes: string[];
 }
 
 interface Sent {
   readonly runs: Run[];
+  /** The records that the reads of each run have returned. */
+  readonly shown: Map<Run, ConsumedRecord[]>;
   readonly call: Call<Run>;
 }
 
@@ -78,22 +89,32 @@ function begin(scene: Scene, program: Program, places: readonly Place[], name: s
   const kind = random.pick(["write", "write", "read", "throw"]);
   const [reads, writes] = [some(), kind === "read" ? [] : some()];
   const runs: Run[] = [];
+  const shown: Sent["shown"] = new Map();
   const fn = async (tx: Transaction): Promise<Run> => {
     const run: Run = { reads: [], writes: [] };
     runs.push(run);
+    const written: (Place & { readonly value: string })[] = [];
     const read = async ({ log, key }: Place): Promise<void> => {
       if (random.chance(0.5)) await program.pause(random.between(0, 30));
       const [api, isWhole] = [client.log(log), random.chance(0.3)];
-      const records = isWhole ? (await tx.read(api, key)).records : [await tx.last(api, key)];
-      run.reads.push({ log, key, isWhole, values: records.flatMap((one) => one?.text() ?? []) });
+      const own = written.flatMap((one) => (one.log === log && one.key === key ? one.value : []));
+      const found = isWhole ? (await tx.read(api, key)).records : [await tx.last(api, key)];
+      const records = found.filter((one) => one !== undefined);
+      run.reads.push({ log, key, isWhole, own, values: records.map((one) => one.text()) });
+      shown.set(run, [...(shown.get(run) ?? []), ...records]);
     };
+    const later: Promise<void>[] = [];
     if (random.chance(0.5)) await Promise.all(reads.map(read));
     else for (const place of reads) await read(place);
     for (const [nth, { log, key }] of writes.entries()) {
       const value = `${name}.${runs.length}.${nth}`;
       tx.produce(client.log(log), value, { key });
+      written.push({ log, key, value });
       if (kind === "write") run.writes.push(value);
+      // Further writes may overtake this read.
+      if (random.chance(0.4)) later.push(read(random.pick(writes)));
     }
+    await Promise.all(later);
     // The values of a function that throws aren't expected, so they would count as strangers.
     scene.writes.expect(run.writes);
     if (kind === "throw") throw new Rollback(name, { cause: run });
@@ -104,10 +125,10 @@ function begin(scene: Scene, program: Program, places: readonly Place[], name: s
     if (error instanceof Rollback) return error.cause as Run;
     throw error;
   });
-  return { runs, call: program.begin(`transaction ${name}`, work) };
+  return { runs, shown, call: program.begin(`transaction ${name}`, work) };
 }
 
-function judge(scene: Scene, { runs, call }: Sent): void {
+function judge(scene: Scene, { runs, shown, call }: Sent): void {
   const { world, ledger } = scene;
   world.count("runs of transactions", runs.length);
   world.count(`transactions ${call.error?.outcome ?? "answered"}`);
@@ -121,6 +142,11 @@ function judge(scene: Scene, { runs, call }: Sent): void {
       if (copies.length !== run.writes.length || copies.some(({ index }) => index !== first.index))
         violate("isn't one entry");
       if (!isTrueAt(scene, run, first.index - 1)) violate("has committed with stale reads");
+      for (const record of run === call.answer?.value ? (shown.get(run) ?? []) : []) {
+        const copy = copies.find(({ value }) => value === record.text());
+        if (copy !== undefined) world.count("own writes that transactions have read");
+        if (copy !== undefined && copy.offset !== record.offset) violate("tells a wrong offset");
+      }
     } else if (run === call.answer?.value) {
       if (run.writes.length > 0) violate("is lost");
       if (!indexesDuring(scene, call).some((index) => isTrueAt(scene, run, index)))
@@ -138,9 +164,10 @@ function indexesDuring({ ledger }: Scene, { beganAt, endedAt }: Call): number[] 
 }
 
 function isTrueAt({ ledger }: Scene, { reads }: Run, index: number): boolean {
-  return reads.every(({ log, key, isWhole, values }) => {
+  return reads.every(({ log, key, isWhole, values, own }) => {
     const records = ledger.liveLog(log)?.records ?? [];
-    const own = records.filter((one) => one.key === key && one.index <= index);
-    return (isWhole ? own : own.slice(-1)).map(({ value }) => value).join() === values.join();
+    const stored = records.filter((one) => one.key === key && one.index <= index);
+    const all = [...stored.map(({ value }) => value), ...own];
+    return (isWhole ? all : all.slice(-1)).join() === values.join();
   });
 }

@@ -26,4 +26,12 @@ export const transactionMutants: readonly Mutant[] = [
     find: "return draft.reads.checkSnapshot().then(() => []);",
     replace: "return [];",
   },
+  {
+    name: "transaction-reads-its-later-writes",
+    rule: "R-L19",
+    why: "a read shows a write that came after its call",
+    file: "src/client/core/transactions/draft.ts",
+    find: "this.own.after(stored, place, writes)",
+    replace: "this.own.after(stored, place, this.own.of(place))",
+  },
 ];

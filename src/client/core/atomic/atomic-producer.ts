@@ -26,6 +26,7 @@ import type { PendingStep } from "../cursors/joined-moves.js";
 import type { Offer, SharedAppend } from "../cursors/offers.js";
 import { errorIn } from "../error-context.js";
 import { notApplied } from "../errors.js";
+import type { Markable } from "../keys/markers.js";
 import { LogLookup } from "../log-lookup.js";
 import { checkTerms, fieldOf } from "../options/append-options.js";
 import type { AfterLoop, AfterStep, AppendTerms } from "../options/append-options.js";
@@ -34,6 +35,7 @@ import { warnOfUndefined } from "../options/undefined-options.js";
 import { copiesMs } from "../producer-pool.js";
 import { withRetries } from "../retries.js";
 import type { Deadline, Rules, Try } from "../retries.js";
+import { warnOfStrayWrite } from "../transactions/stray-writes.js";
 import { checkParts } from "./parts.js";
 import type { CheckedPart, Encode } from "./parts.js";
 
@@ -47,6 +49,8 @@ type Options = AtomicTerms<{ readonly offset: number }>;
 /** What differs between the two clients. */
 export interface AtomicWire<Records> {
   readonly encode: Encode<Records>;
+  /** Returns the one record of a piece as a read would, but without its real offset and time. */
+  decode(piece: unknown): Markable;
   /** Puts the records of several calls into one part. */
   join(pieces: readonly unknown[]): Records;
   readonly position: KnownPosition;
@@ -119,6 +123,7 @@ export class AtomicProducer<Records extends { readonly length: number }> {
       checkTerms(options);
       warnOfUndefined(calls, "append", options);
       parts = checkParts(given, calls, this.wire.encode);
+      warnOfStrayWrite(calls, "append", parts[0]?.lookup.context);
       const step =
         move &&
         behind(

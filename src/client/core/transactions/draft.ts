@@ -14,26 +14,30 @@ import type { Calls } from "../calls.js";
 import { errorIn } from "../error-context.js";
 import type { Context } from "../error-context.js";
 import { invalid } from "../errors.js";
-import type { KeyTerms } from "../keys/key-stream.js";
+import type { KeyState, KeyTerms } from "../keys/key-stream.js";
 import { LogBase, partsOf } from "../log-base.js";
 import type { LogParts } from "../log-base.js";
 import type { LogLookup } from "../log-lookup.js";
 import { refuseUnknownOptions } from "../options/known-options.js";
 import { warnOfLoss } from "../options/record-input.js";
 import type { RecordInput } from "../options/record-input.js";
+import { warnOnce } from "../options/undefined-options.js";
 import type { AdderParts } from "../queues/adder.js";
 import type { Delay } from "../queues/delay.js";
 import { checkJob } from "../queues/new-jobs.js";
 import type { CheckedJob } from "../queues/new-jobs.js";
 import { adderParts } from "../queues/queue.js";
 import type { Deadline } from "../retries.js";
-import { idOf } from "./read-set.js";
+import { OwnWrites } from "./own-writes.js";
 import type { KeyPlace, ReadMethod, ReadSet, SeenKey } from "./read-set.js";
+import type { StrayWriteWatch } from "./stray-writes.js";
 import type { Transaction, TransactionWriteOptions } from "./transaction.js";
 
 const writeNames = ["key", "headers", "delayMs", "runAt", ...ruleNames];
 
 interface Part {
+  /** Its position in the commit. */
+  readonly index: number;
   readonly lookup: LogLookup;
   readonly pieces: unknown[];
   hasJobOptions: boolean;
@@ -47,13 +51,13 @@ export type Result<T> = { readonly value: T } | { readonly error: unknown };
 
 export class Draft<Records> {
   readonly reads: ReadSet;
+  readonly own: OwnWrites;
   hasWrites = false;
   readonly #calls: Calls;
   readonly #wire: AtomicWire<Records>;
   /** By the name of the log. */
   readonly #parts = new Map<string, Part>();
   readonly #lookups = new Set<LogLookup>();
-  readonly #written = new Set<string>();
   /** Jobs whose queues must first be found or created. */
   readonly #unprepared: { readonly queue: AdderParts; readonly job: CheckedJob }[] = [];
   readonly #readEnds: Promise<unknown>[] = [];
@@ -64,6 +68,7 @@ export class Draft<Records> {
     this.#calls = calls;
     this.#wire = wire;
     this.reads = reads;
+    this.own = new OwnWrites(wire);
   }
 
   /** The first log stands for the whole transaction. */
@@ -72,16 +77,19 @@ export class Draft<Records> {
     return { ...first?.context };
   }
 
-  /** The keys that were read and then written. */
+  /** The keys that were both read and written. */
   get updated(): SeenKey[] {
-    return this.reads.keys.filter((seen) => this.#written.has(idOf(seen)));
+    return this.reads.keys.filter((seen) => this.own.of(seen).length > 0);
   }
 
   /** Runs the function, and waits for the reads that it hasn't awaited. Never rejects. */
-  async fill<T>(fn: (tx: Transaction) => T | PromiseLike<T>): Promise<Result<T>> {
+  async fill<T>(
+    fn: (tx: Transaction) => T | PromiseLike<T>,
+    watch: StrayWriteWatch | undefined,
+  ): Promise<Result<T>> {
     const tx: Transaction = {
-      last: (log, key) => this.#track(this.#read(log, key, "last")),
-      read: (log, key) => this.#track(this.#read(log, key, "read")),
+      last: (log, key, options?: unknown) => this.#track(this.#read(log, key, "last", options)),
+      read: (log, key, options?: unknown) => this.#track(this.#read(log, key, "read", options)),
       produce: (log, value, options = {}) => this.#produce(log, value, options),
       add: (queue, data, options = {}, ...more: unknown[]) => {
         if (more.some((given) => given !== undefined))
@@ -91,11 +99,12 @@ export class Draft<Records> {
     };
     let result: Result<T>;
     try {
-      result = { value: await fn(tx) };
+      result = { value: await (watch === undefined ? fn(tx) : watch.start(() => fn(tx))) };
     } catch (error) {
       result = { error };
     }
     this.#hasEnded = true;
+    watch?.end();
     await Promise.all(this.#readEnds);
     return "error" in result ? result : (this.reads.failure ?? result);
   }
@@ -106,22 +115,25 @@ export class Draft<Records> {
     return read as Promise<T>;
   }
 
-  async #read(log: Keyed, key: string, method: ReadMethod): Promise<unknown> {
+  async #read(log: Keyed, key: string, method: ReadMethod, options: unknown): Promise<unknown> {
     const place = this.#placeOf(log, key);
-    const { lookup } = place;
-    if (this.#written.has(idOf(place))) {
-      const what = `the key ${JSON.stringify(key)} of the log ${lookup.name}`;
-      const detail = `The transaction has already written ${what}. Read it before you write it.`;
-      throw new ProglogError("invalid-request", detail, { fields: { log: lookup.name, key } });
+    this.#partFor(place.lookup);
+    if (options !== undefined) {
+      const remedy = "The transaction's own timeoutMs and signal apply to its reads.";
+      warnOnce(this.#calls, `tx.${method}() takes no options, and ignores them. ${remedy}`);
     }
-    this.#partFor(lookup);
-    return this.reads.read(place, method);
+    if (method === "last") return this.own.last(place) ?? this.reads.read(place, method);
+    // The function may write the key again before the stored records arrive.
+    const writes = this.own.of(place);
+    const stored = (await this.reads.read(place, method)) as KeyState<object>;
+    return this.own.after(stored, place, writes);
   }
 
   #placeOf(log: Keyed, key: string): KeyPlace {
     try {
-      const { log: lookup, keyLock } = this.#partsOf(log);
-      return { lookup, key, keyLock, stream: log.stream(key) as KeyPlace["stream"] };
+      const { log: lookup, keyLock, transport } = this.#partsOf(log);
+      const stream = log.stream(key) as KeyPlace["stream"];
+      return { lookup, key, keyLock, stream, addData: transport.addData };
     } catch (error) {
       // If the function misses this error, its commit would lack a condition.
       this.reads.failure ??= { error };
@@ -155,9 +167,10 @@ export class Draft<Records> {
     const { piece } = this.#wire.encode([record], delay);
     warnOfLoss(lookup, record.value);
     const part = this.#partFor(lookup);
-    part.pieces.push(piece);
+    const nth = part.pieces.push(piece) - 1;
     part.hasJobOptions ||= hasRules(delay);
-    if (record.key !== undefined) this.#written.add(idOf({ lookup, key: record.key }));
+    const { key } = record;
+    if (key !== undefined) this.own.add({ lookup, key }, { piece, part: part.index, nth });
     this.hasWrites = true;
   }
 
@@ -174,7 +187,8 @@ export class Draft<Records> {
   }
 
   #partFor(lookup: LogLookup): Part {
-    const part = this.#parts.get(lookup.name) ?? { lookup, pieces: [], hasJobOptions: false };
+    const empty = { index: this.#parts.size, lookup, pieces: [], hasJobOptions: false };
+    const part = this.#parts.get(lookup.name) ?? empty;
     this.#parts.set(lookup.name, part);
     this.#lookups.add(lookup);
     return part;

@@ -11,6 +11,7 @@ import { onVersion } from "../keys/key-stream.js";
 import type { KeyReadOptions, KeyVersion } from "../keys/key-stream.js";
 import type { LogLookup } from "../log-lookup.js";
 import { restoreMsMin } from "../loops/bookmark.js";
+import type { JobRecords } from "../queues/worker.js";
 
 export type ReadMethod = "last" | "read";
 
@@ -19,6 +20,8 @@ export interface KeyPlace {
   readonly key: string;
   readonly keyLock: KeyLock;
   readonly stream: Record<ReadMethod, (options: KeyReadOptions) => Promise<unknown>>;
+  /** Only if the key is read through a typed log. */
+  readonly addData?: JobRecords["addData"];
 }
 
 export interface SeenKey extends KeyPlace {

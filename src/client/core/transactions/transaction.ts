@@ -33,12 +33,17 @@ export interface Transaction {
   /**
    * Returns the newest record of a key, or undefined, as `log.stream(key).last()` does.
    *
-   * @throws ProglogError `invalid-request` if the transaction has already written the key;
-   *   `invalid-value` if the record doesn't fit the log's schema; the errors of a read.
+   * If the transaction has written the key, it returns that record without asking a server. Its
+   * `offset` and `timestampMs` throw `invalid-request` until the transaction has committed.
+   *
+   * @throws ProglogError `invalid-value` if the record doesn't fit the log's schema; the errors of
+   *   a read.
    */
   last<Last>(log: { stream(key: string): { last(): Promise<Last> } }, key: string): Promise<Last>;
   /**
-   * Returns all records of a key, as `log.stream(key).read()` does.
+   * Returns all records of a key, as `log.stream(key).read()` does, followed by those that the
+   * transaction has written so far. If it has written any, `lastOffset` throws `invalid-request`
+   * until the transaction has committed.
    *
    * @throws the errors of `last`.
    */

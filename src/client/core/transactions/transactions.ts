@@ -28,6 +28,7 @@ import type { Result } from "./draft.js";
 import { Input } from "./input.js";
 import { conflictAt, ReadSet } from "./read-set.js";
 import type { SeenKey } from "./read-set.js";
+import { StrayWriteWatch, warnOfStrayWrite, watchedTransactionsMax } from "./stray-writes.js";
 import type { Transaction, TransactionTerms } from "./transaction.js";
 
 type Options = TransactionTerms<{ readonly offset: number }>;
@@ -44,6 +45,7 @@ export class Transactions<Records extends Sized> {
   readonly #client: LogLookup;
   readonly #atomic: AtomicProducer<Records>;
   readonly #workload = new Workload();
+  #count = 0;
 
   /** @param client The default log, whose `ready()` is the client's. */
   constructor(client: LogLookup, atomic: AtomicProducer<Records>) {
@@ -54,6 +56,8 @@ export class Transactions<Records extends Sized> {
   async run<T>(fn: Body<T>, options: Options): Promise<T> {
     const { calls, readiness } = this.#client;
     const { after } = Object(options) as Options;
+    warnOfStrayWrite(calls, "transaction");
+    const watch = ++this.#count <= watchedTransactionsMax ? new StrayWriteWatch(calls) : undefined;
     let value: T | undefined;
     // Bad input counts as a failed result for `after`, so it's checked in here.
     const inTurn = async (step?: PendingStep): Promise<true | undefined> => {
@@ -63,7 +67,7 @@ export class Transactions<Records extends Sized> {
       const loop = step?.turn?.moves.workload;
       const [workload, weight] = loop ? [loop, commitWeight] : [this.#workload, sideBySideWeight];
       workload.add(weight, readiness);
-      value = await call.run(fn).finally(() => workload.remove(weight));
+      value = await call.run(fn, watch).finally(() => workload.remove(weight));
       // Without an append, the worker must keep the job until the leader knows that it's done.
       return call.hasAppended || loop !== undefined ? true : undefined;
     };
@@ -114,7 +118,7 @@ class TransactionCall<Records extends Sized> {
     this.#open = calls.begin(options.signal);
   }
 
-  async run<T>(fn: Body<T>): Promise<T> {
+  async run<T>(fn: Body<T>, watch: StrayWriteWatch | undefined): Promise<T> {
     const { clock, random } = this.#calls.parts;
     const { signal } = this.#open;
     const timeoutMs = this.#timeoutMs;
@@ -127,7 +131,7 @@ class TransactionCall<Records extends Sized> {
         this.#draft = draft;
         this.#runs += 1;
         // Not attended: simulated time must stand still while the function does real I/O.
-        const result = await beforeChange(unlessAborted(draft.fill(fn), signal));
+        const result = await beforeChange(unlessAborted(draft.fill(fn, watch), signal));
         this.#conflict = await this.#settle(draft, result);
         if (this.#conflict === undefined) {
           if ("error" in result) throw result.error;
@@ -146,6 +150,8 @@ class TransactionCall<Records extends Sized> {
         this.#stuckAtMs = dueMs + Math.max(lastTryMs, timeoutMs / 2);
       }
     } finally {
+      // The function may never end.
+      watch?.end();
       this.#unlock();
       timer.cancel();
       this.#open.end();
@@ -167,8 +173,8 @@ class TransactionCall<Records extends Sized> {
     const timeoutMs = Math.max(Math.min(this.#timeoutMs, lastTryMs), leftMs);
     const options = { signal: this.#callerSignal, timeoutMs };
     try {
-      if (draft.hasWrites) await this.#atomic.commit(parts, options, this.#input?.step);
-      else await this.#input?.finish(options);
+      if (!draft.hasWrites) await this.#input?.finish(options);
+      else draft.own.committed(await this.#atomic.commit(parts, options, this.#input?.step));
       this.hasAppended = draft.hasWrites;
       return undefined;
     } catch (error) {

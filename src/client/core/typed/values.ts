@@ -76,10 +76,10 @@ export class Values<Input, Output> {
     return value;
   }
 
-  /** @throws ProglogError `invalid-value`, with the field `offset`. */
-  decode(record: { readonly offset: number; json(): unknown }): Output {
+  /** @throws ProglogError `invalid-value`, with the field `offset` if the record is stored. */
+  decode(record: { readonly offset: number | undefined; json(): unknown }): Output {
     const { offset } = record;
-    const detail = `The value at offset ${String(offset)} isn't JSON.`;
+    const detail = `${subjectAt(offset)} isn't JSON.`;
     return this.#check(
       this.#attempt(() => record.json(), detail, offset),
       offset,
@@ -89,7 +89,7 @@ export class Values<Input, Output> {
   #check(value: unknown, offset?: number): Output {
     if (this.#schema === undefined) return value as Output;
     const { "~standard": standard } = this.#schema;
-    const which = offset === undefined ? "The value" : `The value at offset ${String(offset)}`;
+    const which = subjectAt(offset);
     const result = this.#attempt(
       () => standard.validate(value),
       `${which} broke the schema.`,
@@ -118,6 +118,10 @@ export class Values<Input, Output> {
     const read = offset === undefined ? {} : { outcome: null, fields: { offset } };
     return errorIn(new ProglogError("invalid-value", detail, { ...read, cause }), this.context);
   }
+}
+
+function subjectAt(offset: number | undefined): string {
+  return offset === undefined ? "The value" : `The value at offset ${offset}`;
 }
 
 function textOf({ message, path = [] }: Issue): string {

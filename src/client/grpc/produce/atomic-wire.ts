@@ -2,11 +2,12 @@
  * Encodes and sends the atomic appends of a client over gRPC.
  * core/atomic/atomic-producer.ts decides about further tries.
  */
-import { encodeRecords } from "../../../common/record.js";
+import { decodeFrom, encodeRecords } from "../../../common/record.js";
 import type { AtomicWire } from "../../core/atomic/atomic-producer.js";
 import { CursorRecord } from "../../core/cursors/cursor-record.js";
 import { withDelay } from "../../core/queues/delay.js";
 import type { ResolvedOptions } from "../options.js";
+import { ConsumedRecord } from "../record.js";
 import { AtomicRequests } from "./atomic-requests.js";
 import type { LinkParts } from "./producer-link.js";
 import { contentOfInput } from "./producer.js";
@@ -20,6 +21,11 @@ export function atomicOverGrpc(
     encode(inputs, delay) {
       const records = encodeRecords(withDelay(inputs.map(contentOfInput), delay, clock));
       return { records, piece: records };
+    },
+    decode(piece) {
+      // The program may change the value that it gets.
+      const records = Buffer.from(piece as Uint8Array);
+      return new ConsumedRecord(decodeFrom({ offset: 0, timestampMs: 0, count: 1, records }, 0, 0));
     },
     join: (pieces) => Buffer.concat(pieces as Uint8Array[]),
     send: async (...asked) => requests.send(...asked),

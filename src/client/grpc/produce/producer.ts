@@ -23,6 +23,7 @@ import { checkInteger, termNames } from "../../core/options/append-options.js";
 import type { AfterStep, AppendTerms } from "../../core/options/append-options.js";
 import { noOptions, refuseUnknownOptions } from "../../core/options/known-options.js";
 import { inputOf, warnOfLoss } from "../../core/options/record-input.js";
+import { warnOfStrayWrite } from "../../core/transactions/stray-writes.js";
 import { warnOfUndefined } from "../../core/options/undefined-options.js";
 import { withDelay } from "../../core/queues/delay.js";
 import { SharedBuffer } from "../../core/shared-buffer.js";
@@ -257,6 +258,7 @@ export class Producer implements AsyncDisposable {
     toResult: (receipt: BatchReceipt) => Result,
   ): Promise<Result> {
     warnOfUndefined(this.#calls, "append", options, this.#parts.log.context);
+    warnOfStrayWrite(this.#calls, "append", this.#parts.log.context);
     const { after } = Object(options) as AppendOptions;
     if (after === undefined) return this.#send(contents(), options, toResult);
     const send = async (move: Promise<AfterStep>): Promise<BatchReceipt> =>

@@ -100,7 +100,6 @@ describe.each(["Client", "HttpClient"])("%s", (kind) => {
     const { client, a, b, name, numbers } = await start();
     const { a: foreign } = await start();
     const mistakes: Record<string, (tx: Transaction) => unknown> = {
-      "already written": async (tx) => tx.last(numbers, key),
       "no option w": (tx) => tx.produce(a, "x", { w: 2 } as never),
       "no option unique": (tx) => tx.add(b.queue("q"), "x", { key, unique: true } as never),
       priorities: (tx) => tx.add(b.queue("q"), "x", { priority: "high" }),

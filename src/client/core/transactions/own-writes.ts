@@ -1,0 +1,114 @@
+/**
+ * The records that one run of a transaction has written, as its own later reads see them.
+ *
+ * Invariants: each read decodes the bytes that the commit sends, so it shares no object with the
+ * write or with another read. Only the commit assigns offsets and a time. Until then, these fields
+ * throw, because a placeholder could end up in another record (ADR-0110).
+ */
+import type { AtomicReceipt } from "../../../common/api/atomic.js";
+import { present } from "../../../common/assert.js";
+import { ProglogError } from "../../../common/errors.js";
+import type { AtomicWire } from "../atomic/atomic-producer.js";
+import { errorIn } from "../error-context.js";
+import type { KeyState } from "../keys/key-stream.js";
+import { tellsOfErasure } from "../keys/markers.js";
+import { idOf } from "./read-set.js";
+import type { KeyPlace } from "./read-set.js";
+
+type Place = Pick<KeyPlace, "lookup" | "key">;
+
+/** A buffered record with a key. */
+export interface OwnWrite {
+  /** The encoded record. */
+  readonly piece: unknown;
+  /** The position of its log among the parts of the commit. */
+  readonly part: number;
+  /** Its position in that part. */
+  readonly nth: number;
+}
+
+export class OwnWrites {
+  readonly #wire: Pick<AtomicWire<unknown>, "decode">;
+  readonly #byKey = new Map<string, OwnWrite[]>();
+  /** For each field that waits for the commit, a function that makes it an ordinary one. */
+  readonly #settlers: ((receipt: AtomicReceipt) => void)[] = [];
+
+  constructor(wire: Pick<AtomicWire<unknown>, "decode">) {
+    this.#wire = wire;
+  }
+
+  add(place: Place, write: OwnWrite): void {
+    const writes = this.#byKey.get(idOf(place)) ?? [];
+    this.#byKey.set(idOf(place), writes);
+    writes.push(write);
+  }
+
+  /** The writes of a key so far, oldest first. */
+  of(place: Place): readonly OwnWrite[] {
+    return this.#byKey.get(idOf(place))?.slice() ?? [];
+  }
+
+  /** Returns the key's newest write as a record. @throws ProglogError `invalid-value` */
+  last(place: KeyPlace): object | undefined {
+    const writes = this.#byKey.get(idOf(place)) ?? [];
+    for (let at = writes.length - 1; at >= 0; at -= 1) {
+      const record = this.#recordOf(place, present(writes[at], "an index is in its list"));
+      if (record !== undefined) return record;
+    }
+    return undefined;
+  }
+
+  /** Adds writes to the stored records of their key. @throws ProglogError `invalid-value` */
+  after(stored: KeyState<object>, place: KeyPlace, writes: readonly OwnWrite[]): KeyState<object> {
+    const newest = writes.at(-1);
+    if (newest === undefined) return stored;
+    const own = writes.flatMap((write) => this.#recordOf(place, write) ?? []);
+    const state = { records: [...stored.records, ...own], lastOffset: null };
+    this.#defer(state, "lastOffset", place, (receipt) => offsetIn(receipt, newest));
+    return state;
+  }
+
+  /** Fills in the offsets and times of all records that reads have returned. */
+  committed(receipt: AtomicReceipt): void {
+    for (const settle of this.#settlers) settle(receipt);
+  }
+
+  /** Undefined for the copy of an erasure's tombstone, which typed reads skip. */
+  #recordOf(place: KeyPlace, write: OwnWrite): object | undefined {
+    const record = this.#wire.decode(write.piece);
+    if (place.addData !== undefined && tellsOfErasure(record)) return undefined;
+    // An error of the schema must not name an offset.
+    place.addData?.(Object.assign(record, { offset: undefined }) as never);
+    this.#defer(record, "offset", place, (receipt) => offsetIn(receipt, write));
+    this.#defer(record, "timestampMs", place, ({ timestampMs }) => timestampMs);
+    return record;
+  }
+
+  /** Makes a field throw until the commit. Meanwhile it isn't enumerable, so loggers skip it. */
+  #defer(
+    target: object,
+    name: string,
+    { lookup, key }: Place,
+    valueIn: (receipt: AtomicReceipt) => number,
+  ): void {
+    let value: number | undefined;
+    const get = (): number => {
+      if (value !== undefined) return value;
+      const why = `${name} isn't known until the run that wrote the record has committed.`;
+      const remedy = "Return the result of the read from the function, and use it afterwards.";
+      const fields = { key };
+      const error = new ProglogError("invalid-request", `The field ${why} ${remedy}`, { fields });
+      throw errorIn(error, lookup.context);
+    };
+    Object.defineProperty(target, name, { get, enumerable: false });
+    this.#settlers.push((receipt) => {
+      value = valueIn(receipt);
+      // If the program has frozen the object, this does nothing, and the getter has the value.
+      Reflect.defineProperty(target, name, { value, enumerable: true, writable: true });
+    });
+  }
+}
+
+function offsetIn({ results }: AtomicReceipt, { part, nth }: OwnWrite): number {
+  return present(results[part]?.offset ?? undefined, "a part with records has an offset") + nth;
+}

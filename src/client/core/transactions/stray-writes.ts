@@ -1,0 +1,114 @@
+/**
+ * Warns of a stray write: an append, job or transaction that a transaction's function starts
+ * through the client instead of through `tx`. It commits on its own, and again in each run.
+ *
+ * Only `AsyncLocalStorage` can tell such a write from one beside the function. On Node.js 20, it
+ * slows down every promise of the process. So there is one instance, which is enabled only while a
+ * watched function runs, and a client watches only its first transactions (ADR-0110).
+ */
+import type { Calls } from "../calls.js";
+import { messageIn } from "../error-context.js";
+import type { Context } from "../error-context.js";
+import { warnOnce } from "../options/undefined-options.js";
+
+/** How many transactions each client watches. */
+export const watchedTransactionsMax = 1000;
+
+/** One run of a watched function. */
+interface Run {
+  readonly calls: Calls;
+}
+
+/** An `AsyncLocalStorage` with the runs that have led to the current code, of any clients. */
+interface Storage {
+  run<T>(runs: readonly Run[], work: () => T): T;
+  getStore(): readonly Run[] | undefined;
+  disable(): void;
+}
+
+interface StorageModule {
+  readonly AsyncLocalStorage?: new () => Storage;
+}
+
+interface Platform extends StorageModule {
+  readonly process?: {
+    readonly getBuiltinModule?: (name: "node:async_hooks") => StorageModule | undefined;
+  };
+}
+
+const running = new Set<Run>();
+let storage: Storage | undefined;
+
+/** An import would keep browsers from loading the client. */
+function newStorage(): Storage | undefined {
+  const platform = globalThis as Platform;
+  try {
+    const { AsyncLocalStorage } =
+      platform.process?.getBuiltinModule?.("node:async_hooks") ?? platform;
+    return AsyncLocalStorage && new AsyncLocalStorage();
+  } catch {
+    // Edge runtimes have stand-ins that throw.
+    return undefined;
+  }
+}
+
+function enclosingRuns(): Run[] {
+  return storage?.getStore()?.filter((run) => running.has(run)) ?? [];
+}
+
+/** Watches the runs of one transaction, one at a time. */
+export class StrayWriteWatch {
+  readonly #calls: Calls;
+  #run: Run | undefined;
+
+  constructor(calls: Calls) {
+    this.#calls = calls;
+  }
+
+  /** Calls the function. Its writes count as stray until `end()`. */
+  start<T>(fn: () => T): T {
+    storage ??= newStorage();
+    if (storage === undefined) return fn();
+    this.#run = { calls: this.#calls };
+    running.add(this.#run);
+    return storage.run([...enclosingRuns(), this.#run], fn);
+  }
+
+  end(): void {
+    if (this.#run === undefined || !running.delete(this.#run) || running.size > 0) return;
+    try {
+      storage?.disable();
+    } catch {
+      // workerd doesn't implement this method.
+    }
+  }
+}
+
+/** Runs work that belongs to no transaction, even if a transaction's function has set it off. */
+export function outsideTransactions(work: () => void): void {
+  if (running.size === 0) work();
+  else storage?.run([], work);
+}
+
+const problems = {
+  append: [
+    "A transaction's function has appended a record or added a job without tx.",
+    "Use tx.produce() or tx.add() instead.",
+  ],
+  transaction: [
+    "A transaction's function has started another transaction.",
+    "Pass tx to the inner function instead.",
+  ],
+} as const;
+
+/** Warns once for each client if one of its transactions' functions has led to this write. */
+export function warnOfStrayWrite(
+  calls: Calls,
+  kind: keyof typeof problems,
+  context: Context = {},
+): void {
+  if (running.size === 0 || !enclosingRuns().some((run) => run.calls === calls)) return;
+  const [what, remedy] = problems[kind];
+  const effect = "That call commits on its own, and again if the function is retried.";
+  warnOnce(calls, messageIn(`${what} ${effect} ${remedy}`, context), "stray write");
+}
