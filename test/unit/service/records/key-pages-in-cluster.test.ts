@@ -3,6 +3,7 @@ import { describe, expect, test } from "vitest";
 
 import { present } from "../../../../src/common/assert.js";
 import type { RecordPage } from "../../../../src/service/records/key-pages.js";
+import type { ReplicatedLog } from "../../../../src/service/records/replicated-log.js";
 import { segmentPath } from "../../../../src/storage/commit-log/segment.js";
 import type { TestNode } from "../../../../src/testing/index.js";
 import { startCold } from "../bucket/cold-world.js";
@@ -11,7 +12,7 @@ import { coreOf, diskOf, start } from "../cleaning/world.js";
 type World = Pick<Awaited<ReturnType<typeof start>>, "cluster" | "id" | "run">;
 
 function logOf({ cluster, id }: World, node: TestNode | undefined = cluster.leader()) {
-  return coreOf(node).logs.records(id);
+  return coreOf(node).logs.records(id) as ReplicatedLog;
 }
 
 /** A page as `offset:key`, followed by its `next`. */
