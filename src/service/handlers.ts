@@ -7,6 +7,7 @@
  */
 import { logsOfAtomic } from "../common/api/atomic.js";
 import { requireAdded } from "../common/api/cluster-change.js";
+import { ownLevel } from "../common/api/levels.js";
 import { sendUnlessOlder } from "../common/api/older-servers.js";
 import { eventsIn, operations } from "../common/api/operations.js";
 import type { Call, In, Listing, Name, Out } from "../common/api/operations.js";
@@ -116,7 +117,8 @@ const nothing = (): undefined => undefined;
 
 const handlers: Handlers<NodeServices> = {
   ...sharedHandlers,
-  takeTicket: async ({ tickets }, { log }) => Promise.resolve({ ticket: tickets.take(log) }),
+  takeTicket: async ({ tickets }, { log }) =>
+    Promise.resolve({ ticket: tickets.take(log), level: ownLevel }),
   async findLog(services, request, context) {
     await services.catchUp.beforeLookup();
     return sharedHandlers.findLog(services, request, context);

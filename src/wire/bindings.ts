@@ -7,6 +7,7 @@
  */
 import { requireAdded } from "../common/api/cluster-change.js";
 import { parseExplanation, parseStatus } from "../common/api/cluster-status.js";
+import { lowered } from "../common/api/levels.js";
 import { ticketOf } from "../common/api/operations.js";
 import type { In, Name, Out } from "../common/api/operations.js";
 import { ProglogError } from "../common/errors.js";
@@ -102,7 +103,15 @@ const asJson = (answer: unknown): { json: string } => ({ json: JSON.stringify(an
 
 /** The binding of each operation. */
 export const bindings: { readonly [N in Name]: Binding<In<N>, Out<N>> } = {
-  takeTicket: bind(log.takeTicket, [same, same], [same, same]),
+  takeTicket: bind(
+    log.takeTicket,
+    [same, same],
+    [
+      same,
+      // Every hop decodes the answer, and so lowers the level to its own.
+      ({ ticket, level }) => ({ ticket, level: lowered(level) }),
+    ],
+  ),
   findLog: bind(
     log.getLog,
     [(asked) => ({ name: asked.log }), ({ name }) => ({ log: name })],

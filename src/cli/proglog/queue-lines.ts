@@ -10,9 +10,10 @@ import type { JobError } from "../../common/api/job-error.js";
 import { errorSummary } from "../../common/api/job-error.js";
 import type { JobEvent } from "../../common/api/job-events.js";
 import type { JobStateName, JobStatus, ListedJob, QueueStatus } from "../../common/api/queues.js";
-import { jobStates, newerQueueDefaults } from "../../common/api/queues.js";
+import { jobStates } from "../../common/api/queues.js";
 import { recordJson, timestampText } from "../../http/response/representation.js";
 import { counted } from "../../service/explain/types.js";
+import { settingLines } from "./queue-flags.js";
 import { logRecordOf } from "./records/consume.js";
 import { tableLines } from "./table.js";
 
@@ -36,9 +37,8 @@ export function queueLines(queues: readonly QueueStatus[]): string[] {
   return tableLines([titles.map((one) => one.toUpperCase()), ...rows]);
 }
 
-/** The settings have the names of their flags. */
+/** What `queues show` prints. */
 export function statusLines(queue: QueueStatus): string[] {
-  const { only, activeMax, startsMax, startsPerMs } = { ...newerQueueDefaults, ...queue };
   return tableLines([
     ["queue", `${queue.name} of the log ${queue.log}${queue.paused ? ", paused" : ""}`],
     ["paused", queue.paused ? "yes" : "no"],
@@ -46,18 +46,7 @@ export function statusLines(queue: QueueStatus): string[] {
     ...(queue.erased === undefined ? [] : [["erased", `${queue.erased} of the skipped jobs`]]),
     ...(queue.counting ? [["counts", "not final; some delayed jobs still count as waiting"]] : []),
     ["oldest", ageOf(queue)],
-    ["attempts", String(queue.attempts)],
-    ["backoff", formatDuration(queue.backoffMs)],
-    ["backoff-max", formatDuration(queue.backoffMsMax)],
-    ["lease", formatDuration(queue.leaseMs)],
-    ["keep-dead", formatDuration(queue.deadMs)],
-    ["order", queue.order],
-    ["only", only],
-    ["active-max", activeMax === 0 ? "no limit" : String(activeMax)],
-    ["starts-max", startsMax === 0 ? "no limit" : String(startsMax)],
-    ["starts-per", formatDuration(startsPerMs)],
-    ["priorities", queue.priorities === true ? "yes" : "no"],
-    ["events", queue.events ?? "off"],
+    ...settingLines(queue),
     ...(queue.workers.length === 0 ? [["workers", "none"]] : []),
     ...queue.workers.map(({ name, active }) => ["worker", `${name}, ${active} active`]),
   ]);

@@ -7,8 +7,9 @@ import type { Argv, Options } from "yargs";
 
 import { UsageError } from "../../common/usage-error.js";
 import type { ClientLog } from "../../client/grpc/client-log.js";
-import type { QueueSettings, QueueStatus, RangeName } from "../../common/api/queues.js";
-import { newerQueueDefaults, queueRanges } from "../../common/api/queues.js";
+import type { QueueStatus } from "../../common/api/queues.js";
+import { newerQueueDefaults } from "../../common/api/queue-settings.js";
+import { queueRanges } from "../../common/api/queues.js";
 import { ProglogError } from "../../common/errors.js";
 import { counted } from "../../service/explain/types.js";
 import type { SplitArguments } from "../proglog-node/node-flags.js";
@@ -35,21 +36,11 @@ import {
   queueLines,
   statusLines,
 } from "./queue-lines.js";
+import { queueSettingFlags, settingsOf } from "./queue-flags.js";
 import { planWork, workFlags } from "./work/work.js";
 
 const settingFlags = {
-  attempts: { ...textFlag, describe: "set: maximum attempts per job" },
-  backoff: { ...textFlag, describe: "set: initial retry delay, such as 1s" },
-  "backoff-max": { ...textFlag, describe: "set: maximum retry delay, such as 10m" },
-  lease: { ...textFlag, describe: "set: how long an unresponsive worker keeps a job" },
-  "keep-dead": { ...textFlag, describe: "set: retention of dead jobs, such as 14d" },
-  order: { ...textFlag, describe: "set: key or none" },
-  only: { ...textFlag, describe: "set: all, or newest job of a key" },
-  priorities: { boolean: true, describe: "set: start urgent jobs first" },
-  "active-max": { ...textFlag, describe: "set: global concurrency; 0 is no limit" },
-  "starts-max": { ...textFlag, describe: "set: rate limit, in jobs per period; 0 is no limit" },
-  "starts-per": { ...textFlag, describe: "set: the period of --starts-max, such as 1s" },
-  events: { ...textFlag, describe: "set: log for events; --no-events: none" },
+  ...queueSettingFlags,
   from: { ...textFlag, describe: "set, if new: earliest, latest or an offset" },
 } as const;
 
@@ -224,27 +215,6 @@ function jobOf({ job, key }: SplitArguments, action: Action): number | undefined
 
 function offsetOf(flag: string, text: string): number {
   return integerOf({ [flag]: text }, flag, anyCount) ?? 0;
-}
-
-/** Only the settings that are given. @throws UsageError */
-function settingsOf(split: SplitArguments): Partial<QueueSettings> {
-  const countOf = (flag: string, range: RangeName): number | undefined =>
-    integerOf(split, flag, { min: queueRanges[range].minimum, max: queueRanges[range].maximum });
-  const settings = {
-    order: choiceOf(split, "order", ["key", "none"]),
-    only: choiceOf(split, "only", ["all", "newest"]),
-    priorities: "priorities" in split ? isOn(split, "priorities") : undefined,
-    events: split["events"] === false ? null : textOf(split, "events"),
-    attempts: countOf("attempts", "attempts"),
-    activeMax: countOf("active-max", "activeMax"),
-    startsMax: countOf("starts-max", "startsMax"),
-    startsPerMs: durationOf(split, "starts-per", queueRanges.startsPerMs),
-    backoffMs: durationOf(split, "backoff", queueRanges.backoffMs),
-    backoffMsMax: durationOf(split, "backoff-max", queueRanges.backoffMsMax),
-    leaseMs: durationOf(split, "lease", queueRanges.leaseMs),
-    deadMs: durationOf(split, "keep-dead", queueRanges.deadMs),
-  };
-  return Object.fromEntries(Object.entries(settings).filter(([, value]) => value !== undefined));
 }
 
 type Plan = ReturnType<typeof planOf>;

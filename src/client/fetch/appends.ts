@@ -4,6 +4,7 @@
  *
  * Invariant: once all calls have settled, no timer or request is left but that of a series.
  */
+import { withOptionalFields } from "../../common/api/release-probes.js";
 import { onAbort } from "../../common/abort.js";
 import { sleep } from "../../common/clock.js";
 import type { Clock } from "../../common/clock.js";
@@ -267,7 +268,8 @@ export class HttpAppends implements AppendTransport {
     const timeoutMs = Math.max(tryMsMax, unsureCount > 0 ? size / thinCharsPerMs : 0);
     const waitMs = copiesMs(Math.min(tryMsMax, deadlineMs - clock.now()));
     const [traceparent = null] = tracesOfCalls(batch.calls) ?? [];
-    const answer = await servers.withNewer(server, newerNames, async (isOld) => {
+    const { features } = servers;
+    const answer = await withOptionalFields({ features, server }, newerNames, async (isOld) => {
       const request = requestOf(batch, { timeoutMs: waitMs, isOld }, log);
       return servers.ask(
         server,

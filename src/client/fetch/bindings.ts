@@ -3,13 +3,11 @@
  * and its answer. docs/reference/http.md describes the routes.
  */
 import type { LogDescription } from "../../common/api/log-description.js";
-import { newerSettings } from "../../common/api/log-settings.js";
 import type { In, Out } from "../../common/api/operations.js";
 import type { InQueue, QueueStatus } from "../../common/api/queues.js";
-import { newerQueueDefaults } from "../../common/api/queues.js";
 import type { Schedule } from "../../common/api/schedules.js";
 import type { ClientName } from "../core/calls.js";
-import { hasCode, invalid } from "../core/errors.js";
+import { invalid } from "../core/errors.js";
 import type { LogLookup } from "../core/log-lookup.js";
 import { notOfNode } from "./errors.js";
 import { recordOf } from "./record.js";
@@ -32,18 +30,6 @@ interface Binding<N extends ClientName> {
 /** The fields and parameters that release 0.2.0 refuses. It has no queues at all. */
 export function newerNamesOf([, path]: Sent): readonly string[] {
   return /^\/logs\/[^/]+\/(queues|schedules)/.test(path) ? [] : ["logId", "from", "leaseMs"];
-}
-
-/**
- * True if an older release has refused a route or a field that it doesn't know. The client has
- * checked these fields, so a newer server wouldn't refuse them.
- */
-export function isOlderRefusal(error: unknown): boolean {
-  if (hasCode(error, "not-found") || hasCode(error, "method-not-allowed")) return true;
-  if (!hasCode(error, "invalid-request")) return false;
-  const { field } = error.fields;
-  if (field === "error") return true;
-  return [...Object.keys(newerQueueDefaults), ...newerSettings].some((name) => name === field);
 }
 
 const cursorRoutes = {

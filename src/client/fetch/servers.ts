@@ -8,7 +8,6 @@
 import { linkedAbort, withTimeout } from "../../common/abort.js";
 import { Features } from "../../common/api/features.js";
 import type { Clock } from "../../common/clock.js";
-import { ProglogError } from "../../common/errors.js";
 import { setSilenceTimer } from "../../common/silence.js";
 import { parseJson } from "../../common/text/parse-json.js";
 import { traceHeaders } from "../../common/traceparent.js";
@@ -59,9 +58,9 @@ export class HttpServers {
   readonly traceparent: TraceSource;
   readonly readTimes: ReadTimes;
   readonly position: KnownPosition;
+  readonly features: Features;
   readonly #urls: readonly string[];
   readonly #clock: Clock;
-  readonly #features: Features;
   /** By server: until when calls avoid it. */
   readonly #avoidedUntilMs = new Map<string, number>();
   /** Servers that have left a request without an answer, and have served none since. */
@@ -89,7 +88,7 @@ export class HttpServers {
     this.cluster = new OneCluster(this.#urls, fetch, { clock, warn });
     this.traceparent = traceparent;
     this.#clock = clock;
-    this.#features = new Features(clock);
+    this.features = new Features(clock);
     this.readTimes = new ReadTimes(clock);
     this.lookout = new Lookout({
       clock,
@@ -173,28 +172,6 @@ export class HttpServers {
   /** Makes `better` the current server, unless another call has already moved on from `server`. */
   leave(server: string, better: string): void {
     if (this.current === server) this.#at = this.#urls.indexOf(better);
-  }
-
-  /**
-   * Makes a request with fields or parameters that release 0.2.0 doesn't know. If the server
-   * refuses one of them, it has done nothing, and gets the request again without them.
-   *
-   * @param names The names of these fields and parameters.
-   */
-  async withNewer<T>(
-    server: string,
-    names: readonly string[],
-    send: (isOld: boolean) => Promise<T>,
-  ): Promise<T> {
-    if (!this.#features.has("newerFields", server)) return send(true);
-    try {
-      return await send(false);
-    } catch (error) {
-      const isRefused = error instanceof ProglogError && error.code === "invalid-request";
-      if (!isRefused || !names.some((name) => name === error.fields["field"])) throw error;
-      this.#features.refused("newerFields", server);
-      return send(true);
-    }
   }
 
   /**

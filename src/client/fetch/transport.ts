@@ -2,9 +2,10 @@
  * Carries the unary calls of a client through `fetch`. Every call starts at the client's current
  * server, and moves on after a failure that another server may not have.
  */
-import { isNewer, olderServerError } from "../../common/api/older-servers.js";
+import { isOlderHttpRefusal, olderServerError } from "../../common/api/older-servers.js";
 import type { In, Out } from "../../common/api/operations.js";
 import { operations, ticketOf, waitMsOf } from "../../common/api/operations.js";
+import { withOptionalFields } from "../../common/api/release-probes.js";
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import type { Random } from "../../common/random.js";
@@ -14,7 +15,7 @@ import { hasCode } from "../core/errors.js";
 import type { Consistency } from "../core/options/read-options.js";
 import { readRules, withRetries } from "../core/retries.js";
 import type { Deadline, Route, Try } from "../core/retries.js";
-import { bindings, isOlderRefusal, logPath, newerNamesOf, requestOf } from "./bindings.js";
+import { bindings, logPath, newerNamesOf, requestOf } from "./bindings.js";
 import { asError, isKeptOut, notOfNode } from "./errors.js";
 import { overdueMs } from "./lookout.js";
 import { toJson } from "./servers.js";
@@ -79,8 +80,11 @@ export class FetchTransport implements Transport {
     const patienceMs = isWatched ? Math.min(waitMs, this.idleMs) + overdueMs : undefined;
     const limits = { ...one, patienceMs, heldMs: waitMs };
     try {
-      return await servers.withNewer(to, newerNamesOf(sent), async (isOld) =>
-        servers.ask(to, { ...requestOf(sent, isOld, ticketOf(asked)), ...limits }, read),
+      return await withOptionalFields(
+        { features: servers.features, server: to },
+        newerNamesOf(sent),
+        async (isOld) =>
+          servers.ask(to, { ...requestOf(sent, isOld, ticketOf(asked)), ...limits }, read),
       );
     } catch (thrown) {
       if (isOptional === true && isKeptOut(thrown)) {
@@ -88,7 +92,7 @@ export class FetchTransport implements Transport {
           cause: thrown,
         });
       }
-      if (isNewer(name, asked) && isOlderRefusal(thrown)) throw olderServerError(thrown);
+      if (isOlderHttpRefusal(name, asked, thrown)) throw olderServerError(thrown);
       const error = asError(thrown, operations[name].kind === "read" ? null : "unknown");
       if (operations[name].kind === "read" || error.outcome !== "unknown") throw error;
       const detail = `The change may or may not have been made: ${error.message}`;

@@ -6,11 +6,12 @@
  * only if every member supports keys. So if one node says that the index is on, all members support
  * keys. Named logs need no check, because a node that supports named logs also supports keys.
  */
+import { keepsKeys } from "../../common/api/release-probes.js";
 import { ProglogError } from "../../common/errors.js";
 import { endOf } from "./consume/log-reads.js";
 import type { LogReads } from "./consume/log-reads.js";
-import type { CallLimits, ClientChannels, NodeCalls } from "./node-calls.js";
-import { hasCode, notApplied } from "../core/errors.js";
+import type { ClientChannels } from "./node-calls.js";
+import { notApplied } from "../core/errors.js";
 import type { Deadline } from "../core/retries.js";
 
 export class KeysCheck {
@@ -32,9 +33,13 @@ export class KeysCheck {
   /** @throws ProglogError `keys-not-kept` and those of a read; the signal's reason. */
   async pass(limits: Deadline): Promise<void> {
     if (this.#isPassed) return;
-    const keeps = await this.#reads.ask(limits, async ({ address }, tryLimits) =>
-      keepsKeys(this.#channels.to(address), tryLimits),
-    );
+    const keeps = await this.#reads.ask(limits, async ({ address }, one) => {
+      const node = this.#channels.to(address);
+      return keepsKeys(
+        async () => node.call("findLog", { log: "default" }, one),
+        async () => endOf(node, { consistency: "linearizable" }, one),
+      );
+    });
     if (!keeps) {
       const detail = "The default log keeps no index by key. Its setting `keys` turns it on.";
       throw new ProglogError("keys-not-kept", detail);
@@ -53,23 +58,5 @@ export async function passBeforeAppend(check: KeysCheck, limits: Deadline): Prom
     await check.pass(limits);
   } catch (cause) {
     throw notApplied(cause);
-  }
-}
-
-async function keepsKeys(node: NodeCalls, limits: CallLimits): Promise<boolean> {
-  if (await saysKeys(node, limits)) return true;
-  // The node may not have heard yet that the index was turned on. The node is up to date once the
-  // leader has confirmed where the log ends.
-  await endOf(node, { consistency: "linearizable" }, limits);
-  return saysKeys(node, limits);
-}
-
-async function saysKeys(node: NodeCalls, limits: CallLimits): Promise<boolean> {
-  try {
-    return (await node.call("findLog", { log: "default" }, limits)).keys === true;
-  } catch (error) {
-    // Release 0.1.0 doesn't have this call.
-    if (hasCode(error, "not-found")) return false;
-    throw error;
   }
 }

@@ -5,7 +5,7 @@
  * which saves a hop and knows the newest state. It follows the hint if a node names another leader.
  */
 import { linkedAbort } from "../../common/abort.js";
-import { isNewer, sendUnlessOlder } from "../../common/api/older-servers.js";
+import { sendUnlessOlder } from "../../common/api/older-servers.js";
 import type { In, Limits, Out } from "../../common/api/operations.js";
 import { operations, waitMsOf } from "../../common/api/operations.js";
 import { ProglogError } from "../../common/errors.js";
@@ -118,7 +118,9 @@ export class GrpcTransport implements Transport {
   ): Promise<Out<N>> {
     const node = this.#nodeAt(to);
     if (name === "takeTicket") return node.call(name, request, one).catch(missingIfKeptOut);
-    if (!isNewer(name, request)) return node.call(name, request, one);
+    if (typeof operations[name].needs !== "function")
+      return sendUnlessOlder(name, request, (...asked) => node.call(...asked, one));
+    // The question for the server's level shares the time of this try.
     const { clock } = this.#reads.parts;
     const untilMs = clock.now() + one.timeoutMs;
     return sendUnlessOlder(name, request, async (...asked) =>

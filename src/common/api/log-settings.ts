@@ -13,20 +13,22 @@ export type GivenSettings = { readonly [Name in SettingName]?: NonNullable<LogSe
 interface SettingRow {
   /** A limit of 0 is no limit, whereas a duration of 0 is a value like any other. */
   readonly kind: "switch" | "sizeLimit" | "ageLimit" | "duration";
+  /** The first level of servers that knows it (levels.ts). */
+  readonly since: number;
   /** The first disk format that stores it. */
   readonly format: number;
 }
 
 /** Add rows at the end: nodes of different releases compare texts in this order (`stampOf`). */
 export const logSettings = {
-  retentionBytes: { kind: "sizeLimit", format: formatFor.logs },
-  retentionMs: { kind: "ageLimit", format: formatFor.logs },
-  keys: { kind: "switch", format: formatFor.logs },
-  compact: { kind: "switch", format: formatFor.holes },
-  compactAfterMs: { kind: "duration", format: formatFor.holes },
-  tombstoneMs: { kind: "duration", format: formatFor.holes },
-  localBytes: { kind: "sizeLimit", format: formatFor.bucket },
-  localMs: { kind: "ageLimit", format: formatFor.bucket },
+  retentionBytes: { kind: "sizeLimit", since: 2, format: formatFor.logs },
+  retentionMs: { kind: "ageLimit", since: 2, format: formatFor.logs },
+  keys: { kind: "switch", since: 2, format: formatFor.logs },
+  compact: { kind: "switch", since: 4, format: formatFor.holes },
+  compactAfterMs: { kind: "duration", since: 4, format: formatFor.holes },
+  tombstoneMs: { kind: "duration", since: 4, format: formatFor.holes },
+  localBytes: { kind: "sizeLimit", since: 4, format: formatFor.bucket },
+  localMs: { kind: "ageLimit", since: 4, format: formatFor.bucket },
 } as const satisfies Record<SettingName, SettingRow>;
 
 type NamesWith<Row> = {

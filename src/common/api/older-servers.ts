@@ -1,23 +1,44 @@
 /**
- * Keeps what is new in release 0.4.0 away from older servers. Clients, gateways and relaying nodes
- * each check their next hop, so the whole way to the leader is checked.
+ * Keeps a request away from servers below the level that it needs (ADR-0108). Clients, gateways and
+ * relaying nodes each check their next hop, so the whole way to the leader is checked.
  *
- * Invariant: a newer request that meets an older server changes nothing, and fails with
- * `unsafe-change`.
+ * A server refuses a call that it lacks, and over HTTP also a field. Over gRPC it ignores unknown
+ * fields, so it's asked for its level first. The answer is never remembered, because the next
+ * request may reach another server at the same address.
+ *
+ * Invariant: a request that meets an older server changes nothing, and fails with `unsafe-change`.
  */
 import { ProglogError } from "../errors.js";
-import { eventsIn, operations } from "./operations.js";
+import { operations } from "./operations.js";
 import type { In, Name, Out } from "./operations.js";
-
-/** True if release 0.3.0 lacks the call, or a state or setting in it. */
-export function isNewer<N extends Name>(name: N, request: In<N>): boolean {
-  const { isNewer: rule = false } = operations[name];
-  return typeof rule === "function" ? rule(request) : rule;
-}
+import { lacksErrorState, lacksField, suitsUnreported, ticketLevel } from "./release-probes.js";
 
 export function olderServerError(cause?: unknown): ProglogError {
   const detail = "A node or gateway runs an older release, which lacks this feature. Upgrade it.";
   return new ProglogError("unsafe-change", detail, { retryable: false, cause });
+}
+
+/** True if the error says that the server lacks the call, or a part of the request. */
+export function isOlderRefusal(name: Name, error: unknown): boolean {
+  if (operations[name].needs === undefined || !(error instanceof ProglogError)) return false;
+  const lacksCall = error.code === "not-found" || error.code === "method-not-allowed";
+  return lacksCall || lacksErrorState(error);
+}
+
+/** The same for HTTP, whose servers also refuse unknown fields. */
+export function isOlderHttpRefusal<N extends Name>(
+  name: N,
+  request: In<N>,
+  error: unknown,
+): boolean {
+  return isOlderRefusal(name, error) || (fieldLevel(name, request) > 0 && lacksField(error));
+}
+
+/** The level that the fields of a request need; 0 if any server with the call knows them. */
+function fieldLevel<N extends Name>(name: N, request: In<N>): number {
+  const { needs } = operations[name];
+  const level = typeof needs === "function" ? needs(request) : 0;
+  return level >= ticketLevel ? level : 0;
 }
 
 /** Calls one server over gRPC. */
@@ -27,9 +48,7 @@ type Send<N extends Name> = <M extends N | "takeTicket" | "checkJobOptions">(
 ) => Promise<Out<M>>;
 
 /**
- * Makes a call over gRPC, where an older server ignores the fields that it doesn't know. So before
- * such fields are sent, the server must hand out a ticket. That works only if it's new, and its
- * leader is too.
+ * Makes a call over gRPC, unless a server on its way would ignore a part of it.
  *
  * @throws ProglogError `unsafe-change`; what `send` throws.
  */
@@ -38,27 +57,26 @@ export async function sendUnlessOlder<N extends Name>(
   request: In<N>,
   send: Send<N>,
 ): Promise<Out<N>> {
-  if (!isNewer(name, request)) return send(name, request);
-  const { isNewer: rule, kind, jobOptionsLog } = operations[name];
-  const log = jobOptionsLog?.(request);
+  const needs = fieldLevel(name, request);
   try {
-    if (rule !== true) await send("takeTicket", {}).catch(kind === "write" ? unsent : undefined);
-    const known = log === undefined ? log : await send("checkJobOptions", { log }).catch(unsent);
-    if (eventsIn(request) !== undefined && known?.hasEvents !== true) throw olderServerError();
+    if (needs > 0) {
+      const asking = requireLevel(request, needs, send);
+      await (operations[name].kind === "write" ? asking.catch(unsent) : asking);
+    }
     return await send(name, request);
   } catch (error) {
-    throw isUnknown(error) ? olderServerError(error) : error;
+    throw isOlderRefusal(name, error) ? olderServerError(error) : error;
   }
 }
 
-/** True if a server lacks the method, or the state that selects jobs by error (wire/queues.ts). */
-function isUnknown(error: unknown): boolean {
-  if (!(error instanceof ProglogError)) return false;
-  const { code, message } = error;
-  return (
-    code === "not-found" ||
-    (code === "invalid-request" && message.includes("state must be dead or"))
-  );
+/** The level comes with a ticket, which is relayed to the leader and changes nothing there. */
+async function requireLevel(request: In<Name>, needs: number, send: Send<never>): Promise<void> {
+  const { level } = await send("takeTicket", {});
+  const isEnough =
+    level === undefined
+      ? await suitsUnreported(request, needs, async (log) => send("checkJobOptions", { log }))
+      : level >= needs;
+  if (!isEnough) throw olderServerError();
 }
 
 /** Throws the error of a call that had to come before a change, as the error of that change. */

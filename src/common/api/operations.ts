@@ -26,8 +26,9 @@ import type {
 import type { HistoryPage, HistoryRequest } from "./job-events.js";
 import type { FoundResult, ResultRequest } from "./job-results.js";
 import type * as queue from "./queues.js";
-import { newerSettings } from "./log-settings.js";
-import { newerQueueDefaults } from "./queues.js";
+import { levelOf } from "./levels.js";
+import { logSettings } from "./log-settings.js";
+import { queueSettings } from "./queue-settings.js";
 import type { AcceptDamageRequest, DamageReport } from "./damage.js";
 import type * as removal from "./removal.js";
 import type * as schedule from "./schedules.js";
@@ -80,8 +81,11 @@ interface View {
  * caller must be allowed to use that log.
  */
 interface Shapes {
-  /** With `log`, the ticket also notes where that log ends. */
-  takeTicket: [{ readonly log?: string | undefined }, { readonly ticket: string }];
+  /** With `log`, the ticket also notes where that log ends. For `level`, see levels.ts. */
+  takeTicket: [
+    { readonly log?: string | undefined },
+    { readonly ticket: string; readonly level?: number | undefined },
+  ];
   findLog: [{ readonly log: string }, LogDescription];
   listLogs: [Partial<LogsRequest>, LogsPage];
   /** With `ifNew`, a log that exists keeps its settings. */
@@ -136,7 +140,7 @@ interface Shapes {
   listFinished: [queue.FinishedRequest, queue.FinishedPage];
   findResult: [ResultRequest, FoundResult];
   jobHistory: [HistoryRequest & Pick<Listing, "within">, HistoryPage];
-  /** Over gRPC, it also says whether all servers on the way know the setting `events`. */
+  /** Raises the disk format for the options of jobs. `hasEvents` is for release-probes.ts. */
   checkJobOptions: [{ readonly log: string }, { readonly hasEvents: boolean } | undefined];
   putSchedule: [schedule.PutScheduleRequest & Ticketed, schedule.PutSchedule];
   listSchedules: [schedule.SchedulesRequest, schedule.SchedulesPage];
@@ -187,11 +191,10 @@ export interface Operation<N extends Name = Name> {
   /** True if another member leads after the call. */
   readonly movesLeader?: true;
   /**
-   * True if release 0.3.0 lacks the call. A function if it lacks only a part (older-servers.ts).
+   * The level of the first servers that have the call (levels.ts). A function if later ones have
+   * added fields. Missing if all servers have the call, or if its callers can do without it.
    */
-  readonly isNewer?: true | ((request: In<N>) => boolean);
-  /** Names the log, if release 0.5.0 would ignore a part of the request (older-servers.ts). */
-  readonly jobOptionsLog?: (request: In<N>) => string | undefined;
+  readonly needs?: number | ((request: In<N>) => number);
   /** What the call counts towards a server's limit for the bytes of appends. */
   readonly appendBytes?: (request: In<N>) => number;
   /** How long the node may hold the call on purpose. Every time limit on the way grows by this. */
@@ -210,7 +213,7 @@ const write = { right: "write", at: "leader", kind: "write", repeat: "never" } a
 const leaderRead = { ...read, at: "leader", isSlow: true } as const;
 const ofWorker = { ...write, repeat: "safe", waitsForElection: true, isFrequent: true } as const;
 // Clients always send a producer or a key. Relays never repeat what may have been applied.
-const append = { ...write, repeat: "safe", isSlow: true, isNewer: true, isFrequent: true } as const;
+const append = { ...write, repeat: "safe", isSlow: true, needs: 5, isFrequent: true } as const;
 const admin = { ...write, right: "admin" } as const;
 /** The node that a Kafka client has asked checks the client's rights. */
 const forKafka = { ...write, right: "node", isSlow: true } as const;
@@ -219,65 +222,63 @@ const forKafka = { ...write, right: "node", isSlow: true } as const;
 export const operations: { readonly [N in Name]: Operation<N> } = {
   takeTicket: { ...read, at: "leader" },
   findLog: read,
-  listLogs: read,
-  putLog: { ...admin, repeat: "safe", isSlow: true, subject: theLog, isNewer: setsNewer },
-  deleteLog: { ...admin, subject: theLog },
-  acceptDamage: { ...admin, repeat: "safe", isSlow: true, isNewer: true, subject: theSearch },
-  compactLog: { ...admin, repeat: "safe", isSlow: true, isNewer: true, waitMs: askedWaitMs },
-  erase: { ...admin, repeat: "safe", isSlow: true, isNewer: true, subject: theKey },
-  listErasures: { ...leaderRead, right: "admin", isNewer: true, waitMs: askedWaitMs },
-  accessDigest: { ...read, right: "node", isNewer: true },
-  wipeState: { ...read, right: "node", isNewer: true },
-  bucketReport: { ...read, right: "node", isNewer: true },
-  bucketTask: { ...admin, repeat: "safe", isSlow: true, isNewer: true },
-  compareState: { ...read, right: "node", isSlow: true, isNewer: true },
+  listLogs: { ...read, needs: 2 },
+  putLog: { ...admin, repeat: "safe", isSlow: true, subject: theLog, needs: levelOfLog },
+  deleteLog: { ...admin, subject: theLog, needs: 2 },
+  acceptDamage: { ...admin, repeat: "safe", isSlow: true, needs: 5, subject: theSearch },
+  compactLog: { ...admin, repeat: "safe", isSlow: true, needs: 4, waitMs: askedWaitMs },
+  erase: { ...admin, repeat: "safe", isSlow: true, needs: 4, subject: theKey },
+  listErasures: { ...leaderRead, right: "admin", needs: 4, waitMs: askedWaitMs },
+  accessDigest: { ...read, right: "node", needs: 7 },
+  wipeState: { ...read, right: "node", needs: 4 },
+  bucketReport: { ...read, right: "node", needs: 5 },
+  bucketTask: { ...admin, repeat: "safe", isSlow: true, needs: 5 },
+  compareState: { ...read, right: "node", isSlow: true, needs: 5 },
   changeTopic: forKafka,
   createTopic: forKafka,
   growTopic: forKafka,
   trimPartition: forKafka,
-  listTopics: { ...read, isListing: true, isNewer: true },
-  findTopic: { ...read, isNewer: true },
-  listGroups: { ...leaderRead, isListing: true, isNewer: true },
-  findGroup: { ...leaderRead, isListing: true, isNewer: true },
-  resetGroup: { ...write, isSlow: true, subject: theGroup, isNewer: true },
-  findCursor: read,
-  listCursors: read,
-  changeCursor: { ...write, isFrequent: true, waitMs: claimWaitMs, subject: theCursor },
-  listAllCursors: { ...read, isListing: true },
+  listTopics: { ...read, isListing: true, needs: 4 },
+  findTopic: { ...read, needs: 4 },
+  listGroups: { ...leaderRead, isListing: true, needs: 4 },
+  findGroup: { ...leaderRead, isListing: true, needs: 4 },
+  resetGroup: { ...write, isSlow: true, subject: theGroup, needs: 4 },
+  findCursor: { ...read, needs: 2 },
+  listCursors: { ...read, needs: 2 },
+  changeCursor: { ...write, isFrequent: true, waitMs: claimWaitMs, subject: theCursor, needs: 2 },
+  listAllCursors: { ...read, isListing: true, needs: 3 },
   putQueue: {
     ...write,
     repeat: "safe",
     isSlow: true,
     subject: theQueue,
-    isNewer: hasNewerSetting,
-    jobOptionsLog: ({ log, settings }) =>
-      settings.priorities === true || settings.events !== undefined ? log : undefined,
+    needs: ({ settings }) => Math.max(3, levelOf(queueSettings, settings)),
   },
-  findQueue: leaderRead,
-  listQueues: { ...leaderRead, isListing: true },
-  deleteQueue: { ...write, subject: theQueue },
-  takeJobs: { ...ofWorker, waitMs: askedWaitMs },
-  settleJobs: ofWorker,
-  listJobs: { ...leaderRead, isNewer: isNewerSelection },
+  findQueue: { ...leaderRead, needs: 3 },
+  listQueues: { ...leaderRead, isListing: true, needs: 3 },
+  deleteQueue: { ...write, subject: theQueue, needs: 3 },
+  takeJobs: { ...ofWorker, waitMs: askedWaitMs, needs: 3 },
+  settleJobs: { ...ofWorker, needs: 3 },
+  listJobs: { ...leaderRead, needs: levelOfSelection },
   changeJobs: {
     ...write,
     isSlow: true,
     isBulk: true,
     subject: theJobs,
     ticketLog: ({ log }) => log,
-    isNewer: isNewerSelection,
+    needs: levelOfSelection,
   },
-  findJob: { ...leaderRead, isFrequent: true, isNewer: true, waitMs: askedWaitMs },
-  findKeyedJob: { ...leaderRead, isFrequent: true, isNewer: true },
-  listFinished: { ...leaderRead, isNewer: true },
-  findResult: { ...leaderRead, isNewer: true },
-  jobHistory: { ...leaderRead, isListing: true, isNewer: true },
-  checkJobOptions: { ...leaderRead, right: "write", isNewer: true },
-  putSchedule: { ...write, repeat: "safe", isSlow: true, subject: theSchedule, isNewer: true },
-  listSchedules: { ...read, isNewer: true },
-  deleteSchedule: { ...write, repeat: "safe", subject: theSchedule, isNewer: true },
+  findJob: { ...leaderRead, isFrequent: true, needs: 4, waitMs: askedWaitMs },
+  findKeyedJob: { ...leaderRead, isFrequent: true, needs: 6 },
+  listFinished: { ...leaderRead, needs: 6 },
+  findResult: { ...leaderRead, needs: 7 },
+  jobHistory: { ...leaderRead, isListing: true, needs: 7 },
+  checkJobOptions: { ...leaderRead, right: "write", needs: 6 },
+  putSchedule: { ...write, repeat: "safe", isSlow: true, subject: theSchedule, needs: 4 },
+  listSchedules: { ...read, needs: 4 },
+  deleteSchedule: { ...write, repeat: "safe", subject: theSchedule, needs: 4 },
   // Clients always send a key.
-  runSchedule: { ...write, repeat: "safe", isSlow: true, isNewer: true },
+  runSchedule: { ...write, repeat: "safe", isSlow: true, needs: 7 },
   produceAtomic: { ...append, appendBytes: bytesOfAtomic },
   produceSeries: { ...append, appendBytes: bytesOfSeries },
   produceAtomics: {
@@ -306,8 +307,8 @@ function theSearch(request: AcceptDamageRequest): string | undefined {
   return request.run === undefined ? theLog(request) : undefined;
 }
 
-function setsNewer({ settings }: In<"putLog">): boolean {
-  return newerSettings.some((name) => settings[name] !== undefined);
+function levelOfLog({ settings }: In<"putLog">): number {
+  return Math.max(2, levelOf(logSettings, settings));
 }
 
 function theKey({ log, key }: removal.EraseRequest): string {
@@ -326,13 +327,9 @@ function theQueue({ log, name }: queue.InQueue): string {
   return `queue ${log}/${name}`;
 }
 
-/** Even a default counts, because an older relay would drop it, and the old value would stay. */
-function hasNewerSetting({ settings }: queue.PutQueueRequest): boolean {
-  return Object.keys(newerQueueDefaults).some((name) => Reflect.get(settings, name) !== undefined);
-}
-
-function isNewerSelection({ state, hasFailed, error }: queue.JobSelection): boolean {
-  return (state !== "dead" && state !== "delayed") || (hasFailed ?? error) !== undefined;
+function levelOfSelection({ state, hasFailed, error }: queue.JobSelection): number {
+  if (error !== undefined) return 7;
+  return (state === "dead" || state === "delayed") && hasFailed === undefined ? 3 : 4;
 }
 
 function theSchedule({ log, name }: schedule.InSchedule): string {

@@ -3,6 +3,7 @@
  * counts, and the jobs that workers take and settle.
  */
 import { ProglogError } from "../errors.js";
+import { queueSettings } from "./queue-settings.js";
 import type { RecordDetails } from "./record-details.js";
 
 const dayMs = 24 * 60 * 60 * 1000;
@@ -55,40 +56,11 @@ export interface QueueSettings {
   readonly events?: string | null;
 }
 
-/**
- * The defaults of the settings that came after format 3. A queue stores only those that are set.
- */
-export const newerQueueDefaults: Required<
-  Pick<QueueSettings, "activeMax" | "startsMax" | "startsPerMs" | "only" | "priorities" | "events">
-> = {
-  activeMax: 0,
-  startsMax: 0,
-  startsPerMs: 1000,
-  only: "all",
-  priorities: false,
-  events: null,
-};
-
-export const queueDefaults: QueueSettings = {
-  attempts: 5,
-  backoffMs: 1000,
-  backoffMsMax: 600_000,
-  leaseMs: 10_000,
-  deadMs: 14 * dayMs,
-  order: "key",
-  paused: false,
-};
-
-/** The range of each number in a queue's settings and calls. */
+/** The range of each number in a queue's calls. */
 export const queueRanges = {
-  attempts: { minimum: 1, maximum: 1000 },
-  backoffMs: { minimum: 0, maximum: dayMs },
-  backoffMsMax: { minimum: 0, maximum: dayMs },
-  leaseMs: { minimum: 100, maximum: 3_600_000 },
-  deadMs: { minimum: 1, maximum: 36_500 * dayMs },
-  activeMax: { minimum: 0, maximum: 1_000_000 },
-  startsMax: { minimum: 0, maximum: 1_000_000_000 },
-  startsPerMs: { minimum: 1, maximum: dayMs },
+  attempts: queueSettings.attempts.range,
+  backoffMs: queueSettings.backoffMs.range,
+  leaseMs: queueSettings.leaseMs.range,
   /** Also the range of `retryMs`. */
   delayMs: { minimum: 0, maximum: 366 * dayMs },
   max: { minimum: 0, maximum: 1000 },

@@ -2,7 +2,8 @@
  * The settings of logs and queues as the fields of a form, and how typed values become settings.
  * It doesn't touch the page.
  */
-import { queueRanges } from "../../common/api/queues.js";
+import { queueSettingRows } from "../../common/api/queue-settings.js";
+import type { QueueSettingRow } from "../../common/api/queue-settings.js";
 import { everyMsRange } from "../../common/api/schedules.js";
 import { count } from "./format.js";
 
@@ -63,46 +64,19 @@ export const logFields: readonly Field[] = [
   { name: "localBytes", title: "Local retention by size", ...sizeLimit, hasNoLimit: true },
 ];
 
-function queueNumber(name: keyof typeof queueRanges, title: string): NumberField {
-  const isTime = name.includes("Ms");
-  const range = queueRanges[name];
-  return {
-    name,
-    title,
-    range,
-    hasNoLimit: !isTime && range.minimum === 0,
-    ...(isTime && { units: timeUnits }),
-  };
+function queueField(row: QueueSettingRow & Named): Field {
+  const { name, title, kind } = row;
+  if (!("range" in row))
+    return { name, title, choices: row.kind === "choice" ? Object.entries(row.choices) : offOrOn };
+  const { range } = row;
+  const units = kind === "duration" && { units: timeUnits };
+  return { name, title, range, hasNoLimit: kind === "limit", ...units };
 }
 
-/** All settings of a queue except `paused`, which has its own button. */
-export const queueFields: readonly Field[] = [
-  queueNumber("attempts", "Attempts"),
-  queueNumber("leaseMs", "Lease"),
-  queueNumber("backoffMs", "Initial backoff"),
-  queueNumber("backoffMsMax", "Maximum backoff"),
-  queueNumber("deadMs", "Dead job retention"),
-  queueNumber("activeMax", "Concurrency limit"),
-  queueNumber("startsMax", "Rate limit"),
-  queueNumber("startsPerMs", "Rate limit window"),
-  {
-    name: "order",
-    title: "Order",
-    choices: [
-      ["key", "by key"],
-      ["none", "none"],
-    ],
-  },
-  {
-    name: "only",
-    title: "Jobs run per key",
-    choices: [
-      ["all", "all"],
-      ["newest", "only the newest"],
-    ],
-  },
-  { name: "priorities", title: "Priorities", choices: offOrOn },
-];
+/** The settings of a queue that its form has, the numbers first. */
+export const queueFields: readonly Field[] = queueSettingRows("attempts", "leaseMs")
+  .flatMap(({ title, ...row }) => (title === undefined ? [] : [queueField({ ...row, title })]))
+  .sort((one, other) => Number("choices" in one) - Number("choices" in other));
 
 /** The interval of a schedule. */
 export const intervalFields: readonly Field[] = [

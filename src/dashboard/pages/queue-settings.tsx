@@ -7,7 +7,7 @@ import { useState } from "preact/hooks";
 
 import { partitionOf, topicOf } from "../../common/api/log-description.js";
 import type { LogDescription } from "../../common/api/log-description.js";
-import { newerQueueDefaults, queueDefaults } from "../../common/api/queues.js";
+import { newerQueueDefaults, queueDefaults } from "../../common/api/queue-settings.js";
 import type { QueueStatus } from "../../common/api/queues.js";
 import { go, linkTo, pathOf } from "../data/address.js";
 import { count, counted, duration } from "../data/format.js";

@@ -6,6 +6,12 @@
  */
 import { keyConditionsMax } from "../../common/api/keys.js";
 import { eventOutcomes } from "../../common/api/job-events.js";
+import { queueSettingRows } from "../../common/api/queue-settings.js";
+import type {
+  QueueSettingName,
+  QueueSettingRow,
+  queueSettings as settingsTable,
+} from "../../common/api/queue-settings.js";
 import { jobOutcomes, priorities, queueRanges } from "../../common/api/queues.js";
 import { errorTable } from "../../common/errors.js";
 import { membershipEventTable } from "../../service/api.js";
@@ -36,26 +42,32 @@ export const timeoutMs = { type: "integer", minimum: 1, maximum: 600_000 } as co
 
 export const delayMs = { type: "integer", ...queueRanges.delayMs } as const;
 
-/** Release 0.5.0 promises these in every status of a queue. Later settings are optional. */
-const requiredSettings = {
-  attempts: { type: "integer", ...queueRanges.attempts },
-  backoffMs: { type: "integer", ...queueRanges.backoffMs },
-  backoffMsMax: { type: "integer", ...queueRanges.backoffMsMax },
-  leaseMs: { type: "integer", ...queueRanges.leaseMs },
-  deadMs: { type: "integer", ...queueRanges.deadMs },
-  order: { type: "string", enum: ["key", "none"] },
-  paused: { type: "boolean" },
-  activeMax: { type: "integer", ...queueRanges.activeMax },
-  startsMax: { type: "integer", ...queueRanges.startsMax },
-  startsPerMs: { type: "integer", ...queueRanges.startsPerMs },
-  only: { type: "string", enum: ["all", "newest"] },
-} as const;
-const laterSettings = {
-  priorities: { type: "boolean" },
-  events: { oneOf: [text, { type: "null" }] },
-} as const;
+type SchemaOf<Row> = Row extends { range: infer Range }
+  ? { readonly type: "integer" } & Range
+  : Row extends { choices: infer Choices }
+    ? { readonly type: "string"; readonly enum: readonly (keyof Choices & string)[] }
+    : Row extends { kind: "switch" }
+      ? { readonly type: "boolean" }
+      : { readonly oneOf: readonly [typeof text, { readonly type: "null" }] };
 
-export const queueSettings = { ...requiredSettings, ...laterSettings } as const;
+function schemaOf(row: QueueSettingRow): object {
+  if ("range" in row) return { type: "integer", ...row.range };
+  if (row.kind === "choice") return { type: "string", enum: Object.keys(row.choices) };
+  return row.kind === "switch" ? { type: "boolean" } : { oneOf: [text, { type: "null" }] };
+}
+
+function settingSchemas(isWanted: (row: QueueSettingRow) => boolean): Record<string, object> {
+  const rows = queueSettingRows().filter(isWanted);
+  return Object.fromEntries(rows.map((row) => [row.name, schemaOf(row)]));
+}
+
+/** Release 0.5.0 promises these in every status of a queue. Later settings are optional. */
+const requiredSettings = settingSchemas(({ since }) => since <= 5);
+const laterSettings = settingSchemas(({ since }) => since > 5);
+
+export const queueSettings = { ...requiredSettings, ...laterSettings } as {
+  readonly [Name in QueueSettingName]: SchemaOf<(typeof settingsTable)[Name]>;
+};
 
 /** The options of single jobs. */
 export const jobRules = {

@@ -2,7 +2,7 @@
  * /ticket, and the parameter with which a change says that it must not undo a later one
  * (service/tickets.ts).
  */
-import { json, objectOf, query, text } from "../openapi/description.js";
+import { integer, json, objectOf, query, text } from "../openapi/description.js";
 import { jsonRoute } from "./json-route.js";
 import type { Route } from "./route-table.js";
 
@@ -12,6 +12,12 @@ export const ticketParameter = query(
   text,
 );
 
+const level = {
+  ...integer,
+  description: "N, if the oldest server on the way to the leader runs release 0.N; from 9 on",
+};
+const ticketSchema = objectOf({ ticket: text }, { level });
+
 export const ticketRoute: Route = jsonRoute({
   method: "GET",
   path: "/ticket",
@@ -19,7 +25,7 @@ export const ticketRoute: Route = jsonRoute({
   operationId: "takeTicket",
   summary: "Take a ticket, which keeps a change that arrives late from undoing a later one",
   parameters: [query("log", "For a change of jobs: leave the later jobs of this log alone", text)],
-  responses: { 200: { description: "A new ticket", content: json(objectOf({ ticket: text })) } },
+  responses: { 200: { description: "A new ticket", content: json(ticketSchema) } },
   problems: ["not-leader", "no-leader", "no-quorum", "unavailable", "unsafe-change"],
   answer: async (exchange, { log }) => [200, await exchange.call("takeTicket", { log })],
 });

@@ -7,6 +7,7 @@
  */
 import { unlessAborted } from "../../common/abort.js";
 import { lossAdvice } from "../../common/api/damage.js";
+import { settingsInFormat } from "../../common/api/queue-settings.js";
 import { assert, present } from "../../common/assert.js";
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
@@ -129,8 +130,15 @@ function tooFull(): ProglogError {
 /**
  * The state as an older command can read it, so that its nightly backups go on after an upgrade.
  */
-function inFormat(formatMax: number, checkpoint: Checkpoint): Checkpoint {
-  if (formatOf(checkpoint) <= formatMax) return checkpoint;
+function inFormat(formatMax: number, state: Checkpoint): Checkpoint {
+  if (formatOf(state) <= formatMax) return state;
+  // `inFormat3` refuses the limits of format 4, instead of dropping them.
+  const format = Math.max(formatMax, formatFor.newerQueues);
+  const queues = state.queues.map((row) => ({
+    ...row,
+    settings: settingsInFormat(format, row.settings),
+  }));
+  const checkpoint = { ...state, queues };
   if (formatMax === formatFor.queueEvents) return { ...checkpoint, format: formatMax };
   const quiet = withoutEvents(checkpoint);
   if (formatMax === formatFor.jobOptions) return { ...quiet, format: formatMax };

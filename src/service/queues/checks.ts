@@ -4,13 +4,9 @@
  */
 import { progressText } from "../../common/api/job-options.js";
 import type * as api from "../../common/api/queues.js";
-import {
-  checkErrorText,
-  checkHolder,
-  checkRange,
-  newerQueueDefaults,
-  queueDefaults,
-} from "../../common/api/queues.js";
+import { checkQueueSetting, queueSettings } from "../../common/api/queue-settings.js";
+import type { QueueSettingName } from "../../common/api/queue-settings.js";
+import { checkErrorText, checkHolder, checkRange } from "../../common/api/queues.js";
 import { ProglogError } from "../../common/errors.js";
 import { isCount } from "../../storage/checkpoint/rows.js";
 
@@ -27,18 +23,8 @@ export function checkPut(request: api.PutQueueRequest): Partial<api.QueueSetting
   );
   const given = Object.entries(settings).filter(([, value]) => value !== undefined);
   for (const [name, value] of given) {
-    check(
-      Object.hasOwn(queueDefaults, name) || Object.hasOwn(newerQueueDefaults, name),
-      `A queue has no setting ${JSON.stringify(name)}.`,
-    );
-    if (name === "order") check(value === "key" || value === "none", "order must be key or none.");
-    else if (name === "only")
-      check(value === "all" || value === "newest", "only must be all or newest.");
-    else if (name === "paused" || name === "priorities")
-      check(typeof value === "boolean", `${name} must be true or false.`);
-    else if (name === "events")
-      check(value === null || typeof value === "string", "events must be a log's name or null.");
-    else checkRange(name as api.RangeName, value as number);
+    check(Object.hasOwn(queueSettings, name), `A queue has no setting ${JSON.stringify(name)}.`);
+    checkQueueSetting(name as QueueSettingName, value, name);
   }
   return Object.fromEntries(given);
 }

@@ -9,13 +9,14 @@
  */
 import type { HistoryPage, HistoryRequest } from "../../common/api/job-events.js";
 import type { FoundResult, ResultRequest } from "../../common/api/job-results.js";
-import type * as api from "../../common/api/queues.js";
 import {
-  checkHolder,
-  checkRange,
+  formatForQueue,
   newerQueueDefaults,
   queueDefaults,
-} from "../../common/api/queues.js";
+  settingsInFormat,
+} from "../../common/api/queue-settings.js";
+import type * as api from "../../common/api/queues.js";
+import { checkHolder, checkRange } from "../../common/api/queues.js";
 import { assert } from "../../common/assert.js";
 import { nextTurn } from "../../common/callbacks.js";
 import { ProglogError } from "../../common/errors.js";
@@ -76,15 +77,6 @@ export interface QueueTrouble extends Pick<api.QueueStatus, "log" | "name" | "sk
 export const queueLimits: QueueLimits = { aheadMax: 1_000_000, parkedMax: 2_000_000 };
 /** How long a status waits for delayed jobs to be found. Until then, they count as waiting. */
 const scanWaitMs = 1000;
-/** The disk format of each setting that came after queues did. */
-const settingFormats: Readonly<Record<keyof typeof newerQueueDefaults, number>> = {
-  activeMax: formatFor.newerQueues,
-  startsMax: formatFor.newerQueues,
-  startsPerMs: formatFor.newerQueues,
-  only: formatFor.newerQueues,
-  priorities: formatFor.jobOptions,
-  events: formatFor.queueEvents,
-};
 const startsPerTurn = 250;
 /** Well below the second after which a worker gives up on a silent node. */
 const electionWaitMs = 400;
@@ -545,13 +537,10 @@ export class Queues {
     const { replica } = this.#parts;
     if (given.only === "newest") requireKeys(replica, log);
     if (typeof given.events === "string") checkEventLog(replica.state, log, given.events);
-    const formatOf = (name: string): number => Number(Reflect.get(settingFormats, name) ?? 0);
-    const all = Object.entries(given);
-    // A default needs no format: where it can't be stored, it holds anyway.
-    const changed = all.filter(([name, value]) => value !== Reflect.get(newerQueueDefaults, name));
-    const format = Math.max(0, ...changed.map(([name]) => formatOf(name)));
-    if (format > 0) await replica.formats.ensure(format);
-    return Object.fromEntries(all.filter(([name]) => formatOf(name) <= replica.formats.applied));
+    const format = formatForQueue(given);
+    if (format > formatFor.queues) await replica.formats.ensure(format);
+    // What the format can't store is a default, which holds anyway.
+    return settingsInFormat(Math.max(formatFor.queues, replica.formats.applied), given);
   }
 
   /** The queue, once it knows all of its delayed and dead jobs. */

@@ -12,7 +12,7 @@ import { describe, expect, test } from "vitest";
 
 import { assetsModule } from "../../../scripts/dashboard.js";
 import type { ClusterStatus } from "../../../src/common/api/cluster-status.js";
-import { queueDefaults } from "../../../src/common/api/queues.js";
+import { queueDefaults } from "../../../src/common/api/queue-settings.js";
 import { unreadAt } from "../../../src/service/cursors/unread.js";
 import { dashboardAssets } from "../../../src/gen/dashboard-assets.js";
 import { logRows, queueConcerns } from "../../../src/dashboard/data/attention.js";

@@ -1,7 +1,7 @@
 /** A dry run of a recovery counts the events that entries will append. */
 import { expect, test } from "vitest";
 
-import { queueDefaults } from "../../../src/common/api/queues.js";
+import { queueDefaults } from "../../../src/common/api/queue-settings.js";
 import { encodeRecords } from "../../../src/common/record.js";
 import { encodeAppends, encodeCommand } from "../../../src/machine/command.js";
 import { HeldLogs } from "../../../src/restore/held-logs.js";

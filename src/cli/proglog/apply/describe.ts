@@ -20,7 +20,7 @@ import { partsOf } from "../../../client/core/log-base.js";
 import { settingNames as queueNames } from "../../../client/core/queues/queue-checks.js";
 import { topicOf } from "../../../common/api/log-description.js";
 import { settingNames } from "../../../common/api/log-settings.js";
-import { newerQueueDefaults } from "../../../common/api/queues.js";
+import { newerQueueDefaults } from "../../../common/api/queue-settings.js";
 import { fewAtOnce } from "../../../common/few-at-once.js";
 import type { Session } from "../command.js";
 import { exitCodes } from "../exit-codes.js";

@@ -3,7 +3,7 @@
  * dangerous. Nothing here asks the cluster.
  */
 import type { LogDescription, LogSettings } from "../../../common/api/log-description.js";
-import { newerQueueDefaults, queueDefaults } from "../../../common/api/queues.js";
+import { newerQueueDefaults, queueDefaults } from "../../../common/api/queue-settings.js";
 import type { QueueStatus } from "../../../common/api/queues.js";
 import { removalDefaults } from "../../../common/api/removal.js";
 import type { Schedule } from "../../../common/api/schedules.js";

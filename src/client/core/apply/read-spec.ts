@@ -15,7 +15,8 @@ import { parseSize } from "../../../common/text/size.js";
 import { invalid } from "../errors.js";
 import { LogBase, partsOf } from "../log-base.js";
 import { checkRecord } from "../options/record-input.js";
-import { checkSettings, settingNames as queueNames } from "../queues/queue-checks.js";
+import { queueSettingNames } from "../../../common/api/queue-settings.js";
+import { checkSettings } from "../queues/queue-checks.js";
 import { messageOf } from "./schedule-fields.js";
 import type { WantedSchedule } from "./schedule-fields.js";
 import { unitOf } from "./spec.js";
@@ -103,7 +104,7 @@ function readLog(given: unknown, place: string): WantedLog {
 }
 
 function readQueue(given: unknown, place: string): WantedQueue {
-  const fields = fieldsOf(given, place, [...queueNames, "from"]);
+  const fields = fieldsOf(given, place, [...queueSettingNames, "from"]);
   const { events } = fields;
   if (events != null) {
     const name = events instanceof LogBase ? partsOf(events).log.name : events;

@@ -5,7 +5,7 @@
  * settled. A lease stays until its settling is answered, or its time has passed.
  */
 import type { InQueue, SettleRequest, Settled } from "../../../common/api/queues.js";
-import { queueDefaults } from "../../../common/api/queues.js";
+import { queueDefaults } from "../../../common/api/queue-settings.js";
 import { nextTurn } from "../../../common/callbacks.js";
 import type { Timer } from "../../../common/clock.js";
 import { FewSet } from "../../../common/few.js";

@@ -2,13 +2,13 @@
  * Checks the settings of a queue, and the filters that select its jobs.
  * A filter must never select more jobs than it seems to.
  */
-import type { JobSelection, PutQueueRequest, QueueSettings } from "../../../common/api/queues.js";
+import type { JobSelection, PutQueueRequest } from "../../../common/api/queues.js";
 import {
-  checkErrorText,
-  checkRange,
-  newerQueueDefaults,
-  queueDefaults,
-} from "../../../common/api/queues.js";
+  checkQueueSetting,
+  queueSettingNames,
+  queueSettings,
+} from "../../../common/api/queue-settings.js";
+import { checkErrorText } from "../../../common/api/queues.js";
 import type { CallOptions } from "../calls.js";
 import { invalid } from "../errors.js";
 import { checkInteger } from "../options/append-options.js";
@@ -42,11 +42,6 @@ export interface JobFilter extends CallOptions, Pick<JobSelection, "offsets" | "
 
 /** Selects dead jobs. A change throws if `error` is `undefined`, which would select them all. */
 export interface DeadFilter extends JobFilter, Pick<JobSelection, "error"> {}
-
-export const settingNames = Object.keys({
-  ...queueDefaults,
-  ...newerQueueDefaults,
-}) as (keyof QueueSettings)[];
 
 /**
  * Returns the filter of a change. Refuses what would select more jobs than it seems to, such as
@@ -83,26 +78,15 @@ export function selectionOf(
 
 /** The options of `queue()` reach no node if the queue exists, so the client checks them. */
 export function checkSettings(options: QueueOptions, more: readonly string[]): void {
-  refuseUnknownOptions(options, [...settingNames, ...more]);
-  const {
-    from = "earliest",
-    order = "key",
-    paused = false,
-    create = true,
-    only = "all",
-    priorities = false,
-    events: _,
-    ...numbers
-  } = options;
+  refuseUnknownOptions(options, [...queueSettingNames, ...more]);
+  const { from = "earliest", create = true } = options;
   if (from !== "earliest" && from !== "latest" && !(Number.isSafeInteger(from) && from >= 0)) {
     throw invalid('Option from must be "earliest", "latest" or an offset.');
   }
-  if (!["key", "none"].includes(order)) throw invalid('Option order must be "key" or "none".');
-  if (!["all", "newest"].includes(only)) throw invalid('Option only must be "all" or "newest".');
-  if (typeof paused !== "boolean") throw invalid("Option paused must be true or false.");
-  if (typeof priorities !== "boolean") throw invalid("Option priorities must be true or false.");
   if (typeof create !== "boolean") throw invalid("Option create must be true or false.");
-  for (const [name, value] of Object.entries(numbers)) {
-    checkRange(name as keyof typeof numbers, value, `Option ${name}`);
+  for (const name of queueSettingNames) {
+    // A program may give a log as an object, which the queue checks when it looks the name up.
+    if (queueSettings[name].kind !== "log")
+      checkQueueSetting(name, options[name], `Option ${name}`);
   }
 }

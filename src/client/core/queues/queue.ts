@@ -17,7 +17,7 @@ import type {
   QueuesPage,
   QueueStatus,
 } from "../../../common/api/queues.js";
-import { newerQueueDefaults } from "../../../common/api/queues.js";
+import { newerQueueDefaults, queueSettingNames } from "../../../common/api/queue-settings.js";
 import { present } from "../../../common/assert.js";
 import { ProglogError } from "../../../common/errors.js";
 import { errorIn, messageIn } from "../error-context.js";
@@ -38,7 +38,7 @@ import type { Job, RunningJob } from "./job.js";
 import { waitForJob } from "./job-wait.js";
 import { checkJob, checkJobs, inJob } from "./new-jobs.js";
 import type { AddOptions, CheckedJob, NewJob } from "./new-jobs.js";
-import { checkSettings, filterOf, selectionOf, settingNames } from "./queue-checks.js";
+import { checkSettings, filterOf, selectionOf } from "./queue-checks.js";
 import type { DeadFilter, JobFilter, QueueOptions, Settings } from "./queue-checks.js";
 import { checkSameJob, Results } from "./results.js";
 import { processOf, report, Worker } from "./worker.js";
@@ -318,7 +318,7 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
   /** A program that changes its options would otherwise run with the old ones and never know. */
   #unusedOptions(): string | undefined {
     // A queue is meant to be paused and resumed while its programs stay the same.
-    const differences = settingNames.flatMap((name) => {
+    const differences = queueSettingNames.flatMap((name) => {
       const [given, stored] = [this.#named(this.#options)[name], this.#stored?.[name]];
       const isUsed = name === "paused" || given === undefined || given === stored;
       return isUsed ? [] : `${name} is ${stored}, not ${given}`;

@@ -1,0 +1,24 @@
+/**
+ * A server's level says which calls and fields it understands (ADR-0108). Release 0.N.0 has level
+ * N. Unlike the disk format, a level is never stored, and gateways have one too.
+ *
+ * Invariant: a reported level is the lowest one on the way to the leader.
+ */
+
+/** Raise this in every release that adds a call, a field of a request, or a setting. */
+export const ownLevel = 9;
+
+/** The level of a way that has one more hop, this process. An unknown level stays unknown. */
+export function lowered(level: number | undefined): number | undefined {
+  return level === undefined ? undefined : Math.min(level, ownLevel);
+}
+
+/** The level that a server needs to understand all of the settings that have a value. */
+export function levelOf<Name extends string>(
+  table: Readonly<Record<Name, { readonly since: number }>>,
+  settings: Readonly<Partial<Record<NoInfer<Name>, unknown>>>,
+): number {
+  // Even a default counts, because an older relay would drop it, and the old value would stay.
+  const given = (Object.keys(table) as Name[]).filter((name) => settings[name] !== undefined);
+  return Math.max(1, ...given.map((name) => table[name].since));
+}

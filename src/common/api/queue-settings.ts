@@ -1,0 +1,212 @@
+/**
+ * The table of a queue's settings. Checks, OpenAPI, flags, the dashboard, backups and the check for
+ * older servers all follow this table. `QueueSettings` says what each setting means.
+ */
+import { ProglogError } from "../errors.js";
+import { formatFor } from "../formats.js";
+import type { QueueSettings } from "./queues.js";
+
+export type QueueSettingName = keyof QueueSettings;
+
+interface Range {
+  readonly minimum: number;
+  readonly maximum: number;
+}
+
+type Kind =
+  /** A `limit` of 0 is no limit. */
+  | { readonly kind: "count" | "limit" | "duration"; readonly range: Range }
+  /** `choices` has each value, with the dashboard's text for it. */
+  | { readonly kind: "choice"; readonly choices: Readonly<Record<string, string>> }
+  /** A `log` is the name of one, or null. */
+  | { readonly kind: "switch" | "log" };
+
+export type QueueSettingRow = Kind & {
+  readonly default: number | string | boolean | null;
+  /** The first level of servers that knows it (levels.ts). */
+  readonly since: number;
+  /** The first disk format that stores it. */
+  readonly format: number;
+  /** Its flag of `proglog queues set`, which also names its line in `queues show`. */
+  readonly flag?: { readonly name: string; readonly help: string };
+  /** Its label in the dashboard's form. */
+  readonly title?: string;
+};
+
+const dayMs = 24 * 60 * 60 * 1000;
+const first = { since: 3, format: formatFor.queues } as const;
+const second = { since: 4, format: formatFor.newerQueues } as const;
+
+/** Add rows at the end, because answers and stored settings have this order. */
+export const queueSettings = {
+  attempts: {
+    kind: "count",
+    range: { minimum: 1, maximum: 1000 },
+    default: 5,
+    ...first,
+    flag: { name: "attempts", help: "maximum attempts per job" },
+    title: "Attempts",
+  },
+  backoffMs: {
+    kind: "duration",
+    range: { minimum: 0, maximum: dayMs },
+    default: 1000,
+    ...first,
+    flag: { name: "backoff", help: "initial retry delay, such as 1s" },
+    title: "Initial backoff",
+  },
+  backoffMsMax: {
+    kind: "duration",
+    range: { minimum: 0, maximum: dayMs },
+    default: 600_000,
+    ...first,
+    flag: { name: "backoff-max", help: "maximum retry delay, such as 10m" },
+    title: "Maximum backoff",
+  },
+  leaseMs: {
+    kind: "duration",
+    range: { minimum: 100, maximum: 3_600_000 },
+    default: 10_000,
+    ...first,
+    flag: { name: "lease", help: "how long an unresponsive worker keeps a job" },
+    title: "Lease",
+  },
+  deadMs: {
+    kind: "duration",
+    range: { minimum: 1, maximum: 36_500 * dayMs },
+    default: 14 * dayMs,
+    ...first,
+    flag: { name: "keep-dead", help: "retention of dead jobs, such as 14d" },
+    title: "Dead job retention",
+  },
+  order: {
+    kind: "choice",
+    choices: { key: "by key", none: "none" },
+    default: "key",
+    ...first,
+    flag: { name: "order", help: "key or none" },
+    title: "Order",
+  },
+  // It has commands and a button of its own.
+  paused: { kind: "switch", default: false, ...first },
+  activeMax: {
+    kind: "limit",
+    range: { minimum: 0, maximum: 1_000_000 },
+    default: 0,
+    ...second,
+    flag: { name: "active-max", help: "global concurrency; 0 is no limit" },
+    title: "Concurrency limit",
+  },
+  startsMax: {
+    kind: "limit",
+    range: { minimum: 0, maximum: 1_000_000_000 },
+    default: 0,
+    ...second,
+    flag: { name: "starts-max", help: "rate limit, in jobs per period; 0 is no limit" },
+    title: "Rate limit",
+  },
+  startsPerMs: {
+    kind: "duration",
+    range: { minimum: 1, maximum: dayMs },
+    default: 1000,
+    ...second,
+    flag: { name: "starts-per", help: "the period of --starts-max, such as 1s" },
+    title: "Rate limit window",
+  },
+  only: {
+    kind: "choice",
+    choices: { all: "all", newest: "only the newest" },
+    default: "all",
+    ...second,
+    flag: { name: "only", help: "all, or newest job of a key" },
+    title: "Jobs run per key",
+  },
+  priorities: {
+    kind: "switch",
+    default: false,
+    since: 6,
+    format: formatFor.jobOptions,
+    flag: { name: "priorities", help: "start urgent jobs first" },
+    title: "Priorities",
+  },
+  // The dashboard has a dialog of its own for it.
+  events: {
+    kind: "log",
+    default: null,
+    since: 7,
+    format: formatFor.queueEvents,
+    flag: { name: "events", help: "log for events; --no-events: none" },
+  },
+} as const satisfies Record<QueueSettingName, QueueSettingRow>;
+
+export const queueSettingNames = Object.keys(queueSettings) as readonly QueueSettingName[];
+
+/** The rows of the table. Those that are named come first, and the others keep their order. */
+export function queueSettingRows(
+  ...leading: readonly QueueSettingName[]
+): (QueueSettingRow & { readonly name: QueueSettingName })[] {
+  const names = new Set([...leading, ...queueSettingNames]);
+  return Array.from(names, (name) => ({ name, ...queueSettings[name] }));
+}
+
+function defaultsOf(isWanted: (row: QueueSettingRow) => boolean): unknown {
+  const rows = queueSettingRows().filter(isWanted);
+  return Object.fromEntries(rows.map((row) => [row.name, row.default]));
+}
+
+type NewerName = {
+  [Name in QueueSettingName]: (typeof queueSettings)[Name] extends typeof first ? never : Name;
+}[QueueSettingName];
+
+/** The defaults of the settings that every queue stores. */
+export const queueDefaults = defaultsOf((row) => row.format === first.format) as QueueSettings;
+
+/** The defaults of the other settings. A queue stores only those that are set. */
+export const newerQueueDefaults = defaultsOf((row) => row.format > first.format) as Required<
+  Pick<QueueSettings, NewerName>
+>;
+
+/** The first disk format that stores these settings. A default holds even if it isn't stored. */
+export function formatForQueue(settings: Partial<QueueSettings>): number {
+  const changed = queueSettingRows().filter(
+    (row) => settings[row.name] !== undefined && settings[row.name] !== row.default,
+  );
+  return Math.max(first.format, ...changed.map((row) => row.format));
+}
+
+/** Copies the settings that this disk format stores. */
+export function settingsInFormat<Given extends Partial<QueueSettings>>(
+  format: number,
+  settings: Given,
+): Given {
+  const newer = queueSettingNames.filter((name) => queueSettings[name].format > format);
+  const kept = Object.entries(settings).filter(([name]) => !newer.some((one) => one === name));
+  return Object.fromEntries(kept) as Given;
+}
+
+/**
+ * A missing value passes.
+ *
+ * @param field The setting's name in the error.
+ * @throws ProglogError `invalid-request`
+ */
+export function checkQueueSetting(name: QueueSettingName, value: unknown, field: string): void {
+  const wanted = value === undefined ? undefined : lackOf(queueSettings[name], value);
+  if (wanted === undefined) return;
+  throw new ProglogError("invalid-request", `${field} must be ${wanted}.`);
+}
+
+/** What the value should be, if it doesn't fit. */
+function lackOf(row: QueueSettingRow, value: unknown): string | undefined {
+  if ("range" in row) {
+    const { minimum, maximum } = row.range;
+    const fits = Number.isInteger(value) && Number(value) >= minimum && Number(value) <= maximum;
+    return fits ? undefined : `an integer from ${minimum} to ${maximum}`;
+  }
+  if (row.kind === "choice") {
+    const words = Object.keys(row.choices);
+    return words.includes(value as string) ? undefined : `"${words.join('" or "')}"`;
+  }
+  if (row.kind === "switch") return typeof value === "boolean" ? undefined : "true or false";
+  return value === null || typeof value === "string" ? undefined : "a log's name or null";
+}
