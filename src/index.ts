@@ -115,6 +115,12 @@ export type {
   MemberStatus,
 } from "./client/grpc/cluster-admin.js";
 export type { CursorRecord } from "./client/core/cursors/cursor-record.js";
+export type {
+  KeyHistoryOptions,
+  KeyHistoryPage,
+  KeysPage,
+  ListKeysOptions,
+} from "./client/core/keys/key-pages.js";
 export type { IfUnchanged, KeyOptions } from "./client/core/options/key-options.js";
 export type {
   Decision,

@@ -81,6 +81,12 @@ export type {
 export type { HttpLog, HttpRecordStream, HttpTypedLog } from "./fetch/log.js";
 export type { RecordDetails, RecordHeader } from "../common/api/record-details.js";
 export type { HttpConsumedRecord, HttpCursorRecord, HttpRecord } from "./fetch/record.js";
+export type {
+  KeyHistoryOptions,
+  KeyHistoryPage,
+  KeysPage,
+  ListKeysOptions,
+} from "./core/keys/key-pages.js";
 export type { IfUnchanged, KeyOptions } from "./core/options/key-options.js";
 export type {
   Decision,

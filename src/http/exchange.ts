@@ -21,7 +21,7 @@ import { unknownLog } from "../replica/refusals.js";
 import type { Right } from "../security/access.js";
 import type { LogScope } from "../security/log-scope.js";
 import { Visit } from "../security/visit.js";
-import type { LogService } from "../service/api.js";
+import type { LogService, ReadOptions } from "../service/api.js";
 import type { ExchangeHost } from "./exchange-host.js";
 import { allowReading } from "./request/cors.js";
 import { splitTokens } from "./request/query-token.js";
@@ -185,13 +185,19 @@ export class Exchange {
    *
    * @throws ProglogError `permission-denied`; `overloaded` if too many calls wait.
    */
-  async call<N extends Name>(name: N, request: In<N>): Promise<Out<N>> {
+  async call<N extends Name>(
+    name: N,
+    request: In<N>,
+    beforeCold?: ReadOptions["beforeCold"],
+  ): Promise<Out<N>> {
     const { call, waitingCalls } = this.host;
     const { visit, span } = this;
     if (operations[name].kind === "write" && visit.revoked !== undefined) throw visit.revoked;
     const scope = visit.scopeOf(operations[name].right);
     const run = async (signal: AbortSignal): Promise<Out<N>> =>
-      visit.run(name, request, async () => call(name, request, { scope, signal, span }));
+      visit.run(name, request, async () =>
+        call(name, request, { scope, signal, span, beforeCold }),
+      );
     if (waitMsOf(name, request) === 0) return run(this.signal);
     if (!waitingCalls.take(1)) throw new ProglogError("overloaded", "Too many requests wait.");
     return this.patiently(run).finally(() => waitingCalls.giveBack(1));

@@ -84,7 +84,13 @@ function served<N extends Name>(name: N, { gate, call, readers }: OperationsPart
       gate.leave(appendBytes, false);
     }
   };
-  return { path, handle };
+  if (operations[name].isPage !== true) return { path, handle };
+  const sizeOf = (answer: Buffer): number => answer.length;
+  return {
+    path,
+    handle: async (wire, context) =>
+      readers.answer(context, async () => handle(wire, context), sizeOf),
+  };
 }
 
 /** Adds those methods of a service that aren't operations. */

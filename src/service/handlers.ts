@@ -11,6 +11,7 @@ import { ownLevel } from "../common/api/levels.js";
 import { sendUnlessOlder } from "../common/api/older-servers.js";
 import { eventsIn, operations } from "../common/api/operations.js";
 import type { Call, In, Listing, Name, Out } from "../common/api/operations.js";
+import { present } from "../common/assert.js";
 import { ProglogError } from "../common/errors.js";
 import type { LeaderHint } from "../common/errors.js";
 import type { Span } from "../observability/tracing.js";
@@ -23,6 +24,7 @@ import type {
   CursorsService,
   LogChanges,
   LogsService,
+  ReadOptions,
 } from "./api.js";
 import type { NodeBucket } from "./bucket/node-bucket.js";
 import type { Cleaning } from "./cleaning/cleaning.js";
@@ -48,7 +50,7 @@ import type { Schedules } from "./schedules/schedules.js";
 import type { Tickets } from "./tickets.js";
 
 /** What a server knows about a call besides its request. The caller has the necessary right. */
-export interface Context {
+export interface Context extends Pick<ReadOptions, "beforeCold"> {
   /** The logs that the caller may use. */
   readonly scope: LogScope;
   /** Aborts when the caller has gone. For a call that waits, it also aborts when the node stops. */
@@ -70,7 +72,12 @@ export interface SharedServices {
 /** The services of a node. */
 export interface NodeServices extends LogSources {
   readonly logs: LogsService &
-    LogChanges & { readonly atomic: AtomicAppends; readonly series: SeriesAppends };
+    LogChanges & {
+      readonly atomic: AtomicAppends;
+      readonly series: SeriesAppends;
+      /** With `id`, it throws `unknown-log` if another log has the name now. */
+      find(name: string, id?: number): Promise<{ readonly id: number }>;
+    };
   readonly topics: Pick<Topics, "change" | "create" | "grow" | "trim" | "logOf" | "list" | "find">;
   readonly groups: Groups;
   readonly groupResets: GroupResets;
@@ -205,6 +212,14 @@ const handlers: Handlers<NodeServices> = {
   produceAtomics: ({ logs }, { calls }, { signal }) => logs.atomic.produceEach(calls, signal),
   readKey: (services, request, context) =>
     readKey(recordsOf(services, request, context.scope), request, context),
+  async listKeys({ logs }, request, context) {
+    const records = logs.records((await logs.find(request.log, request.logId)).id, request.log);
+    return present(await records.listKeys?.(request, context), "a node lists keys");
+  },
+  async keyHistory({ logs }, request, context) {
+    const records = logs.records((await logs.find(request.log, request.logId)).id, request.log);
+    return present(await records.history?.(request, context), "a node has histories");
+  },
   async outcome(services, request, { scope, isForwarded: forwarded = false }) {
     const records = recordsOf(services, request, scope);
     const { id, sequence } = request.producer;

@@ -21,6 +21,7 @@ import {
   cursorFromWire,
   cursorToWire,
 } from "./cursors.js";
+import * as pages from "./key-pages.js";
 import {
   logFromWire,
   logToWire,
@@ -480,6 +481,8 @@ export const bindings: { readonly [N in Name]: Binding<In<N>, Out<N>> } = {
       }),
     ],
   ),
+  listKeys: bind(log.listKeys, pages.keysRequest, pages.keysPage),
+  keyHistory: bind(log.getKeyHistory, pages.historyRequest, pages.historyPage),
   outcome: bind(
     log.getOutcome,
     [

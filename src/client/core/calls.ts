@@ -28,6 +28,7 @@ import { checkTimeout } from "./options/read-options.js";
 import type { Consistency } from "./options/read-options.js";
 import { withRetries } from "./retries.js";
 import type { Deadline, Route, Rules, Try } from "./retries.js";
+import { pastFaults } from "./server-faults.js";
 import { withTicket } from "./tickets.js";
 
 /** Options of a call that appends no records. */
@@ -61,8 +62,8 @@ export type ClientName = Exclude<
 export interface Transport {
   /** Limits a worker's wait for jobs, if only a missing answer shows that a server has frozen. */
   readonly idleMs?: number | undefined;
-  /** Chooses the servers for one call. */
-  route(): Omit<Route, "check">;
+  /** Chooses the servers for one call. Those for a page are the ones for any read of records. */
+  route(isPage?: true): Route;
   /** Makes one try. @throws ProglogError; the signal's reason. */
   call<N extends ClientName>(server: string, name: N, request: In<N>, one: Try): Promise<Out<N>>;
   /** Finds the id of a log, with retries. Unless the read is `local`, the leader confirms it. */
@@ -241,10 +242,11 @@ export class Calls {
   ): Promise<Out<N>> {
     const { transport, clock } = this.parts;
     const waitMs = waitMsOf(name, request);
-    const { kind, isSlow } = operations[name];
+    const { kind, isSlow, isPage } = operations[name];
+    const route = isPage ? pastFaults(transport.route(true)) : transport.route();
     const { repeat = operations[name].repeat, tryMsMax } = own;
     return withRetries(
-      { clock, route: transport.route(), rules: { kind, isSlow, repeat, tryMsMax, waitMs } },
+      { clock, route, rules: { kind, isSlow, repeat, tryMsMax, waitMs } },
       { ...limits, deadlineMs: limits.deadlineMs + waitMs },
       (server, one) => transport.call(server, name, request, one),
     );

@@ -20,6 +20,8 @@ import type { Ready } from "./loops/cancellable-loop.js";
 import { CursorLoop } from "./cursors/cursor-loop.js";
 import { beforeChange, invalid } from "./errors.js";
 import { KeyLock } from "./keys/key-lock.js";
+import { listKeys } from "./keys/key-pages.js";
+import type { KeysPage, ListKeysOptions } from "./keys/key-pages.js";
 import { KeyStream } from "./keys/key-stream.js";
 import type { FirstRecords, KeyAppends, KeyTerms } from "./keys/key-stream.js";
 import { compactLog, eraseKey, listErasures } from "./keys/removal.js";
@@ -438,6 +440,18 @@ export class LogBase<
         }),
       consume: (options, last) => this.#untyped().#loop(options, { last }) as Loop<Item>,
     });
+  }
+
+  /**
+   * Returns a page of keys: the newest record of each, in the order of the keys' UTF-8 bytes. For
+   * the next page, pass `next` as `after`. Keys that a table would count as deleted are left out.
+   * The log must keep an index by key (the setting `keys`).
+   *
+   * @throws ProglogError `keys-not-kept`; `unsafe-change` if all servers run an older release; the
+   *   errors of `read`.
+   */
+  async listKeys(options: ListKeysOptions & InvalidOptions<Item> = {}): Promise<KeysPage<Item>> {
+    return listKeys({ log: this.#log, transport: this.#transport }, options);
   }
 
   #untyped(): LogBase<Keyed & Markable, never, never, Terms> {

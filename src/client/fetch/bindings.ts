@@ -27,9 +27,11 @@ interface Binding<N extends ClientName> {
   readonly isOptional?: true;
 }
 
-/** The fields and parameters that release 0.2.0 refuses. It has no queues at all. */
+/** The fields and parameters that release 0.2.0 refuses. It has none of these routes. */
 export function newerNamesOf([, path]: Sent): readonly string[] {
-  return /^\/logs\/[^/]+\/(queues|schedules)/.test(path) ? [] : ["logId", "from", "leaseMs"];
+  return /^\/logs\/[^/]+\/(queues|schedules|keys|history)/.test(path)
+    ? []
+    : ["logId", "from", "leaseMs"];
 }
 
 const cursorRoutes = {
@@ -76,6 +78,13 @@ function jobsIn(json: object): never[] {
     // The table's type of a job has gRPC's record. Only this transport's `itemOf` reads it.
     return { record: recordOf(job), attempt, ...rest } as never;
   });
+}
+
+/** A page of keys or of a history. As in `jobsIn`, each record is an `HttpRecord`. */
+function pageIn(json: object, nextType: "string" | "number"): never {
+  const next: unknown = Reflect.get(json, "next");
+  if (next !== null && typeof next !== nextType) throw notOfNode();
+  return { records: listIn(json, "messages").map((one) => recordOf(one)), next } as never;
 }
 
 /** The binding of each operation. */
@@ -125,6 +134,14 @@ export const bindings: { readonly [N in ClientName]: Binding<N> } = {
   findGroup: { send: ({ name }) => ["GET", "/groups/-", { name }] },
   resetGroup: {
     send: ({ name, log, to }) => ["POST", `/groups/${segment(name)}/reset`, { topic: log, to }],
+  },
+  listKeys: {
+    send: ({ log, ...page }) => ["GET", `${logPath(log)}/keys`, page],
+    take: (json) => pageIn(json, "string"),
+  },
+  keyHistory: {
+    send: ({ log, ...page }) => ["GET", `${logPath(log)}/history`, page],
+    take: (json) => pageIn(json, "number"),
   },
   findCursor: { send: ({ log, name, logId }) => ["GET", cursorPath(log, name), { logId }] },
   listCursors: {

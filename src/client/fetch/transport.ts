@@ -15,6 +15,7 @@ import { hasCode } from "../core/errors.js";
 import type { Consistency } from "../core/options/read-options.js";
 import { readRules, withRetries } from "../core/retries.js";
 import type { Deadline, Route, Try } from "../core/retries.js";
+import { isServerFault } from "../core/server-faults.js";
 import { bindings, logPath, newerNamesOf, requestOf } from "./bindings.js";
 import { asError, isKeptOut, notOfNode } from "./errors.js";
 import { overdueMs } from "./lookout.js";
@@ -37,7 +38,20 @@ export class FetchTransport implements Transport {
     this.#parts = parts;
   }
 
-  route(failed = new Set<string>()): Route {
+  route(isPage?: true): Route {
+    const failed = new Set<string>();
+    if (!isPage) return this.#route(failed);
+    const route = this.#readRoute(failed);
+    return {
+      ...route,
+      note: (server, error) => {
+        if (isServerFault(error)) this.#parts.servers.failed(server, failed);
+        else route.note(server, error);
+      },
+    };
+  }
+
+  #route(failed: Set<string>): Route {
     const { servers, random } = this.#parts;
     return {
       isPatient: true,
@@ -50,10 +64,9 @@ export class FetchTransport implements Transport {
     };
   }
 
-  #readRoute(): Route {
+  #readRoute(failed = new Set<string>()): Route {
     const { servers, clock } = this.#parts;
-    const failed = new Set<string>();
-    const route = this.route(failed);
+    const route = this.#route(failed);
     let askedMs = 0;
     return {
       ...route,

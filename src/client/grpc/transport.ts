@@ -48,7 +48,8 @@ export class GrpcTransport implements Transport {
     return isHanging ? hangingIdleMs : balancedIdleMs;
   }
 
-  route(): Route {
+  route(isPage?: true): Route {
+    if (isPage) return this.#reads.route();
     const { servers, random, clock } = this.#reads.parts;
     // A leader that is only busy needs no further question about who leads.
     let isInDoubt = false;

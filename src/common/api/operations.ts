@@ -11,6 +11,7 @@ import type { BucketProgress, BucketReport, BucketTask } from "./bucket-calls.js
 import type { AddedMember } from "./cluster-change.js";
 import type { ClusterStatus, Explanation } from "./cluster-status.js";
 import type { StateAnswer, StateRequest } from "./comparison.js";
+import type { KeyHistoryRequest, KeysRequest, RecordPage } from "./key-pages.js";
 import type { KeyRead, KeyReadRequest } from "./keys.js";
 import type {
   AppendOutcome,
@@ -150,6 +151,8 @@ interface Shapes {
   produceSeries: [SeriesRequest, readonly SeriesResult[]];
   produceAtomics: [AtomicCalls, readonly AtomicAnswer[]];
   readKey: [KeyReadRequest, KeyRead];
+  listKeys: [InLog & KeysRequest, RecordPage<string>];
+  keyHistory: [InLog & KeyHistoryRequest, RecordPage<number>];
   outcome: [OutcomeRequest, AppendOutcome];
   status: [View, ClusterStatus];
   explain: [View, Explanation];
@@ -184,6 +187,8 @@ export interface Operation<N extends Name = Name> {
   readonly isFrequent?: true;
   /** True if the call may take minutes, because it makes up to thousands of entries. */
   readonly isBulk?: true;
+  /** True if the answer has up to 4 MiB of records. Clients spread such calls over all nodes. */
+  readonly isPage?: true;
   /** True if the request has `within`, in which a relay names the logs of its caller. */
   readonly isListing?: true;
   /** True if a node without a leader holds its error back until there is one, or for a moment. */
@@ -286,6 +291,8 @@ export const operations: { readonly [N in Name]: Operation<N> } = {
     appendBytes: ({ calls }) => calls.reduce((sum, call) => sum + bytesOfAtomic(call), 0),
   },
   readKey: { ...read, isFrequent: true },
+  listKeys: { ...read, isPage: true, needs: 9 },
+  keyHistory: { ...read, isPage: true, needs: 9 },
   // Asking for an outcome may decide that the append is never applied.
   outcome: { ...read, right: "write", isSlow: true },
   status: read,

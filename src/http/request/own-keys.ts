@@ -48,6 +48,17 @@ export function checkOwnQuery(exchange: Exchange, isStream: boolean): void {
   exchange.visit.check((pass) => checkQuery(pass, exchange.query, isStream));
 }
 
+/** Checks a read of a key, or of all keys with a prefix. @throws ProglogError `permission-denied` */
+export function checkOwnRange(exchange: Exchange, wanted: KeyRange): void {
+  exchange.visit.check((pass) => {
+    const { keys } = pass;
+    if (keys === undefined) return;
+    // A listing has no record without a key, so even its empty prefix can be covered.
+    if (!(wanted.isPrefix ? hasRange(keys, wanted) : hasKey(keys, wanted.text)))
+      throw pass.lack("read");
+  });
+}
+
 function checkQuery(pass: Pass, query: string, isStream: boolean): void {
   const { keys } = pass;
   if (keys === undefined) return;

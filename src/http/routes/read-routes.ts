@@ -20,6 +20,7 @@ import { integer, json, query, schema, text, timestamp } from "../openapi/descri
 import { preferredType } from "../request/accept.js";
 import { invalid } from "../request/json-body.js";
 import { checkOwnQuery, checkOwnRecord, ownPage } from "../request/own-keys.js";
+import { tokenParameter } from "../request/query-token.js";
 import { Query } from "../request/query.js";
 import {
   isLarge,
@@ -78,7 +79,7 @@ const read: Route = {
       type: "integer",
       minimum: 1,
     }),
-    query("access_token", "A JWT that expires within an hour, instead of Authorization", text),
+    tokenParameter,
     query("purgeCount", "The log's purgeCount at first; fails if a deletion was missed", integer),
     query("follow", "In a stream: keep sending new records (default for text/event-stream)", {
       type: "boolean",

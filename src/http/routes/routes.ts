@@ -11,6 +11,7 @@ import { clusterRoutes } from "./cluster-routes.js";
 import { cursorRoutes } from "./cursor-routes.js";
 import { dashboardRoutes } from "./dashboard-routes.js";
 import { healthRoutes } from "./health-routes.js";
+import { keyRoutes } from "./key-routes.js";
 import { logRoutes } from "./log-routes.js";
 import { outcomeRoutes } from "./outcome-routes.js";
 import { queueRoutes } from "./queue-routes.js";
@@ -40,6 +41,7 @@ export const routes: readonly Route[] = [
   seriesRoute,
   ...outcomeRoutes,
   ...logRoutes,
+  ...keyRoutes,
   ...removalRoutes,
   ...cursorRoutes,
   ...queueRoutes,

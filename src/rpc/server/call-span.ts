@@ -18,9 +18,15 @@ import { traceparentKey } from "../../wire/node-connection.js";
 const tracedService = "log.v1.Log/";
 /** Calls that may start a trace. Other calls only continue the caller's trace. */
 const startsTraces: ReadonlySet<string> = new Set(
-  ["Produce", "Consume", "ConsumeStream", "ConsumeBatches", "ReadKey"].map(
-    (name) => tracedService + name,
-  ),
+  [
+    "Produce",
+    "Consume",
+    "ConsumeStream",
+    "ConsumeBatches",
+    "ReadKey",
+    "ListKeys",
+    "GetKeyHistory",
+  ].map((name) => tracedService + name),
 );
 /** Statuses that mean that the server failed, not its caller. */
 const faults: ReadonlySet<number> = new Set([

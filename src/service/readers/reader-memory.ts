@@ -53,17 +53,26 @@ export class ReaderMemory {
     offset: number,
     read: () => Promise<LogRecord>,
   ): Promise<LogRecord> {
-    const { log, signal, cut } = reader;
-    if (!this.#isLimited || offset >= log.bounds().endOffset) return read();
+    if (offset >= reader.log.bounds().endOffset) return read();
+    return this.answer(reader, read, ({ value }) => value.length);
+  }
+
+  /** Makes an answer, and counts it until the call is over. @throws ProglogError `overloaded` */
+  async answer<T>(
+    { signal, cut }: Omit<MeteredReader, "log">,
+    read: () => Promise<T>,
+    sizeOf: (answer: T) => number,
+  ): Promise<T> {
+    if (!this.#isLimited) return read();
     const place = await this.#places.take(1, signal);
     try {
-      const record = await read();
-      if (record.value.length <= freeBytesMax) return record;
-      const share = await this.#take(record.value.length, place, signal);
+      const answer = await read();
+      if (sizeOf(answer) <= freeBytesMax) return answer;
+      const share = await this.#take(sizeOf(answer), place, signal);
       share.onLost = cut;
       if (signal.aborted) this.#bytes.give(share);
       else signal.addEventListener("abort", () => this.#bytes.give(share), { once: true });
-      return record;
+      return answer;
     } finally {
       this.#places.give(place);
     }

@@ -44,11 +44,11 @@ export class ColdPlaces {
    * Starts work in a place for local reads. If it calls `beforeCold` (see `ReadOptions`), it leaves
    * that place, and goes on in one of these.
    */
-  async runFrom(
+  async runFrom<Result>(
     local: Semaphore,
     signal: AbortSignal,
-    work: (beforeCold: ReadOptions["beforeCold"]) => Promise<void>,
-  ): Promise<void> {
+    work: (beforeCold: ReadOptions["beforeCold"]) => Promise<Result>,
+  ): Promise<Result> {
     let free = await local.acquire(signal);
     let moving: Promise<void> | undefined;
     const move = async (late: Promise<unknown> | undefined): Promise<void> => {
@@ -57,7 +57,7 @@ export class ColdPlaces {
       else free = (await this.#takeBefore(late, signal)) ?? (await local.acquire(signal));
     };
     try {
-      await work(async (late) => (moving ??= move(late)));
+      return await work(async (late) => (moving ??= move(late)));
     } finally {
       free();
     }

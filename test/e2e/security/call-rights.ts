@@ -10,7 +10,7 @@
 export type Decisions = Readonly<Record<string, string>>;
 
 export const restRights: Decisions = {
-  keyed: "read readInLog readLowerCase showLog",
+  keyed: "read readInLog readLowerCase showLog listKeys showKeyHistory",
   limited: "explainCluster membershipEvents metrics",
   "limited narrowed": `
     clusterStatus listAllCursors listAllQueues listGroups listLogs listTopics showAnyRights
@@ -41,7 +41,7 @@ export const grpcRights: Decisions = {
     PromoteMember PutLog PutQueue PutSchedule ReadSegment RemoveMember ResetGroup RunBucketTask
     SettleJobs TakeJobs TakeTicket TransferLeader TrimPartition ProduceAtomic ProduceSeries
     ProduceAtomics GetKeyedJob ListFinishedJobs CheckJobOptions FindJobResult ReadKey Calls
-    GetAccessDigest GetJobHistory RunSchedule`,
+    GetAccessDigest GetJobHistory RunSchedule ListKeys GetKeyHistory`,
 };
 
 /** SyncGroup, Heartbeat and LeaveGroup need a member's random id, which such a caller can't see. */

@@ -17,10 +17,9 @@ import type { SpecChange } from "../../../client/core/apply/spec.js";
 import { byLog, Stored } from "../../../client/core/apply/stored.js";
 import { hasCode } from "../../../client/core/errors.js";
 import { partsOf } from "../../../client/core/log-base.js";
-import { settingNames as queueNames } from "../../../client/core/queues/queue-checks.js";
 import { topicOf } from "../../../common/api/log-description.js";
 import { settingNames } from "../../../common/api/log-settings.js";
-import { newerQueueDefaults } from "../../../common/api/queue-settings.js";
+import { newerQueueDefaults, queueSettingNames } from "../../../common/api/queue-settings.js";
 import { fewAtOnce } from "../../../common/few-at-once.js";
 import type { Session } from "../command.js";
 import { exitCodes } from "../exit-codes.js";
@@ -51,7 +50,7 @@ export async function describe(session: Session, isJson: boolean): Promise<numbe
     const isPartition = topicOf(log.name) !== log.name;
     const fields = isPartition ? [] : settingsIn(log, settingNames);
     const queues = (queuesByLog.get(log.name) ?? []).map(
-      (queue) => [queue.name, written(settingsIn(queue, queueNames))] as const,
+      (queue) => [queue.name, written(settingsIn(queue, queueSettingNames))] as const,
     );
     const schedules = (schedulesByLog.get(log.name) ?? []).map(
       (one) => [one.name, written(one.fields)] as const,

@@ -30,6 +30,8 @@ import { fitsOf } from "../typed/invalid-values.js";
 import type { InvalidOptions } from "../typed/invalid-values.js";
 import { contendedError, holdMsMin } from "./key-lock.js";
 import type { KeyLock } from "./key-lock.js";
+import { historyOf } from "./key-pages.js";
+import type { KeyHistoryOptions, KeyHistoryPage } from "./key-pages.js";
 import { tellsOfErasure } from "./markers.js";
 import type { Markable } from "./markers.js";
 import { warnOfUndefined } from "../options/undefined-options.js";
@@ -132,10 +134,10 @@ export interface KeyStreamParts<Item, Value, Terms extends KeyTerms> {
   readonly readFirst?:
     | ((options: KeyReadOptions, last?: number) => Promise<FirstRecords<Item> | undefined>)
     | undefined;
-  readonly transport: KeyAppends<Value, Terms> & Pick<JobRecords, "addData">;
+  readonly transport: KeyAppends<Value, Terms> & Pick<JobRecords, "addData" | "itemOf">;
   /** Shared by all streams of the log. */
   readonly keyLock: KeyLock;
-  readonly log: Pick<LogLookup, "order" | "readiness" | "context">;
+  readonly log: LogLookup;
   readonly calls: Calls;
 }
 
@@ -209,6 +211,18 @@ export class KeyStream<Item extends Placed, Value, Terms extends KeyTerms> {
     if (newest === undefined) return undefined;
     const [shown] = (await stateOf([newest])).records;
     return shown ?? (await stateOf(await this.#read(options))).records.at(-1);
+  }
+
+  /**
+   * Returns a page of the records that `read` would return, newest first. For the next page, pass
+   * `next` as `before`. A page takes no longer if the key has many records.
+   *
+   * @throws ProglogError `unsafe-change` if all servers run an older release; those of `read`.
+   */
+  async history(
+    options: KeyHistoryOptions & InvalidOptions<Item> = {},
+  ): Promise<KeyHistoryPage<Item>> {
+    return historyOf(this.#parts, this.key, options);
   }
 
   async #newest(options: KeyReadOptions): Promise<Item | undefined> {

@@ -31,6 +31,7 @@ const effects = {
     exclusive: "other readers can use the cursor at the same time",
   },
   table: { keyPrefix: allKeys },
+  keys: { keyPrefix: allKeys },
   jobs: {
     key: "the jobs of all keys are listed",
     offsets: "the jobs at all offsets are listed",

@@ -272,7 +272,7 @@ export class LogReads {
     ask: (node: RecordCalls, limits: CallLimits) => Promise<T>,
   ): Promise<T> {
     const { channels, clock } = this.parts;
-    return withRetries({ clock, route: this.#route(), rules: readRules }, limits, (to, one) =>
+    return withRetries({ clock, route: this.route(), rules: readRules }, limits, (to, one) =>
       ask(channels.to(to), one),
     );
   }
@@ -282,11 +282,12 @@ export class LogReads {
     limits: Deadline,
     ask: (address: string, limits: CallLimits) => Promise<T>,
   ): Promise<T> {
-    const route = Object.assign(this.#route(), { pauseMs: () => Infinity });
+    const route = Object.assign(this.route(), { pauseMs: () => Infinity });
     return withRetries({ clock: this.parts.clock, route, rules: patientRules }, limits, ask);
   }
 
-  #route(): Route {
+  /** Chooses the nodes for one read. */
+  route(): Route {
     const { servers, clock, random, gateway } = this.parts;
     let askedMs = 0;
     let asked: string[] = [];

@@ -103,6 +103,11 @@ export interface TakeTicketRequest {
 
 export interface TakeTicketResponse {
   ticket: string;
+  /**
+   * The lowest level of the servers on the way to the leader. Release 0.N.0 has level N, and ignores
+   * the fields of later releases. Missing if one of the servers is older than 0.9.0.
+   */
+  level?: number | undefined;
 }
 
 export interface Cursor {
@@ -940,6 +945,51 @@ export interface ReadKeyResponse {
   batches: ConsumeBatchesResponse[];
   /** False if the records have more than 16 KiB or 64 batches. Read the rest with ConsumeBatches. */
   isWhole: boolean;
+}
+
+export interface ListKeysRequest {
+  /** The name of a log with the setting `keys`. */
+  log: string;
+  /** Only if the log still has this id. */
+  logId?:
+    | number
+    | undefined;
+  /** Only keys that start with this. */
+  keyPrefix: string;
+  /** Start beyond this key, in the direction of the listing. Empty for the first page. */
+  after: string;
+  /** List the keys in descending order. */
+  reverse: boolean;
+  /** From 1 to 1000; default 100. */
+  limit?: number | undefined;
+}
+
+/** A page ends early at 4 MiB or after about half a second, so it can be empty although more follow. */
+export interface ListKeysResponse {
+  records: Record[];
+  /** `after` for the next page. Missing if nothing follows. */
+  next?: string | undefined;
+}
+
+export interface GetKeyHistoryRequest {
+  /** The name of a log with the setting `keys`. */
+  log: string;
+  /** Only if the log still has this id. */
+  logId?: number | undefined;
+  key: string;
+  /** Only records below this offset. */
+  before?:
+    | bigint
+    | undefined;
+  /** From 1 to 1000; default 100. */
+  limit?: number | undefined;
+}
+
+/** A page can be short or empty, as in ListKeysResponse. */
+export interface GetKeyHistoryResponse {
+  records: Record[];
+  /** `before` for the next page. Missing if nothing follows. */
+  next?: bigint | undefined;
 }
 
 /** At most 64 KiB. A stream may have 1024 calls without an answer. */
@@ -1916,13 +1966,16 @@ export const TakeTicketRequest: MessageFns<TakeTicketRequest> = {
 };
 
 function createBaseTakeTicketResponse(): TakeTicketResponse {
-  return { ticket: "" };
+  return { ticket: "", level: undefined };
 }
 
 export const TakeTicketResponse: MessageFns<TakeTicketResponse> = {
   encode(message: TakeTicketResponse, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
     if (message.ticket !== "") {
       writer.uint32(10).string(message.ticket);
+    }
+    if (message.level !== undefined) {
+      writer.uint32(16).uint32(message.level);
     }
     return writer;
   },
@@ -1946,6 +1999,14 @@ export const TakeTicketResponse: MessageFns<TakeTicketResponse> = {
             }
 
             message.ticket = reader.string();
+            continue;
+          }
+          case 2: {
+            if (tag !== 16) {
+              break;
+            }
+
+            message.level = reader.uint32();
             continue;
           }
         }
@@ -7085,6 +7146,317 @@ export const ReadKeyResponse: MessageFns<ReadKeyResponse> = {
             }
 
             message.isWhole = reader.bool();
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseListKeysRequest(): ListKeysRequest {
+  return { log: "", logId: undefined, keyPrefix: "", after: "", reverse: false, limit: undefined };
+}
+
+export const ListKeysRequest: MessageFns<ListKeysRequest> = {
+  encode(message: ListKeysRequest, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.log !== "") {
+      writer.uint32(10).string(message.log);
+    }
+    if (message.logId !== undefined) {
+      writer.uint32(16).uint32(message.logId);
+    }
+    if (message.keyPrefix !== "") {
+      writer.uint32(26).string(message.keyPrefix);
+    }
+    if (message.after !== "") {
+      writer.uint32(34).string(message.after);
+    }
+    if (message.reverse !== false) {
+      writer.uint32(40).bool(message.reverse);
+    }
+    if (message.limit !== undefined) {
+      writer.uint32(48).uint32(message.limit);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): ListKeysRequest {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseListKeysRequest();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.log = reader.string();
+            continue;
+          }
+          case 2: {
+            if (tag !== 16) {
+              break;
+            }
+
+            message.logId = reader.uint32();
+            continue;
+          }
+          case 3: {
+            if (tag !== 26) {
+              break;
+            }
+
+            message.keyPrefix = reader.string();
+            continue;
+          }
+          case 4: {
+            if (tag !== 34) {
+              break;
+            }
+
+            message.after = reader.string();
+            continue;
+          }
+          case 5: {
+            if (tag !== 40) {
+              break;
+            }
+
+            message.reverse = reader.bool();
+            continue;
+          }
+          case 6: {
+            if (tag !== 48) {
+              break;
+            }
+
+            message.limit = reader.uint32();
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseListKeysResponse(): ListKeysResponse {
+  return { records: [], next: undefined };
+}
+
+export const ListKeysResponse: MessageFns<ListKeysResponse> = {
+  encode(message: ListKeysResponse, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    for (const v of message.records) {
+      Record.encode(v!, writer.uint32(10).fork()).join();
+    }
+    if (message.next !== undefined) {
+      writer.uint32(18).string(message.next);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): ListKeysResponse {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseListKeysResponse();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.records.push(Record.decode(reader, reader.uint32()));
+            continue;
+          }
+          case 2: {
+            if (tag !== 18) {
+              break;
+            }
+
+            message.next = reader.string();
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseGetKeyHistoryRequest(): GetKeyHistoryRequest {
+  return { log: "", logId: undefined, key: "", before: undefined, limit: undefined };
+}
+
+export const GetKeyHistoryRequest: MessageFns<GetKeyHistoryRequest> = {
+  encode(message: GetKeyHistoryRequest, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.log !== "") {
+      writer.uint32(10).string(message.log);
+    }
+    if (message.logId !== undefined) {
+      writer.uint32(16).uint32(message.logId);
+    }
+    if (message.key !== "") {
+      writer.uint32(26).string(message.key);
+    }
+    if (message.before !== undefined) {
+      if (BigInt.asUintN(64, message.before) !== message.before) {
+        throw new globalThis.Error("value provided for field message.before of type uint64 too large");
+      }
+      writer.uint32(32).uint64(message.before);
+    }
+    if (message.limit !== undefined) {
+      writer.uint32(40).uint32(message.limit);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): GetKeyHistoryRequest {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseGetKeyHistoryRequest();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.log = reader.string();
+            continue;
+          }
+          case 2: {
+            if (tag !== 16) {
+              break;
+            }
+
+            message.logId = reader.uint32();
+            continue;
+          }
+          case 3: {
+            if (tag !== 26) {
+              break;
+            }
+
+            message.key = reader.string();
+            continue;
+          }
+          case 4: {
+            if (tag !== 32) {
+              break;
+            }
+
+            message.before = reader.uint64() as bigint;
+            continue;
+          }
+          case 5: {
+            if (tag !== 40) {
+              break;
+            }
+
+            message.limit = reader.uint32();
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseGetKeyHistoryResponse(): GetKeyHistoryResponse {
+  return { records: [], next: undefined };
+}
+
+export const GetKeyHistoryResponse: MessageFns<GetKeyHistoryResponse> = {
+  encode(message: GetKeyHistoryResponse, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    for (const v of message.records) {
+      Record.encode(v!, writer.uint32(10).fork()).join();
+    }
+    if (message.next !== undefined) {
+      if (BigInt.asUintN(64, message.next) !== message.next) {
+        throw new globalThis.Error("value provided for field message.next of type uint64 too large");
+      }
+      writer.uint32(16).uint64(message.next);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): GetKeyHistoryResponse {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseGetKeyHistoryResponse();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.records.push(Record.decode(reader, reader.uint32()));
+            continue;
+          }
+          case 2: {
+            if (tag !== 16) {
+              break;
+            }
+
+            message.next = reader.uint64() as bigint;
             continue;
           }
         }
@@ -14861,6 +15233,30 @@ export const LogService = {
       serialize(AcceptDamageResponse, value),
     responseDeserialize: (value: Buffer): AcceptDamageResponse => AcceptDamageResponse.decode(value),
   },
+  /**
+   * Lists the newest record of each key, in the order of the keys' UTF-8 bytes. Deleted keys are
+   * left out. This method and the next are new in release 0.9.0.
+   */
+  listKeys: {
+    path: "/log.v1.Log/ListKeys" as const,
+    requestStream: false as const,
+    responseStream: false as const,
+    requestSerialize: (value: ListKeysRequest): Buffer => serialize(ListKeysRequest, value),
+    requestDeserialize: (value: Buffer): ListKeysRequest => ListKeysRequest.decode(value),
+    responseSerialize: (value: ListKeysResponse): Buffer => serialize(ListKeysResponse, value),
+    responseDeserialize: (value: Buffer): ListKeysResponse => ListKeysResponse.decode(value),
+  },
+  /** Lists the records of a key, newest first. Erased records are left out. */
+  getKeyHistory: {
+    path: "/log.v1.Log/GetKeyHistory" as const,
+    requestStream: false as const,
+    responseStream: false as const,
+    requestSerialize: (value: GetKeyHistoryRequest): Buffer => serialize(GetKeyHistoryRequest, value),
+    requestDeserialize: (value: Buffer): GetKeyHistoryRequest => GetKeyHistoryRequest.decode(value),
+    responseSerialize: (value: GetKeyHistoryResponse): Buffer =>
+      serialize(GetKeyHistoryResponse, value),
+    responseDeserialize: (value: Buffer): GetKeyHistoryResponse => GetKeyHistoryResponse.decode(value),
+  },
 } as const;
 
 export interface LogServer extends UntypedServiceImplementation {
@@ -14993,6 +15389,13 @@ export interface LogServer extends UntypedServiceImplementation {
    * New in release 0.5.0.
    */
   acceptDamage: handleUnaryCall<AcceptDamageRequest, AcceptDamageResponse>;
+  /**
+   * Lists the newest record of each key, in the order of the keys' UTF-8 bytes. Deleted keys are
+   * left out. This method and the next are new in release 0.9.0.
+   */
+  listKeys: handleUnaryCall<ListKeysRequest, ListKeysResponse>;
+  /** Lists the records of a key, newest first. Erased records are left out. */
+  getKeyHistory: handleUnaryCall<GetKeyHistoryRequest, GetKeyHistoryResponse>;
 }
 
 export interface LogClient extends Client {
@@ -15765,6 +16168,41 @@ export interface LogClient extends Client {
     metadata: Metadata,
     options: Partial<CallOptions>,
     callback: (error: ServiceError | null, response: AcceptDamageResponse) => void,
+  ): ClientUnaryCall;
+  /**
+   * Lists the newest record of each key, in the order of the keys' UTF-8 bytes. Deleted keys are
+   * left out. This method and the next are new in release 0.9.0.
+   */
+  listKeys(
+    request: ListKeysRequest,
+    callback: (error: ServiceError | null, response: ListKeysResponse) => void,
+  ): ClientUnaryCall;
+  listKeys(
+    request: ListKeysRequest,
+    metadata: Metadata,
+    callback: (error: ServiceError | null, response: ListKeysResponse) => void,
+  ): ClientUnaryCall;
+  listKeys(
+    request: ListKeysRequest,
+    metadata: Metadata,
+    options: Partial<CallOptions>,
+    callback: (error: ServiceError | null, response: ListKeysResponse) => void,
+  ): ClientUnaryCall;
+  /** Lists the records of a key, newest first. Erased records are left out. */
+  getKeyHistory(
+    request: GetKeyHistoryRequest,
+    callback: (error: ServiceError | null, response: GetKeyHistoryResponse) => void,
+  ): ClientUnaryCall;
+  getKeyHistory(
+    request: GetKeyHistoryRequest,
+    metadata: Metadata,
+    callback: (error: ServiceError | null, response: GetKeyHistoryResponse) => void,
+  ): ClientUnaryCall;
+  getKeyHistory(
+    request: GetKeyHistoryRequest,
+    metadata: Metadata,
+    options: Partial<CallOptions>,
+    callback: (error: ServiceError | null, response: GetKeyHistoryResponse) => void,
   ): ClientUnaryCall;
 }
 

@@ -84,6 +84,7 @@ test("updates of a key follow each other without a pause, even after one that fa
     },
     transport: {
       inputOf: (value) => ({ value: String(value) }),
+      itemOf: () => expect.unreachable("no call reads a page"),
       loopOf: () => expect.unreachable("no call has the option after"),
       append: async (values) => {
         const offset = records.length;

@@ -41,6 +41,7 @@ function start(...errors: Error[]) {
     },
     transport: {
       inputOf: (value) => ({ value: value as string }),
+      itemOf: () => expect.unreachable("no call reads a page"),
       loopOf: () => expect.unreachable("no call has the option after"),
       append: async (records, terms) => {
         appends.push({ ...terms, values: records.map(({ value }) => value) });

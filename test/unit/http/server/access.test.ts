@@ -38,6 +38,8 @@ const needs: Readonly<Record<string, Right>> = {
   "delete /logs/{name}/cursors/{cursor}": "write",
   "post /logs/{name}/cursors/{cursor}/claim": "write",
   "delete /logs/{name}/cursors/{cursor}/claim": "write",
+  "get /logs/{name}/keys": "read",
+  "get /logs/{name}/history": "read",
   "get /cursors": "read",
   "get /topics": "read",
   "get /topics/{name}": "read",

@@ -1,0 +1,145 @@
+/**
+ * `listKeys` and `history` of both clients. A server may end a page before it has found a record,
+ * and `onInvalid` may take all of them, so these calls ask again until they have something to show.
+ *
+ * Invariant: a page is empty only if its `next` is null.
+ */
+import { pageLimit } from "../../../common/api/key-pages.js";
+import type { KeyHistoryRequest, KeysRequest, RecordPage } from "../../../common/api/key-pages.js";
+import type { CallOptions } from "../calls.js";
+import { invalid } from "../errors.js";
+import type { LogLookup } from "../log-lookup.js";
+import { checkKey } from "../options/key-options.js";
+import { refuseUnknownOptions } from "../options/known-options.js";
+import { warnOfUndefined } from "../options/undefined-options.js";
+import type { JobRecords } from "../queues/worker.js";
+import type { Deadline } from "../retries.js";
+import { fitsOf } from "../typed/invalid-values.js";
+import { tellsOfErasure } from "./markers.js";
+import type { Markable } from "./markers.js";
+
+/** The options that every page has. */
+export interface PageOptions {
+  /** Maximum number of records, from 1 to 1000. Default 100. */
+  readonly limit?: number | undefined;
+  /** Ends the call, which throws the signal's reason. */
+  readonly signal?: AbortSignal | undefined;
+  /** How long each request may take, in milliseconds; default `readTimeoutMs` of the client. */
+  readonly timeoutMs?: number | undefined;
+}
+
+/** Options of `listKeys`. */
+export interface ListKeysOptions extends PageOptions {
+  /** Only keys that start with this. */
+  readonly keyPrefix?: string | undefined;
+  /**
+   * Start beyond this key, which needn't exist. Pass the `next` of the previous page. Null or an
+   * empty string means the start.
+   */
+  readonly after?: string | null | undefined;
+  /** True: list the keys in descending order. Default false. */
+  readonly reverse?: boolean | undefined;
+}
+
+/** Options of `history`. */
+export interface KeyHistoryOptions extends PageOptions {
+  /** Only records below this offset. Pass the `next` of the previous page. Null means all. */
+  readonly before?: number | null | undefined;
+}
+
+/** A page of a log's keys. */
+export interface KeysPage<Item> {
+  /** The newest record of each key. It's empty only if `next` is null. */
+  readonly records: readonly (Item & { readonly key: string })[];
+  /** The option `after` for the next page; null if nothing follows. It never expires. */
+  readonly next: string | null;
+}
+
+/** A page of a key's records. */
+export interface KeyHistoryPage<Item> {
+  /** Newest first. It's empty only if `next` is null. */
+  readonly records: readonly Item[];
+  /** The option `before` for the next page; null if nothing follows. It never expires. */
+  readonly next: number | null;
+}
+
+/** The parts of a log that its pages use. */
+export interface PageParts {
+  readonly log: LogLookup;
+  readonly transport: Pick<JobRecords, "itemOf" | "addData">;
+}
+
+const commonNames = ["limit", "signal", "timeoutMs", "onInvalid"];
+
+export async function listKeys<Item>(
+  parts: PageParts,
+  options: ListKeysOptions,
+): Promise<KeysPage<Item>> {
+  const { log } = parts;
+  refuseUnknownOptions(options, ["keyPrefix", "after", "reverse", ...commonNames]);
+  const { keyPrefix = "", after, reverse = false } = options;
+  if (typeof reverse !== "boolean") throw invalid("Option reverse must be true or false.");
+  const request: KeysRequest = { keyPrefix: checkKey(keyPrefix), reverse, limit: limitOf(options) };
+  const start = checkKey(after ?? "");
+  warnOfUndefined(log.calls, "keys", options, log.context);
+  return firstFilled(parts, options, async (place, limits, next: string = start) =>
+    log.calls.ask("listKeys", { ...place, ...request, after: next }, limits),
+  );
+}
+
+export async function historyOf<Item>(
+  parts: PageParts,
+  key: string,
+  options: KeyHistoryOptions,
+): Promise<KeyHistoryPage<Item>> {
+  refuseUnknownOptions(options, ["before", ...commonNames]);
+  const start = options.before ?? undefined;
+  if (start !== undefined && !(Number.isSafeInteger(start) && start >= 0))
+    throw invalid("Option before must be an offset or null.");
+  const request: KeyHistoryRequest = { key, limit: limitOf(options) };
+  return firstFilled(parts, options, async (place, limits, next?: number) =>
+    parts.log.calls.ask("keyHistory", { ...place, ...request, before: next ?? start }, limits),
+  );
+}
+
+function limitOf({ limit = pageLimit.default }: PageOptions): number {
+  const { minimum, maximum } = pageLimit;
+  if (Number.isInteger(limit) && limit >= minimum && limit <= maximum) return limit;
+  throw invalid(`Option limit must be an integer from ${minimum} to ${maximum}.`);
+}
+
+type Ask<Next> = (
+  place: { readonly log: string; readonly logId: number },
+  limits: Deadline,
+  next?: Next,
+) => Promise<RecordPage<Next>>;
+
+/** Asks for one page after another, until one has a record for the program, or is the last. */
+async function firstFilled<Item, Next>(
+  { log, transport }: PageParts,
+  options: CallOptions,
+  ask: Ask<Next>,
+): Promise<RecordPage<Next, Item>> {
+  const { addData } = transport;
+  const fits = fitsOf(transport, options);
+  const { signal, timeoutMs } = options;
+  for (let from: Next | undefined; ;) {
+    const page: RecordPage<Next> = await log.run({ signal, timeoutMs }, [], async (limits) => {
+      const logId = await log.find(limits, "linearizable", "loop");
+      return ask({ log: log.name, logId }, limits, from);
+    });
+    const records: Item[] = [];
+    for (const record of page.records) {
+      const item = transport.itemOf(record);
+      if (addData !== undefined) {
+        // No schema fits the copy of an erasure's tombstone, which `read` passes over too.
+        if (tellsOfErasure(item as Markable)) continue;
+        if (fits === undefined) addData(item as never);
+        else if (!(await fits(item, addData))) continue;
+      }
+      records.push(item as Item);
+    }
+    if (records.length > 0 || page.next === null) return { records, next: page.next };
+    from = page.next;
+  }
+}

@@ -1,0 +1,42 @@
+/**
+ * Lets a read pass over servers that can't serve it although others may: those of an older release,
+ * and those whose copy of a record is damaged.
+ *
+ * The read gives up once it has tried every server, and each has failed in this way.
+ */
+import type { ErrorCode, ProglogError } from "../../common/errors.js";
+import type { Route } from "./retries.js";
+
+const faults: ReadonlySet<ErrorCode> = new Set(["unsafe-change", "data-damaged", "internal"]);
+
+/** True if the error only says that this server can't serve the read. */
+export function isServerFault(error: ProglogError | undefined): boolean {
+  return error !== undefined && faults.has(error.code);
+}
+
+/** @param route Tries each server once before it tries any of them again. */
+export function pastFaults(route: Route): Route {
+  /** The faults since the last other failure, by server. */
+  const round = new Map<string, ProglogError>();
+  let isRoundOver = false;
+  return {
+    ...route,
+    note(server, error) {
+      isRoundOver = round.has(server);
+      if (error !== undefined && isServerFault(error)) round.set(server, error);
+      else round.clear();
+      route.note(server, error);
+    },
+    async check(error, limits) {
+      if (isServerFault(error)) {
+        // A server that has the call explains more than one that lacks it.
+        if (isRoundOver) throw [...round.values()].find(hasCall) ?? error;
+      } else if (route.check !== undefined) await route.check(error, limits);
+      else if (!error.retryable) throw error;
+    },
+  };
+}
+
+function hasCall({ code }: ProglogError): boolean {
+  return code !== "unsafe-change";
+}
