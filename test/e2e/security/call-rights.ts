@@ -10,7 +10,7 @@
 export type Decisions = Readonly<Record<string, string>>;
 
 export const restRights: Decisions = {
-  keyed: "read readInLog readLowerCase showLog listKeys showKeyHistory",
+  keyed: "read readInLog readLowerCase showLog showKeyHistory",
   limited: "explainCluster membershipEvents metrics",
   "limited narrowed": `
     clusterStatus listAllCursors listAllQueues listGroups listLogs listTopics showAnyRights
@@ -25,7 +25,7 @@ export const restRights: Decisions = {
     listWaitingJobs putCursor putLog putQueue putSchedule releaseCursor removeMember resetGroup
     retryDeadJobs runDelayedJobs settleJobs showCursor showJob showQueue showRights showTopic
     takeJobs takeTicket transferLeader appendAtomic appendSeries showKeyedJob listFinishedJobs
-    checkJobOptions findJobResult showJobHistory runSchedule`,
+    checkJobOptions findJobResult showJobHistory runSchedule listKeys`,
 };
 
 export const grpcRights: Decisions = {

@@ -131,7 +131,10 @@ const bodies: Readonly<Record<string, object>> = {
   "/groups/{group}/reset": { topic: log, to: "earliest" },
   "/appends": { parts: ["own", log].map((name) => ({ log: name, message: "new" })) },
 };
-const queries: Readonly<Record<string, string>> = { "/ticket": `?log=${log}` };
+const queries: Readonly<Record<string, string>> = {
+  "/ticket": `?log=${log}`,
+  "/logs/{name}/keys": "?keyPrefix=mine",
+};
 
 test.each(["follower", "gateway"] as const)("every route of a %s", async (server) => {
   const send = async ({ method, path, readsRecords }: Route, token: string): Promise<Answer> => {
@@ -139,7 +142,7 @@ test.each(["follower", "gateway"] as const)("every route of a %s", async (server
       .replace("{name}", log)
       .replace("{offset}", "0")
       .replaceAll(/\{(\w)\w*\}/g, "$1");
-    const query = readsRecords ? "?key=mine" : (queries[path] ?? "");
+    const query = queries[path] ?? (readsRecords ? "?key=mine" : "");
     const body = method === "GET" ? null : JSON.stringify(bodies[path] ?? {});
     const answer = await ask(cluster[server], target + query, token, { method, body });
     const text = await answer.text();

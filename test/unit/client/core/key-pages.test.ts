@@ -1,0 +1,104 @@
+/** How a client asks for pages of keys: its checks, short pages, and servers that can't answer. */
+import { expect, onTestFinished, test, vi } from "vitest";
+
+import { ProglogError } from "../../../../src/common/errors.js";
+import { ReplicatedLog } from "../../../../src/service/records/replicated-log.js";
+import { TestCluster } from "../../../../src/testing/index.js";
+import { openDesk, shown, watch } from "../fetch/http-desk.js";
+
+test.each([
+  { limit: 0 },
+  { limit: 1001 },
+  { limit: 1.5 },
+  { limit: null },
+  { after: 7 },
+  { after: "\ud83d" },
+  { keyPrefix: null },
+  { reverse: "false" },
+  { before: 1 },
+  { timeoutMs: -1 },
+  { onInvalid: () => undefined },
+  "prefix",
+])("listKeys refuses %o without a request", async (options) => {
+  const { client, requests } = openDesk();
+  const listing = client.listKeys(options as never);
+  await expect(listing).rejects.toMatchObject({ code: "invalid-request" });
+  expect(requests).toEqual([]);
+});
+
+test.each([{ before: -1 }, { before: "7" }, { before: 2 ** 53 }, { after: "a" }, { limit: 0 }])(
+  "history refuses %o",
+  async (options) => {
+    const reading = openDesk()
+      .client.stream("a")
+      .history(options as never);
+    await expect(reading).rejects.toMatchObject({ code: "invalid-request" });
+  },
+);
+
+test("asks again after an empty page, with a new timeout for each request", async () => {
+  const { client, next } = openDesk();
+  const listing = watch(client.listKeys({ keyPrefix: "a", reverse: true, timeoutMs: 500 }));
+  await (await next(400)).answer({ messages: [], next: "ay" });
+  const second = await next(400);
+  expect(second.query).toMatchObject({ keyPrefix: "a", reverse: "true", after: "ay" });
+  await second.answer({ messages: [shown(3)], next: "ax" });
+  expect(listing.value).toMatchObject({ records: [{ offset: 3 }], next: "ax" });
+});
+
+test("a signal ends a run of empty pages", async () => {
+  const { client, next } = openDesk();
+  const stop = new AbortController();
+  const reading = watch(client.stream("a").history({ signal: stop.signal }));
+  await (await next()).answer({ messages: [], next: 9 });
+  expect((await next()).query).toMatchObject({ key: "a", before: "9" });
+  stop.abort("enough");
+  await expect.poll(() => reading.error).toBe("enough");
+});
+
+test("an answer without next isn't taken for the last page", async () => {
+  const { client, next } = openDesk();
+  const listing = watch(client.listKeys());
+  await (await next()).answer({ messages: [] });
+  await (await next(100)).answer({ messages: [shown(1)], next: null });
+  expect(listing.value?.records).toHaveLength(1);
+});
+
+test.each(["not-found", "data-damaged"] as const)("passes over a server with %s", async (code) => {
+  const { client, next } = openDesk();
+  const listing = watch(client.listKeys());
+  await (await next()).refuse(code);
+  const second = await next(100);
+  expect(second.line).toBe("b GET /logs/default/keys");
+  await second.answer({ messages: [shown(1)], next: null });
+  expect(listing.value?.records).toHaveLength(1);
+});
+
+test.each([
+  [["not-found", "not-found", "not-found"], "unsafe-change"],
+  [["not-found", "data-damaged", "not-found"], "data-damaged"],
+  // The second server may have the call once it's back.
+  [["not-found", "unavailable", "not-found"], undefined],
+] as const)("after %j, the error is %s", async (codes, code) => {
+  const { client, next } = openDesk();
+  const listing = watch(client.listKeys());
+  for (const refusal of codes) await (await next(200)).refuse(refusal);
+  expect((listing.error as ProglogError | undefined)?.code).toBe(code);
+});
+
+test("in a TestCluster, a page comes from the one node that can read it", async () => {
+  const cluster = await TestCluster.start();
+  onTestFinished(async () => cluster.close());
+  const log = cluster.client().log("users", { create: { keys: true } });
+  await log.produce("v", { key: "ann" });
+  // Followers are asked first.
+  const damaged = new ProglogError("data-damaged", "The record is damaged.");
+  const listKeys = vi.spyOn(ReplicatedLog.prototype, "listKeys");
+  onTestFinished(() => listKeys.mockRestore());
+  listKeys.mockRejectedValueOnce(damaged).mockRejectedValueOnce(damaged);
+  expect(await log.listKeys()).toMatchObject({ records: [{ key: "ann" }], next: null });
+  listKeys.mockRejectedValue(damaged);
+  await expect(log.listKeys()).rejects.toMatchObject({ code: "data-damaged" });
+  expect(listKeys).toHaveBeenCalledTimes(7);
+  expect((await log.stream("ann").history()).records[0]?.text()).toBe("v");
+});
