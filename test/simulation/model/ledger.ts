@@ -67,8 +67,8 @@ export class TrueLog {
   startOffset = 0;
   /** All settings that it has had, oldest first. */
   readonly settings: TrueSettings[] = [];
-  /** Where it started after each trim, and when that was by a wall clock that is right. */
-  readonly trims: { readonly startOffset: number; readonly wallMs: number }[] = [];
+  /** Where it started after each trim, the trim's entry, and its time by a right wall clock. */
+  readonly trims: Readonly<Record<"startOffset" | "index" | "wallMs", number>>[] = [];
   /** By offset. */
   readonly records: TrueRecord[] = [];
 
@@ -341,7 +341,7 @@ export class Ledger {
     return log;
   }
 
-  #noteLogs({ startOffset, named }: Checkpoint): void {
+  #noteLogs({ startOffset, named, appliedIndex: index }: Checkpoint): void {
     const rows = named?.logs ?? [];
     const first = { row: { log: 0, name: "default", ...named?.defaultRetention } };
     for (const { row, state } of [{ ...first, state: { startOffset } }, ...rows]) {
@@ -349,7 +349,7 @@ export class Ledger {
       this.logs.set(row.log, log);
       if (state.startOffset > log.startOffset) {
         this.trimCount += 1;
-        log.trims.push({ startOffset: state.startOffset, wallMs: this.wallMs });
+        log.trims.push({ startOffset: state.startOffset, index, wallMs: this.wallMs });
       }
       log.startOffset = state.startOffset;
       log.noteSettings(row, this.now);

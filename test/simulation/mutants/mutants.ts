@@ -18,6 +18,7 @@ import { kafkaMutants } from "./kafka-mutants.js";
 import { livenessMutants } from "./liveness-mutants.js";
 import { modelMutants } from "./model-mutants.js";
 import type { Mutant } from "./mutant.js";
+import { pageMutants } from "./page-mutants.js";
 import { pipelineMutants } from "./pipeline-mutants.js";
 import { crashMutants, eventMutants, jobMutants, queueMutants } from "./queue-mutants.js";
 import { removalMutants } from "./removal-mutants.js";
@@ -50,6 +51,7 @@ export const mutants: readonly Mutant[] = [
   ...inFamily("bad-day", badDayMutants),
   ...inFamily("schedules", scheduleMutants),
   ...inFamily("removal", removalMutants),
+  ...inFamily("removal", pageMutants),
   ...inFamily("atomic", atomicMutants),
   ...inFamily("room", roomMutants),
   ...inFamily("bucket", bucketMutants),

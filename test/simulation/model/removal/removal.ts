@@ -9,6 +9,7 @@ import type { Handle } from "../handle.js";
 import type { Program } from "../program.js";
 import { backUp } from "./backups.js";
 import { Erasures } from "./erasures.js";
+import { pageActions } from "./pages.js";
 import { peek, peekAtTombstones } from "./peeks.js";
 import { People } from "./people.js";
 import { checkRemovals } from "./rules.js";
@@ -46,6 +47,7 @@ export function removal(scene: Scene): Feature {
       away: { weight: 30, run: away },
       compare: { weight: 4, run: async (program) => tables.checkAny(program) },
       peek: { weight: 15, run: async (program) => peek(scene, program) },
+      ...pageActions(scene, people),
       ...(plan.hasBackups && {
         backUp: { weight: 20, isLong: true, isEssential: true, run: save },
       }),
