@@ -1,10 +1,52 @@
 /**
  * The table of a queue's settings. Checks, OpenAPI, flags, the dashboard, backups and the check for
- * older servers all follow this table. `QueueSettings` says what each setting means.
+ * older servers all follow this table.
  */
 import { ProglogError } from "../errors.js";
 import { formatFor } from "../formats.js";
-import type { QueueSettings } from "./queues.js";
+
+/** The settings of a queue. */
+export interface QueueSettings {
+  /** How often a job is tried before it is dead. Default 5, at most 1000. */
+  readonly attempts: number;
+  /** The pause after the first failed attempt. It doubles with each further one. Default 1 s. */
+  readonly backoffMs: number;
+  /** The longest pause before a retry. Default 10 minutes. Both pauses can be at most a day. */
+  readonly backoffMsMax: number;
+  /** How long a worker holds a job without a renewal. Default 10 s, from 100 ms to an hour. */
+  readonly leaseMs: number;
+  /** How long a dead job is kept. Default 14 days. */
+  readonly deadMs: number;
+  /**
+   * With `key` (the default), the jobs of one key run one after the other; with `none`, at once.
+   */
+  readonly order: "key" | "none";
+  /** True: no job starts. Default false. */
+  readonly paused: boolean;
+  /** Maximum number of jobs that all workers together run at once; 0 is no limit. Default 0. */
+  readonly activeMax?: number;
+  /**
+   * Maximum number of attempts that start in any period of `startsPerMs`; 0 is no limit. Default 0.
+   */
+  readonly startsMax?: number;
+  /** The period of `startsMax`. Default 1 s, at most a day. */
+  readonly startsPerMs?: number;
+  /**
+   * With `newest`, a job is dropped if the log has a later record with its key. Needs `keys`.
+   * Default `all`.
+   */
+  readonly only?: "all" | "newest";
+  /**
+   * True: jobs start by their `priority`, and a key keeps its order only within a priority. Default
+   * false.
+   */
+  readonly priorities?: boolean;
+  /**
+   * The name of a log with `keys`, which gets a `JobEvent` for the end of each attempt. Default
+   * null, which is off.
+   */
+  readonly events?: string | null;
+}
 
 export type QueueSettingName = keyof QueueSettings;
 

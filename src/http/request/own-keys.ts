@@ -48,7 +48,7 @@ export function checkOwnQuery(exchange: Exchange, isStream: boolean): void {
   exchange.visit.check((pass) => checkQuery(pass, exchange.query, isStream));
 }
 
-/** Checks a read of a key, or of all keys with a prefix. @throws ProglogError `permission-denied` */
+/** Checks a read of a key, or of a prefix. @throws ProglogError `permission-denied` */
 export function checkOwnRange(exchange: Exchange, wanted: KeyRange): void {
   exchange.visit.check((pass) => {
     const { keys } = pass;

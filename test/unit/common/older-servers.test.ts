@@ -1,10 +1,13 @@
-/** What is new in release 0.4.0 is refused, and never sent, if a server would ignore it. */
+/** A request is refused, and never sent, if a server would ignore a part of it. */
 import { expect, test } from "vitest";
 
+import { ownLevel } from "../../../src/common/api/levels.js";
 import { sendUnlessOlder } from "../../../src/common/api/older-servers.js";
 import type { In, Name } from "../../../src/common/api/operations.js";
 import { ProglogError } from "../../../src/common/errors.js";
 import type { ErrorCode } from "../../../src/common/errors.js";
+import { suitsUnreported } from "../../../src/common/api/release-probes.js";
+import { bindings } from "../../../src/wire/bindings.js";
 import { oneOf, selectionToWire } from "../../../src/wire/queues.js";
 import { openDesk } from "../client/fetch/http-desk.js";
 
@@ -39,6 +42,35 @@ test("what release 0.3.0 knows is sent as it is", async () => {
   const settings = { attempts: 1, activeMax: undefined };
   expect(await ask("putQueue", { ...queue, settings })).toEqual(["made", ["putQueue"]]);
   expect(await ask("listJobs", { ...queue, state: "dead" })).toEqual(["made", ["listJobs"]]);
+});
+
+test.each([
+  [7, "made", ["takeTicket", "putQueue"]],
+  [6, refused, ["takeTicket"]],
+])("the reported level %i decides alone, so no probe raises the format", async (level, ...end) => {
+  const sent: Name[] = [];
+  const send = async (name: Name): Promise<never> => {
+    sent.push(name);
+    return (name === "takeTicket" ? { ticket: "1", level } : "made") as never;
+  };
+  const sending = sendUnlessOlder("putQueue", { ...queue, settings: { events: null } }, send);
+  expect([await sending.catch((error: unknown) => error), sent]).toMatchObject(end);
+});
+
+test("a server without a level gets no field of a later release", async () => {
+  const request = { ...queue, settings: {} };
+  const probe = (): never => expect.unreachable("no probe knows of later releases");
+  expect(await suitsUnreported(request, 8, probe)).toBe(true);
+  expect(await suitsUnreported(request, 9, probe)).toBe(false);
+});
+
+test.each([
+  [ownLevel + 1, ownLevel],
+  [ownLevel - 1, ownLevel - 1],
+  [undefined, undefined],
+])("a hop that hears the level %s passes on %s", (level, passed) => {
+  const { encodeAnswer, decodeAnswer } = bindings.takeTicket;
+  expect(decodeAnswer(encodeAnswer({ ticket: "1", level }))().level).toBe(passed);
 });
 
 test("a change whose check gets no answer wasn't made", async () => {
