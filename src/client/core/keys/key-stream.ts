@@ -26,6 +26,7 @@ import { refuseUnknownOptions } from "../options/known-options.js";
 import { checkTimeout } from "../options/read-options.js";
 import type { RecordInput } from "../options/record-input.js";
 import type { JobRecords } from "../queues/worker.js";
+import { warnOfStrayWrite } from "../transactions/stray-writes.js";
 import { fitsOf } from "../typed/invalid-values.js";
 import type { InvalidOptions } from "../typed/invalid-values.js";
 import { contendedError, holdMsMin } from "./key-lock.js";
@@ -376,6 +377,7 @@ export class KeyStream<Item extends Placed, Value, Terms extends KeyTerms> {
   ): Promise<KeyReceipt | undefined> {
     const after = options?.after;
     const { transport, calls, log, keyLock } = this.#parts;
+    warnOfStrayWrite(calls, "append", log.context);
     const run = async (move?: PendingStep): Promise<KeyReceipt | undefined> => {
       const loop = move?.turn?.moves.workload;
       const workload = loop ?? keyLock.workload;
