@@ -7,21 +7,28 @@
 import { Client, json } from "proglog";
 
 class Account {
-  #events;
+  #client;
+  #log;
+  #key;
 
-  constructor(log, name) {
-    this.#events = log.stream(name);
+  constructor(client, name) {
+    this.#client = client;
+    this.#log = client.log("accounts");
+    this.#key = name;
   }
 
   async balance() {
-    return balanceOf(await this.#events.read());
+    return balanceOf(await this.#log.stream(this.#key).read());
   }
 
   /** Deposits an amount, or withdraws a negative one. Returns false if too little is left. */
   async change(amount) {
     // If somebody else changes the account at the same time, this function is called again.
-    const decide = (state) => (balanceOf(state) + amount < 0 ? undefined : json({ amount }));
-    return (await this.#events.update(decide)) !== undefined;
+    return this.#client.transaction(async (tx) => {
+      if (balanceOf(await tx.read(this.#log, this.#key)) + amount < 0) return false;
+      tx.produce(this.#log, json({ amount }), { key: this.#key });
+      return true;
+    });
   }
 }
 
@@ -34,7 +41,7 @@ const client = await Client.connect({ servers: servers.length > 0 ? servers : ["
 
 try {
   await client.createLog("accounts", { keys: true });
-  const account = new Account(client.log("accounts"), "account-7");
+  const account = new Account(client, "account-7");
   await account.change(100);
   // Ten withdrawals of 30 at once, of which three can be paid.
   const withdrawals = Array.from({ length: 10 }, () => account.change(-30));

@@ -101,6 +101,23 @@ test(
       });
       return true;
     });
+    const get = async (path: string): Promise<unknown> => (await fetch(new URL(path, url))).json();
+    await fetch(new URL("/orders/2", url), { method: "PUT", body });
+    expect(await get("/orders?limit=1")).toEqual({
+      orders: [{ id: "1", status: "paid" }],
+      next: "1",
+    });
+    expect(await get("/orders?after=1")).toMatchObject({ orders: [{ id: "2" }], next: null });
+    expect(await get("/orders/1/history?limit=1")).toMatchObject({
+      events: [{ type: "paid" }],
+      next: 1,
+    });
+    expect(await get("/orders/1/history?before=1")).toMatchObject({
+      events: [{ type: "placed" }],
+      next: null,
+    });
+    for (const path of ["/orders?limit=0", "/orders/1/history?before=x"])
+      expect((await fetch(new URL(path, url))).status).toBe(400);
     await service.stop("SIGTERM");
   },
 );

@@ -28,7 +28,7 @@ async function start(): Promise<TestCluster> {
   return cluster;
 }
 
-test("ifUnchanged appends a record once, even for another client after a restart", async () => {
+test("a transaction appends a record once, even for another client after a restart", async () => {
   const page = "docs/guide/append-once.md";
   const heading = "# Append once, permanently";
   const cluster = await start();

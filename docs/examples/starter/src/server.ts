@@ -5,14 +5,22 @@ import { json } from "node:stream/consumers";
 
 import { ProglogError } from "proglog";
 
-import { Order } from "./shop.js";
+import { Order, Page } from "./shop.js";
 import type { Shop } from "./shop.js";
 
 type Answer = [status: number, body: object];
 
 async function answer(shop: Shop, request: IncomingMessage): Promise<Answer> {
-  const [, id, rest] = /^\/orders\/([\w-]{1,64})(\/\w+|)(?:\?|$)/.exec(request.url ?? "") ?? [];
-  switch (id && `${request.method} /orders/:id${rest}`) {
+  const [path = "", query] = (request.url ?? "").split("?");
+  const page = Page.safeParse(Object.fromEntries(new URLSearchParams(query)));
+  if (page.error) return [400, { error: page.error.issues }];
+  const [, id = "", rest] = /^\/orders\/([\w-]{1,64})(\/\w+|)$/.exec(path) ?? [];
+  const route = id ? `/orders/:id${rest}` : path === "/orders" && path;
+  switch (route && `${request.method} ${route}`) {
+    case "GET /orders":
+      return [200, await shop.list(page.data)];
+    case "GET /orders/:id/history":
+      return [200, await shop.history(id, page.data)];
     case "PUT /orders/:id": {
       const isSmall = Number(request.headers["content-length"]) <= 10_000;
       if (!isSmall) return [413, { error: "Send a content-length of at most 10000." }];

@@ -12,6 +12,11 @@ const OrderEvent = z.discriminatedUnion("type", [
 ]);
 const InvoiceJob = z.object({ id: z.string(), order: Order });
 const Invoice = z.object({ text: z.string() });
+export const Page = z.object({
+  limit: z.coerce.number().int().min(1).max(100).default(20),
+  after: z.string().max(64).optional(),
+  before: z.coerce.number().int().min(0).optional(),
+});
 
 /** The work that reaches the outside world. A job can run twice, so it must be safe to repeat. */
 export interface Effects {
@@ -67,9 +72,23 @@ export async function openShop(client: Client, effects: Effects, options?: Apply
     return !(await writers.add({ id, order: placed.order }, { key: id, unique: true })).duplicate;
   }
 
+  // Skip unreadable records only for display. A decision could miss a cancellation that way.
+  const lenient = { onInvalid: (error: Error) => effects.report(error.message) };
+
+  /** Returns a page of orders, sorted by id. For the next page, pass `next` as `after`. */
+  async function list({ after, limit }: z.output<typeof Page>) {
+    const { records, next } = await orders.listKeys({ after, limit, ...lenient });
+    return { orders: records.map(({ key, data }) => ({ id: key, status: data.type })), next };
+  }
+
+  /** Returns a page of an order's events, newest first. Pass `next` as `before`. */
+  async function history(id: string, { before, limit }: z.output<typeof Page>) {
+    const { records, next } = await orders.stream(id).history({ before, limit, ...lenient });
+    const events = records.map(({ data, timestampMs }) => ({ ...data, at: new Date(timestampMs) }));
+    return { events, next };
+  }
+
   async function find(id: string, waitMs = 0) {
-    // Skip unreadable records only for display. A decision could miss a cancellation that way.
-    const lenient = { onInvalid: (error: Error) => effects.report(error.message) };
     const { records } = await orders.stream(id).read(lenient);
     if (records.length === 0) return undefined;
     const job = await writers.job({ key: id }, { waitMs });
@@ -87,5 +106,5 @@ export async function openShop(client: Client, effects: Effects, options?: Apply
   }
 
   const closed = Promise.all(workers.map((worker) => worker.closed));
-  return { changes, place, pay, rewrite, find, close, closed };
+  return { changes, place, pay, rewrite, list, history, find, close, closed };
 }

@@ -39,12 +39,36 @@ test("an order is placed once, paid once, and has one job at a time", async () =
   expect(await shop.rewrite("a")).toBe(true);
 });
 
+test("orders are listed by id, a page at a time, with their newest status", async () => {
+  const { shop } = await start();
+  for (const id of ["c", "b"]) await shop.place(id, order);
+  await shop.pay("b");
+  const first = await shop.list({ limit: 2 });
+  expect(first.orders).toEqual([
+    { id: "a", status: "placed" },
+    { id: "b", status: "paid" },
+  ]);
+  const second = await shop.list({ limit: 2, after: first.next! });
+  expect(second).toEqual({ orders: [{ id: "c", status: "placed" }], next: null });
+});
+
+test("an order's history starts with its newest event", async () => {
+  const { shop } = await start();
+  await shop.pay("a");
+  const first = await shop.history("a", { limit: 1 });
+  expect(first.events).toEqual([{ type: "paid", at: expect.any(Date) }]);
+  const second = await shop.history("a", { limit: 1, before: first.next! });
+  expect(second).toMatchObject({ events: [{ type: "placed", order }], next: null });
+});
+
 test("nothing is decided about an order with a record from a later release", async () => {
   const { cluster, shop } = await start();
   await cluster.client().log("orders", { json: true }).produce({ type: "new" }, { key: "a" });
   await expect(shop.pay("a")).rejects.toMatchObject({ code: "invalid-value" });
   await expect(shop.rewrite("a")).rejects.toMatchObject({ code: "invalid-value" });
   expect((await shop.find("a"))?.events).toEqual([{ type: "placed", order }]);
+  expect((await shop.history("a", { limit: 5 })).events).toMatchObject([{ type: "placed" }]);
+  await expect(shop.list({ limit: 5 })).resolves.toMatchObject({ next: null });
 });
 
 test("a crash of the leader neither loses nor doubles an invoice", async () => {
