@@ -64,6 +64,16 @@ describe.each(["Client", "HttpClient"])("%s", (kind) => {
     }
   });
 
+  test("a write warns even if the function doesn't await it", async () => {
+    const open = await start(kind);
+    for (const [call, write] of Object.entries(strayWrites)) {
+      const scene = open();
+      const [unawaited] = await scene.client.transaction(() => [write(scene)]);
+      await unawaited;
+      expect(scene.warnings, call).toHaveLength(1);
+    }
+  });
+
   test("writes beside a function, after it, or through another client don't warn", async () => {
     const open = await start(kind);
     const [scene, other] = [open(), open()];
@@ -94,7 +104,9 @@ describe.each(["Client", "HttpClient"])("%s", (kind) => {
     const { client, log, warnings } = (await start(kind))();
     const queue = log.queue("q");
     for (const nth of range(8)) await queue.add(nth, { delayMs: 20 * Number(nth) });
-    const worker = queue.work(async () => void (await client.produce("handled")));
+    const worker = queue.work(async () => {
+      await client.produce("handled");
+    });
     await client.transaction(async () => queue.job(7, { waitMs: 20_000 }));
     await worker.close();
     expect(warnings).toEqual([]);
