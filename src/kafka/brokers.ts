@@ -72,6 +72,7 @@ function brokerIds(
 
 export class Brokers implements Leadership {
   readonly #sources: BrokerSources;
+  #clusterId: string | null = null;
 
   constructor(sources: BrokerSources) {
     this.#sources = sources;
@@ -99,9 +100,9 @@ export class Brokers implements Leadership {
     return this.#sources.format() >= formatFor.newerGroupsRefused;
   }
 
-  /** True if this node knows a leader, even one without a Kafka address. */
-  get hasLeader(): boolean {
-    return this.#sources.cluster.localStatus().leader !== null;
+  /** Null until this node has joined a cluster. */
+  get clusterId(): string | null {
+    return (this.#clusterId ??= this.#sources.cluster.localStatus().clusterId);
   }
 
   view(): BrokerView {

@@ -8,14 +8,15 @@ import { ProglogError } from "../common/errors.js";
 import type { Right } from "../security/access.js";
 import type { Deed } from "../security/audit.js";
 import type { Pass } from "../security/pass.js";
+import { hasCode } from "./retried-codes.js";
 import type { Session } from "./session.js";
 import { codes } from "./wire/codes.js";
 
-const refusals: readonly unknown[] = [
+const refusals: ReadonlySet<number> = new Set([
   codes.topicAuthorizationFailed,
   codes.groupAuthorizationFailed,
   codes.clusterAuthorizationFailed,
-];
+]);
 /** After these, the change may have been made. */
 const unknowns: readonly number[] = [
   codes.requestTimedOut,
@@ -63,7 +64,7 @@ export class CallAudit {
     const [{ visit, id }, operation] = [this.#session, this.#operation];
     // It has created a topic on demand.
     if (operation === "Metadata") this.#rehearse("admin", what.log);
-    if (refusals.includes(errorCode)) this.#lacked = what;
+    if (refusals.has(errorCode)) this.#lacked = what;
     else visit.note({ operation, ...what }, resultOf(errorCode), mayBeRoutine ? id : undefined);
   }
 
@@ -77,7 +78,7 @@ export class CallAudit {
 
   /** A producer that wants no answers learns of a refusal by `close`. */
   noteAnswer(answer: unknown): void {
-    if (this.#lacked === undefined || (answer !== "close" && !hasRefusal(answer))) return;
+    if (this.#lacked === undefined || (answer !== "close" && !hasCode(answer, refusals))) return;
     this.#session.visit.note({ operation: this.#operation, ...this.#lacked }, "permission-denied");
   }
 }
@@ -92,9 +93,4 @@ function resultOf(errorCode: number): string {
   const name = Object.entries(codes).find(([, code]) => code === errorCode)?.[0];
   if (name === undefined || unknowns.includes(errorCode)) return "unknown";
   return name.replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
-}
-
-function hasRefusal(part: unknown): boolean {
-  if (typeof part !== "object" || part === null || ArrayBuffer.isView(part)) return false;
-  return refusals.includes(Reflect.get(part, "errorCode")) || Object.values(part).some(hasRefusal);
 }

@@ -10,6 +10,7 @@ import type { GroupServices } from "./groups/apis.js";
 import { consumerGroupHeartbeat } from "./groups/newer-groups.js";
 import { recordApis } from "./records/apis.js";
 import type { RecordServices } from "./records/apis.js";
+import { withRetriedCodes } from "./retried-codes.js";
 import { sessionApis } from "./session.js";
 import type { Offer, SessionApi } from "./session.js";
 
@@ -70,7 +71,7 @@ export function offeredApis(
     ...recordApis(parts),
     ...groupApis(parts),
     consumerGroupHeartbeat,
-  ];
+  ].map(withRetriedCodes);
   const own = sessionApis(apis, (offer) => promised(offer, parts.brokers));
   return new Map([...apis, ...own].map((api) => [api.key, api]));
 }

@@ -12,6 +12,7 @@ import { everyLog } from "../../security/log-scope.js";
 import { configBytesMax, stampOf } from "../../service/logs/topics.js";
 import { api } from "../api.js";
 import type { Api, KafkaCall } from "../api.js";
+import { waitForLeader } from "../leader-wait.js";
 import { codes, failureOf, KafkaError, noFailure } from "../wire/codes.js";
 import type { Failure } from "../wire/codes.js";
 import {
@@ -86,7 +87,11 @@ export function describeConfigsApi(parts: AdminParts): Api {
       results: list(struct({ ...resultFields, configs: list(described) })),
     }),
     async handle({ resources, includeSynonyms }, call) {
-      const isCurrent = await catchUp(parts);
+      const isMissing = ({ type, name }: Resource): boolean =>
+        type === resourceTypes.topic && parts.services.topics.logOf(name, 0) === undefined;
+      const isCurrent =
+        (await catchUp(parts)) ||
+        (resources.some(isMissing) && (await waitForLeader(parts, call.signal)));
       const results = await mapEach(
         [...resources.entries()],
         call,

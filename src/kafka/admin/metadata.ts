@@ -12,13 +12,15 @@
  * | DescribeLogDirs | 2 the flexible layout, 3 an error code, 4 the size of the disk             |
  *
  * Invariant: a topic is only called unknown once the leader has confirmed that this node knows all
- * topics. Until then it has no leader, which makes clients ask again. A node that hasn't caught up
- * since its start closes the connection instead.
+ * topics. Until then it has no leader, which makes producers ask again. Java's admin client doesn't,
+ * so a request that may not create topics waits for the leader, and then closes the connection. A
+ * node that hasn't caught up since its start closes it at once.
  */
 import { everyLog } from "../../security/log-scope.js";
 import type { Topic } from "../../service/logs/topics.js";
 import { api, surveyWork } from "../api.js";
 import type { Api, KafkaCall } from "../api.js";
+import { waitForLeader } from "../leader-wait.js";
 import { codes, failureOf, noFailure } from "../wire/codes.js";
 import { allowedOperations, operationsNotAsked } from "../wire/operations.js";
 import {
@@ -128,10 +130,15 @@ function metadataApi(parts: AdminParts, look: Look): Api {
           ? services.topics.nameOf(id) === undefined
           : call.may("read", name) && services.topics.logOf(name, 0) === undefined;
       if (!state.hasBeenCurrent && (wantsAll || some.some(isMissing))) return "close";
+      let { isCurrent } = state;
+      if (!isCurrent && !asked.mayCreate && some.some(isMissing)) {
+        isCurrent = await waitForLeader(parts, call.signal);
+        if (!isCurrent) return "close";
+      }
       if (wantsAll) await call.turn(surveyWork);
       const found = wantsAll
         ? visibleTopics(services, call).map((topic): Found => [wanted.absent, topic])
-        : await findTopics(parts, call, some, { isCurrent: state.isCurrent, mayCreate });
+        : await findTopics(parts, call, some, { isCurrent, mayCreate });
       const counts = found.map(([, one]) => (typeof one === "number" ? 1 : one.partitions.length));
       await call.turn(counts.reduce((sum, count) => sum + count / 4, 0));
       return described(parts, call, asked, found);
@@ -295,9 +302,11 @@ export function describeLogDirsApi({ services }: AdminParts): Api {
         asked.topics?.map(({ name, partitions }) => [name, new Set(partitions)]),
       );
       await call.turn(surveyWork);
-      // The list only fails while a snapshot is being installed. The sizes are unknown then.
+      // The list only fails while a snapshot is being installed. The sizes are unknown then,
+      // and Java retries no code.
       const page = await services.logs.list({ limit: Infinity }).catch(() => undefined);
-      const sizes = new Map(page?.logs.map(({ id, bytes }) => [id, bytes]));
+      if (page === undefined) return "close";
+      const sizes = new Map(page.logs.map(({ id, bytes }) => [id, bytes]));
       const topics = visibleTopics(services, call)
         .map(({ name, partitions }) => ({
           name,

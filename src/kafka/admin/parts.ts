@@ -3,7 +3,6 @@
  * topic of a request succeeds or fails by itself.
  */
 import type { Call } from "../../common/api/operations.js";
-import { sleep } from "../../common/clock.js";
 import type { Right } from "../../security/access.js";
 import type { Context } from "../../service/handlers.js";
 import { checkName } from "../../service/logs/replicated-logs.js";
@@ -12,6 +11,7 @@ import type { Topics } from "../../service/logs/topics.js";
 import { waitFor } from "../../service/waiting.js";
 import type { ApiParts, KafkaCall } from "../api.js";
 import type { Brokers } from "../brokers.js";
+import { waitForLeader } from "../leader-wait.js";
 import { failureOf, KafkaError, noFailure } from "../wire/codes.js";
 import type { Failure } from "../wire/codes.js";
 import { uuid } from "../wire/types.js";
@@ -40,9 +40,6 @@ export interface AdminParts extends ApiParts<AdminServices> {
 
 /** How long a description waits for the leader. Clients need one most while there is no leader. */
 const catchUpMs = 500;
-/** How long a change waits for an election. Most clients don't retry admin calls. */
-const electionMsMax = 5000;
-const lookEveryMs = 50;
 /** How many changes of one request are under way at once. */
 const togetherMax = 32;
 /** Even an item that is refused at once takes this long, in the units of `WorkBudget`. */
@@ -94,16 +91,14 @@ export async function mapEach<Item, Result>(
   return results;
 }
 
-/** Maps the changes of a request, as `mapEach` does, once an election has had time to end. */
+/** Maps the changes of a request, as `mapEach` does, after a wait for the leader. */
 export async function mapChanges<Item, Result>(
-  { brokers, clock }: AdminParts,
+  parts: AdminParts,
   items: readonly Item[],
   call: KafkaCall,
   map: (item: Item) => Promise<Result>,
 ): Promise<Result[]> {
-  const deadlineMs = clock.now() + electionMsMax;
-  while (!brokers.hasLeader && clock.now() < deadlineMs && !call.signal.aborted)
-    await sleep(clock, lookEveryMs);
+  await waitForLeader(parts, call.signal);
   return mapEach(items, call, map);
 }
 

@@ -9,6 +9,8 @@ import type { Right } from "../../security/access.js";
 import type { StoredOffset } from "../../service/cursors/group-offsets.js";
 import { api, surveyWork } from "../api.js";
 import type { Api, KafkaCall, Leadership } from "../api.js";
+import { waitForLeader } from "../leader-wait.js";
+import type { LeaderWaitParts } from "../leader-wait.js";
 import { KafkaError, codes } from "../wire/codes.js";
 import { allowedOperations, operationsNotAsked } from "../wire/operations.js";
 import {
@@ -68,8 +70,12 @@ function summaryOf(
  * Version 1 adds the throttle time. 2 adds nothing. 3 is flexible. 4 adds the state of a group, and
  * 5 its type, each with a filter.
  */
-export function listGroups(parts: GroupsParts, brokers: Leadership): Api {
+export function listGroups(
+  parts: GroupsParts,
+  node: LeaderWaitParts & { readonly brokers: Leadership },
+): Api {
   const { coordinator } = parts;
+  const { brokers } = node;
   const later = { errorCode: codes.coordinatorNotAvailable, groups: [] };
   const none = { errorCode: codes.none, groups: [] };
   return api({
@@ -91,7 +97,9 @@ export function listGroups(parts: GroupsParts, brokers: Leadership): Api {
       ),
     }),
     async handle({ states, types }, call) {
-      // Clients add up the lists of all brokers. Without a leader, the sum would say "no groups".
+      // Clients add up the lists of all brokers. Unless a working leader adds the groups, the sum
+      // would be an empty list.
+      if (!(await waitForLeader(node, call.signal))) return later;
       if (!brokers.isLeader()) return brokers.leader() === undefined ? later : none;
       if (!filterOf(types)(groupType)) return none;
       const { errorCode, stored } = await survey(parts, call);

@@ -6,6 +6,7 @@
 import type { GroupOffsets } from "../../service/cursors/group-offsets.js";
 import type { Topics } from "../../service/logs/topics.js";
 import type { Api, ApiParts } from "../api.js";
+import type { LeaderWaitParts } from "../leader-wait.js";
 import { deleteGroups, describeGroups, listGroups } from "./admin-apis.js";
 import { Coordinator } from "./coordinator.js";
 import type { GroupLimits } from "./coordinator.js";
@@ -13,6 +14,7 @@ import { findCoordinator, heartbeat, joinGroup, leaveGroup, syncGroup } from "./
 import { offsetCommit, offsetDelete, offsetFetch } from "./offset-apis.js";
 
 export interface GroupServices {
+  readonly logs: LeaderWaitParts["services"]["logs"];
   readonly cursors: { readonly groups: GroupOffsets };
   readonly topics: Pick<Topics, "logOf">;
 }
@@ -35,7 +37,7 @@ export function groupApis(
     leaveGroup(coordinator),
     syncGroup(coordinator),
     describeGroups(groups),
-    listGroups(groups, parts.brokers),
+    listGroups(groups, parts),
     deleteGroups(groups),
     offsetDelete(groups, topics),
   ];

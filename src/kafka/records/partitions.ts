@@ -65,10 +65,8 @@ export async function onLeader(
     await step();
     return () => undefined;
   } catch (error) {
-    // A lost leadership has this code too, and clients then ask for the new leader at once.
-    const isLost = error instanceof ProglogError && error.code === "no-leader";
     return () => {
-      throw isLost ? new KafkaError("notLeaderOrFollower") : error;
+      throw error;
     };
   }
 }

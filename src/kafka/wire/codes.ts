@@ -2,6 +2,7 @@
  * Kafka's error codes, and which of them stands for which of our errors.
  *
  * Clients decide by the code alone whether to retry, so a code is chosen by what it makes them do.
+ * retried-codes.ts narrows the temporary codes down for each API.
  */
 import { ProglogError } from "../../common/errors.js";
 import type { ErrorCode } from "../../common/errors.js";
@@ -117,7 +118,7 @@ const codeTable: Readonly<Partial<Record<ErrorCode, Row>>> = {
   "not-leader": elsewhere,
   unavailable: elsewhere,
   "cannot-confirm": elsewhere,
-  "no-leader": byRole("leaderNotAvailable", "coordinatorNotAvailable", "notController"),
+  "no-leader": byRole("notLeaderOrFollower", "coordinatorNotAvailable", "notController"),
   "no-quorum": byRole("notEnoughReplicas", "coordinatorNotAvailable", "notController"),
   "outcome-unknown": byRole("requestTimedOut", "coordinatorNotAvailable", "requestTimedOut"),
   overloaded: later,

@@ -151,6 +151,33 @@ async function untilProgress(topic: string): Promise<void> {
   );
 }
 
+test("a consumer that asks a former leader for its offsets still starts to read", async (context) => {
+  const python = needPython(context, "Debian");
+  await create("late-offsets");
+  await client.log("late-offsets").produce("first");
+  const program = `
+import sys
+from confluent_kafka import Consumer, TopicPartition
+settings = {"group.id": "late-offsets", "auto.offset.reset": "earliest", "log_level": 0}
+consumer = Consumer({"bootstrap.servers": sys.argv[1], **settings})
+consumer.committed([TopicPartition("late-offsets", 0)])
+print("connected", flush=True)
+input()
+consumer.assign([TopicPartition("late-offsets", 0)])
+message = consumer.poll()
+print(message.error() or message.value().decode(), flush=True)
+`;
+  const child = spawn(python, ["-c", program, brokersOf(cluster).join()], {
+    stdio: ["pipe", "pipe", "inherit"],
+  });
+  onTestFinished(() => void child.kill("SIGKILL"));
+  const lines = createInterface(child.stdout)[Symbol.asyncIterator]();
+  expect((await lines.next()).value).toBe("connected");
+  await client.cluster.transferLeader(undefined);
+  child.stdin.write("\n");
+  expect((await lines.next()).value).toBe("first");
+});
+
 test("three consumers have no rebalance in ten handovers and a stop, and read nothing twice", async (context) => {
   const python = needPython(context, "Debian");
   const topic = "handovers";

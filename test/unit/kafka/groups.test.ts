@@ -317,7 +317,9 @@ test("only the leader lists groups, and other nodes refuse while there is no lea
   expect(await list(follower)).toEqual({ errorCode: 0, groups: [] });
   net.cut("n2");
   await until(() => (net.replica("n2").status().leaderId === null ? true : undefined));
-  expect(await list(follower)).toMatchObject({ errorCode: codes.coordinatorNotAvailable });
+  const listing = list(follower);
+  await follower.advance(5000);
+  expect(await listing).toMatchObject({ errorCode: codes.coordinatorNotAvailable });
 });
 
 test("offsets are deleted only if no member reads their topic", async () => {
