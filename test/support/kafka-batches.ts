@@ -11,7 +11,11 @@ export interface KafkaRecord {
 export interface BatchTerms {
   readonly attributes?: number;
   readonly compress?: (records: Buffer) => Buffer;
-  readonly producer?: { readonly id: number; readonly epoch: number; readonly sequence: number };
+  readonly producer?: {
+    readonly id: number | bigint;
+    readonly epoch: number;
+    readonly sequence: number;
+  };
 }
 
 export function recordWith(value: string | Buffer, more: Partial<KafkaRecord> = {}): KafkaRecord {

@@ -38,6 +38,7 @@ import { codecs } from "./codecs/decompress.js";
 import { logOf, onLeader, traced } from "./partitions.js";
 import type { Partition, RecordParts } from "./partitions.js";
 import { batchFailure, notNow } from "./produce-codes.js";
+import { isForeignId } from "./producer-id.js";
 import { TopicRules } from "./topic-rules.js";
 
 const request = struct({
@@ -99,6 +100,7 @@ interface Prepared {
   readonly records: Buffer;
   readonly count: number;
   readonly producer: ProducerSequence | undefined;
+  readonly isForeign: boolean;
   readonly rules: TopicRules;
 }
 
@@ -174,7 +176,7 @@ class ProduceCall {
   }
 
   async #prepare(partition: Partition, batch: Buffer): Promise<Prepared> {
-    const { services, limits } = this.#parts;
+    const { services, limits, brokers } = this.#parts;
     // A request may have thousands of partitions that are refused at once.
     await this.#lane.take(2);
     this.#checkRequest();
@@ -189,6 +191,7 @@ class ProduceCall {
     const header = readBatchHeader(batch);
     const named = header.producer;
     const producer = named && gaplessProducer(named.id, named.epoch, named.sequence);
+    const isForeign = named !== undefined && isForeignId(named.id, brokers.clusterId);
     if (!services.topics.isReady) await services.topics.ready();
     const bytesMax = limits.appendBytesMax;
     if (header.codec !== codecs.none)
@@ -201,7 +204,7 @@ class ProduceCall {
       bytesMax,
       lane: this.#lane,
     });
-    return { log, records, count: header.count, producer, rules };
+    return { log, records, count: header.count, producer, isForeign, rules };
   }
 
   /** Looks a topic up only once, because a lookup goes through all its partitions. */
@@ -229,7 +232,7 @@ class ProduceCall {
   async #propose(partition: Partition, batch: Buffer, link: Link): Promise<Proposed> {
     const { gapless, logs } = this.#parts.services;
     const prepared = await this.#prepare(partition, batch);
-    const { log, records, count, producer } = prepared;
+    const { log, records, count, producer, isForeign } = prepared;
     const timeoutMs = this.#timeoutMs;
     if (producer === undefined) {
       const append = { records, hasDetails: true, timeoutMs };
@@ -237,7 +240,7 @@ class ProduceCall {
         this.#append(prepared, async (span) => logs.records(log).produce({ ...append, span })),
       );
     }
-    const sequenced = { log, records, count, producer, timeoutMs };
+    const sequenced = { log, records, count, producer, isForeign, timeoutMs };
     const order = gapless.orderOf(sequenced);
     // A refused batch may have got in elsewhere. One that timed out may have overtaken another.
     const wasRefused = hasFailed(link.before) && link.before?.errorCode !== codes.requestTimedOut;

@@ -9,6 +9,8 @@
  * Such a producer has lost count, so from format 4 on it may also leave gaps. Otherwise,
  * @platformatic/kafka could never write again after it has had several sends under way.
  *
+ * A producer whose id comes from another cluster may start with any sequence (ADR-0111).
+ *
  * Invariant: a receipt means that every record of the batch has been in the log. Records that can't
  * be compared count as other records, so they may be stored twice, but are never lost.
  */
@@ -33,6 +35,8 @@ export interface GaplessBatch {
   readonly log: number;
   /** From `gaplessProducer`. */
   readonly producer: ProducerSequence;
+  /** True if another cluster has issued the producer's id. */
+  readonly isForeign?: boolean;
   readonly records: Buffer;
   readonly count: number;
   readonly timeoutMs: number;
@@ -51,7 +55,8 @@ export interface Compared {
  *
  * - `due`: the log already has all earlier sequences
  * - `checked`: the state machine refuses the batch if it leaves a gap
- * - `unchecked`: nothing, because the producer may be forgotten, restored, or has lost count
+ * - `unchecked`: nothing, because the producer may be forgotten, restored or foreign, or has lost
+ *   count
  */
 export type Order = "due" | "checked" | "unchecked";
 
@@ -80,9 +85,9 @@ export class GaplessAppends {
   }
 
   #maySkip(batch: GaplessBatch): boolean {
-    return (
-      this.#replica.state.standingOf(batch.producer, batch.log).mayBeLost || this.#isMarked(batch)
-    );
+    const { appends, mayBeLost } = this.#replica.state.standingOf(batch.producer, batch.log);
+    const hasMovedHere = batch.isForeign === true && appends.length === 0;
+    return mayBeLost || hasMovedHere || this.#isMarked(batch);
   }
 
   #isMarked({ log, producer }: GaplessBatch): boolean {

@@ -229,6 +229,43 @@ test.each([
   expect(batchFailure(new ProglogError(code, "", terms), version).errorCode).toBe(codes[name]);
 });
 
+describe("a producer's first batch", () => {
+  const issuedBy = async (node: RecordNode): Promise<bigint> => {
+    const answer = await node.run(node.request("InitProducerId", { transactionalId: null }));
+    return (answer as { id: bigint }).id;
+  };
+
+  test.each([
+    ["Apache Kafka", () => 4711n],
+    ["another cluster", (own: bigint) => own ^ (1n << 52n) ^ (1n << 60n)],
+  ])("may have any sequence if its id comes from %s", async (_, idBeside) => {
+    const node = await RecordNode.start();
+    const id = idBeside(await issuedBy(node));
+    const both = [node.post(40, "a", { id }), node.post(41, "b", { id })];
+    expect(await node.run(Promise.all(both))).toEqual([0, 1]);
+    expect([await node.send(40, "a", { id }), await node.send(43, "-", { id })]).toEqual([0, gap]);
+  });
+
+  test("isn't overtaken on its connection, even if its id comes from elsewhere", async () => {
+    const node = await RecordNode.start();
+    node.isLeader = false;
+    await node.send(40, "a", { id: 1n });
+    node.isLeader = true;
+    expect([await node.send(41, "b", { id: 1n }), await node.text()]).toEqual([later, ""]);
+  });
+
+  test.each([
+    ["this cluster", issuedBy],
+    ["release 0.8.0", async () => 2n ** 52n - 5n],
+  ])("isn't overtaken on another connection if its id comes from %s", async (_, issue) => {
+    const node = await RecordNode.start();
+    const id = await issue(node);
+    await node.restart();
+    expect(await node.send(1, "b", { id, ...other() })).toBe(gap);
+    expect([await node.send(0, "a", { id }), await node.send(1, "b", { id })]).toEqual([0, 1]);
+  });
+});
+
 describe("where sequences wrap", () => {
   test("batches under way follow each other, and their retries add nothing", async () => {
     const node = await forgetful();

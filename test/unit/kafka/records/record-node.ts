@@ -28,7 +28,8 @@ import { manualClock, quickDisk } from "../../storage/simulated.js";
 const mebibyte = 2 ** 20;
 
 export interface Terms {
-  readonly id?: number;
+  /** A number stands for some producer of this cluster, and a bigint for exactly this id. */
+  readonly id?: number | bigint;
   readonly epoch?: number;
   readonly timeoutMs?: number;
   readonly version?: number;
@@ -192,7 +193,8 @@ export class RecordNode {
     const { id = 7, epoch = 0, timeoutMs = 30_000 } = terms;
     const records =
       typeof given === "string" ? given.split("").map((one) => recordWith(one)) : given;
-    const batch = batchOf(records, { producer: { id, epoch, sequence } });
+    const producer = { id: typeof id === "number" ? 2 ** 40 + id : id, epoch, sequence };
+    const batch = batchOf(records, { producer });
     const topics = [{ name: "t", partitions: [{ index: 0, batch }] }];
     const request = { transactionalId: null, acks: -1, timeoutMs, topics };
     const { errorCode, offset } = await this.ask("Produce", request, terms);
