@@ -36,16 +36,6 @@ export const int32 = integer("int32");
 /** A value beyond 2^53 is read as the nearest number, so check it with `Number.isSafeInteger`. */
 export const int64 = integer("int64");
 
-/** An int64 of which every bit counts. */
-export const bigInt64: Type<bigint> = {
-  read: (reader) => (BigInt(reader.int32()) << 32n) | BigInt(reader.int32() >>> 0),
-  write(writer, value) {
-    writer.int32(Number(value >> 32n));
-    writer.int32(Number(BigInt.asIntN(32, value)));
-  },
-  absent: 0n,
-};
-
 export const boolean: Type<boolean> = {
   read: (reader) => reader.int8() !== 0,
   write: (writer, value) => writer.int8(value ? 1 : 0),
