@@ -12,9 +12,9 @@
  * | DescribeLogDirs | 2 the flexible layout, 3 an error code, 4 the size of the disk             |
  *
  * Invariant: a topic is only called unknown once the leader has confirmed that this node knows all
- * topics. Until then it has no leader, which makes producers ask again. Java's admin client doesn't,
- * so a request that may not create topics waits for the leader, and then closes the connection. A
- * node that hasn't caught up since its start closes it at once.
+ * topics. Until then it has no leader, which makes producers ask again.
+ * Java's admin client doesn't, so a request that may not create topics waits for the leader, and
+ * then closes the connection. A node that hasn't caught up since its start closes it at once.
  */
 import { everyLog } from "../../security/log-scope.js";
 import type { Topic } from "../../service/logs/topics.js";

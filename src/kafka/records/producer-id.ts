@@ -13,16 +13,7 @@ import { crc32 } from "node:zlib";
 import { api } from "../api.js";
 import type { Api } from "../api.js";
 import { codes } from "../wire/codes.js";
-import {
-  bigInt64,
-  fixed,
-  int16,
-  int32,
-  int64,
-  nullableString,
-  since,
-  struct,
-} from "../wire/types.js";
+import { fixed, int16, int32, int64, nullableString, since, struct } from "../wire/types.js";
 import { refusedTransaction } from "./batch-decoder.js";
 import type { RecordParts } from "./partitions.js";
 
@@ -54,15 +45,23 @@ export function initProducerIdApi({ random, brokers }: RecordParts): Api {
       producerId: fixed(since(3, int64)),
       epoch: fixed(since(3, int16)),
     }),
-    response: struct({ throttleMs: fixed(int32), errorCode: int16, id: bigInt64, epoch: int16 }),
+    response: struct({
+      throttleMs: fixed(int32),
+      errorCode: int16,
+      // The halves of an int64, which has more bits than a number.
+      idHigh: int32,
+      idLow: int32,
+      epoch: int16,
+    }),
     handle({ transactionalId }) {
       if (transactionalId !== null)
-        return { errorCode: refusedTransaction().code, id: -1n, epoch: -1 };
+        return { errorCode: refusedTransaction().code, idHigh: -1, idLow: -1, epoch: -1 };
       const uuid = random.uuid();
       const id =
         (tagOf(brokers.clusterId) << randomBits) |
         BigInt(`0x${uuid.slice(0, 1)}${uuid.slice(-12)}`);
-      return { errorCode: codes.none, id, epoch: 0 };
+      const [idHigh, idLow] = [Number(id >> 32n), Number(BigInt.asIntN(32, id))];
+      return { errorCode: codes.none, idHigh, idLow, epoch: 0 };
     },
   });
 }

@@ -232,7 +232,8 @@ test.each([
 describe("a producer's first batch", () => {
   const issuedBy = async (node: RecordNode): Promise<bigint> => {
     const answer = await node.run(node.request("InitProducerId", { transactionalId: null }));
-    return (answer as { id: bigint }).id;
+    const { idHigh, idLow } = answer as { idHigh: number; idLow: number };
+    return (BigInt(idHigh) << 32n) | BigInt(idLow >>> 0);
   };
 
   test.each([
