@@ -13,6 +13,7 @@ import type { Random } from "../common/random.js";
 import { systemActiveMs, systemBudget, systemClock, systemRandom } from "../common/system.js";
 import type { WorkBudget } from "../common/work-budget.js";
 import { HttpServer } from "../http/server.js";
+import { producerLimits } from "../machine/producers.js";
 import type { Logger } from "../observability/logger.js";
 import { LoopLoad } from "../observability/loop-load.js";
 import { Metrics } from "../observability/metrics.js";
@@ -441,7 +442,11 @@ class Node implements StartedNode {
     const load = new LoopLoad(this.#ports.clock, systemActiveMs);
     this.#undo.push(() => load.close());
     const core = await NodeCore.open({
-      limits: { raft: { campaignsSoon: true }, commitLog: { openLogsMax: this.#files.logs } },
+      limits: {
+        raft: { campaignsSoon: true },
+        commitLog: { openLogsMax: this.#files.logs },
+        producers: { ...producerLimits, salt: this.#ports.random.uuid() },
+      },
       ...this.#ports,
       directory,
       transport,

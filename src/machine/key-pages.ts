@@ -6,6 +6,7 @@
  *
  * A hash table finds a key: each bucket has its newest key, and each key links to the one before it
  * in the same bucket. A search stops at the first forgotten key, so nothing is ever unlinked.
+ * Keys come from outside, so a key's bucket depends on a secret salt, and on its whole digest.
  *
  * The keys of an older format move into pages a few at a time, oldest first, because converting all
  * would stall every node at the same entry. Until none is left, new keys queue behind them.
@@ -34,6 +35,7 @@ interface Page {
 const keysPerBucketMax = 4;
 /** The hash table grows in large steps, so that it's only rebuilt while it has few keys. */
 const bucketGrowth = 16;
+const digestWords = keyDigestLength / 4;
 
 export class KeyPages implements Repeats {
   readonly countMax: number;
@@ -49,6 +51,8 @@ export class KeyPages implements Repeats {
   /** The keys that still have rows. They are newer than those in pages. */
   unpacked: ProducerList | undefined;
   #buckets = new Float64Array(64);
+  /** An odd number for each word of a digest. */
+  readonly #factors: Int32Array;
   /** The pages that aren't in the hash table yet, newest first. */
   #unlinked: Page[] = [];
   #forgottenMs: number;
@@ -59,8 +63,18 @@ export class KeyPages implements Repeats {
   /** The append of the newest key, unless that comes from a checkpoint. */
   #newest: KeyAppend | undefined;
 
-  constructor(rows: readonly KeyPageRow[], countMax: number, clock: Pick<Clock, "now">, floor = 0) {
+  constructor(
+    rows: readonly KeyPageRow[],
+    { keys: countMax, salt = "" }: { readonly keys: number; readonly salt?: string },
+    clock: Pick<Clock, "now">,
+    floor = 0,
+  ) {
     this.countMax = countMax;
+    const secret = hash("sha256", salt, "buffer");
+    this.#factors = Int32Array.from(
+      { length: digestWords },
+      (_, at) => secret.readInt32LE(4 * at) | 1,
+    );
     this.floor = floor;
     this.#clock = clock;
     this.#startMs = clock.now();
@@ -81,7 +95,7 @@ export class KeyPages implements Repeats {
    */
   index(pageCount: number): boolean {
     if (this.#unlinked.length === 0) return false;
-    for (const page of this.#unlinked.splice(-pageCount).reverse()) linkAll(this.#buckets, page);
+    for (const page of this.#unlinked.splice(-pageCount).reverse()) this.#linkAll(page);
     return this.#unlinked.length > 0;
   }
 
@@ -136,7 +150,8 @@ export class KeyPages implements Repeats {
     this.index(Infinity);
     const digest = this.#digestOf(id);
     const first = this.#first;
-    for (let key = this.#buckets[bucketOf(wordOf(digest), this.#buckets)] ?? -1; key >= first;) {
+    scratch.write(digest, "latin1");
+    for (let key = this.#buckets[this.#bucketOf(0)] ?? -1; key >= first;) {
       const { row, links } = this.#pageOf(key);
       const at = key % keysPerPage;
       if (row.digests.startsWith(digest, at * keyDigestLength)) {
@@ -180,7 +195,8 @@ export class KeyPages implements Repeats {
         : { ...row, digests: flat(digests), appends: flat(appends) };
     page.learntMs ??= new Float64Array(keysPerPage).fill(this.#startMs);
     page.learntMs[at] = this.#clock.now();
-    link(this.#buckets, page, at, wordOf(digest));
+    scratch.write(digest, "latin1");
+    link(this.#buckets, page, at, this.#bucketOf(0));
     if (this.#packedCount === this.countMax) this.#forgottenMs = this.#learntMs(this.#first);
     this.#end += 1;
     this.#rows = undefined;
@@ -209,6 +225,21 @@ export class KeyPages implements Repeats {
     return present(this.#parsed.appends[key % keysPerPage], "a remembered key has an append");
   }
 
+  /** The bucket of the digest at this place in `scratch`. */
+  #bucketOf(at: number): number {
+    let sum = 0;
+    for (let word = 0; word < digestWords; word += 1)
+      sum =
+        (sum + Math.imul(scratchWords[at * digestWords + word] ?? 0, this.#factors[word] ?? 1)) | 0;
+    return sum >>> Math.clz32(this.#buckets.length - 1);
+  }
+
+  /** Reading bytes is several times quicker than reading characters. */
+  #linkAll(page: Page): void {
+    const count = scratch.write(page.row.digests, "latin1") / keyDigestLength;
+    for (let at = 0; at < count; at += 1) link(this.#buckets, page, at, this.#bucketOf(at));
+  }
+
   #resize(): void {
     let { length } = this.#buckets;
     while (this.size > length * keysPerBucketMax) length *= bucketGrowth;
@@ -220,28 +251,9 @@ export class KeyPages implements Repeats {
 const scratch = Buffer.alloc(keysPerPage * keyDigestLength);
 const scratchWords = new Int32Array(scratch.buffer, scratch.byteOffset, scratch.length / 4);
 
-/** The first four characters of a digest, which have 24 random bits. */
-function wordOf(digest: string): number {
-  scratch.write(digest, "latin1");
-  return scratchWords[0] ?? 0;
-}
-
-/** The multiplication spreads the random bits evenly. */
-function bucketOf(word: number, buckets: Float64Array): number {
-  return Math.imul(word, 0x9e3779b1) >>> Math.clz32(buckets.length - 1);
-}
-
-function link(buckets: Float64Array, { row, links }: Page, at: number, word: number): void {
-  const bucket = bucketOf(word, buckets);
+function link(buckets: Float64Array, { row, links }: Page, at: number, bucket: number): void {
   links[at] = buckets[bucket] ?? -1;
   buckets[bucket] = row.page * keysPerPage + at;
-}
-
-/** Reading bytes is several times quicker than reading characters. */
-function linkAll(buckets: Float64Array, page: Page): void {
-  const count = scratch.write(page.row.digests, "latin1") / keyDigestLength;
-  for (let at = 0; at < count; at += 1)
-    link(buckets, page, at, scratchWords[(at * keyDigestLength) >> 2] ?? 0);
 }
 
 /** V8 keeps a concatenated string as a tree of its parts, which is several times as large. */

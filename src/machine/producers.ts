@@ -97,6 +97,8 @@ export interface ProducerLimits {
   /** Also the length of the list of Kafka's producers. */
   readonly clients: number;
   readonly keys: number;
+  /** Keeps outsiders from choosing keys that share a bucket. No result depends on it. */
+  readonly salt?: string;
 }
 
 export const producerLimits: ProducerLimits = Object.freeze({
@@ -233,7 +235,7 @@ export class Producers {
    * Starts format 8, or continues it from a checkpoint. Keys that still have rows are handed over.
    */
   packKeys(rows: readonly KeyPageRow[] = [], floor?: number): void {
-    const pages = new KeyPages(rows, this.#limits.keys, this.#clock, floor);
+    const pages = new KeyPages(rows, this.#limits, this.#clock, floor);
     assert(this.#keys instanceof ProducerList, "keys are packed once");
     pages.adopt(this.#keys);
     this.#keys = pages;

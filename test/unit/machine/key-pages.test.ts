@@ -1,12 +1,16 @@
 /** Idempotency keys in pages (format 8) give the same answers as the rows of earlier formats. */
-import { expect, test } from "vitest";
+import { hash } from "node:crypto";
 
+import { expect, test, vi } from "vitest";
+
+import { KeyPages } from "../../../src/machine/key-pages.js";
 import { Producers, certaintyMs } from "../../../src/machine/producers.js";
 import {
   decodeCheckpoint,
   encodeCheckpoint,
 } from "../../../src/storage/checkpoint/checkpoint-text.js";
 import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.js";
+import { keyDigestLength } from "../../../src/storage/checkpoint/rows.js";
 import { SeededRandom } from "../../../src/testing/seeded-random.js";
 
 const clock = { ms: 0, now: () => clock.ms };
@@ -92,4 +96,24 @@ test("a backup for an older command has the keys, but no table that the command 
   const text = encodeCheckpoint(state);
   expect(JSON.parse(text.toString())).toMatchObject({ format: 7, rows: 0 });
   expect(decodeCheckpoint(text)).toEqual(state);
+});
+
+test("keys whose digests start alike, or share a bucket on another node, are spread", () => {
+  const digest = hash("sha256", "wanted", "base64").slice(0, keyDigestLength);
+  const random = new SeededRandom(1, "digests");
+  /** How many of these digests a look-up of another key has to compare. */
+  const comparisons = (digests: readonly string[], salt: string): number => {
+    const row = { page: 0, position: 0, timestampMs: 0, digests: digests.join(""), appends: "" };
+    const pages = new KeyPages([row], { keys: 1000, salt }, clock);
+    const compare = vi.spyOn(String.prototype, "startsWith");
+    pages.appendsOf("wanted");
+    const { length } = compare.mock.calls;
+    compare.mockRestore();
+    return length;
+  };
+  const alike = Array.from({ length: 1500 }, () => digest.slice(0, 4) + random.uuid().slice(-12));
+  expect(comparisons(alike.slice(0, 200), "a")).toBeLessThan(20);
+  const colliding = alike.filter((one) => comparisons([one], "a") === 1);
+  expect(comparisons(colliding, "a")).toBeGreaterThan(12);
+  expect(comparisons(colliding, "b")).toBeLessThan(5);
 });
