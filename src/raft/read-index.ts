@@ -4,11 +4,13 @@
  *
  * Rounds are numbered, and answers repeat the number. A number is never used twice within a term,
  * so no late or duplicate answer can confirm a newer read (rule R-Q2). Reads that arrive during a
- * round share the next round. A follower passes its reads on to its leader.
+ * round share the next round. A follower passes its reads on to its leader. If the two are a
+ * quorum, the request replaces the round (rule R-Q6).
  */
-import { hasCommittedInTerm } from "./commit.js";
+import { assert } from "../common/assert.js";
+import { commitTo, hasCommittedInTerm } from "./commit.js";
 import type { NodeId, ReadIndexRequest, ReadIndexResponse } from "./message.js";
-import { quorumValue } from "./quorum.js";
+import { hasQuorum, quorumValue } from "./quorum.js";
 import { broadcastHeartbeat } from "./replication.js";
 import type { RaftState } from "./state.js";
 
@@ -32,16 +34,33 @@ export function handleRead(state: RaftState, readId: number): void {
 
 /** Leader: handles a follower's read. Any other node rejects it. */
 export function handleReadIndexRequest(state: RaftState, request: ReadIndexRequest): void {
-  if (state.role === "leader") addRead(state, request.readId, request.from);
-  else answer(state, { from: request.from, readId: request.readId }, 0, true);
+  if (state.role !== "leader") answer(state, request, 0, true);
+  else if (needsNoRound(state, request)) answer(state, request, state.commitIndex, false);
+  else addRead(state, request.readId, request.from);
+}
+
+/**
+ * A round shows that a quorum was still in this term after the read began. The request shows that
+ * for its sender, however late it arrives, and this leader knows it of itself.
+ */
+function needsNoRound(state: RaftState, { from, term }: ReadIndexRequest): boolean {
+  assert(term === state.term, "a read is asked for in the current term");
+  const isWitness = (id: NodeId): boolean => id === state.id || id === from;
+  return hasCommittedInTerm(state) && hasQuorum(state.configuration.voters, isWitness);
 }
 
 /** Follower: the leader has confirmed or rejected the read. */
 export function handleReadIndexResponse(state: RaftState, response: ReadIndexResponse): void {
   if (!state.forwardedReads.delete(response.readId)) return;
   const { readId, index } = response;
-  if (response.rejected) state.emit({ type: "readRejected", readId });
-  else state.emit({ type: "readReady", readId, index });
+  if (response.rejected) {
+    state.emit({ type: "readRejected", readId });
+    return;
+  }
+  // The leader has committed an entry of its term at this index. If this log has that entry, the
+  // logs match up to it, and the read needn't wait for a heartbeat.
+  if (state.log.termAt(index) === response.term) commitTo(state, index);
+  state.emit({ type: "readReady", readId, index });
 }
 
 /** Follower: gives up on reads whose request or answer was lost. */

@@ -133,7 +133,7 @@ export class ReplicaLoop {
     this.background = new Background(parts);
     this.raft = parts.raft;
     this.applier = this.#makeApplier();
-    this.#outbox = new Outbox((message) => {
+    this.#outbox = new Outbox(parts.clock, (message) => {
       this.#transmit(message);
     });
     const { pendingBytesMax, entryBytesMax, stampMsMin } = parts.options;

@@ -5,10 +5,11 @@
  *
  * Invariant: a message only leaves when the token that it names is durable, and never after a
  * failure. Acknowledgements are cumulative, so if several for one peer become ready together, only
- * the last is sent. A heartbeat without a new read round waits for the next tick: under load, the
- * next append contains the same information (commitIndex, round) and replaces the heartbeat.
+ * the last is sent. A heartbeat without a new read round waits for the next tick, and only for a
+ * moment if it announces a commit. Under load, the next append says the same, and replaces it.
  */
 import { assert } from "../common/assert.js";
+import type { Clock, Timer } from "../common/clock.js";
 import type {
   AppendEntriesRequest,
   AppendEntriesResponse,
@@ -16,21 +17,28 @@ import type {
   NodeId,
 } from "../raft/index.js";
 
+/** Readers at a follower wait for the commit. A busy client's next append comes within this time. */
+const commitDelayMs = 2;
+
 interface Held {
   readonly message: Message;
   readonly after: number;
 }
 
 export class Outbox {
+  readonly #clock: Pick<Clock, "setTimer">;
   readonly #send: (message: Message) => void;
   #held: Held[] = [];
   #durableToken = 0;
   /** By peer: a heartbeat that waits for the tick. */
   readonly #quiet = new Map<NodeId, AppendEntriesRequest>();
   /** By peer: the last append or heartbeat that was sent. */
-  readonly #said = new Map<NodeId, { readonly term: number; readonly round: number }>();
+  readonly #said = new Map<NodeId, Pick<AppendEntriesRequest, "term" | "round" | "commitIndex">>();
+  /** Set while a waiting heartbeat announces a commit. */
+  #commitTimer: Timer | undefined;
 
-  constructor(send: (message: Message) => void) {
+  constructor(clock: Pick<Clock, "setTimer">, send: (message: Message) => void) {
+    this.#clock = clock;
     this.#send = send;
   }
 
@@ -55,22 +63,31 @@ export class Outbox {
       return;
     }
     const said = this.#said.get(to);
-    const isNews = request.entries.length > 0 || said?.term !== term || round > said.round;
-    if (!isNews) {
-      this.#quiet.set(to, request);
+    if (request.entries.length > 0 || said?.term !== term || round > said.round) {
+      this.#sendAppend(request);
       return;
     }
-    this.#quiet.delete(to);
-    this.#said.set(to, { term, round });
+    this.#quiet.set(to, request);
+    if (request.commitIndex > said.commitIndex)
+      this.#commitTimer ??= this.#clock.setTimer(commitDelayMs, () => this.tick());
+  }
+
+  #sendAppend(request: AppendEntriesRequest): void {
+    const { to, term, round, commitIndex } = request;
+    this.#said.set(to, { term, round, commitIndex });
+    if (this.#quiet.delete(to) && this.#quiet.size === 0) this.#stopTimer();
     this.#send(request);
   }
 
-  /** A tick has passed: sends the heartbeats that nothing has replaced. */
+  /** Sends the heartbeats that nothing has replaced. */
   tick(): void {
     if (this.#quiet.size === 0) return;
-    const requests = [...this.#quiet.values()];
-    this.#quiet.clear();
-    for (const request of requests) this.#send(request);
+    for (const request of [...this.#quiet.values()]) this.#sendAppend(request);
+  }
+
+  #stopTimer(): void {
+    this.#commitTimer?.cancel();
+    this.#commitTimer = undefined;
   }
 
   /** Everything up to the token is durable: sends what waited for it. */
@@ -93,6 +110,7 @@ export class Outbox {
   clear(): void {
     this.#held = [];
     this.#quiet.clear();
+    this.#stopTimer();
   }
 }
 

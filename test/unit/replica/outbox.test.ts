@@ -34,12 +34,17 @@ function heartbeat(
   return { ...head, ...place, commitIndex, ...fields };
 }
 
-function outbox(): { readonly box: Outbox; readonly sent: Message[] } {
+function outbox() {
   const sent: Message[] = [];
-  const box = new Outbox((message) => {
+  const timers = new Map<() => void, number>();
+  const setTimer = (ms: number, fire: () => void) => {
+    timers.set(fire, ms);
+    return { cancel: () => void timers.delete(fire) };
+  };
+  const box = new Outbox({ setTimer }, (message) => {
     sent.push(message);
   });
-  return { box, sent };
+  return { box, sent, timers };
 }
 
 test("a message only leaves when its token is durable", () => {
@@ -148,4 +153,27 @@ test("each peer's heartbeat waits for the tick, whatever is sent to other peers"
   box.put(heartbeat(2, { to: "n3", round: 1 }), 0);
   box.tick();
   expect(sent.map(({ to }) => to)).toEqual(["n3", "n2", "n4"]);
+});
+
+test("a heartbeat that announces a commit waits only for a moment", () => {
+  const { box, sent, timers } = outbox();
+  box.put(heartbeat(7), 0);
+  box.put(heartbeat(7), 0);
+  expect(timers.size).toBe(0);
+  box.put(heartbeat(8), 0);
+  expect([...timers.values()]).toEqual([2]);
+  for (const fire of timers.keys()) fire();
+  expect(sent).toEqual([heartbeat(7), heartbeat(8)]);
+  box.put(heartbeat(8), 0);
+  expect(timers.size).toBe(0);
+});
+
+test("an append replaces the announcement of a commit, and so does a stop", () => {
+  const { box, sent, timers } = outbox();
+  const append = heartbeat(8, { entries: [{ index: 9, term: 3, kind: "noop", data: noData }] });
+  for (const message of [heartbeat(7), heartbeat(8), append]) box.put(message, 0);
+  expect([sent, timers.size]).toEqual([[heartbeat(7), append], 0]);
+  box.put(heartbeat(9), 0);
+  box.clear();
+  expect(timers.size).toBe(0);
 });
