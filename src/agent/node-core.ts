@@ -12,7 +12,6 @@ import type { Random } from "../common/random.js";
 import type { WorkBudget } from "../common/work-budget.js";
 import type { ProducerLimits } from "../machine/producers.js";
 import { Autopilot } from "../membership/autopilot.js";
-import { handOverWhenFull } from "../membership/full-leader.js";
 import { LeaderZone } from "../membership/leader-zone.js";
 import { OwnMembership } from "../membership/own-membership.js";
 import { promotionBlock } from "../membership/voters.js";
@@ -373,7 +372,6 @@ export class NodeCore {
     this.replica.start(this.#receiving);
     this.#autopilot.start();
     this.#leaderZone.start();
-    handOverWhenFull(this.replica, this.#parts.logger, this.#stopping.signal);
     this.#watch.start();
     this.comparing.start();
     this.#startRepair();

@@ -26,7 +26,7 @@ export function readingOf(
   servers: Servers | undefined,
 ): NodeReading {
   const { replica, history, damagedCount } = core;
-  const { term, role, leaderId, commitIndex, lastIndex } = replica.status();
+  const { term, role, leaderId, commitIndex, lastIndex, fitness } = replica.status();
   const { startOffset, endOffset } = replica.logs.at(0);
   const { appliedIndex, pendingAppendBytes, disk } = replica;
   const keyMemory = replica.state.keyMemory(replica.nowMs());
@@ -42,6 +42,7 @@ export function readingOf(
     diskFreeBytes: disk.freeBytes,
     pendingAppendBytes,
     isDiskLow: disk.isLow,
+    fitness,
     damagedCount,
     scrub: core.scrubProgress,
     membersDiffer: core.comparing.difference !== undefined,

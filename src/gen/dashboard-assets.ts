@@ -1946,105 +1946,106 @@ e)}):s("a",{href:t,children:S(e.name)})}function sl(e){return e!==null?s(C,{\
 children:k(e)}):s("span",{class:"note",children:"unknown"})}var ry=[{title:"\
 Role",cell:({role:e,voter:t})=>s(C,{children:[s("span",{class:\`chip \${e}\`\
 ,children:e}),s("span",{class:"sub",children:t?"voter":"no vote"})]})},{titl\
-e:"Health",cell:({alive:e,lastContactMs:t})=>s(C,{children:[s(Ne,{tone:e?"go\
-od":"bad",children:e?"reachable":"unreachable"}),s("span",{class:"sub",child\
-ren:t===null?"":t===0?"now":\`\${He(t)} ago\`})]})},{title:"Lag in entries",\
-kind:"number",cell:({lag:e})=>(e??0)<ny?sl(e):s("b",{class:"warn",children:s\
-l(e)})},{title:"Match index",kind:"number",cell:({matchIndex:e})=>sl(e)},{ti\
-tle:"gRPC address",cell:({rpcAddr:e})=>s("code",{children:S(e)})}];function \
-sy({status:e}){let{members:t,node:n,leader:o,source:r}=e,i=\`As only \${S(n.\
-name)} sees them, because it has no contact with a leader\`,a=r==="leader"?"\
-As the leader sees them":i,l=ci(e,o?.id)?"As this node, the leader, sees the\
-m":a;return s(re,{id:"members",title:"Members",tools:s("span",{class:"note",\
-children:l}),children:s(et,{title:"Members",columns:[{title:"Member",cell:d=\
->{let f=Object.entries(d.tags??{}).map(p=>p.join("="));return s(C,{children:\
-[ci(e,d.id)?S(d.name):s(Nf,{...d}),ci(e,d.id)&&s("span",{class:"note",childr\
-en:" this node"}),s("code",{class:"sub",children:S([d.httpAddr,...f].join(" \
-"))})]})}},...ry],rows:t.toSorted((d,f)=>d.name.localeCompare(f.name,"en",{n\
-umeric:!0})),idOf:({id:d})=>d,empty:"This node doesn't belong to a cluster y\
-et."})})}function iy(e,t){let n={atMs:Ge.wallNow(),histogram:ju(e)},{samples\
-:o=[],points:r}=t??{},i=o.filter(u=>u.atMs>=n.atMs-oy),a=i[0]??o.at(-1),l=[.\
-5,.99].map(u=>Au(a?.histogram,n.histogram,u)).map(u=>u&&u*1e3);return{sample\
-s:[...i,n],points:yo(r,{atMs:n.atMs,values:l})}}function ay({status:e}){let{\
-leader:t}=e,n=ci(e,t?.id),{value:o,problem:r}=J("metrics",async(a,l)=>iy(awa\
-it a.text("metrics"),l),{hasRates:!0,weight:4,isPaused:!n});return s(yn,{tit\
-le:"Append latency",lines:[["p50","blue"],["p99","amber"]],points:o?.points,\
-format:He,children:[n?r?.message??"Appends that this node answered, estimate\
-d from buckets.":"Only the leader measures appends.",!n&&t&&s(C,{children:["\
- See ",s(Nf,{...t}),"."]})]})}var Of=5,ly={stable:"good",rebalancing:"warn",\
-empty:"plain"};function il(e=""){return J(e,async t=>t.list(["groups"],{topi\
-c:e}))}function al({state:e}){return s(Ne,{tone:ly[e],children:e})}function \
-Lf({logs:e}){return s(C,{children:[s(Je,{title:"Consumer groups"}),s(ll,{gro\
-ups:il(),logs:e})]})}function ll(e){let{groups:t}=e,n=ti(e.logs);return s(C,\
-{children:[s(G,{of:t,what:"the groups"}),s(_t,{title:"All consumer groups",c\
-olumns:[{title:"Name",cell:({name:r})=>s("a",{href:H(["groups",r]),children:\
-S(r)}),rank:({name:r})=>r},{title:"Status",kind:"wide",cell:r=>s(nn,{of:Xr(r\
-,n)}),rank:r=>br(Xr(r,n))},{title:"State",cell:({state:r})=>s(al,{state:r})}\
-,{title:"Members",kind:"number",cell:({memberCount:r})=>k(r),rank:({memberCo\
-unt:r})=>r},{title:"Lag",kind:"number",cell:r=>s(rr,{...r}),rank:({lag:r})=>\
-r},{title:"Topics",kind:"long",cell:({topics:r})=>s(uy,{topics:r})}],rows:t.\
-value,hasFailed:t.problem!==void 0,idOf:({name:r})=>r,textOf:({name:r,topics\
-:i})=>[r,...i.map(({topic:a})=>a)].join(" "),order:"Status",empty:"There are\
- no groups. A group appears when a Kafka consumer joins it."})]})}function u\
-y({topics:e}){let t=e.length-Of;return s("span",{class:"row",children:[e.sli\
-ce(0,Of).map(({topic:n})=>s("a",{href:H(["topics",n]),children:S(n)})),t>0&&\
-s("span",{class:"note",children:["and ",k(t)," more"]}),e.length===0&&"\\u20\
-13"]})}function Df(e){let t=Xa(e.name),n=J(t,async i=>i.json(t)),o=n.problem\
-?.code==="unknown-cursor",r=o?void 0:n.value;return s(C,{children:[s(Je,{tit\
-le:e.name,above:[["Consumer groups",H(["groups"])]],beside:r&&s(nn,{of:Xr(r,\
-ti(e.logs))})}),s(G,{of:o?{problem:n.problem}:n,what:"this group"}),r&&s(cy,\
-{group:r})]})}function cy({group:e}){let{state:t,memberCount:n,topics:o,part\
-itions:r,lag:i,deleted:a=0}=e,l=te.value.query.tab==="members"?"members":"la\
-g";return s(C,{children:[s(Pe,{as:"tiles",facts:[["State",s(al,{state:t})],[\
-"Members",k(n)],["Topics",k(o.length)],["Partitions",k(r.length)],["Lag",k(i\
-)],["Deleted unread",k(a),a>0&&"bad"]]}),s(Gn,{current:l,tabs:[["lag","Lag"]\
-,["members","Members",k(n)]]}),l==="lag"&&s(dy,{group:e}),l==="lag"&&s(fy,{g\
-roup:e}),l==="members"&&s(my,{group:e})]})}function dy({group:e}){let t=wt()\
-;return s(re,{id:"topics",title:"Topics",children:s(et,{title:"Topics",colum\
-ns:[{title:"Topic",cell:({topic:o})=>s("a",{href:H(["topics",o]),children:S(\
-o)})},{title:"Lag",kind:"number",cell:({lag:o})=>k(o)},{title:"Actions",kind\
-:"actions",cell:({topic:o})=>s(gy,{group:e,topic:o,refusal:t})}],rows:e.topi\
-cs,idOf:({topic:o})=>o,empty:"The group hasn't read a topic yet."})})}functi\
-on fy({group:e}){let t=new Map(e.members.map(o=>[o.id,o]));return s(_t,{titl\
-e:"Partitions",columns:[{title:"Name",cell:({topic:o,partition:r,log:i,offse\
-t:a})=>s(C,{children:[s("a",{href:H(["logs",i],{from:a??""}),children:["Part\
-ition ",r]}),s("span",{class:"sub",children:S(o)})]}),rank:({topic:o,partiti\
-on:r})=>\`\${o} \${r}\`},{title:"Offset",kind:"number",cell:({offset:o})=>ge\
-(o,k)},{title:"End offset",kind:"number",cell:({endOffset:o})=>k(o)},{title:\
-"Lag",kind:"number",cell:o=>s(rr,{...o}),rank:({lag:o})=>o??-1},{title:"Memb\
-er",kind:"long",cell:({member:o})=>S(t.get(o??"")?.clientId||(o??"\\u2013"),\
-200)},{title:"Last moved",kind:"tight",cell:({movedAt:o})=>o===null?"\\u2013\
-":s(vt,{at:o})}],rows:e.partitions,idOf:({log:o})=>o,textOf:({log:o,member:r\
-})=>\`\${o} \${r??""}\`,order:"Name",empty:"The group has no partitions."})}\
-function my({group:e}){let t=new Map;for(let{member:i,lag:a}of e.partitions)\
-t.set(i,(t.get(i)??0)+(a??0));let n=({id:i})=>t.get(i)??0;return s(_t,{title\
-:"Members",columns:[{title:"Name",cell:({clientId:i,instanceId:a,id:l})=>s(C\
-,{children:[S(a??i,200)," ",s("span",{class:"sub",children:S(l,300)})]}),ran\
-k:({clientId:i,instanceId:a})=>a??i},{title:"Host",kind:"tight",cell:({host:\
-i})=>s("code",{children:S(i,100)})},{title:"Lag",kind:"number",cell:i=>k(n(i\
-)),rank:n},{title:"Partitions",kind:"long",cell:i=>s(py,{...i})}],rows:e.mem\
-bers,idOf:({id:i})=>i,textOf:({id:i,clientId:a,instanceId:l,host:u})=>[i,a,l\
-,u].join(" "),order:"Name",empty:e.memberCount>0?"You may not read all topic\
-s of the members, so they aren't shown.":"The group has no members."})}funct\
-ion py({assigned:e}){return s(C,{children:[e.map(({topic:t,partitions:n})=>s\
-("div",{children:[S(t,249),": ",n.join(", ")]})),e.length===0&&"none"]})}fun\
-ction gy(e){let{group:t,topic:n,refusal:o}=e,r=async l=>{let u=fe(l,"to"),d=\
-u==="time"?Math.max(0,new Date(fe(l,"time")).getTime()):u,f=JSON.stringify({\
-topic:n,to:d}),p=await Ue(Xa(t.name,"reset"),{method:"POST",body:f}),{partit\
-ions:b}=Re(await p.text()),y=k(ae(b,x=>x.lag));return\`Reset \${he(b.length,\
-"partition")} of \${n}. The lag is \${y} now.\`},i="The group has members. S\
-top them first.",a=\`Reset the group \${S(t.name)}?\`;return s(we,{form:{tit\
-le:a,body:s(hy,{topic:n}),verb:"Reset",submit:r},refusal:o??(t.memberCount>0\
-?i:void 0),label:\`Reset in \${S(n)}\`,children:"Reset"})}function hy({topic\
-:e}){let[t,n]=oe(!1);return s(C,{children:[s("p",{children:["This moves the \
-group in all partitions of the topic ",S(e),". If you move it back, it gets \
-records again. If you move it forward, it skips records."]}),s("label",{chil\
-dren:["Move to",s("select",{name:"to",onChange:o=>n(o.currentTarget.value===\
-"time"),children:[s("option",{value:"earliest",children:"the oldest record"}\
-),s("option",{value:"latest",children:"the end"}),s("option",{value:"time",c\
-hildren:"the first record from a time on"})]})]}),t&&s("label",{children:["T\
-ime (",zt,")",s("input",{name:"time",type:"datetime-local",step:1,max:"9999-\
-12-31T23:59",required:!0})]})]})}var jf=\`
+e:"Health",cell:({alive:e,lastContactMs:t,fitness:n="fit"})=>s(C,{children:[\
+s(Ne,{tone:e?"good":"bad",children:e?"reachable":"unreachable"}),n!=="fit"&&\
+s("b",{class:"sub warn",children:["Not fit to lead: ",S(n)]}),s("span",{clas\
+s:"sub",children:t===null?"":t===0?"now":\`\${He(t)} ago\`})]})},{title:"Lag\
+ in entries",kind:"number",cell:({lag:e})=>(e??0)<ny?sl(e):s("b",{class:"war\
+n",children:sl(e)})},{title:"Match index",kind:"number",cell:({matchIndex:e}\
+)=>sl(e)},{title:"gRPC address",cell:({rpcAddr:e})=>s("code",{children:S(e)}\
+)}];function sy({status:e}){let{members:t,node:n,leader:o,source:r}=e,i=\`As\
+ only \${S(n.name)} sees them, because it has no contact with a leader\`,a=r\
+==="leader"?"As the leader sees them":i,l=ci(e,o?.id)?"As this node, the lea\
+der, sees them":a;return s(re,{id:"members",title:"Members",tools:s("span",{\
+class:"note",children:l}),children:s(et,{title:"Members",columns:[{title:"Me\
+mber",cell:d=>{let f=Object.entries(d.tags??{}).map(p=>p.join("="));return s\
+(C,{children:[ci(e,d.id)?S(d.name):s(Nf,{...d}),ci(e,d.id)&&s("span",{class:\
+"note",children:" this node"}),s("code",{class:"sub",children:S([d.httpAddr,\
+...f].join(" "))})]})}},...ry],rows:t.toSorted((d,f)=>d.name.localeCompare(f\
+.name,"en",{numeric:!0})),idOf:({id:d})=>d,empty:"This node doesn't belong t\
+o a cluster yet."})})}function iy(e,t){let n={atMs:Ge.wallNow(),histogram:ju\
+(e)},{samples:o=[],points:r}=t??{},i=o.filter(u=>u.atMs>=n.atMs-oy),a=i[0]??\
+o.at(-1),l=[.5,.99].map(u=>Au(a?.histogram,n.histogram,u)).map(u=>u&&u*1e3);\
+return{samples:[...i,n],points:yo(r,{atMs:n.atMs,values:l})}}function ay({st\
+atus:e}){let{leader:t}=e,n=ci(e,t?.id),{value:o,problem:r}=J("metrics",async\
+(a,l)=>iy(await a.text("metrics"),l),{hasRates:!0,weight:4,isPaused:!n});ret\
+urn s(yn,{title:"Append latency",lines:[["p50","blue"],["p99","amber"]],poin\
+ts:o?.points,format:He,children:[n?r?.message??"Appends that this node answe\
+red, estimated from buckets.":"Only the leader measures appends.",!n&&t&&s(C\
+,{children:[" See ",s(Nf,{...t}),"."]})]})}var Of=5,ly={stable:"good",rebala\
+ncing:"warn",empty:"plain"};function il(e=""){return J(e,async t=>t.list(["g\
+roups"],{topic:e}))}function al({state:e}){return s(Ne,{tone:ly[e],children:\
+e})}function Lf({logs:e}){return s(C,{children:[s(Je,{title:"Consumer groups\
+"}),s(ll,{groups:il(),logs:e})]})}function ll(e){let{groups:t}=e,n=ti(e.logs\
+);return s(C,{children:[s(G,{of:t,what:"the groups"}),s(_t,{title:"All consu\
+mer groups",columns:[{title:"Name",cell:({name:r})=>s("a",{href:H(["groups",\
+r]),children:S(r)}),rank:({name:r})=>r},{title:"Status",kind:"wide",cell:r=>\
+s(nn,{of:Xr(r,n)}),rank:r=>br(Xr(r,n))},{title:"State",cell:({state:r})=>s(a\
+l,{state:r})},{title:"Members",kind:"number",cell:({memberCount:r})=>k(r),ra\
+nk:({memberCount:r})=>r},{title:"Lag",kind:"number",cell:r=>s(rr,{...r}),ran\
+k:({lag:r})=>r},{title:"Topics",kind:"long",cell:({topics:r})=>s(uy,{topics:\
+r})}],rows:t.value,hasFailed:t.problem!==void 0,idOf:({name:r})=>r,textOf:({\
+name:r,topics:i})=>[r,...i.map(({topic:a})=>a)].join(" "),order:"Status",emp\
+ty:"There are no groups. A group appears when a Kafka consumer joins it."})]\
+})}function uy({topics:e}){let t=e.length-Of;return s("span",{class:"row",ch\
+ildren:[e.slice(0,Of).map(({topic:n})=>s("a",{href:H(["topics",n]),children:\
+S(n)})),t>0&&s("span",{class:"note",children:["and ",k(t)," more"]}),e.lengt\
+h===0&&"\\u2013"]})}function Df(e){let t=Xa(e.name),n=J(t,async i=>i.json(t)\
+),o=n.problem?.code==="unknown-cursor",r=o?void 0:n.value;return s(C,{childr\
+en:[s(Je,{title:e.name,above:[["Consumer groups",H(["groups"])]],beside:r&&s\
+(nn,{of:Xr(r,ti(e.logs))})}),s(G,{of:o?{problem:n.problem}:n,what:"this grou\
+p"}),r&&s(cy,{group:r})]})}function cy({group:e}){let{state:t,memberCount:n,\
+topics:o,partitions:r,lag:i,deleted:a=0}=e,l=te.value.query.tab==="members"?\
+"members":"lag";return s(C,{children:[s(Pe,{as:"tiles",facts:[["State",s(al,\
+{state:t})],["Members",k(n)],["Topics",k(o.length)],["Partitions",k(r.length\
+)],["Lag",k(i)],["Deleted unread",k(a),a>0&&"bad"]]}),s(Gn,{current:l,tabs:[\
+["lag","Lag"],["members","Members",k(n)]]}),l==="lag"&&s(dy,{group:e}),l==="\
+lag"&&s(fy,{group:e}),l==="members"&&s(my,{group:e})]})}function dy({group:e\
+}){let t=wt();return s(re,{id:"topics",title:"Topics",children:s(et,{title:"\
+Topics",columns:[{title:"Topic",cell:({topic:o})=>s("a",{href:H(["topics",o]\
+),children:S(o)})},{title:"Lag",kind:"number",cell:({lag:o})=>k(o)},{title:"\
+Actions",kind:"actions",cell:({topic:o})=>s(gy,{group:e,topic:o,refusal:t})}\
+],rows:e.topics,idOf:({topic:o})=>o,empty:"The group hasn't read a topic yet\
+."})})}function fy({group:e}){let t=new Map(e.members.map(o=>[o.id,o]));retu\
+rn s(_t,{title:"Partitions",columns:[{title:"Name",cell:({topic:o,partition:\
+r,log:i,offset:a})=>s(C,{children:[s("a",{href:H(["logs",i],{from:a??""}),ch\
+ildren:["Partition ",r]}),s("span",{class:"sub",children:S(o)})]}),rank:({to\
+pic:o,partition:r})=>\`\${o} \${r}\`},{title:"Offset",kind:"number",cell:({o\
+ffset:o})=>ge(o,k)},{title:"End offset",kind:"number",cell:({endOffset:o})=>\
+k(o)},{title:"Lag",kind:"number",cell:o=>s(rr,{...o}),rank:({lag:o})=>o??-1}\
+,{title:"Member",kind:"long",cell:({member:o})=>S(t.get(o??"")?.clientId||(o\
+??"\\u2013"),200)},{title:"Last moved",kind:"tight",cell:({movedAt:o})=>o===\
+null?"\\u2013":s(vt,{at:o})}],rows:e.partitions,idOf:({log:o})=>o,textOf:({l\
+og:o,member:r})=>\`\${o} \${r??""}\`,order:"Name",empty:"The group has no pa\
+rtitions."})}function my({group:e}){let t=new Map;for(let{member:i,lag:a}of \
+e.partitions)t.set(i,(t.get(i)??0)+(a??0));let n=({id:i})=>t.get(i)??0;retur\
+n s(_t,{title:"Members",columns:[{title:"Name",cell:({clientId:i,instanceId:\
+a,id:l})=>s(C,{children:[S(a??i,200)," ",s("span",{class:"sub",children:S(l,\
+300)})]}),rank:({clientId:i,instanceId:a})=>a??i},{title:"Host",kind:"tight"\
+,cell:({host:i})=>s("code",{children:S(i,100)})},{title:"Lag",kind:"number",\
+cell:i=>k(n(i)),rank:n},{title:"Partitions",kind:"long",cell:i=>s(py,{...i})\
+}],rows:e.members,idOf:({id:i})=>i,textOf:({id:i,clientId:a,instanceId:l,hos\
+t:u})=>[i,a,l,u].join(" "),order:"Name",empty:e.memberCount>0?"You may not r\
+ead all topics of the members, so they aren't shown.":"The group has no memb\
+ers."})}function py({assigned:e}){return s(C,{children:[e.map(({topic:t,part\
+itions:n})=>s("div",{children:[S(t,249),": ",n.join(", ")]})),e.length===0&&\
+"none"]})}function gy(e){let{group:t,topic:n,refusal:o}=e,r=async l=>{let u=\
+fe(l,"to"),d=u==="time"?Math.max(0,new Date(fe(l,"time")).getTime()):u,f=JSO\
+N.stringify({topic:n,to:d}),p=await Ue(Xa(t.name,"reset"),{method:"POST",bod\
+y:f}),{partitions:b}=Re(await p.text()),y=k(ae(b,x=>x.lag));return\`Reset \$\
+{he(b.length,"partition")} of \${n}. The lag is \${y} now.\`},i="The group h\
+as members. Stop them first.",a=\`Reset the group \${S(t.name)}?\`;return s(\
+we,{form:{title:a,body:s(hy,{topic:n}),verb:"Reset",submit:r},refusal:o??(t.\
+memberCount>0?i:void 0),label:\`Reset in \${S(n)}\`,children:"Reset"})}funct\
+ion hy({topic:e}){let[t,n]=oe(!1);return s(C,{children:[s("p",{children:["Th\
+is moves the group in all partitions of the topic ",S(e),". If you move it b\
+ack, it gets records again. If you move it forward, it skips records."]}),s(\
+"label",{children:["Move to",s("select",{name:"to",onChange:o=>n(o.currentTa\
+rget.value==="time"),children:[s("option",{value:"earliest",children:"the ol\
+dest record"}),s("option",{value:"latest",children:"the end"}),s("option",{v\
+alue:"time",children:"the first record from a time on"})]})]}),t&&s("label",\
+{children:["Time (",zt,")",s("input",{name:"time",type:"datetime-local",step\
+:1,max:"9999-12-31T23:59",required:!0})]})]})}var jf=\`
 --
 \`;function Po(e){let t=e?.lastIndexOf(jf)??-1;return e===null||t<0?{error:e\
 }:{error:e.slice(0,t),errorDetails:e.slice(t+jf.length)}}function ts({error:\

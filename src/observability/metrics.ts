@@ -40,6 +40,8 @@ export interface NodeReading extends AccessReading, CleaningReading {
   /** The share of the recent time in which the event loop was busy. */
   readonly busyShare: number;
   readonly isDiskLow: boolean;
+  /** `fit`, or why this node couldn't serve as the leader. */
+  readonly fitness: string;
   readonly memberCount: number;
   readonly aliveMemberCount: number;
   /** Damaged segments that aren't repaired yet. */
@@ -102,6 +104,8 @@ export interface FollowerReading {
   readonly roundTripMs: number | undefined;
 }
 
+const unfitReasons = ["disk-full", "writes-stuck", "reads-stuck", "applying-stuck"];
+
 /** Every gauge: its name, its help text and how to read its value. */
 export const gaugeTable: GaugeTable<NodeReading> = {
   ...securityGauges,
@@ -118,6 +122,11 @@ export const gaugeTable: GaugeTable<NodeReading> = {
   proglog_raft_has_quorum: {
     help: "1 if a quorum can be reached, as far as this node knows.",
     read: (node) => Number(node.hasQuorum),
+  },
+  proglog_raft_is_unfit: {
+    help: "1 if this node isn't fit to lead, by reason.",
+    label: "reason",
+    readEach: ({ fitness }) => unfitReasons.map((reason) => [reason, Number(reason === fitness)]),
   },
   proglog_raft_commit_index: {
     help: "Highest index of the Raft log known to be committed.",
@@ -339,6 +348,7 @@ const delayBuckets = [0.01, 0.1, 1, 10, 60, 600, 3600];
 const electionCauses = ["leader-silent", "handover"] as const;
 const lossCauses = [
   "no-quorum",
+  "disk-full",
   "disk-stalled",
   "entries-stalled",
   "commits-slow",

@@ -55,8 +55,11 @@ export interface Proposal {
 }
 
 export type Event =
-  /** `isFull` says that this node's disk has nothing left but its reserve (room.ts). */
-  | { readonly type: "tick"; readonly isFull?: boolean }
+  /**
+   * `isFull` says that this node's disk has nothing left but its reserve (room.ts), and `readTicks`
+   * for how long it has been busy with one read (fitness.ts).
+   */
+  | { readonly type: "tick"; readonly isFull?: boolean; readonly readTicks?: number }
   /** Leader: appends an entry only to see which members store it. */
   | { readonly type: "appendNoop" }
   | { readonly type: "receive"; readonly message: Message }
@@ -150,6 +153,7 @@ export type RoleCause =
   | "leader-silent"
   | "handover"
   | "no-quorum"
+  | "disk-full"
   | "disk-stalled"
   | "entries-stalled"
   | "commits-slow"

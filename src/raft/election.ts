@@ -10,25 +10,22 @@
  * while it polls for the next term, and a voter that is still syncing its vote refuses that poll.
  */
 import { assert } from "../common/assert.js";
+import { checkFitness, hearsLeader, isDiskStalled, wantsOtherLeader } from "./fitness.js";
 import type { NodeId, TimeoutNow, VoteRequest, VoteResponse } from "./message.js";
+import { leaveForOlderVoters } from "./older-voters.js";
 import { hasQuorum } from "./quorum.js";
 import { appendNoop, followConfiguration } from "./replication.js";
 import { becomeFollower, rejectForwardedReads } from "./roles.js";
-import { isFull } from "./room.js";
-import { hearSlowLeaders, slowLeaderCount } from "./slow-commits.js";
-import { checkStalls, isDiskStalled, isYielding } from "./stalls.js";
+import { checkCommits, hearSlowLeaders, isYielding, slowLeaderCount } from "./slow-commits.js";
 import { isIn } from "./state.js";
 import type { RaftState } from "./state.js";
 
 /**
- * True if this node leads, or has heard from a leader within the minimum election timeout. The node
- * then doesn't vote for others.
+ * True if this node leads, or hears a leader that it doesn't want to replace. The node then doesn't
+ * vote for others.
  */
-export function isLeaderFresh(state: RaftState): boolean {
-  if (state.role === "leader") return true;
-  return (
-    state.leaderId !== null && state.tickCount - state.electionTick < state.options.electionTicks
-  );
+export function isLoyal(state: RaftState): boolean {
+  return state.role === "leader" || (hearsLeader(state) && !wantsOtherLeader(state));
 }
 
 /**
@@ -51,50 +48,60 @@ function canStoreVote(state: RaftState): boolean {
  * forgets the silent leader.
  */
 export function tickElection(state: RaftState): void {
-  // A full voter would refuse appends, so the others get the first try.
-  const headStart = isFull(state, state.id) ? state.options.electionTicks : 0;
-  const silentTicks = state.tickCount - state.electionTick - headStart;
+  const lateTicks = state.tickCount - state.electionTick - state.electionTimeoutTicks;
   // If this node is the only voter, it campaigns at once, because there is no leader to wait for.
   // Once it is a candidate, it only waits until its own vote is durable.
   const { voters } = state.configuration;
   const isAlone = state.role === "follower" && state.isVoter && voters.length === 1;
-  if (silentTicks < state.electionTimeoutTicks && !isAlone) return;
-  if (mayCampaign(state) && canStoreVote(state) && !isYielding(state)) {
+  if (lateTicks < 0 && !isAlone) return;
+  // Voters without trouble get the first try.
+  const hasTrouble = state.symptomTick === state.tickCount && !isAlone;
+  const waits = hasTrouble && lateTicks < state.options.electionTicks;
+  if (!waits && mayCampaign(state) && canStoreVote(state) && !isYielding(state)) {
     campaign(state, false);
     return;
   }
   // A node that doesn't campaign still mustn't send clients to a dead leader.
-  if (state.leaderId !== null) becomeFollower(state, state.term, null);
-  state.resetElectionTimer();
+  if (state.leaderId !== null && !hearsLeader(state)) becomeFollower(state, state.term, null);
+  if (!waits) state.resetElectionTimer();
 }
 
-/** A leader steps down if it doesn't hear a quorum (rule R-E8), or if entries stall. */
-export function checkQuorum(state: RaftState): void {
+/** Leader: steps down if it doesn't hear a quorum (rule R-E8), and checks whether it serves. */
+export function checkLeadership(state: RaftState): void {
   const { electionTicks } = state.options;
   const isHeard = (id: NodeId): boolean =>
     id === state.id ||
     state.tickCount - (state.progress.get(id)?.heardTick ?? -Infinity) <= electionTicks;
-  if (!hasQuorum(state.configuration.voters, isHeard))
+  if (!hasQuorum(state.configuration.voters, isHeard)) {
     becomeFollower(state, state.term, null, "no-quorum");
-  else checkStalls(state);
+    return;
+  }
+  checkFitness(state);
+  leaveForOlderVoters(state);
+  if (state.role === "leader") checkCommits(state);
 }
 
 /** Starts a campaign, with a poll first unless the leader is handing over (thesis §3.10). */
 function campaign(state: RaftState, isTransfer: boolean): void {
   assert(mayCampaign(state), "only a voter campaigns");
   assert(state.role !== "leader", "a leader does not campaign");
-  rejectForwardedReads(state);
-  state.leaderId = null;
   state.transferCampaign = isTransfer;
-  if (state.role !== "candidate") {
-    for (const id of state.spareBytes.keys()) if (id !== state.id) state.spareBytes.delete(id);
-    state.role = "preCandidate";
-  }
+  // A node follows a failing leader until it has won the poll, which may never happen.
+  if (!hearsLeader(state)) forgetLeader(state);
   state.preVotes.clear();
   state.preVotes.set(state.id, true);
   state.resetElectionTimer();
   if (isTransfer || isGranted(state, state.preVotes)) becomeCandidate(state);
   else requestVotes(state, true);
+}
+
+function forgetLeader(state: RaftState): void {
+  rejectForwardedReads(state);
+  state.leaderId = null;
+  state.isLeaderFailing = false;
+  if (state.role === "candidate") return;
+  for (const id of state.spareBytes.keys()) if (id !== state.id) state.spareBytes.delete(id);
+  state.role = "preCandidate";
 }
 
 /** The target of a transfer campaigns without a poll, if it is a voter that follows the sender. */
@@ -104,6 +111,7 @@ export function handleTimeoutNow(state: RaftState, message: TimeoutNow): void {
 }
 
 function becomeCandidate(state: RaftState): void {
+  if (state.role === "follower") forgetLeader(state);
   state.role = "candidate";
   state.roleCause = state.transferCampaign ? "handover" : "leader-silent";
   state.setHardState(state.term + 1, state.id);
@@ -127,6 +135,7 @@ function requestVotes(state: RaftState, preVote: boolean): void {
         lastTerm: state.log.lastTerm,
         preVote,
         transfer: state.transferCampaign,
+        ...(state.fitness !== "fit" && { isUnfit: true }),
       },
       preVote ? 0 : state.ownVoteToken,
     );
@@ -146,7 +155,6 @@ function becomeLeader(state: RaftState): void {
   state.confirmedRound = 0;
   state.uncommittedBytes = 0;
   state.preVotes.clear();
-  state.stall = undefined;
   followConfiguration(state);
   // A new leader doesn't know what is committed. It learns this once an entry of its own term is
   // committed (Raft §5.4.2, §8).
@@ -167,8 +175,13 @@ export function noteOwnVoteDurable(state: RaftState): void {
 export function handleVoteRequest(state: RaftState, request: VoteRequest): void {
   const isCurrent = state.log.isUpToDate(request.lastIndex, request.lastTerm);
   if (request.preVote) {
+    // A failing leader's new entries overtake the poll, so it can't be up to date. The poll then
+    // only ends that leader's term. The votes still compare the logs.
+    const isGoodEnough = hearsLeader(state)
+      ? request.isUnfit !== true && request.lastTerm >= state.log.lastTerm
+      : isCurrent;
     const granted =
-      request.term > state.term && isCurrent && !isLeaderFresh(state) && canStoreVote(state);
+      request.term > state.term && isGoodEnough && !isLoyal(state) && canStoreVote(state);
     respond(state, request, granted, granted ? request.term : state.term, 0);
     return;
   }
@@ -219,8 +232,9 @@ export function handleVoteResponse(state: RaftState, response: VoteResponse): vo
     else becomeLeader(state);
     return;
   }
-  // Voters that refuse a candidate's poll may be syncing their votes for it.
-  if (response.granted || (response.preVote && state.role === "candidate")) return;
+  // Voters that refuse a candidate's poll may be syncing their votes for it. A follower whose poll
+  // fails keeps its leader.
+  if (response.granted || (response.preVote && state.role !== "preCandidate")) return;
   const isLost = hasQuorum(state.configuration.voters, (id) => answers.get(id) === false);
   if (isLost) becomeFollower(state, state.term, null);
   else if (!response.preVote) state.shortenElectionTimer();

@@ -54,6 +54,18 @@ export interface HardState {
   readonly vote: NodeId | null;
 }
 
+/** Whether a node could serve as the leader, or why not (fitness.ts). In the wire's order. */
+export const fitnesses = [
+  "fit",
+  "disk-full",
+  "writes-stuck",
+  "reads-stuck",
+  "applying-stuck",
+  /** For a reason that only a later release knows. */
+  "unfit",
+] as const;
+export type Fitness = (typeof fitnesses)[number];
+
 interface Addressed {
   readonly from: NodeId;
   readonly to: NodeId;
@@ -78,6 +90,8 @@ export interface VoteRequest extends Addressed {
    * (thesis §4.2.3).
    */
   readonly transfer: boolean;
+  /** Such a node can't replace a failing leader (fitness.ts). */
+  readonly isUnfit?: true;
 }
 
 interface WithRoom {
@@ -106,6 +120,8 @@ export interface AppendEntriesRequest extends Addressed {
   readonly commitIndex: number;
   /** The leader's latest read round, which the response repeats (thesis §6.4). */
   readonly round: number;
+  /** The leader can't serve, so a fit majority may replace it (fitness.ts). */
+  readonly isFailing?: true;
 }
 
 export interface AppendEntriesResponse extends Addressed, WithRoom {
@@ -127,6 +143,8 @@ export interface AppendEntriesResponse extends Addressed, WithRoom {
    */
   readonly conflictIndex: number;
   readonly round: number;
+  /** Missing before 0.9.0. */
+  readonly fitness?: Fitness;
 }
 
 /** Offers a snapshot, because the log no longer has the entries that are needed (Raft §7). */

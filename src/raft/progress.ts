@@ -12,6 +12,7 @@
  * The messages in flight exceed their limits by at most one message.
  */
 import { assert } from "../common/assert.js";
+import type { Fitness } from "./message.js";
 
 export type ProgressState = "probe" | "replicate" | "snapshot";
 
@@ -44,6 +45,8 @@ export class Progress {
    * is up.
    */
   hasAnswered = false;
+  /** What its last answer said. Members before 0.9.0 don't say it. */
+  fitness: Fitness | undefined;
   /** Latest tick at which the peer acknowledged new entries, or wasn't expected to. */
   advancedTick: number;
   /** True if entries have been lost on their way since `advancedTick`. */

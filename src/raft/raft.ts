@@ -13,16 +13,17 @@ import { hasCommittedInTerm, maybeCommit } from "./commit.js";
 import { handleChange, isLagging, maybeLeaveOffice } from "./configuration.js";
 import type { Effect, Event, Proposal } from "./effects.js";
 import {
-  checkQuorum,
+  checkLeadership,
   handleTimeoutNow,
   handleVoteRequest,
   handleVoteResponse,
-  isLeaderFresh,
+  isLoyal,
   noteOwnVoteDurable,
   tickElection,
 } from "./election.js";
+import { isFitPeer, tickFitness, unsyncedTicks } from "./fitness.js";
 import { checkState, checkTransition, watermarkOf } from "./invariants.js";
-import type { Configuration, Entry, Message, NodeId } from "./message.js";
+import type { Configuration, Entry, Fitness, Message, NodeId } from "./message.js";
 import type { ProgressState } from "./progress.js";
 import {
   handleRead,
@@ -45,11 +46,10 @@ import {
   tickHeartbeat,
 } from "./replication.js";
 import { becomeFollower } from "./roles.js";
-import { blockingVoters, isFull } from "./room.js";
+import { blockingVoters } from "./room.js";
 import type { NeededBytes } from "./room.js";
-import { commitWaitTicks, slowLeaderCount } from "./slow-commits.js";
+import { commitWaitTicks, remindFollower, slowLeaderCount } from "./slow-commits.js";
 import { handleSnapshotFetched, handleSnapshotOffer, handleSnapshotResponse } from "./snapshot.js";
-import { remindFollower } from "./stalls.js";
 import { RaftState } from "./state.js";
 import type { InitialState, RaftOptions, Role } from "./state.js";
 import { handleTransfer, maybeFinishTransfer, tickTransfer } from "./transfer.js";
@@ -72,6 +72,8 @@ export interface FollowerStatus {
   readonly isConnected: boolean;
   /** True if it stores new entries within an election timeout. */
   readonly keepsUp: boolean;
+  /** What it has said about itself; undefined if it's silent, or runs a release before 0.9.0. */
+  readonly fitness: Fitness | undefined;
 }
 
 /** A summary of the core's state, for people and for the host's decisions. */
@@ -90,6 +92,8 @@ export interface RaftStatus {
   readonly configurationIndex: number;
   /** True if this node leads and has committed an entry of its term. */
   readonly isReady: boolean;
+  /** Whether this node could serve as the leader, or why not. */
+  readonly fitness: Fitness;
   readonly followers: readonly FollowerStatus[];
 }
 
@@ -138,8 +142,12 @@ export class Raft {
 
   /** For how long the oldest write has been waiting for this node's disk. */
   get unsyncedTicks(): number {
-    const { tickCount, pendingPersists } = this.#state;
-    return tickCount - (pendingPersists[0]?.tick ?? tickCount);
+    return unsyncedTicks(this.#state);
+  }
+
+  /** True while this follower's leader says that it's failing. The host then tests the disk. */
+  get isLeaderFailing(): boolean {
+    return this.#state.isLeaderFailing;
   }
 
   /** For how long this leader's oldest uncommitted entry has been waiting. */
@@ -152,9 +160,9 @@ export class Raft {
     return slowLeaderCount(this.#state);
   }
 
-  /** True if that node's disk has nothing left but its reserve. */
-  isFull(id: NodeId): boolean {
-    return isFull(this.#state, id);
+  /** Leader: true if that member answers and is fit. */
+  isFitPeer(id: NodeId): boolean {
+    return isFitPeer(this.#state, id);
   }
 
   /** The voters that lack room, if this node leads and can commit nothing without them. */
@@ -181,6 +189,7 @@ export class Raft {
       lastIndex: log.lastIndex,
       snapshotIndex: log.snapshotIndex,
       isReady: hasCommittedInTerm(state),
+      fitness: state.fitness,
       followers: Array.from(state.progress, ([follower, progress]) => ({
         id: follower,
         matchIndex: progress.matchIndex,
@@ -192,6 +201,7 @@ export class Raft {
         keepsUp:
           progress.state === "replicate" &&
           progress.keepsUp(state.options.electionTicks, tickCount),
+        fitness: state.isHeard(follower) ? progress.fitness : undefined,
       })),
     };
   }
@@ -223,7 +233,7 @@ export class Raft {
     switch (event.type) {
       case "tick":
         state.spareBytes.set(state.id, event.isFull === true ? 0 : Infinity);
-        this.#tick();
+        this.#tick(event.readTicks ?? 0);
         return;
       case "receive":
         this.#receive(event.message);
@@ -275,15 +285,16 @@ export class Raft {
     }
   }
 
-  #tick(): void {
+  #tick(readTicks: number): void {
     const state = this.#state;
     state.tickCount += 1;
+    tickFitness(state, readTicks);
     if (state.role !== "leader") {
       tickForwardedReads(state);
       tickElection(state);
       return;
     }
-    checkQuorum(state);
+    checkLeadership(state);
     if (state.role !== "leader") return;
     tickTransfer(state);
     maybeStartRound(state);
@@ -341,6 +352,7 @@ export class Raft {
     const state = this.#state;
     // A snapshot may have overtaken the entries that the host was applying.
     state.appliedIndex = Math.max(state.appliedIndex, index);
+    state.appliedTick = state.tickCount;
     this.#evict();
   }
 
@@ -422,9 +434,9 @@ export class Raft {
    * A higher term makes this node a follower before it handles the message (Raft §5.1).
    *
    * There are two exceptions. A poll, or an answer that grants a poll, names a term that nobody has
-   * entered yet. And a vote request is ignored while this node leads or has recently heard from a
-   * leader, unless the request belongs to a transfer (thesis §4.2.3). Otherwise, a node that was
-   * removed or cut off could depose the leader.
+   * entered yet. And a vote request is ignored while this node leads or is loyal to a leader,
+   * unless the request belongs to a transfer (thesis §4.2.3). Otherwise, a node that was removed or
+   * cut off could depose the leader.
    *
    * @returns False if nothing is left to do with the message.
    */
@@ -436,7 +448,7 @@ export class Raft {
           handleVoteRequest(state, message);
           return false;
         }
-        if (isLeaderFresh(state) && !message.transfer) return false;
+        if (isLoyal(state) && !message.transfer) return false;
         becomeFollower(state, message.term, null);
         return true;
       case "voteResponse":

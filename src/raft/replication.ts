@@ -7,6 +7,7 @@
  */
 import { assert, present } from "../common/assert.js";
 import { commitTo } from "./commit.js";
+import { hearLeader, isFailing } from "./fitness.js";
 import type { AppendEntriesRequest, AppendEntriesResponse, Entry, NodeId } from "./message.js";
 import { Progress } from "./progress.js";
 import { becomeFollower } from "./roles.js";
@@ -89,7 +90,8 @@ function sendAppend(
   }
   progress.sentCommit = state.commitIndex;
   const { id: from, term, commitIndex, readRound: round } = state;
-  state.send({ type: "appendRequest", from, to, term, commitIndex, round, ...part });
+  const request = { type: "appendRequest", from, to, term, commitIndex, round, ...part } as const;
+  state.send(isFailing(state) ? { ...request, isFailing: true } : request);
 }
 
 /** Sends entries that the host has read back for a slow peer. */
@@ -179,7 +181,8 @@ export function handleAppendRequest(state: RaftState, request: AppendEntriesRequ
   if (state.role !== "follower" || state.leaderId !== request.from) {
     becomeFollower(state, request.term, request.from);
   }
-  state.resetElectionTimer();
+  state.isLeaderFailing = request.isFailing === true;
+  hearLeader(state);
   const { prevIndex, prevTerm } = request;
   // Entries that a snapshot covers are committed, so both logs agree on them (rule R-R1).
   const isCovered = prevIndex < state.log.snapshotIndex;
@@ -235,9 +238,9 @@ function respond(
 ): void {
   const durable = result.rejected ? 0 : state.tokenFor(result.index);
   const after = Math.max(state.hardStateToken, durable);
-  const { id: from, term } = state;
-  const { round } = request;
-  state.send({ type: "appendResponse", from, to: request.from, term, round, ...result }, after);
+  const { id: from, term, fitness } = state;
+  const { from: to, round } = request;
+  state.send({ type: "appendResponse", from, to, term, round, fitness, ...result }, after);
 }
 
 /**
@@ -256,6 +259,7 @@ export function answerStaleLeader(state: RaftState, to: NodeId): void {
       conflictTerm: 0,
       conflictIndex: 0,
       round: 0,
+      fitness: state.fitness,
     },
     state.hardStateToken,
   );
@@ -266,6 +270,7 @@ export function handleAppendResponse(state: RaftState, response: AppendEntriesRe
   const progress = state.progress.get(response.from);
   if (state.role !== "leader" || progress === undefined) return;
   progress.answered(state.tickCount);
+  progress.fitness = response.fitness;
   progress.round = Math.max(progress.round, response.round);
   if (response.rejected) {
     // The member refuses an entry that it has acknowledged. Either it has lost the entry, or this

@@ -5,6 +5,7 @@
  * it appended may still commit, and the host has to find out whether they did.
  */
 import type { RoleCause } from "./effects.js";
+import { noteReplaced } from "./fitness.js";
 import type { NodeId } from "./message.js";
 import type { RaftState } from "./state.js";
 
@@ -16,23 +17,22 @@ import type { RaftState } from "./state.js";
  * A newer term alone doesn't restart the election timer (Raft, figure 2). Otherwise, candidates
  * that can't win would keep delaying the node that can.
  *
- * @param cause Why the node steps down, if it leads.
+ * @param cause Why the node steps down, if it leads. By default, another has taken over.
  */
 export function becomeFollower(
   state: RaftState,
   term: number,
   leaderId: NodeId | null,
-  cause: RoleCause = "newer-term",
+  cause?: RoleCause,
 ): void {
   const isReplaced = term > state.term;
+  if (state.role === "leader") state.roleCause = cause ?? noteReplaced(state);
   if (isReplaced) state.setHardState(term, null);
   if (state.role === "leader" || leaderId !== null) state.resetElectionTimer();
-  if (state.role === "leader") {
-    state.roleCause = cause;
-    endLeadership(state, isReplaced);
-  }
+  if (state.role === "leader") endLeadership(state, isReplaced);
   state.role = "follower";
   state.leaderId = leaderId;
+  state.isLeaderFailing = false;
   state.votes.clear();
   state.preVotes.clear();
   state.transferCampaign = false;
@@ -47,6 +47,7 @@ function endLeadership(state: RaftState, isReplaced: boolean): void {
   state.waitingReads.length = 0;
   state.progress.clear();
   state.commitWaits = [];
+  state.failing = undefined;
   const { transfer } = state;
   if (transfer === null) return;
   state.transfer = null;

@@ -3,14 +3,34 @@
  *
  * It can't tell whether the cause is its own. So if the others are a quorum, it lets one of them
  * try. If that doesn't help, the pauses between such handovers double. Voters tell each candidate
- * the count, so that it outlasts the change of leaders. The rules of stalls.ts never wait for it.
+ * the count, so that it outlasts the change of leaders. A failing leader (fitness.ts) is replaced
+ * without such a pause.
  */
+import { stalledTicks } from "./fitness.js";
 import type { NodeId, VoteResponse } from "./message.js";
 import { hasQuorum } from "./quorum.js";
 import { becomeFollower } from "./roles.js";
 import { blockingVoters, isFull } from "./room.js";
 import type { RaftState } from "./state.js";
 import { furthestVoter, sendTimeoutNow } from "./transfer.js";
+
+/** A node that has left doesn't campaign for this many election timeouts. Its log would win. */
+const yieldTimeouts = 5;
+
+/** True if this node has just lost the lead, and lets another one try. */
+export function isYielding({ tickCount, yielded, options }: RaftState): boolean {
+  return tickCount - yielded.tick < yieldTimeouts * options.electionTicks;
+}
+
+/**
+ * Called when a member answers a node that no longer leads. Entries that still trickle over a thin
+ * link keep that member from campaigning, so it's asked to.
+ */
+export function remindFollower(state: RaftState, id: NodeId): void {
+  const { term, tick } = state.yielded;
+  const isOverdue = state.tickCount - tick > state.options.electionTicks;
+  if (term === state.term && isOverdue && !isFull(state, id)) sendTimeoutNow(state, id);
+}
 
 /** Leader: for how long the oldest uncommitted entry has been waiting. */
 export function commitWaitTicks({ commitWaits, commitIndex, tickCount }: RaftState): number {
@@ -39,7 +59,8 @@ export function checkCommits(state: RaftState): void {
   while ((commitWaits[0]?.index ?? Infinity) <= commitIndex) commitWaits.shift();
   if (log.lastIndex > (commitWaits.at(-1)?.index ?? commitIndex))
     commitWaits.push({ index: log.lastIndex, tick });
-  const waitTicks = commitWaitTicks(state);
+  // Followers that are too slow to be fit can still commit without this node's hung disk.
+  const waitTicks = Math.max(commitWaitTicks(state), stalledTicks(state));
   const timelyTicks = Math.floor(options.commitTicksMax / 2);
   if (waitTicks <= timelyTicks) state.timelyTick = tick;
   if (waitTicks <= options.commitTicksMax) return;
@@ -68,6 +89,7 @@ function nextVoter(state: RaftState): NodeId | undefined {
     (id) =>
       state.isHeard(id) &&
       !isFull(state, id) &&
+      (state.progress.get(id)?.fitness ?? "fit") === "fit" &&
       (state.progress.get(id)?.matchIndex ?? 0) >= state.commitIndex,
   );
 }

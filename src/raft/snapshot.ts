@@ -9,6 +9,7 @@
  * configurations.
  */
 import { present } from "../common/assert.js";
+import { hearLeader } from "./fitness.js";
 import type { Configuration, NodeId, SnapshotOffer, SnapshotResponse } from "./message.js";
 import type { Progress } from "./progress.js";
 import { becomeFollower } from "./roles.js";
@@ -46,7 +47,7 @@ export function handleSnapshotOffer(state: RaftState, offer: SnapshotOffer): voi
   if (state.role !== "follower" || state.leaderId !== offer.from) {
     becomeFollower(state, offer.term, offer.from);
   }
-  state.resetElectionTimer();
+  hearLeader(state);
   if (offer.index <= state.commitIndex) {
     respond(state, offer.from, state.commitIndex, offer.round);
     return;

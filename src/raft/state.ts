@@ -16,7 +16,7 @@ import type { Random } from "../common/random.js";
 import type { Effect, Persist, RoleCause } from "./effects.js";
 import { RaftLog } from "./log.js";
 import type { LogImage } from "./log.js";
-import type { Configuration, Entry, HardState, Message, NodeId } from "./message.js";
+import type { Configuration, Entry, Fitness, HardState, Message, NodeId } from "./message.js";
 import type { InflightLimits, Progress } from "./progress.js";
 
 export type Role = "follower" | "preCandidate" | "candidate" | "leader";
@@ -119,6 +119,15 @@ export interface Transfer {
   asked: boolean;
 }
 
+interface Failing {
+  /** From this tick on, the leader says that it's failing. */
+  readonly fromTick: number;
+  /** True once a no-op tests the other disks. */
+  isTested: boolean;
+  /** Since when the other voters have looked like a better majority (older-voters.ts). */
+  guessTick?: number | undefined;
+}
+
 export const noConfiguration: Configuration = { voters: [], learners: [] };
 
 export class RaftState {
@@ -164,8 +173,8 @@ export class RaftState {
   termStartIndex = 0;
   uncommittedBytes = 0;
   transfer: Transfer | null = null;
-  /** When this node was last stalled as the leader, and how often it has recently left for that. */
-  stalls = { tick: -Infinity, count: 0 };
+  /** When this node was last failing as the leader, and how often it was recently replaced. */
+  readonly replaced = { tick: -Infinity, count: 0 };
   /** When, and in which term, this node last stepped down to let another one try. */
   yielded = { tick: -Infinity, term: -1 };
   /** How many leaders in a row have left because of slow commits, and when the last one did. */
@@ -176,11 +185,21 @@ export class RaftState {
   commitWaits: { readonly index: number; readonly tick: number }[] = [];
   /** Leader only: the last tick at which no entry had waited for half of `commitTicksMax`. */
   timelyTick = 0;
-  /**
-   * Leader only, while it's stalled (stalls.ts): the entry that tests the other disks, and since
-   * when the other voters could have formed a quorum.
-   */
-  stall: { readonly index: number; sinceTick: number } | undefined;
+  /** Leader only, while it isn't part of a fit majority. */
+  failing: Failing | undefined;
+
+  /** Whether this node could serve as the leader (fitness.ts), and when it last had trouble. */
+  fitness: Fitness = "fit";
+  symptomTick = -Infinity;
+  /** The commit indexes at ticks, as long as they aren't applied. Oldest first. */
+  readonly applyWaits: { readonly index: number; readonly tick: number }[] = [];
+  /** Tick at which something was last applied. */
+  appliedTick = 0;
+  /** Follower only: when its leader was last heard, and whether it said that it's failing. */
+  leaderTick = -Infinity;
+  isLeaderFailing = false;
+  /** Follower only: the last tick at which its leader wasn't failing, or this node wasn't fit. */
+  contentTick = 0;
 
   readRound = 0;
   /** Tick at which the latest round began. */

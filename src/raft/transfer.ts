@@ -3,6 +3,7 @@
  * entries that it lacks, and asks it to campaign at once. If the target hasn't taken over within an
  * election timeout, the leader accepts proposals again.
  */
+import { isFitPeer } from "./fitness.js";
 import type { NodeId } from "./message.js";
 import { maybeAppend } from "./replication.js";
 import { endTransfer } from "./roles.js";
@@ -44,8 +45,8 @@ export function handleTransfer(state: RaftState, id: number, wanted: NodeId | un
 
 /**
  * Of the other voters, the one whose log reaches furthest. A silent voter is chosen only if all are
- * silent, and a full one only if all others are full or silent. One that has lost entries comes
- * last, because it can't win.
+ * silent, a full one only if the others are full or silent, and an unfit one only if none is fit.
+ * One that has lost entries comes last, because it can't win.
  */
 export function furthestVoter(state: RaftState): NodeId | undefined {
   const { electionTicks } = state.options;
@@ -55,8 +56,8 @@ export function furthestVoter(state: RaftState): NodeId | undefined {
     const progress = state.progress.get(id);
     if (id === state.id || progress === undefined) continue;
     const isHeard = state.tickCount - progress.heardTick <= electionTicks;
-    const fitness = Number(isHeard) + Number(isHeard && !isFull(state, id));
-    const reach = progress.matchIndex + fitness * (state.log.lastIndex + 1);
+    const merits = [isHeard, isHeard && !isFull(state, id), isFitPeer(state, id)].filter(Boolean);
+    const reach = progress.matchIndex + merits.length * (state.log.lastIndex + 1);
     const rank = progress.hasForgotten(electionTicks, state.tickCount) ? 0 : reach + 1;
     if (rank <= bestRank) continue;
     best = id;

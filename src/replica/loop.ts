@@ -52,6 +52,7 @@ import { isBulk } from "./transport.js";
 import type { Transport } from "./transport.js";
 import { ClockWatch } from "./watch/clock-watch.js";
 import { DiskPace } from "./watch/disk-pace.js";
+import { DiskTest } from "./watch/disk-test.js";
 import { copies, DiskWatch } from "./watch/disk-watch.js";
 import { Lag } from "./watch/lag.js";
 import { LeadWatch } from "./watch/lead-watch.js";
@@ -252,7 +253,7 @@ export class ReplicaLoop {
 
   /** Starts ticking and listening. */
   start(snapshots?: SnapshotPort): void {
-    const { transport, clock, options, logs, raftLog } = this.#parts;
+    const { transport, clock, options, logs, raftLog, disk } = this.#parts;
     this.installing.start(snapshots);
     transport.onMessage((message) => {
       // A peer may have moved: update its address now, or the answer goes to the old one.
@@ -266,10 +267,14 @@ export class ReplicaLoop {
       this.dispatch({ type: "unreachable", peer });
     });
     this.followConfiguration();
+    const pauseTicks = options.electionTicks / 2;
+    const diskTest = new DiskTest({ raftLog, diskWatch: this.diskWatch, pauseTicks });
     const tick = (): void => {
       if (this.#isStopped) return;
       this.#timer = setRoutineTimer(clock, options.tickMs, tick);
-      this.dispatch({ type: "tick", isFull: this.#spareBytes === 0 });
+      const readTicks = disk.readAges.tick();
+      this.dispatch({ type: "tick", isFull: this.#spareBytes === 0, readTicks });
+      diskTest.tick(this.raft.isLeaderFailing);
       this.#outbox.tick();
       const isExcused = raftLog.isFull || this.installing.isBusy;
       this.diskPace.tick(isExcused ? 0 : this.raft.unsyncedTicks, logs.isDiskBehind);
@@ -494,7 +499,7 @@ export class ReplicaLoop {
     this.#parts.logger.info({ role, term, leaderId, cause }, "raft-state");
     if (cause !== undefined) this.#parts.observer?.roleChanged(cause);
     this.leadWatch.stateChanged(cause);
-    if (cause === "disk-stalled" && !this.#parts.raftLog.isFull) this.diskPace.noteSlow();
+    if (cause === "disk-stalled") this.diskPace.noteSlow();
     if (this.#hadLeadership && role !== "leader") {
       const { electionTicks, tickMs } = this.#parts.options;
       this.proposals.leadershipLost(electionTicks * tickMs);

@@ -452,7 +452,7 @@ export class Replica {
           isConnected && keepsUp && !this.serving.outvotedIds.has(id),
       )
       .filter(({ id }) => configuration.voters.some((voter) => voter.id === id))
-      .filter(({ id }) => !this.#loop.raft.isFull(id))
+      .filter(({ id }) => this.#loop.raft.isFitPeer(id))
       .sort((one, other) => other.matchIndex - one.matchIndex)
       .map(({ id }) => id);
   }
@@ -468,7 +468,7 @@ export class Replica {
         configuration.voters.some((voter) => voter.id === id),
     );
     fit.sort((one, other) => other.matchIndex - one.matchIndex);
-    return (fit.find(({ id }) => !this.#loop.raft.isFull(id)) ?? fit[0])?.id;
+    return (fit.find(({ id }) => this.#loop.raft.isFitPeer(id)) ?? fit[0])?.id;
   }
 
   /**

@@ -117,6 +117,8 @@ export interface Plan {
   readonly checksLiveness?: true;
   /** That check fills the disks, instead of giving faults to a minority. */
   readonly fillsDisks?: boolean;
+  /** True if it ends with a minority that has any combination of troubles. */
+  readonly troublesMinority?: boolean;
   readonly badDay?: BadDay;
   readonly bucket?: BucketPlan;
   /** How each cluster after the first one is founded. */

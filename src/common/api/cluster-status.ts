@@ -29,6 +29,11 @@ export interface MemberStatus {
   readonly lag: number | null;
   /** How long ago it was last heard from, in milliseconds; null if unknown. */
   readonly lastContactMs: number | null;
+  /**
+   * `fit` if it could serve as the leader. Otherwise why not: `disk-full`, `writes-stuck`,
+   * `reads-stuck` or `applying-stuck`; a newer node may have more reasons. Missing if unknown.
+   */
+  readonly fitness?: string | undefined;
   /** When the member got its role (RFC 3339); null if unknown. */
   readonly roleSince: string | null;
   /** When `alive` last changed (RFC 3339); null if unknown. */

@@ -99,9 +99,10 @@ const columns: readonly Column<MemberStatus>[] = [
   },
   {
     title: "Health",
-    cell: ({ alive, lastContactMs: ms }) => (
+    cell: ({ alive, lastContactMs: ms, fitness = "fit" }) => (
       <>
         <Chip tone={alive ? "good" : "bad"}>{alive ? "reachable" : "unreachable"}</Chip>
+        {fitness !== "fit" && <b class="sub warn">Not fit to lead: {visible(fitness)}</b>}
         <span class="sub">{ms === null ? "" : ms === 0 ? "now" : `${duration(ms)} ago`}</span>
       </>
     ),

@@ -297,6 +297,7 @@ export const schemas = {
       matchIndex: { type: ["integer", "null"] },
       lag: { type: ["integer", "null"] },
       lastContactMs: { type: ["number", "null"] },
+      fitness: { ...text, description: "`fit` if it could lead, or else why not" },
       roleSince: { ...since, description: "When the member got its role" },
       aliveSince: { ...since, description: "When `alive` last changed" },
       joinedAt: { ...text, description: "When it joined, if the reporting node saw that" },

@@ -64,11 +64,16 @@ export class DiskWatch {
   /** Counts accepted records, which both logs will store. */
   take(bytes: number): void {
     this.#takenBytes += bytes;
-    const { freeBytesMin, onFailed } = this.#parts;
+    const { freeBytesMin } = this.#parts;
     // Files may have been deleted since the last check. So the free bytes are checked again before
     // writes are refused because of this estimate.
     const isHalfGone = 2 * copies * this.#takenBytes > this.#freeBytes - freeBytesMin;
-    if (isHalfGone && this.#looking === undefined) this.#look().catch(onFailed);
+    if (isHalfGone) this.refresh();
+  }
+
+  /** Checks the free bytes now, unless a check is under way. */
+  refresh(): void {
+    if (this.#looking === undefined) this.#look().catch(this.#parts.onFailed);
   }
 
   start(): void {

@@ -13,6 +13,7 @@ const avoidance = { firstMs: 60_000, maxMs: 3_600_000 };
 const failures: ReadonlySet<RoleCause> = new Set<RoleCause>([
   "leader-silent",
   "no-quorum",
+  "disk-full",
   "disk-stalled",
   "entries-stalled",
   "commits-slow",

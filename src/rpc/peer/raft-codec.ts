@@ -12,12 +12,19 @@
  *
  *     ExchangeRequest: 1 group (always 0), 2 term, one Raft message in its field of the oneof
  *     (`memberFields`), 12 the sender's time and 13 the cluster's. The fields of a Raft message are
- *     varints, numbered from 1 in the order of `valuesOf`. Only an append request has one more: the
- *     frames of its entries (5, bytes).
+ *     varints, numbered from 1 in the order of `valuesOf`. Only field 5 of an append request is
+ *     different: the frames of its entries, as bytes.
  */
 import { assertNever, assertSafe } from "../../common/assert.js";
 import { ProglogError } from "../../common/errors.js";
-import type { AppendEntriesRequest, Entry, Message, NodeId } from "../../raft/message.js";
+import { fitnesses } from "../../raft/message.js";
+import type {
+  AppendEntriesRequest,
+  AppendEntriesResponse,
+  Entry,
+  Message,
+  NodeId,
+} from "../../raft/message.js";
 import { decodeEntries, encodeEntries } from "../../replica/entry-frame.js";
 import type { TimedMessage } from "../../replica/transport.js";
 import {
@@ -35,6 +42,7 @@ export interface Ends {
 }
 
 type MessageType = Message["type"];
+type Writable<T> = { -readonly [Name in keyof T]: T[Name] };
 
 const groupField = 1;
 const termField = 2;
@@ -61,10 +69,10 @@ const memberTypes = new Map(
 
 /** The number of varint fields in each member. */
 const varintCounts: Readonly<Record<MessageType, number>> = {
-  voteRequest: 4,
+  voteRequest: 5,
   voteResponse: 4,
-  appendRequest: 4,
-  appendResponse: 6,
+  appendRequest: 6,
+  appendResponse: 7,
   snapshotOffer: 3,
   snapshotResponse: 3,
   readIndexRequest: 1,
@@ -134,6 +142,7 @@ function isSameAppend(one: AppendEntriesRequest, other: AppendEntriesRequest): b
     one.prevTerm === other.prevTerm &&
     one.commitIndex === other.commitIndex &&
     one.round === other.round &&
+    one.isFailing === other.isFailing &&
     one.entries.length === other.entries.length &&
     one.entries.every((entry, ordinal) => entry === other.entries[ordinal])
   );
@@ -144,18 +153,22 @@ function valuesOf(message: Message): number[] {
   const flag = Number;
   switch (message.type) {
     case "voteRequest": {
-      const { lastIndex, lastTerm, preVote, transfer } = message;
-      return [lastIndex, lastTerm, flag(preVote), flag(transfer)];
+      const { lastIndex, lastTerm, preVote, transfer, isUnfit = false } = message;
+      return [lastIndex, lastTerm, flag(preVote), flag(transfer), flag(isUnfit)];
     }
     case "voteResponse": {
       const { granted, preVote, slowLeaders = 0, spareBytes = -1 } = message;
       return [flag(granted), flag(preVote), slowLeaders, spareBytes + 1];
     }
-    case "appendRequest":
-      return [message.prevIndex, message.prevTerm, message.commitIndex, message.round];
+    case "appendRequest": {
+      const { prevIndex, prevTerm, commitIndex, round, isFailing = false } = message;
+      // A 0 isn't written, so it leaves its number to the frames.
+      return [prevIndex, prevTerm, commitIndex, round, 0, flag(isFailing)];
+    }
     case "appendResponse": {
       const { rejected, index, conflictTerm, conflictIndex, round, spareBytes = -1 } = message;
-      return [flag(rejected), index, conflictTerm, conflictIndex, round, spareBytes + 1];
+      const fitness = message.fitness === undefined ? 0 : fitnesses.indexOf(message.fitness) + 1;
+      return [flag(rejected), index, conflictTerm, conflictIndex, round, spareBytes + 1, fitness];
     }
     case "snapshotOffer":
       return [message.index, message.snapshotTerm, message.round];
@@ -213,8 +226,8 @@ function readMember(
   const values = new Array<number>(varintCount).fill(0);
   let frames: Buffer = noFrames;
   for (let field = reader.nextField(); field !== 0; field = reader.nextField()) {
-    if (field <= varintCount) values[field - 1] = reader.safeInteger("A number");
-    else if (type === "appendRequest" && field === framesField) frames = reader.bytes();
+    if (type === "appendRequest" && field === framesField) frames = reader.bytes();
+    else if (field <= varintCount) values[field - 1] = reader.safeInteger("A number");
     else reader.skip();
   }
   return messageOf(type, values, frames, head);
@@ -227,7 +240,7 @@ function messageOf(
   frames: Buffer,
   head: Ends & { readonly term: number },
 ): Message {
-  const [a = 0, b = 0, c = 0, d = 0, e = 0, f = 0] = values;
+  const [a = 0, b = 0, c = 0, d = 0, e = 0, f = 0, g = 0] = values;
   const { from, to, term } = head;
   switch (type) {
     case "voteRequest":
@@ -240,6 +253,7 @@ function messageOf(
         lastTerm: b,
         preVote: c !== 0,
         transfer: d !== 0,
+        ...(e !== 0 && { isUnfit: true }),
       };
     case "voteResponse":
       return {
@@ -255,11 +269,34 @@ function messageOf(
     case "appendRequest": {
       const place = { prevIndex: a, prevTerm: b, term };
       const entries = checkedEntries(frames, place);
-      return { from, to, term, type, prevIndex: a, prevTerm: b, entries, commitIndex: c, round: d };
+      const request = {
+        from,
+        to,
+        term,
+        type,
+        prevIndex: a,
+        prevTerm: b,
+        entries,
+        commitIndex: c,
+        round: d,
+      };
+      return f === 0 ? request : { ...request, isFailing: true };
     }
     case "appendResponse": {
-      const rest = { conflictTerm: c, conflictIndex: d, ...(f > 0 && { spareBytes: f - 1 }) };
-      return { from, to, term, type, rejected: a !== 0, index: b, round: e, ...rest };
+      const answer: Writable<AppendEntriesResponse> = {
+        from,
+        to,
+        term,
+        type,
+        rejected: a !== 0,
+        index: b,
+        round: e,
+        conflictTerm: c,
+        conflictIndex: d,
+      };
+      if (f > 0) answer.spareBytes = f - 1;
+      if (g > 0) answer.fitness = fitnesses[g - 1] ?? "unfit";
+      return answer;
     }
     case "snapshotOffer":
       return { from, to, term, type, index: a, snapshotTerm: b, round: c };

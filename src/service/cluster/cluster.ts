@@ -167,6 +167,7 @@ export class Cluster implements ClusterService, ClusterChanges {
     // The leader doesn't know how much a member that has lost entries still holds.
     const follower = raft.followers.find((one) => one.id === id && !one.hasForgotten);
     const matchIndex = isSelf ? raft.durableIndex : (follower?.matchIndex ?? null);
+    const fitness = isSelf ? raft.fitness : follower?.fitness;
     const isLeader = raft.leaderId === id;
     const since = history.since(id);
     return {
@@ -180,6 +181,7 @@ export class Cluster implements ClusterService, ClusterChanges {
       alive: isSelf || (lastContactMs !== null && lastContactMs <= 2 * electionTimeoutMs),
       lag: matchIndex === null ? null : Math.max(0, raft.commitIndex - matchIndex),
       lastContactMs: lastContactMs === null ? null : Math.round(lastContactMs),
+      ...(fitness !== undefined && { fitness }),
       roleSince: since === undefined ? null : timeOf(since.roleMs),
       aliveSince: since?.aliveMs === undefined ? null : timeOf(since.aliveMs),
       ...(since?.joinedMs !== undefined && { joinedAt: timeOf(since.joinedMs) }),

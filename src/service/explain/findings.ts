@@ -22,6 +22,7 @@ import type { BucketView } from "./bucket-findings.js";
 import { explainCleaning } from "./cleaning-findings.js";
 import { explainDifferences } from "./difference-findings.js";
 import type { DifferenceFacts } from "./difference-findings.js";
+import { explainFitness } from "./fitness-findings.js";
 import { explainLimits } from "./limit-findings.js";
 import type { Limit } from "./limit-findings.js";
 import { explainOptions } from "./option-findings.js";
@@ -117,6 +118,7 @@ export function explainLocally(facts: ExplainFacts): Explanation {
     ...explainLeadership(facts),
     ...explainCommit(facts),
     ...status.members.flatMap((member) => explainMember(facts, member)),
+    ...status.members.flatMap(explainFitness),
     ...explainAddresses(facts.addresses, node.id),
     ...explainVoters(facts),
     ...(facts.options ? explainOptions(facts.options) : []),

@@ -45,6 +45,7 @@ export const findingTable = {
   "task-failing": "a background task of a node keeps failing",
   "member-silent": "a member hasn't been heard from recently",
   "member-forgot": "a member lacks entries that it had confirmed: its disk is an old copy",
+  "member-unfit": "a member couldn't serve as the leader, and the finding says why",
   "member-lags": "a member is far behind the leader's log",
   "member-unreachable": "a member didn't answer this question",
   "address-taken": "another node, or another cluster, answers at a member's address",

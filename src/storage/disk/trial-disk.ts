@@ -6,6 +6,7 @@
  */
 import { DiskError } from "./disk.js";
 import type { Disk, DiskCallback, DiskFile, DiskLock } from "./disk.js";
+import { ReadAges } from "./read-ages.js";
 
 interface Written {
   readonly from: number;
@@ -23,6 +24,7 @@ interface Content {
 }
 
 export class TrialDisk implements Disk {
+  readonly readAges = new ReadAges();
   readonly #real: Pick<Disk, "open" | "list">;
   /** What was opened or created, by directory and name. A directory has no content. */
   readonly #known = new Map<string, Map<string, Content | undefined>>();

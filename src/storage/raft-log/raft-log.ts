@@ -567,6 +567,11 @@ export class RaftLogStore {
     return frames;
   }
 
+  /** Reads a byte, to see how long that takes. @throws DiskError */
+  async readAnything(): Promise<void> {
+    await this.#files[0]?.file.read(0, 1);
+  }
+
   /** The run of entries from an index on that are next to each other in one file. */
   #contiguous(
     index: number,

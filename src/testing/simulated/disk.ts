@@ -20,6 +20,7 @@ import type { Random } from "../../common/random.js";
 import { assertDirectoryPath, assertFilePath, parentOf } from "../../storage/disk/disk-path.js";
 import { DiskError } from "../../storage/disk/disk.js";
 import type { Disk, DiskCallback, DiskFault, DiskFile, DiskLock } from "../../storage/disk/disk.js";
+import { ReadAges } from "../../storage/disk/read-ages.js";
 import { SimulatedDirectory, SimulatedFileSystem, SimulatedInode } from "./file-system.js";
 import type { CrashMode, SimulatedNode } from "./file-system.js";
 
@@ -293,6 +294,7 @@ class SimulatedFile implements DiskFile {
 /** An in-memory disk. `crash` ends it and returns a new disk with what has survived. */
 export class SimulatedDisk implements Disk, CallHost {
   readonly random: Random;
+  readonly readAges = new ReadAges();
   /** Maximum size of all files together. */
   capacityBytes: number;
   /** Called before each disk call, to decide whether and how that call goes wrong. */
@@ -526,11 +528,14 @@ export class SimulatedDisk implements Disk, CallHost {
     const trouble = typeof verdict === "string" ? troubleOf(verdict) : verdict;
     const effect = (): Outcome<T> => perform(trouble);
     this.#inFlight.add(effect);
+    const isRead = call.operation === "read" || call.operation === "open";
+    const started = isRead ? this.readAges.start() : undefined;
     if (trouble.hangs === true) return;
     const latencyMs = this.random.next() * (this.#options.latencyMsMax ?? 0);
     this.#schedule((trouble.delayMs ?? latencyMs) + (this.pausedMs?.() ?? 0), () => {
       if (this.#isDead) return;
       this.#inFlight.delete(effect);
+      if (started !== undefined) this.readAges.end(started);
       finish(effect());
     });
   }

@@ -66,6 +66,7 @@ function nodeMetrics(): Metrics {
     idempotencyKeyOldestMs: 2500,
     busyShare: 0.25,
     isDiskLow: false,
+    fitness: "fit",
     memberCount: 3,
     aliveMemberCount: 2,
     membersDiffer: false,

@@ -3,6 +3,7 @@
  * links to each other, and the other nodes keep their faults. Programs reach all nodes, and their
  * work must go on (rule R-E14).
  */
+import { present } from "../../../src/common/assert.js";
 import { sleep } from "../../../src/common/clock.js";
 import { raftDefaults } from "../../../src/raft/index.js";
 import type { SeededRandom } from "../../../src/testing/seeded-random.js";
@@ -14,6 +15,7 @@ import type { Plan } from "../plan.js";
 import type { World } from "../world.js";
 import { fillDisks, withFillingDisks } from "./filling-disks.js";
 import { SteadyWork } from "./steady-work.js";
+import { troubleMinority, withTroubledMinority } from "./troubled-minority.js";
 
 /** The longest gap for each voter with a fault, because each of them may get the lead once. */
 const gapMsPerFault = 30_000;
@@ -50,7 +52,8 @@ export function withLastingFaults(plan: Plan, random: SeededRandom, nodeCount?: 
       checkpointBytes: 32 * 1024,
     },
   };
-  return plan.seed % 3 === 0 ? withFillingDisks(lasting) : lasting;
+  const endings = [withFillingDisks, withTroubledMinority, () => lasting];
+  return present(endings[plan.seed % endings.length], "each seed has an ending")(lasting, random);
 }
 
 /** Runs on a cluster that is whole and at rest. */
@@ -63,6 +66,7 @@ export async function endure(world: World): Promise<void> {
   network.faults = goodLink;
   while (voterCount() < Math.min(nodes.length, world.plan.options.voters)) await sleep(clock, 200);
   if (world.plan.fillsDisks === true) return fillDisks(world, clock);
+  if (world.plan.troublesMinority === true) return troubleMinority(world, clock);
   const faultyCount = random.integer(1, Math.floor((voterCount() - 1) / 2));
   const work = new SteadyWork(world, clock);
   await work.start();

@@ -1,35 +1,43 @@
 /** Planted bugs that keep a healthy majority from serving. */
 import type { Mutant } from "./mutant.js";
 
-const check = {
-  rule: "R-E14",
-  file: "src/raft/stalls.ts",
-  find: 'if (state.role === "leader") checkCommits(state);',
-};
+const fitness = {
+  rule: "R-E9",
+  file: "src/raft/fitness.ts",
+  needs: ({ troublesMinority }) => troublesMinority === true,
+} satisfies Partial<Mutant>;
 
 export const livenessMutants: readonly Mutant[] = [
   {
-    ...check,
     name: "leader-with-thin-links-stays",
+    rule: "R-E14",
     why: "no append commits in time, although the others have a good link",
+    file: "src/raft/election.ts",
+    find: 'if (state.role === "leader") checkCommits(state);',
     replace: 'if (state.role === "leader" && isDiskStalled(state)) checkCommits(state);',
+    needs: ({ fillsDisks, troublesMinority }) => fillsDisks !== true && troublesMinority !== true,
   },
   {
-    ...check,
+    ...fitness,
     name: "leader-with-hung-disk-stays",
-    why: "the leader can't read what a member lacks, so nothing commits",
-    replace: 'if (state.role === "leader" && !isDiskStalled(state)) checkCommits(state);',
-    also: [
-      {
-        // It leaves only if the others commit. Each of the other reasons would hide the bug.
-        file: check.file,
-        find: "if (progress === undefined) return false;",
-        replace:
-          "if (progress === undefined) return false;" +
-          "if (isDiskStalled(state)) return progress.matchIndex >= index;",
-      },
-    ],
-    needs: ({ fillsDisks }) => fillsDisks !== true,
+    why: "a leader that can't serve never says so",
+    find: 'return state.fitness === "fit" && hasQuorum',
+    replace: "return hasQuorum",
+  },
+  {
+    ...fitness,
+    name: "hung-reads-are-no-trouble",
+    why: "conditional appends wait for the leader's index, and nothing else is written",
+    find: '  if (readTicks > limit) return "reads-stuck";\n',
+    replace: "",
+  },
+  {
+    ...fitness,
+    name: "unfit-followers-support-the-leader",
+    why: "a full follower keeps a leader in place that is cut off from the healthy majority",
+    find: "(isFitPeer(state, id) && !isUnserved(id))",
+    replace: "(state.isHeard(id) && !isUnserved(id))",
+    needs: ({ troublesMinority, nodeCount }) => troublesMinority === true && nodeCount === 5,
   },
   {
     name: "only-the-leaders-disk-is-checked",

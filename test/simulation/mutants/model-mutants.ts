@@ -93,9 +93,18 @@ export const modelMutants: readonly Mutant[] = [
     rule: "R-R10",
     why: "a pause of all disks causes an election",
     family: "slow",
-    file: "src/raft/stalls.ts",
-    find: "return isUnserved || progress.matchIndex >= index;",
-    replace: "return true;",
+    file: "src/raft/fitness.ts",
+    find: 'state.fitness !== "fit" || !state.isLeaderFailing',
+    replace: "!state.isLeaderFailing",
+    also: [
+      {
+        // Nodes whose disks hang neither poll nor grant polls.
+        file: "src/raft/election.ts",
+        find: "state.durableToken && !isDiskStalled(state);",
+        replace: "state.durableToken;",
+      },
+      { file: "src/raft/election.ts", find: "request.isUnfit !== true && ", replace: "" },
+    ],
   },
   {
     name: "unanswered-entries-are-sent-again",
@@ -110,13 +119,13 @@ export const modelMutants: readonly Mutant[] = [
     name: "heartbeats-keep-the-lead",
     rule: "R-E13",
     why: "a leader whose entries don't arrive stays, and nothing commits",
-    file: "src/raft/stalls.ts",
-    find: " || areFollowersStalled(state)",
-    replace: "",
+    file: "src/raft/fitness.ts",
+    find: " && !isUnserved(id));",
+    replace: ");",
     needs: ({ faults, healsQuorumFirst }) => healsQuorumFirst && faults.has("silent-connections"),
     also: [
       {
-        file: "src/raft/stalls.ts",
+        file: "src/raft/election.ts",
         find: 'if (state.role === "leader") checkCommits(state);',
         replace: "",
       },

@@ -214,7 +214,7 @@ describe("the core", () => {
     const { followers, isReady } = network.core("1").status();
     expect(isReady).toBe(true);
     const isSound = { hasForgotten: false, isLagging: false, isConnected: true, keepsUp: true };
-    const known = { matchIndex: 1, state: "replicate", silentTicks: 1, ...isSound };
+    const known = { fitness: "fit", matchIndex: 1, state: "replicate", silentTicks: 1, ...isSound };
     expect(followers).toEqual([
       { id: "2", ...known },
       { id: "3", ...known },

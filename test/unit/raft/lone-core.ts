@@ -12,6 +12,10 @@ export class LoneCore {
   readonly raft: Raft;
   /** Token of the latest persist. */
   token = 0;
+  /** While this is true, a tick first applies what is committed. */
+  applies = true;
+  /** What each tick says about the disk. */
+  disk: { isFull?: boolean; readTicks?: number } = {};
 
   constructor(options: Partial<RaftOptions> = {}, voters: readonly string[] = ["1", "2", "3"]) {
     this.raft = new Raft(
@@ -34,7 +38,10 @@ export class LoneCore {
   }
 
   tick(count = 1): Effect[] {
-    return Array.from({ length: count }, () => this.step({ type: "tick" })).flat();
+    return Array.from({ length: count }, () => {
+      if (this.applies) this.step({ type: "applied", index: this.raft.commitIndex });
+      return this.step({ type: "tick", ...this.disk });
+    }).flat();
   }
 
   /** Makes all persists durable. */

@@ -592,7 +592,7 @@ export function describeMessage(message: Message): string {
       const { prevIndex, prevTerm, commitIndex, entries, round } = message;
       const held = entries.length === 0 ? "" : ` [${entries.map(describeEntry).join(" ")}]`;
       const asked = round === 0 ? "" : ` round=${round}`;
-      return `${head} prev=${prevIndex}/${prevTerm} commit=${commitIndex}${asked}${held}`;
+      return `${head} prev=${prevIndex}/${prevTerm} commit=${commitIndex}${asked}${held}${message.isFailing ? " failing" : ""}`;
     }
     case "appendResponse": {
       const { rejected, index, conflictIndex, conflictTerm, round } = message;

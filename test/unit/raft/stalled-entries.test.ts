@@ -1,4 +1,7 @@
-/** A leader whose heartbeats arrive, while its entries don't (rule R-E13). */
+/**
+ * A leader whose heartbeats arrive, while its entries don't (rule R-E13). Its followers run a
+ * release before 0.9.0, so it has to leave by itself.
+ */
 import { expect, test } from "vitest";
 
 import { LoneCore, only } from "./lone-core.js";

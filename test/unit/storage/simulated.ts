@@ -147,6 +147,7 @@ export function countingOpenFiles(inner: Disk): {
     return file;
   };
   const disk: Disk = {
+    readAges: inner.readAges,
     open: (path) => counted(inner.open(path)),
     create: (path) => counted(inner.create(path)),
     list: (directory) => inner.list(directory),

@@ -66,6 +66,8 @@ export interface VoteRequest {
    * if they still hear the leader.
    */
   transfer: boolean;
+  /** True if the sender isn't fit to lead. Voters that still hear a leader then refuse its poll. */
+  isUnfit: boolean;
 }
 
 export interface VoteResponse {
@@ -85,6 +87,8 @@ export interface AppendRequest {
   round: bigint;
   /** Entries as frames, one after the other. docs/internals/formats.md describes them. */
   frames: Buffer;
+  /** True if the leader isn't part of a fit majority. Fit voters may then replace it. */
+  isFailing: boolean;
 }
 
 export interface AppendResponse {
@@ -104,6 +108,11 @@ export interface AppendResponse {
    * runs a release before 0.7.0.
    */
   room: bigint;
+  /**
+   * 1 if the sender is fit to lead. Otherwise why not: 2 its disk is full, 3 its writes are stuck,
+   * 4 its reads, 5 its applying, and higher numbers for other reasons. 0 before release 0.9.0.
+   */
+  fitness: bigint;
 }
 
 /** Tells a follower that the leader's log no longer has the entries that it needs. */
@@ -426,7 +435,7 @@ export const ExchangeResponse: MessageFns<ExchangeResponse> = {
 };
 
 function createBaseVoteRequest(): VoteRequest {
-  return { lastIndex: 0n, lastTerm: 0n, preVote: false, transfer: false };
+  return { lastIndex: 0n, lastTerm: 0n, preVote: false, transfer: false, isUnfit: false };
 }
 
 export const VoteRequest: MessageFns<VoteRequest> = {
@@ -448,6 +457,9 @@ export const VoteRequest: MessageFns<VoteRequest> = {
     }
     if (message.transfer !== false) {
       writer.uint32(32).bool(message.transfer);
+    }
+    if (message.isUnfit !== false) {
+      writer.uint32(40).bool(message.isUnfit);
     }
     return writer;
   },
@@ -495,6 +507,14 @@ export const VoteRequest: MessageFns<VoteRequest> = {
             }
 
             message.transfer = reader.bool();
+            continue;
+          }
+          case 5: {
+            if (tag !== 40) {
+              break;
+            }
+
+            message.isUnfit = reader.bool();
             continue;
           }
         }
@@ -596,7 +616,7 @@ export const VoteResponse: MessageFns<VoteResponse> = {
 };
 
 function createBaseAppendRequest(): AppendRequest {
-  return { prevIndex: 0n, prevTerm: 0n, commitIndex: 0n, round: 0n, frames: Buffer.alloc(0) };
+  return { prevIndex: 0n, prevTerm: 0n, commitIndex: 0n, round: 0n, frames: Buffer.alloc(0), isFailing: false };
 }
 
 export const AppendRequest: MessageFns<AppendRequest> = {
@@ -627,6 +647,9 @@ export const AppendRequest: MessageFns<AppendRequest> = {
     }
     if (message.frames.length !== 0) {
       writer.uint32(42).bytes(message.frames);
+    }
+    if (message.isFailing !== false) {
+      writer.uint32(48).bool(message.isFailing);
     }
     return writer;
   },
@@ -684,6 +707,14 @@ export const AppendRequest: MessageFns<AppendRequest> = {
             message.frames = Buffer.from(reader.bytes());
             continue;
           }
+          case 6: {
+            if (tag !== 48) {
+              break;
+            }
+
+            message.isFailing = reader.bool();
+            continue;
+          }
         }
         if ((tag & 7) === 4 || tag === 0) {
           break;
@@ -698,7 +729,7 @@ export const AppendRequest: MessageFns<AppendRequest> = {
 };
 
 function createBaseAppendResponse(): AppendResponse {
-  return { rejected: false, index: 0n, conflictTerm: 0n, conflictIndex: 0n, round: 0n, room: 0n };
+  return { rejected: false, index: 0n, conflictTerm: 0n, conflictIndex: 0n, round: 0n, room: 0n, fitness: 0n };
 }
 
 export const AppendResponse: MessageFns<AppendResponse> = {
@@ -735,6 +766,12 @@ export const AppendResponse: MessageFns<AppendResponse> = {
         throw new globalThis.Error("value provided for field message.room of type uint64 too large");
       }
       writer.uint32(48).uint64(message.room);
+    }
+    if (message.fitness !== 0n) {
+      if (BigInt.asUintN(64, message.fitness) !== message.fitness) {
+        throw new globalThis.Error("value provided for field message.fitness of type uint64 too large");
+      }
+      writer.uint32(56).uint64(message.fitness);
     }
     return writer;
   },
@@ -798,6 +835,14 @@ export const AppendResponse: MessageFns<AppendResponse> = {
             }
 
             message.room = reader.uint64() as bigint;
+            continue;
+          }
+          case 7: {
+            if (tag !== 56) {
+              break;
+            }
+
+            message.fitness = reader.uint64() as bigint;
             continue;
           }
         }

@@ -112,6 +112,9 @@ export class TracedCluster {
     const [first = "", second = ""] = words;
     const network = this.#cluster;
     switch (name) {
+      case "live":
+        this.#live(Number(first), options.get("disks")?.split(",") ?? network.ids);
+        return;
       case "crash":
         network.crash(first, Number(options.get("keep") ?? "0"));
         return;
@@ -237,6 +240,17 @@ export class TracedCluster {
   #loseCutOff(): void {
     const network = this.#cluster;
     network.wire = network.wire.filter(({ from, to }) => network.isConnected(from, to));
+  }
+
+  /** Ticks all nodes while messages arrive and these disks work. Prints only changes of roles. */
+  #live(ticks: number, disks: readonly string[]): void {
+    const network = this.#cluster;
+    for (let tick = 0; tick < ticks; tick += 1) {
+      for (const id of network.ids) network.tick(id);
+      for (const message of network.take({})) network.deliver(message);
+      for (const id of disks) network.persist(id);
+    }
+    this.#lines = this.#lines.filter((line) => /^\d+ is /.test(line));
   }
 
   /** Runs without printing. */

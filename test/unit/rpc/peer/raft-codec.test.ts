@@ -3,6 +3,7 @@ import { describe, expect, test } from "vitest";
 
 import { ProglogError } from "../../../../src/common/errors.js";
 import { ExchangeRequest } from "../../../../src/gen/raft/v1/raft.js";
+import { fitnesses } from "../../../../src/raft/message.js";
 import type { Entry, Message } from "../../../../src/raft/message.js";
 import { encodeEntries, frameOf } from "../../../../src/replica/entry-frame.js";
 import {
@@ -91,6 +92,16 @@ const message: fc.Arbitrary<Message> = fc.oneof(
     conflictIndex: u53,
     round: u53,
   }),
+  fc.record({
+    ...head,
+    type: type("appendResponse"),
+    rejected: flag,
+    index: u53,
+    conflictTerm: u53,
+    conflictIndex: u53,
+    round: u53,
+    fitness: fc.constantFrom(...fitnesses),
+  }),
   fc.record({ ...head, type: type("snapshotOffer"), index: u53, snapshotTerm: u53, round: u53 }),
   fc.record({ ...head, type: type("snapshotResponse"), rejected: flag, index: u53, round: u53 }),
   fc.record({ ...head, type: type("readIndexRequest"), readId: u53 }),
@@ -111,6 +122,10 @@ function generated(of: Message): ExchangeRequest {
     value["room"] = BigInt((of.spareBytes ?? -1) + 1);
     delete value["spareBytes"];
   }
+  if ($case === "voteRequest") value["isUnfit"] ??= false;
+  if ($case === "appendRequest") value["isFailing"] ??= false;
+  if (of.type === "appendResponse")
+    value["fitness"] = BigInt(of.fitness ? fitnesses.indexOf(of.fitness) + 1 : 0);
   return {
     group: 0,
     term: BigInt(term),

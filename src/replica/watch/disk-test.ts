@@ -1,0 +1,35 @@
+/**
+ * Tests the disk of a follower whose leader is failing (raft/fitness.ts). An idle follower reads
+ * nothing, and measures its free space only once a second. It would look better than the leader
+ * although all disks are equally slow or full.
+ */
+import type { RaftLogStore } from "../../storage/raft-log/raft-log.js";
+import type { DiskWatch } from "./disk-watch.js";
+
+export interface DiskTestParts {
+  readonly raftLog: Pick<RaftLogStore, "readAnything">;
+  readonly diskWatch: Pick<DiskWatch, "refresh">;
+  /** The pause between two tests. */
+  readonly pauseTicks: number;
+}
+
+export class DiskTest {
+  readonly #parts: DiskTestParts;
+  /** Infinity while a test is under way. */
+  #ticksLeft = 0;
+
+  constructor(parts: DiskTestParts) {
+    this.#parts = parts;
+  }
+
+  tick(isWanted: boolean): void {
+    this.#ticksLeft -= 1;
+    if (!isWanted || this.#ticksLeft > 0) return;
+    const { raftLog, diskWatch, pauseTicks } = this.#parts;
+    this.#ticksLeft = Infinity;
+    diskWatch.refresh();
+    // Only the time of the read matters. Its file may be deleted meanwhile.
+    const end = (): void => void (this.#ticksLeft = pauseTicks);
+    raftLog.readAnything().then(end, end);
+  }
+}

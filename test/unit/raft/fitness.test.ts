@@ -1,0 +1,255 @@
+/** Who is fit to lead, and who may replace a failing leader (rules R-E9, R-E13). */
+import { describe, expect, test } from "vitest";
+
+import type { Effect, Fitness } from "../../../src/raft/index.js";
+import { decodeMessage, encodeMessage } from "../../../src/rpc/peer/raft-codec.js";
+import { LoneCore, commands, only, sent } from "./lone-core.js";
+
+const five = ["1", "2", "3", "4", "5"];
+const fitnessOf = (core: LoneCore): Fitness => core.raft.status().fitness;
+
+/** Ticks a follower that gets a heartbeat before each tick. */
+function follow(core: LoneCore, ticks: number, isFailing = true): Effect[] {
+  const fields = isFailing ? { isFailing } : {};
+  return Array.from({ length: ticks }, () => {
+    const effects = core.append(fields);
+    return [...effects, ...core.sync(), ...core.tick()];
+  }).flat();
+}
+
+/** Ticks a leader, whose followers store everything. One that is missing is silent. */
+function lead(core: LoneCore, ticks: number, followers: Record<string, Fitness>): Effect[] {
+  return Array.from({ length: ticks }, () => {
+    const { lastIndex: index } = core.raft.status();
+    for (const [from, fitness] of Object.entries(followers))
+      core.appendAnswer({ from, index, fitness });
+    return core.tick();
+  }).flat();
+}
+
+const allFit = { 2: "fit", 3: "fit" } as const;
+
+/** What the last of these appends said. */
+function saysFailing(effects: readonly Effect[]): boolean {
+  return "isFailing" in (sent(effects, "appendRequest").at(-1) ?? expect.unreachable());
+}
+
+function grants(core: LoneCore, fields: Parameters<LoneCore["askVote"]>[0] = {}): boolean {
+  const [answer] = sent(
+    core.askVote({ from: "3", term: 2, preVote: true, ...fields }),
+    "voteResponse",
+  );
+  return answer?.type === "voteResponse" && answer.granted;
+}
+
+describe("a follower is unfit", () => {
+  test.each<[Fitness, LoneCore["disk"]]>([
+    ["disk-full", { isFull: true }],
+    ["reads-stuck", { readTicks: 11 }],
+    ["fit", { readTicks: 10 }],
+  ])("as %s with the disk %j, and says so", (fitness, disk) => {
+    const core = Object.assign(new LoneCore(), { disk });
+    core.tick();
+    const [answer = expect.unreachable()] = sent(core.append(), "appendResponse");
+    expect(decodeMessage(encodeMessage(answer), answer)).toMatchObject({ fitness });
+  });
+
+  test("if a write is older than a timeout, although earlier ones keep ending", () => {
+    const core = new LoneCore();
+    for (let index = 1; index <= 30; index += 1) {
+      core.append({
+        prevIndex: index - 1,
+        prevTerm: Math.sign(index - 1),
+        entries: commands(index, index),
+      });
+      core.step({ type: "persisted", token: Math.floor(index / 2) });
+      core.tick();
+    }
+    expect(fitnessOf(core)).toBe("writes-stuck");
+  });
+
+  test("if a committed entry has waited for a timeout, although it applies others", () => {
+    const core = Object.assign(new LoneCore(), { applies: false });
+    core.append({ entries: commands(1, 20), commitIndex: 20 });
+    const seen = Array.from({ length: 12 }, (_, at) => {
+      core.step({ type: "applied", index: at + 1 });
+      follow(core, 1, false);
+      return fitnessOf(core);
+    });
+    expect(seen.indexOf("applying-stuck")).toBe(11);
+  });
+
+  test("for two timeouts after its trouble", () => {
+    const core = Object.assign(new LoneCore(), { disk: { isFull: true } });
+    follow(core, 1, false);
+    core.disk = { isFull: false };
+    follow(core, 20, false);
+    expect(fitnessOf(core)).toBe("disk-full");
+    follow(core, 1, false);
+    expect(fitnessOf(core)).toBe("fit");
+  });
+});
+
+describe("a leader", () => {
+  test.each<[Record<string, Fitness>, boolean]>([
+    [{ 2: "fit", 3: "fit" }, false],
+    [{ 2: "fit", 3: "fit", 4: "disk-full" }, false],
+    [{ 2: "fit", 3: "applying-stuck" }, true],
+    [{ 2: "fit", 3: "unfit", 4: "reads-stuck", 5: "writes-stuck" }, true],
+  ])("of five with the followers %j is failing: %s, and leads on", (followers, isFailing) => {
+    const core = new LoneCore({}, five).lead();
+    const effects = lead(core, 200, followers);
+    expect(saysFailing(effects)).toBe(isFailing);
+    expect(core.raft.status()).toMatchObject({ role: "leader", lastIndex: 1 });
+  });
+
+  test("that is unfit tests the others with one no-op, and stops failing at once", () => {
+    const core = Object.assign(new LoneCore().lead(), { disk: { isFull: true } });
+    expect(saysFailing(lead(core, 100, allFit))).toBe(true);
+    expect(core.raft.status()).toMatchObject({ role: "leader", lastIndex: 2 });
+    core.disk = { isFull: false };
+    core.sync();
+    expect(saysFailing(lead(core, 2, allFit))).toBe(false);
+  });
+
+  test("is failing if its entries get lost, but not if they are only late", () => {
+    const core = new LoneCore().lead();
+    core.propose(1);
+    core.sync();
+    const run = (): Effect[] =>
+      Array.from({ length: 14 }, () => {
+        for (const from of core.others) core.appendAnswer({ from, index: 1, fitness: "fit" });
+        return core.tick();
+      }).flat();
+    expect(saysFailing(run())).toBe(false);
+    for (const peer of core.others) core.step({ type: "unreachable", peer });
+    expect(saysFailing(run())).toBe(true);
+  });
+
+  test("may be four timeouts behind with applying, unless that stands still", () => {
+    const ticksUntilUnfit = (isMoving: boolean): number => {
+      const core = Object.assign(new LoneCore().lead(), { applies: false });
+      core.propose(...Array.from({ length: 100 }, () => 1));
+      core.sync();
+      let ticks = 0;
+      for (; fitnessOf(core) === "fit"; ticks += 1) {
+        if (isMoving) core.step({ type: "applied", index: ticks + 1 });
+        lead(core, 1, allFit);
+      }
+      return ticks;
+    };
+    expect([ticksUntilUnfit(true), ticksUntilUnfit(false)]).toEqual([42, 12]);
+  });
+
+  test("whose disk hangs among slow followers lets one try after the limit for commits", () => {
+    const core = new LoneCore({ commitTicksMax: 100 }).lead();
+    core.propose(1);
+    const slow = { 2: "writes-stuck", 3: "writes-stuck" } as const;
+    expect(only(lead(core, 100, slow), "stateChanged")).toEqual([]);
+    expect(only(lead(core, 1, slow), "stateChanged")).toMatchObject([{ cause: "commits-slow" }]);
+  });
+
+  test.each<[string, LoneCore["disk"], Fitness]>([
+    ["disk-full", { isFull: true }, "fit"],
+    ["disk-stalled", { readTicks: 99 }, "fit"],
+    ["entries-stalled", {}, "disk-full"],
+    ["newer-term", {}, "fit"],
+  ])("that is replaced names the cause %s", (cause, disk, fitness) => {
+    const core = Object.assign(new LoneCore().lead(), { disk });
+    lead(core, 12, { 2: fitness, 3: fitness });
+    expect(only(core.append({ term: 2 }), "stateChanged")).toMatchObject([{ cause }]);
+  });
+
+  test("that was replaced lets the others campaign first, and waits longer the next time", () => {
+    const core = new LoneCore().lead();
+    const full = { 2: "disk-full", 3: "disk-full" } as const;
+    lead(core, 12, full);
+    core.append({ term: 2 });
+    core.sync();
+    expect(sent(core.tick(49), "voteRequest")).toEqual([]);
+    expect(core.lead().raft.role).toBe("leader");
+    expect(saysFailing(lead(core, 20, full))).toBe(false);
+    expect(saysFailing(lead(core, 3, full))).toBe(true);
+  });
+
+  test("hands over to a fit voter, even if an unfit one has a longer log", () => {
+    const core = new LoneCore().lead();
+    core.propose(1);
+    core.appendAnswer({ from: "2", index: 2, fitness: "applying-stuck" });
+    core.appendAnswer({ from: "3", index: 1, fitness: "fit" });
+    expect(sent(core.step({ type: "transfer", id: 1 }), "timeoutNow")).toEqual([]);
+    const asked = sent(core.appendAnswer({ from: "3", index: 2, fitness: "fit" }), "timeoutNow");
+    expect(asked).toMatchObject([{ to: "3" }]);
+  });
+
+  test.each<[LoneCore["disk"], string]>([
+    [{ isFull: true }, "follower"],
+    [{ readTicks: 99 }, "leader"],
+  ])("with older voters and the disk %j becomes a %s", (disk, role) => {
+    const core = Object.assign(new LoneCore().lead(), { disk });
+    for (let tick = 0; tick < 25; tick += 1) {
+      const { lastIndex: index } = core.raft.status();
+      for (const from of core.others) core.appendAnswer({ from, index });
+      core.sync();
+      core.tick();
+    }
+    expect(core.raft.role).toBe(role);
+  });
+});
+
+describe("a follower of a failing leader", () => {
+  test("polls after two timeouts, and follows on if that fails", () => {
+    const core = new LoneCore();
+    expect(sent(follow(core, 21), "voteRequest")).toEqual([]);
+    expect(sent(follow(core, 1), "voteRequest")).toHaveLength(2);
+    for (const from of core.others) core.voteAnswer({ from, preVote: true, granted: false });
+    expect(core.raft.status()).toMatchObject({ role: "follower", leaderId: "2", term: 1 });
+  });
+
+  test("campaigns once it has won the poll, unless the leader has recovered", () => {
+    for (const [hasRecovered, role] of [
+      [false, "candidate"],
+      [true, "follower"],
+    ] as const) {
+      const core = new LoneCore();
+      follow(core, 22);
+      core.append(hasRecovered ? {} : { isFailing: true });
+      core.voteAnswer({ from: "3", preVote: true, term: 2 });
+      expect(core.raft.status()).toMatchObject({ role, leaderId: hasRecovered ? "2" : null });
+    }
+  });
+
+  test("stays loyal while it's unfit itself", () => {
+    const core = Object.assign(new LoneCore(), { disk: { readTicks: 99 } });
+    expect(sent(follow(core, 100), "voteRequest")).toEqual([]);
+    expect(grants(core)).toBe(false);
+  });
+
+  test("grants the poll of a fit voter after its own test, even if new entries have come", () => {
+    const core = new LoneCore();
+    core.append({ entries: commands(1, 5) });
+    const poll = { lastIndex: 4, lastTerm: 1 };
+    follow(core, 15);
+    expect(grants(core, poll)).toBe(false);
+    follow(core, 1);
+    expect(grants(core, poll)).toBe(true);
+    expect(grants(core, { ...poll, isUnfit: true })).toBe(false);
+    expect(grants(core, { ...poll, lastTerm: 0 })).toBe(false);
+    expect(grants(core, { ...poll, preVote: false })).toBe(false);
+  });
+
+  test("keeps its leader if it's a learner", () => {
+    const core = new LoneCore({}, ["2", "3"]);
+    follow(core, 1);
+    expect(only(follow(core, 100), "stateChanged")).toEqual([]);
+  });
+});
+
+test("an unfit node says so in its polls, and flags survive the wire", () => {
+  const follower = Object.assign(new LoneCore(), { disk: { isFull: true } });
+  const leader = Object.assign(new LoneCore().lead(), { disk: { isFull: true } });
+  const [poll] = sent(follower.tick(20), "voteRequest");
+  const [append] = sent(lead(leader, 1, allFit), "appendRequest");
+  const heard = [poll, append].map((one) => one && decodeMessage(encodeMessage(one), one));
+  expect(heard).toMatchObject([{ isUnfit: true }, { isFailing: true, entries: [{ index: 2 }] }]);
+});
