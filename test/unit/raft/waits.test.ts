@@ -132,7 +132,7 @@ describe("a read", () => {
   });
 
   test("is refused at once if too many wait for the leader", () => {
-    const network = ledCluster({ voters: 3, raft: { readCountMax: 1 } });
+    const network = ledCluster({ voters: 5, raft: { readCountMax: 1 } });
     network.read("1", 1);
     network.read("2", 2);
     for (const message of network.take({ type: "readIndexRequest" })) network.deliver(message);

@@ -141,15 +141,15 @@ describe("a cluster of three", () => {
   test("reports that a disk is nearly full, as an error if it's the leader's", async () => {
     const cluster = await started();
     const leader = cluster.leader() ?? cluster.node("n1");
-    leader.fillDisk({ leaveBytes: 1024 });
-    await cluster.advance(2000);
     const follower = cluster.followers()[0] ?? leader;
+    // Without a fit majority, the leader stays.
+    for (const node of [leader, follower]) node.fillDisk({ leaveBytes: 1024 });
+    await cluster.advance(2000);
     const explanation = await explained(cluster, follower);
     expect(find(explanation, "disk-low")).toMatchObject({
       severity: "error",
       member: { name: leader.name },
     });
-    follower.fillDisk({ leaveBytes: 1024 });
     leader.healDisk();
     await cluster.advance(2000);
     const other = await explained(cluster, leader);
