@@ -4,11 +4,14 @@
  *
  * Invariant: a page has no record from before an erasure of its key, even if it's still stored.
  */
+import { pageLimit } from "../../common/api/key-pages.js";
+import type { KeyHistoryRequest, RecordPage } from "../../common/api/key-pages.js";
 import { erasesKey } from "../../common/api/removal.js";
 import { countBefore } from "../../common/count-before.js";
 import { ProglogError } from "../../common/errors.js";
-import { fillPage, pageLimits } from "./key-pages.js";
-import type { HistoryRequest, Moment, PageSource, RecordPage, Step } from "./key-pages.js";
+import type { LogRecord } from "../../common/record.js";
+import { fillPage } from "./key-pages.js";
+import type { Moment, PageSource, Step } from "./key-pages.js";
 import { isOffset } from "./log-handle.js";
 import { newestOffsets } from "./newest-of-key.js";
 import { RecordsAt } from "./records-at.js";
@@ -16,8 +19,8 @@ import { RecordsAt } from "./records-at.js";
 /** @throws the errors of `fillPage`, of `newestOffsets` and of a read. */
 export async function historyPage(
   source: PageSource,
-  request: HistoryRequest,
-): Promise<RecordPage<number>> {
+  request: KeyHistoryRequest,
+): Promise<RecordPage<number, LogRecord>> {
   if (request.before !== undefined && !isOffset(request.before)) {
     const detail = "before must be an integer from 0 to 2^53-1.";
     throw new ProglogError("invalid-request", detail, { fields: { field: "before" } });
@@ -30,7 +33,7 @@ export async function historyPage(
 async function* stepsOf(
   source: PageSource,
   moment: Moment,
-  { key, before = Infinity, limit }: HistoryRequest & { readonly limit: number },
+  { key, before = Infinity, limit }: KeyHistoryRequest & { readonly limit: number },
 ): AsyncGenerator<Step<number>, void, undefined> {
   const { index, wait } = source;
   const newest = async (last: number, to: number): Promise<number[]> => {
@@ -43,7 +46,7 @@ async function* stepsOf(
   if (await hasOneOf(tombstones, async (to) => (await newest(1, to))[0])) return;
   // One more shows whether anything follows. But a stand-in answers only if it has all of them.
   let count = index.isStuck ? limit : limit + 1;
-  for (let to = Math.min(before, moment.to); ; count = Math.min(2 * count, pageLimits.countMax)) {
+  for (let to = Math.min(before, moment.to); ; count = Math.min(2 * count, pageLimit.maximum)) {
     const offsets = await newest(count, to);
     const records = new RecordsAt(source, offsets);
     for (const offset of offsets) {

@@ -9,6 +9,8 @@
  */
 import { isUtf8 } from "node:buffer";
 
+import { pageLimit } from "../../common/api/key-pages.js";
+import type { KeysRequest, RecordPage } from "../../common/api/key-pages.js";
 import { present } from "../../common/assert.js";
 import { ProglogError } from "../../common/errors.js";
 import { rawKeyOf } from "../../common/record.js";
@@ -16,8 +18,8 @@ import type { LogRecord } from "../../common/record.js";
 import { isHashed, keyStartBytes, rangeOf, wholeKeyBytesMax } from "../../storage/keys/key-rows.js";
 import type { KeyRange, KeyRow } from "../../storage/keys/key-rows.js";
 import { waitFor } from "../waiting.js";
-import { fillPage, pageLimits } from "./key-pages.js";
-import type { KeysRequest, Moment, PageSource, RecordPage, Step } from "./key-pages.js";
+import { fillPage, pageEnd } from "./key-pages.js";
+import type { Moment, PageSource, Step } from "./key-pages.js";
 import { stillIndexing } from "./newest-of-key.js";
 import { RecordsAt } from "./records-at.js";
 
@@ -39,7 +41,7 @@ type LongKey = Entry & { readonly key: string };
 export async function keysPage(
   source: PageSource,
   request: KeysRequest,
-): Promise<RecordPage<string>> {
+): Promise<RecordPage<string, LogRecord>> {
   const { keyPrefix = "", after = "", reverse = false } = request;
   let { low, high } = rangeOf(rawKeyOf(keyPrefix));
   const rawAfter = rawKeyOf(after);
@@ -123,7 +125,7 @@ class Listing {
   async *#rows(limit: number): AsyncGenerator<{ rows: KeyRow[]; isLast: boolean }, void> {
     let walk = { ...this.#range, to: this.#moment.to };
     // One more row shows whether anything follows.
-    for (let count = limit + 1; ; count = Math.min(2 * count, pageLimits.countMax)) {
+    for (let count = limit + 1; ; count = Math.min(2 * count, pageLimit.maximum)) {
       const rows = await this.#ask(async () => this.#source.index.firstKeys(walk, count));
       const last = rows[count - 1]?.key;
       yield { rows, isLast: last === undefined };
@@ -190,10 +192,10 @@ class NearestKeys {
     if (long.key < this.#range.low || long.key >= this.#range.high) return;
     this.#keys.push(long);
     this.#bytes += long.key.length;
-    if (this.#bytes <= 2 * pageLimits.bytesMax) return;
+    if (this.#bytes <= 2 * pageEnd.bytesMax) return;
     this.#bytes = 0;
     const all = this.inOrder();
-    const at = all.findIndex(({ key }) => (this.#bytes += key.length) >= pageLimits.bytesMax);
+    const at = all.findIndex(({ key }) => (this.#bytes += key.length) >= pageEnd.bytesMax);
     const last = { ...present(all[at], "the keys fill a page"), endsPage: true };
     this.#keys = [...all.slice(0, at), last];
     this.#range = { ...this.#range, [this.#reverse ? "low" : "high"]: last.key };

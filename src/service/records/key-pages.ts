@@ -7,6 +7,8 @@
  * Invariant: a page has every wanted record from its start up to `next`, and `next` is beyond that
  * start.
  */
+import { pageLimit } from "../../common/api/key-pages.js";
+import type { KeysRequest, RecordPage } from "../../common/api/key-pages.js";
 import { present } from "../../common/assert.js";
 import { ProglogError } from "../../common/errors.js";
 import type { LogRecord } from "../../common/record.js";
@@ -16,29 +18,8 @@ import type { LogHandle } from "./log-handle.js";
 import type { IndexWait } from "./newest-of-key.js";
 import type { RecordSource, SizedRecord } from "./records-at.js";
 
-export interface KeysRequest {
-  readonly keyPrefix?: string | undefined;
-  /** The page starts beyond this key, which needn't exist. The empty string means the start. */
-  readonly after?: string | undefined;
-  readonly reverse?: boolean | undefined;
-  readonly limit?: number | undefined;
-}
-
-export interface HistoryRequest {
-  readonly key: string;
-  /** The page has only records below this offset. */
-  readonly before?: number | undefined;
-  readonly limit?: number | undefined;
-}
-
-export interface RecordPage<Next> {
-  readonly records: readonly LogRecord[];
-  /** `after` or `before` of the next page; null if nothing follows. */
-  readonly next: Next | null;
-}
-
 /** A page ends early at `bytesMax`, or `ms` after it has passed its first key or offset. */
-export const pageLimits = { countDefault: 100, countMax: 1000, bytesMax: 4 * 1024 * 1024, ms: 500 };
+export const pageEnd = { bytesMax: 4 * 1024 * 1024, ms: 500 };
 
 /** What a page needs of a log whose end the leader has confirmed. */
 export interface PageSource extends RecordSource {
@@ -80,18 +61,18 @@ class LogChanged extends Error {}
 /** @throws ProglogError `invalid-request`, `unavailable`; what the walk throws. */
 export async function fillPage<Next extends string | number>(
   source: PageSource,
-  { limit = pageLimits.countDefault }: Pick<KeysRequest, "limit">,
+  { limit = pageLimit.default }: Pick<KeysRequest, "limit">,
   walk: Walk<Next>,
-): Promise<RecordPage<Next>> {
-  if (!Number.isInteger(limit) || limit < 1 || limit > pageLimits.countMax) {
-    const detail = `limit must be an integer from 1 to ${pageLimits.countMax}.`;
+): Promise<RecordPage<Next, LogRecord>> {
+  if (!Number.isInteger(limit) || limit < 1 || limit > pageLimit.maximum) {
+    const detail = `limit must be an integer from 1 to ${pageLimit.maximum}.`;
     throw new ProglogError("invalid-request", detail, { fields: { field: "limit" } });
   }
   const { clock, timeoutMs, signal } = source.wait;
   const giveUpMs = clock.now() + timeoutMs;
   // Sorting long keys may take longer than a page has. If that counted, a page would have one key.
   let endMs: number | undefined;
-  const isLate = (): boolean => clock.now() >= (endMs ??= clock.now() + pageLimits.ms);
+  const isLate = (): boolean => clock.now() >= (endMs ??= clock.now() + pageEnd.ms);
   for (;;) {
     const moment = momentOf(source);
     const page = new Page<Next>(limit);
@@ -155,7 +136,7 @@ class Page<Next extends string | number> {
       return true;
     }
     this.#bytes += found.bytes;
-    if (this.isFull || (this.records.length > 0 && this.#bytes > pageLimits.bytesMax)) {
+    if (this.isFull || (this.records.length > 0 && this.#bytes > pageEnd.bytesMax)) {
       this.#next = this.#lastRecordPlace;
       return false;
     }
@@ -165,7 +146,7 @@ class Page<Next extends string | number> {
   }
 
   /** Ends the page although more may follow. */
-  end(): RecordPage<Next> {
+  end(): RecordPage<Next, LogRecord> {
     return { records: this.records, next: present(this.#next, "the page has made progress") };
   }
 }

@@ -1,8 +1,8 @@
 /** Pages of keys and of a history in simulated clusters: erased, trimmed, evicted, damaged records. */
 import { describe, expect, test } from "vitest";
 
+import type { RecordPage } from "../../../../src/common/api/key-pages.js";
 import { present } from "../../../../src/common/assert.js";
-import type { RecordPage } from "../../../../src/service/records/key-pages.js";
 import type { ReplicatedLog } from "../../../../src/service/records/replicated-log.js";
 import { segmentPath } from "../../../../src/storage/commit-log/segment.js";
 import type { TestNode } from "../../../../src/testing/index.js";

@@ -1,10 +1,10 @@
 /** Pages of keys and of a key's history, on a real index: order, limits, costs and rewrites. */
 import { describe, expect, test, vi } from "vitest";
 
+import type { RecordPage } from "../../../../src/common/api/key-pages.js";
 import { present } from "../../../../src/common/assert.js";
 import { randomInteger } from "../../../../src/common/random.js";
 import type { Random } from "../../../../src/common/random.js";
-import type { RecordPage } from "../../../../src/service/records/key-pages.js";
 import * as keyRows from "../../../../src/storage/keys/key-rows.js";
 import { stride } from "../../../support/sample.js";
 import { randomFrom } from "../../storage/simulated.js";
@@ -390,7 +390,8 @@ test.each(seeds)("pages are those of a naive model, seed %i", async (seed) => {
       const [all, page] = [world.log.listing(listing), await world.keys(listing)];
       expect(offsetsOf(page), JSON.stringify(listing)).toEqual(all.slice(0, limit));
       expect(page.next).toBe(all.length > limit ? page.records.at(-1)?.key : null);
-      const before = random.next() < 0.5 ? undefined : randomInteger(random, world.log.endOffset + 2);
+      const before =
+        random.next() < 0.5 ? undefined : randomInteger(random, world.log.endOffset + 2);
       const request = { key: pick(random, keys), before, limit };
       const [whole, part] = [world.log.history(request), await world.history(request)];
       expect(offsetsOf(part), JSON.stringify(request)).toEqual(whole.slice(0, limit));

@@ -3,6 +3,7 @@ import { isUtf8 } from "node:buffer";
 
 import { expect, onTestFinished } from "vitest";
 
+import type { KeyHistoryRequest, KeysRequest } from "../../../../src/common/api/key-pages.js";
 import { countBefore } from "../../../../src/common/count-before.js";
 import { erasureTombstone, holeOf } from "../../../../src/common/holes.js";
 import { encodeRecords, recordAttributes } from "../../../../src/common/record.js";
@@ -10,7 +11,6 @@ import type { RecordBatch } from "../../../../src/common/record.js";
 import { historyPage } from "../../../../src/service/records/key-history.js";
 import { keysPage } from "../../../../src/service/records/key-listing.js";
 import type { PageSource } from "../../../../src/service/records/key-pages.js";
-import type { HistoryRequest, KeysRequest } from "../../../../src/service/records/key-pages.js";
 import type { ErasureRow } from "../../../../src/storage/checkpoint/rows.js";
 import type { SegmentRef } from "../../../../src/storage/commit-log/segment.js";
 import { KeyIndex } from "../../../../src/storage/keys/key-index.js";
@@ -107,7 +107,7 @@ export class PagedLog {
   }
 
   /** The offsets of a whole history. */
-  history({ key, before = Infinity }: HistoryRequest): number[] {
+  history({ key, before = Infinity }: KeyHistoryRequest): number[] {
     const bytes = Buffer.from(key);
     const all = this.rows
       .slice(this.startOffset)
@@ -158,7 +158,7 @@ export async function startPagedLog(recentMax = 32 * 1024) {
     /** Called before each read of a page. */
     onRead: (_offset: number): unknown => undefined,
     keys: async (request: KeysRequest = {}) => keysPage(source, request),
-    history: async (request: HistoryRequest) => historyPage(source, request),
+    history: async (request: KeyHistoryRequest) => historyPage(source, request),
     /** The keys of each page of a listing. */
     async pages(request: KeysRequest = {}): Promise<string[][]> {
       const pages: string[][] = [];
