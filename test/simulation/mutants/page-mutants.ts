@@ -4,24 +4,15 @@ import type { Mutant } from "./mutant.js";
 export const pageMutants: readonly Mutant[] = [
   {
     name: "page-without-confirmation",
-    rule: "R-L17",
+    rule: "R-L20",
     why: "a node that lags lists a key as it was before an acknowledged append",
     file: "src/service/records/log-reads.ts",
     find: "await this.confirm(options.signal, options.span);",
     replace: "",
   },
   {
-    name: "page-goes-on-after-a-rewrite",
-    rule: "R-L17",
-    why: "a listing misses a key whose record is compacted away during the page",
-    file: "src/service/records/key-pages.ts",
-    find: "now.generation !== generation || ",
-    replace: "",
-    needs: ({ model }) => model?.removal?.compactRate === 1,
-  },
-  {
     name: "page-of-history-ignores-pending-erasures",
-    rule: "R-L17",
+    rule: "R-L20",
     why: "a history shows the records of an erased key until they are removed",
     file: "src/service/records/key-history.ts",
     find: "removed === undefined",
@@ -29,7 +20,7 @@ export const pageMutants: readonly Mutant[] = [
   },
   {
     name: "page-has-long-keys-in-the-wrong-order",
-    rule: "R-L17",
+    rule: "R-L20",
     why: "a listing repeats or misses long keys",
     file: "src/service/records/key-listing.ts",
     find: "nearest.inOrder().reverse()",

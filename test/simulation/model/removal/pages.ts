@@ -1,12 +1,13 @@
 /**
  * Listings of keys and histories, page by page, while the log is written, compacted and erased.
- * Each page is what the log had after one entry that was the newest during its call. A listing is in
- * the order of the keys' bytes, so it repeats no key, and it misses none that exists throughout.
+ * Each page is what the log had after one entry that was the newest during its call. A listing is
+ * in the order of the keys' bytes, repeats no key, and misses none that exists throughout.
  */
 import { erasesKey } from "../../../../src/common/api/removal.js";
 import { decodeRecord } from "../../../../src/common/record.js";
 import type { ReplicatedLog } from "../../../../src/service/records/replicated-log.js";
 import type { Action, Scene } from "../feature.js";
+import type { Handle } from "../handle.js";
 import type { TrueLog, TrueRecord } from "../ledger.js";
 import type { Program } from "../program.js";
 import type { People } from "./people.js";
@@ -50,8 +51,22 @@ export function pageActions(scene: Scene, people: People): Record<string, Action
   return {
     putOdd: { weight: 12, run: putOdd },
     listKeys: { weight: 20, isEssential: true, run: follow(listingOf) },
-    history: { weight: 12, isEssential: true, run: follow(historyOf) },
+    history: { weight: 12, isEssential: true, run: follow(anyHistoryOf) },
   };
+}
+
+/** Reads a history while its key is being erased, from below the erasure's tombstone. */
+export async function readErased(
+  scene: Scene,
+  program: Program,
+  { likelyLog: log }: Handle,
+  key: string,
+): Promise<void> {
+  if (log === undefined) return;
+  const paging = historyOf(program, log, { key, first: log.records.length });
+  for (let left = 20; left > 0 && log.last(key)?.kind !== "erasure"; left -= 1)
+    await program.pause(10);
+  await readPages(scene, program, { log, ...paging });
 }
 
 function listingOf({ random }: Program, log: TrueLog): Paging {
@@ -75,13 +90,20 @@ function listingOf({ random }: Program, log: TrueLog): Paging {
   };
 }
 
-function historyOf({ random }: Program, log: TrueLog): Paging {
-  const erased = log.records.findLast(({ kind }) => kind === "erasure");
-  const any = log.records[random.integer(0, log.records.length)];
-  const { key = "a1" } = (random.chance(0.4) ? erased : any) ?? {};
+function anyHistoryOf(program: Program, log: TrueLog): Paging {
+  const { random } = program;
+  const anyOffset = (): number => random.integer(0, log.records.length);
+  const { key = "a1" } = log.records[anyOffset()] ?? {};
+  return historyOf(program, log, { key, first: random.chance(0.3) ? anyOffset() : undefined });
+}
+
+/** @param first The option `before` of the first page. */
+function historyOf(
+  { random }: Program,
+  log: TrueLog,
+  { key, first }: { readonly key: string; readonly first: number | undefined },
+): Paging {
   const limit = random.pick([1, 2, 4, 100]);
-  // A caller may know an offset from before an erasure.
-  const first = random.chance(0.4) ? random.integer(0, log.records.length) : undefined;
   return {
     name: `history ${JSON.stringify({ key, before: first, limit })}`,
     limit,

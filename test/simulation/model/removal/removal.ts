@@ -9,7 +9,7 @@ import type { Handle } from "../handle.js";
 import type { Program } from "../program.js";
 import { backUp } from "./backups.js";
 import { Erasures } from "./erasures.js";
-import { pageActions } from "./pages.js";
+import { pageActions, readErased } from "./pages.js";
 import { peek, peekAtTombstones } from "./peeks.js";
 import { People } from "./people.js";
 import { checkRemovals } from "./rules.js";
@@ -87,7 +87,11 @@ class Operator {
   async eraseAny(program: Program): Promise<void> {
     const { erasures, people } = this.#parts;
     const handle = program.anyHandle();
-    await erasures.erase(program, handle, people.toRemove(program, handle));
+    const key = people.toRemove(program, handle);
+    await Promise.all([
+      erasures.erase(program, handle, key),
+      readErased(this.#scene, program, handle, key),
+    ]);
   }
 
   async list(program: Program): Promise<void> {
