@@ -16,6 +16,7 @@ import { queuesCommand } from "./queues.js";
 import { benchCommand } from "./records/bench.js";
 import { consumeCommand } from "./records/consume.js";
 import { eraseCommand, erasuresCommand } from "./records/erase.js";
+import { keysCommand } from "./records/keys.js";
 import { produceCommand } from "./records/produce.js";
 import { schedulesCommand } from "./schedules.js";
 import { statusCommand } from "./status.js";
@@ -24,6 +25,7 @@ import { topicsCommand } from "./topics/topics.js";
 export const proglogCommands: readonly ProglogCommand[] = [
   produceCommand,
   consumeCommand,
+  keysCommand,
   logsCommand,
   cursorsCommand,
   queuesCommand,
