@@ -18,7 +18,7 @@ export interface Address {
 type ParameterName =
   | ("tab" | "search" | "sort" | "page" | "from" | "key" | "record" | "as" | "append")
   | ("retriesFrom" | "contains" | "since" | "until" | "all" | "partition")
-  | ("error" | "period" | "results");
+  | ("error" | "period" | "results" | "prefix" | "after" | "before");
 
 /** The current address. */
 export const address = new Signal(currentAddress());

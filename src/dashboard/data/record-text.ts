@@ -52,11 +52,11 @@ export function recordOf(text: string): ShownRecord {
   return shown(parseJson(text) as SentRecord, messagesIn(text, 1)[0]);
 }
 
-/** A page of records or of jobs. */
-export interface RecordPage {
+/** A page of records or of jobs. In a page of keys, `next` is a key. */
+export interface RecordPage<Next = number> {
   readonly records: readonly ShownRecord[];
-  /** null on the last page of jobs. */
-  readonly next: number | null;
+  /** null on the last page of jobs, of keys, or of a key's history. */
+  readonly next: Next | null;
   readonly startOffset?: number;
   readonly endOffset?: number;
   /** Only for a search: the offsets at which this page starts, and before which the search ends. */
@@ -66,8 +66,9 @@ export interface RecordPage {
 }
 
 /** Reads an answer that is a page. */
-export function pageOf(text: string): RecordPage {
-  type Sent = Omit<RecordPage, "records"> & Partial<Record<"messages" | "jobs", SentRecord[]>>;
+export function pageOf<Next = number>(text: string): RecordPage<Next> {
+  type Sent = Omit<RecordPage<Next>, "records"> &
+    Partial<Record<"messages" | "jobs", SentRecord[]>>;
   const { messages, jobs, ...places } = parseJson(text) as Sent;
   const texts = messagesIn(text, 3);
   return { ...places, records: (messages ?? jobs ?? []).map((one, at) => shown(one, texts[at])) };

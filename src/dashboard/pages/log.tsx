@@ -1,5 +1,5 @@
 /**
- * The page of one log: its records, a search, cursors, queues, schedules, removals and settings.
+ * The page of one log: its records, keys, search, cursors, queues, schedules, removals and settings.
  * If another log gets its name, everything that belonged to the old one is dropped, except for
  * what the user has typed.
  */
@@ -20,6 +20,7 @@ import { PartitionNotice } from "../parts/partition.js";
 import { Floating } from "../parts/steady.js";
 import { AppendForm } from "./append.js";
 import { CursorList } from "./cursors.js";
+import { Keys } from "./keys.js";
 import { LogSettings } from "./log-settings.js";
 import { CreateQueue } from "./queue-settings.js";
 import { QueueList, useQueues } from "./queues.js";
@@ -91,7 +92,7 @@ function Parts(props: { readonly log: RatedLog; readonly refusal: string | undef
   const queues = useQueues(name);
   const named = address.value.query.tab;
   const tab =
-    ["search", "cursors", "queues", "schedules", "removal", "settings"].find(
+    ["keys", "search", "cursors", "queues", "schedules", "removal", "settings"].find(
       (one) => one === named,
     ) ?? "records";
   const lag = cursors.value?.length ? Math.max(...cursors.value.map((one) => one.lag)) : undefined;
@@ -112,6 +113,7 @@ function Parts(props: { readonly log: RatedLog; readonly refusal: string | undef
         current={tab}
         tabs={[
           ["records", "Records"],
+          ...(log.keys === true || tab === "keys" ? [["keys", "Keys"] as const] : []),
           ["search", "Search"],
           ["cursors", "Cursors", known(cursors.value?.length, count)],
           ["queues", "Queues", known(queues.value?.length, count)],
@@ -121,6 +123,7 @@ function Parts(props: { readonly log: RatedLog; readonly refusal: string | undef
         ]}
       />
       {tab === "records" && <Records log={log} />}
+      {tab === "keys" && <Keys log={log} />}
       {tab === "search" && <Search logs={[log]} />}
       {tab === "cursors" && <CursorList {...props} cursors={cursors} />}
       {tab === "queues" && (

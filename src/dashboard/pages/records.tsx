@@ -18,7 +18,8 @@ import { Key, Preview, RecordCard } from "../parts/record.js";
 import { Table } from "../parts/table.js";
 import type { Column } from "../parts/table.js";
 
-const columns: readonly Column<ShownRecord>[] = [
+/** The columns of a table of records. An offset opens its record's card. */
+export const recordColumns: readonly Column<ShownRecord>[] = [
   {
     title: "Offset",
     kind: "tight",
@@ -75,7 +76,7 @@ export function Records({ log }: { readonly log: LogDescription }): VNode {
         )}
         <Table
           title={isFollowing ? "Records, newest first" : "Records, oldest first"}
-          columns={columns}
+          columns={recordColumns}
           rows={isFollowing ? page?.records.toReversed() : page?.records}
           idOf={({ offset }) => offset}
           chosenId={chosen}

@@ -29,7 +29,11 @@ interface OfRecord {
 }
 
 /** A record's key, which may be bytes. */
-export function Key({ record, max = 80 }: OfRecord & { readonly max?: number }): VNode {
+export function Key(props: {
+  readonly record: Pick<ShownRecord, "key" | "keyBytes">;
+  readonly max?: number;
+}): VNode {
+  const { record, max = 80 } = props;
   const { key, keyBytes } = record;
   if (keyBytes !== undefined) return <Bytes base64={keyBytes} max={max / 4} />;
   if (key === undefined || key === "")
