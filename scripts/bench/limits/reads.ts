@@ -41,6 +41,15 @@ const busy = source("busy", () =>
   encodeRecords(times(30_000, (at) => ({ value: empty, key: nameOf(at) }))),
 );
 
+const deleted = source("deleted", () =>
+  encodeRecords(times(200_000, (at) => ({ value: empty, key: nameOf(at) }))),
+);
+const long = source("long", () =>
+  encodeRecords(
+    times(10_000, (at) => ({ value: Buffer.from("v"), key: nameOf(at).padStart(400, "x") })),
+  ),
+);
+
 /** Streams read this many records at most. Further records of a batch would only take more time. */
 const streamCount = 100_000;
 const ndjson = "application/x-ndjson";
@@ -50,6 +59,10 @@ export function get(name: string, { log, fill }: Source, query: string, accept =
   const run: Step = async (stage) =>
     stage.http("GET", `/logs/${log}/data?${query}`, { headers: { accept } });
   return { name, needs: [fill], run };
+}
+
+function getPage(name: string, { log, fill }: Source, route: string): Limit {
+  return { name, needs: [fill], run: async (stage) => stage.http("GET", `/logs/${log}/${route}`) };
 }
 
 function manyTimes(count: number, limit: Limit): Limit {
@@ -127,6 +140,13 @@ const limits: readonly Limit[] = [
   get("page: by prefix, in the largest batch", keys, "keyPrefix=a&limit=10000"),
   get("record: bare, with 65 535 headers", headers, "offset=0", "application/octet-stream"),
   manyTimes(256, get("record: the last of 838 860, 256 times", tiny, "offset=838859")),
+  getPage("listing: 200 000 deleted keys", deleted, "keys"),
+  getPage("listing: 10 000 long keys with one start", long, "keys?limit=1000"),
+  manyTimes(64, getPage("listing: 30 000 deleted keys, 64 times", busy, "keys")),
+  manyTimes(
+    64,
+    getPage("listing: a history in the largest batch, 64 times", keys, "history?key=ab&limit=1000"),
+  ),
   get("NDJSON: the largest batch", tiny, `limit=${streamCount}`, ndjson),
   get("NDJSON: 4 MiB of control characters", escapes, "", ndjson),
   get("NDJSON: 4 MiB of JSON", json, "", ndjson),

@@ -14,6 +14,7 @@ import { compactionTrials } from "./compaction.js";
 import { compressionTrials } from "./compression.js";
 import { kafkaTrial } from "./kafka.js";
 import { keyTrials } from "./keys.js";
+import { pageTrial } from "./pages.js";
 import { plainLogTrial } from "./plain-log.js";
 import { segmentTrial } from "./segments.js";
 import { spaced } from "./trial.js";
@@ -21,6 +22,7 @@ import type { Figure, Row, Trial } from "./trial.js";
 
 const growthTrials = [
   ...keyTrials,
+  pageTrial,
   plainLogTrial,
   ...clientTrials,
   segmentTrial,
