@@ -21,7 +21,7 @@ import type { RecordSource, SizedRecord } from "./records-at.js";
 /** A page ends early at `bytesMax`, or `ms` after it has passed its first key or offset. */
 export const pageEnd = { bytesMax: 4 * 1024 * 1024, ms: 500 };
 
-/** What a page needs of a log whose end the leader has confirmed. */
+/** The parts of a log that a page uses. The leader has confirmed the log's end. */
 export interface PageSource extends RecordSource {
   readonly log: Pick<LogHandle, "requireTables"> & {
     readonly records: Readonly<Record<"startOffset" | "endOffset" | "generation", number>>;

@@ -5,8 +5,9 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 
 import { runProglog } from "../../../../src/cli/proglog/command-line.js";
 import { exitCodes } from "../../../../src/cli/proglog/exit-codes.js";
-import { partsOf } from "../../../../src/client/core/log-base.js";
+import { everyLog } from "../../../../src/security/log-scope.js";
 import { TestCluster } from "../../../../src/testing/index.js";
+import { coreOf } from "../../service/cleaning/world.js";
 import { surroundingsOf } from "./run-with.js";
 import type { Ended } from "./run-with.js";
 
@@ -67,9 +68,11 @@ test.each([
 });
 
 test("says that it covers only the first partition of a topic", async () => {
-  const { calls } = partsOf(cluster.client());
-  const topic = { log: "orders", partitions: 2, config: {} };
-  await calls.run({}, [], async (limits) => calls.ask("createTopic", topic, limits));
+  const limits = { retentionBytes: 0, retentionMs: 0 };
+  const topic = { log: "orders", partitions: 2, config: {}, ...limits, isTrial: false };
+  let isCreated = false;
+  const creating = coreOf(cluster.leader()).call("createTopic", topic, { scope: everyLog });
+  await Promise.all([creating.finally(() => (isCreated = true)), cluster.until(() => isCreated)]);
   await run("logs set orders --keys");
   const { code, complaints } = await run("keys --log orders");
   expect([code, complaints.join()]).toEqual([0, expect.stringContaining("--log orders~1")]);
