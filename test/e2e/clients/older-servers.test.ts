@@ -156,7 +156,6 @@ let played: { readonly level: number; readonly now: Case } | undefined;
 
 /** An older gRPC server lacks the newer methods, ignores the newer fields, and reports no level. */
 function playOverGrpc(): void {
-  // eslint-disable-next-line @typescript-eslint/unbound-method -- it's called with its `this`
   const { call } = NodeConnection.prototype;
   vi.spyOn(NodeConnection.prototype, "call").mockImplementation(async function (
     this: NodeConnection,
@@ -175,7 +174,8 @@ function playOverGrpc(): void {
         : request;
     const answer = await call.call(this, name, known, terms);
     if (name === "checkJobOptions") return { hasEvents: level >= 7 };
-    return name === "takeTicket" ? { ...answer, level: level >= 9 ? level : undefined } : answer;
+    if (name !== "takeTicket") return answer;
+    return Object.assign({}, answer, { level: level >= 9 ? level : undefined });
   } as typeof call);
 }
 
