@@ -42,7 +42,7 @@ test("a log without an index, and a deleted log, have no pages", async () => {
   const codes = async () =>
     Promise.all(
       [log.listKeys({}), log.history({ key: "a" })].map(async (page) =>
-        page.catch((error: { code: string }) => error.code),
+        page.catch((error: unknown) => (error as { code: string }).code),
       ),
     );
   expect(await world.run(codes())).toEqual(["keys-not-kept", "keys-not-kept"]);
