@@ -1,5 +1,5 @@
 /**
- * The page of one log: its records, keys, search, cursors, queues, schedules, removals and settings.
+ * The page of one log: records, keys, search, cursors, queues, schedules, removals and settings.
  * If another log gets its name, everything that belonged to the old one is dropped, except for
  * what the user has typed.
  */
