@@ -76,7 +76,7 @@ export function checkLeadership(state: RaftState): void {
     becomeFollower(state, state.term, null, "no-quorum");
     return;
   }
-  checkFitness(state);
+  if (checkFitness(state)) appendNoop(state);
   leaveForOlderVoters(state);
   if (state.role === "leader") checkCommits(state);
 }

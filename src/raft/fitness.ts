@@ -13,7 +13,6 @@
 import type { RoleCause } from "./effects.js";
 import type { Fitness, NodeId } from "./message.js";
 import { hasQuorum } from "./quorum.js";
-import { appendNoop } from "./replication.js";
 import { isFull } from "./room.js";
 import type { RaftState } from "./state.js";
 
@@ -127,8 +126,13 @@ function hasFitMajority(state: RaftState): boolean {
   return state.fitness === "fit" && hasQuorum(configuration.voters, counts);
 }
 
-/** Leader: called at each tick. */
-export function checkFitness(state: RaftState): void {
+/**
+ * Leader: called at each tick.
+ *
+ * @returns True if the leader must append a no-op now. A follower with nothing to write would look
+ *   fit, although its disk may hang too.
+ */
+export function checkFitness(state: RaftState): boolean {
   const { tickCount: tick, options, replaced, log } = state;
   for (const progress of state.progress.values()) {
     const isExcused = progress.matchIndex >= log.lastIndex || progress.state === "snapshot";
@@ -136,17 +140,16 @@ export function checkFitness(state: RaftState): void {
   }
   if (hasFitMajority(state)) {
     state.failing = undefined;
-    return;
+    return false;
   }
   if (tick - replaced.tick > timeouts.recent * options.electionTicks) replaced.count = 0;
   replaced.tick = tick;
   const delayTicks = (2 ** replaced.count - 1) * timeouts.relapse * options.electionTicks;
   const failing = (state.failing ??= { fromTick: tick + delayTicks, isTested: false });
-  // A follower with nothing to write looks fit although its disk may hang too.
   const isTestDue = isFailing(state) && state.fitness !== "fit" && !failing.isTested;
-  if (!isTestDue || state.transfer !== null || state.configuration.voters.length === 1) return;
+  if (!isTestDue || state.transfer !== null || state.configuration.voters.length === 1) return false;
   failing.isTested = true;
-  appendNoop(state);
+  return true;
 }
 
 /** Leader: true if it tells its followers that they may replace it. */

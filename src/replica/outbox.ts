@@ -17,7 +17,7 @@ import type {
   NodeId,
 } from "../raft/index.js";
 
-/** Readers at a follower wait for the commit. A busy client's next append comes within this time. */
+/** Readers at a follower wait for the commit. Under load, the next append comes sooner. */
 const commitDelayMs = 2;
 
 interface Held {
