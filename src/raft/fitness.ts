@@ -147,7 +147,8 @@ export function checkFitness(state: RaftState): boolean {
   const delayTicks = (2 ** replaced.count - 1) * timeouts.relapse * options.electionTicks;
   const failing = (state.failing ??= { fromTick: tick + delayTicks, isTested: false });
   const isTestDue = isFailing(state) && state.fitness !== "fit" && !failing.isTested;
-  if (!isTestDue || state.transfer !== null || state.configuration.voters.length === 1) return false;
+  if (!isTestDue || state.transfer !== null || state.configuration.voters.length === 1)
+    return false;
   failing.isTested = true;
   return true;
 }
