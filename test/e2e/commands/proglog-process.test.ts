@@ -56,7 +56,10 @@ async function hear(args: readonly string[], env: Record<string, string> = {}): 
 describe("wrong usage", () => {
   test.each([
     [[], "Name a command."],
-    [["get", "0"], 'Unknown command "get"; the commands are produce, consume, logs, cursors,'],
+    [
+      ["get", "0"],
+      'Unknown command "get"; the commands are produce, consume, keys, logs, cursors,',
+    ],
     [["produce", "--keys", "1", "x"], "Unknown argument: keys."],
     [["produce", "--key", "1", "--key", "2", "x"], "--key is given 2 times; give it once."],
     [["produce", "--key"], "--key needs a value."],
