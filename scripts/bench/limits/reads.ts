@@ -62,7 +62,13 @@ export function get(name: string, { log, fill }: Source, query: string, accept =
 }
 
 function getPage(name: string, { log, fill }: Source, route: string): Limit {
-  return { name, needs: [fill], run: async (stage) => stage.http("GET", `/logs/${log}/${route}`) };
+  // A page waits for its node's index. Building that isn't a part of this row.
+  const indexed: Step = async ({ cluster }) =>
+    Promise.all(
+      cluster.nodes.map(async ({ httpUrl }) => fetch(`${httpUrl}/logs/${log}/history?key=-`)),
+    );
+  const run: Step = async (stage) => stage.http("GET", `/logs/${log}/${route}`);
+  return { name, needs: [fill, indexed], run };
 }
 
 function manyTimes(count: number, limit: Limit): Limit {
