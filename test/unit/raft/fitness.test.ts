@@ -141,6 +141,39 @@ describe("a leader", () => {
     expect([ticksUntilUnfit(true), ticksUntilUnfit(false)]).toEqual([42, 12]);
   });
 
+  test("stays fit while its writes queue up, if they keep ending", () => {
+    const core = new LoneCore().lead();
+    const { token } = core;
+    for (let tick = 1; tick <= 40; tick += 1) {
+      core.propose(1);
+      core.step({ type: "persisted", token: token + Math.floor(tick / 2) });
+      lead(core, 1, allFit);
+    }
+    expect(core.raft.unsyncedTicks).toBeGreaterThan(10);
+    expect(fitnessOf(core)).toBe("fit");
+  });
+
+  test("that is unfit appends no test during a transfer, which would outdate the target", () => {
+    const core = Object.assign(new LoneCore().lead(), { disk: { isFull: true } });
+    core.step({ type: "transfer", id: 1, target: "2" });
+    lead(core, 5, allFit);
+    expect(core.raft.status().lastIndex).toBe(1);
+  });
+
+  test("that is failing, but hands over on request, doesn't count as replaced", () => {
+    const core = Object.assign(new LoneCore().lead(), { disk: { isFull: true } });
+    lead(core, 12, allFit);
+    core.step({ type: "transfer", id: 1, target: "2" });
+    expect(only(core.append({ term: 2 }), "stateChanged")).toMatchObject([{ cause: "newer-term" }]);
+  });
+
+  test("whose commits are slow passes over an unfit voter", () => {
+    const core = new LoneCore({ commitTicksMax: 100 }).lead();
+    core.propose(1);
+    const effects = lead(core, 101, { 2: "reads-stuck", 3: "fit" });
+    expect(sent(effects, "timeoutNow")).toMatchObject([{ to: "3" }]);
+  });
+
   test("whose disk hangs among slow followers lets one try after the limit for commits", () => {
     const core = new LoneCore({ commitTicksMax: 100 }).lead();
     core.propose(1);
@@ -172,6 +205,22 @@ describe("a leader", () => {
     expect(saysFailing(lead(core, 3, full))).toBe(true);
   });
 
+  test("that is replaced again and again waits at most 30 timeouts", () => {
+    const core = new LoneCore();
+    const full = { 2: "disk-full", 3: "disk-full" } as const;
+    const timeouts = Array.from({ length: 6 }, () => {
+      core.lead();
+      let ticks = 0;
+      while (ticks < 1000 && !saysFailing(lead(core, 5, full))) ticks += 5;
+      lead(core, 12, full);
+      core.append({ term: core.raft.term + 1 });
+      core.sync();
+      core.tick(49);
+      return Math.floor(ticks / 10);
+    });
+    expect(timeouts).toEqual([0, 2, 6, 14, 30, 30]);
+  });
+
   test("hands over to a fit voter, even if an unfit one has a longer log", () => {
     const core = new LoneCore().lead();
     core.propose(1);
@@ -194,6 +243,44 @@ describe("a leader", () => {
       core.tick();
     }
     expect(core.raft.role).toBe(role);
+  });
+});
+
+describe("a leader with older voters stays", () => {
+  /** Ticks the leader. Its followers have stored the entries up to the index, by default all. */
+  function leadOlder(core: LoneCore, ticks: number, index?: number): void {
+    for (let tick = 0; tick < ticks; tick += 1) {
+      for (const from of core.others)
+        core.appendAnswer({ from, index: index ?? core.raft.status().lastIndex });
+      core.sync();
+      core.tick();
+    }
+  }
+
+  test("if it's full, but they store nothing", () => {
+    const core = Object.assign(new LoneCore().lead(), { disk: { isFull: true } });
+    leadOlder(core, 50, 1);
+    expect(core.raft.role).toBe("leader");
+  });
+
+  test("if they only look better now and then", () => {
+    const core = Object.assign(new LoneCore().lead(), { disk: { isFull: true } });
+    leadOlder(core, 15);
+    for (const from of core.others) core.appendAnswer({ from, index: 2, spareBytes: 0 });
+    core.tick();
+    leadOlder(core, 15);
+    expect(core.raft.role).toBe("leader");
+  });
+
+  test("if entries get lost while its applying is stuck, as under overload", () => {
+    const core = Object.assign(new LoneCore().lead(), { applies: false });
+    core.propose(1);
+    core.sync();
+    for (let round = 0; round < 10; round += 1) {
+      leadOlder(core, 5, 1);
+      for (const peer of core.others) core.step({ type: "unreachable", peer });
+    }
+    expect(core.raft.status()).toMatchObject({ role: "leader", fitness: "applying-stuck" });
   });
 });
 
