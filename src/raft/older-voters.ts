@@ -42,8 +42,9 @@ function couldOthersServe(state: RaftState): boolean {
 export function leaveForOlderVoters(state: RaftState): void {
   const { failing, tickCount: tick, options, configuration, progress, term } = state;
   if (failing === undefined || !isFailing(state)) return;
+  // A voter that has become silent may still hear this leader.
   const isOlder = (id: NodeId): boolean =>
-    state.isHeard(id) && progress.get(id)?.fitness === undefined;
+    progress.get(id)?.hasAnswered === true && progress.get(id)?.fitness === undefined;
   if (!configuration.voters.some(({ id }) => isOlder(id)) || !couldOthersServe(state)) {
     failing.guessTick = undefined;
     return;

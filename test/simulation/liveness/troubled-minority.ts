@@ -157,7 +157,8 @@ class Load {
     await users.produceBatch(Array.from({ length: 100 }, (_, at) => ({ key: `${at}`, value: "" })));
     await users.produce("x", { key: "admin", ifUnchanged: { admin: null } });
     if (this.kind !== "due jobs") return;
-    const queue = this.#client.log("jobs", { create: {} }).queue("q");
+    // A worker waits a fifth of its lease for a node that is cut off from the leader.
+    const queue = this.#client.log("jobs", { create: {} }).queue("q", { leaseMs: 10_000 });
     const count = (2 * settlingMs + 2 * promisedMs) / intervalMs;
     const delays = Array.from({ length: count }, (_, at) => at * intervalMs);
     await Promise.all(delays.map(async (delayMs) => queue.add("x", { delayMs })));

@@ -97,3 +97,13 @@ test("steps down even if the other follower waits for a snapshot", () => {
   for (let count = 0; count < 3 * electionTicks; count += 1) tick();
   expect(core.raft.role).toBe("follower");
 });
+
+test("leaves with a hung disk if its only older voter has become silent", () => {
+  const core = new LoneCore().lead();
+  core.propose(1);
+  for (let tick = 0; tick < 4 * electionTicks; tick += 1) {
+    core.appendAnswer({ from: "2", index: core.raft.status().lastIndex, fitness: "fit" });
+    core.tick();
+  }
+  expect(core.raft.role).toBe("follower");
+});
