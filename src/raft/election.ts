@@ -12,7 +12,7 @@
 import { assert } from "../common/assert.js";
 import { checkFitness, hearsLeader, isDiskStalled, wantsOtherLeader } from "./fitness.js";
 import type { NodeId, TimeoutNow, VoteRequest, VoteResponse } from "./message.js";
-import { leaveForOlderVoters } from "./older-voters.js";
+import { leaveLoyalVoters } from "./loyal-voters.js";
 import { hasQuorum } from "./quorum.js";
 import { appendNoop, followConfiguration } from "./replication.js";
 import { becomeFollower, rejectForwardedReads } from "./roles.js";
@@ -77,7 +77,7 @@ export function checkLeadership(state: RaftState): void {
     return;
   }
   if (checkFitness(state)) appendNoop(state);
-  leaveForOlderVoters(state);
+  leaveLoyalVoters(state);
   if (state.role === "leader") checkCommits(state);
 }
 

@@ -22,6 +22,8 @@ const timeouts = {
   recovery: 2,
   /** How far a leader's applying may fall behind while it moves on. Clients queue up there. */
   leaderLag: 4,
+  /** How long a leader's read may take. It reads the most, so it meets the slowest reads. */
+  leaderRead: 2,
   /** A follower of a failing leader votes for others after this long: its test has ended. */
   loyalty: 1.5,
   /** A leader that was replaced waits this long before it says so again, and twice as long next. */
@@ -31,33 +33,24 @@ const timeouts = {
 } as const;
 const relapsesMax = 4;
 
-/** For how long writes have been waiting without any becoming durable. */
-export function stalledTicks(state: RaftState): number {
-  const oldest = state.pendingPersists[0];
-  return oldest === undefined ? 0 : state.tickCount - Math.max(oldest.tick, state.persistedTick);
-}
-
 /** A disk that is slow, but finishes a write in each election timeout, isn't stalled. */
 export function isDiskStalled(state: RaftState): boolean {
-  return stalledTicks(state) > state.options.electionTicks;
-}
-
-/** For how long the oldest write has been waiting. */
-export function unsyncedTicks({ tickCount, pendingPersists }: RaftState): number {
-  return tickCount - (pendingPersists[0]?.tick ?? tickCount);
+  const { tickCount, pendingPersists, persistedTick, options } = state;
+  const sinceTick = Math.max(pendingPersists[0]?.tick ?? tickCount, persistedTick);
+  return tickCount - sinceTick > options.electionTicks;
 }
 
 /**
- * What is wrong at this moment. Under overload, the leader's queues grow although it's as quick as
- * the others. So a leader that is only behind, and not stuck, gets more time.
+ * What is wrong at this moment. The leader has more to do than the others, so it looks slower on an
+ * equal disk, and gets more time.
  */
 function symptomOf(state: RaftState, readTicks: number): Fitness {
   const { tickCount, options, applyWaits } = state;
   const limit = options.electionTicks;
   const isLeader = state.role === "leader";
   if (isFull(state, state.id)) return "disk-full";
-  if ((isLeader ? stalledTicks(state) : unsyncedTicks(state)) > limit) return "writes-stuck";
-  if (readTicks > limit) return "reads-stuck";
+  if (isDiskStalled(state)) return "writes-stuck";
+  if (readTicks > (isLeader ? timeouts.leaderRead : 1) * limit) return "reads-stuck";
   const lagTicks = tickCount - (applyWaits[0]?.tick ?? tickCount);
   const isStuck = Math.min(lagTicks, tickCount - state.appliedTick) > limit;
   const isBehind = lagTicks > (isLeader ? timeouts.leaderLag : 1) * limit;
@@ -145,11 +138,12 @@ export function checkFitness(state: RaftState): boolean {
   if (tick - replaced.tick > timeouts.recent * options.electionTicks) replaced.count = 0;
   replaced.tick = tick;
   const delayTicks = (2 ** replaced.count - 1) * timeouts.relapse * options.electionTicks;
-  const failing = (state.failing ??= { fromTick: tick + delayTicks, isTested: false });
-  const isTestDue = isFailing(state) && state.fitness !== "fit" && !failing.isTested;
+  const failing = (state.failing ??= { fromTick: tick + delayTicks });
+  if (state.fitness === "fit") failing.testIndex = undefined;
+  const isTestDue = isFailing(state) && state.fitness !== "fit" && failing.testIndex === undefined;
   if (!isTestDue || state.transfer !== null || state.configuration.voters.length === 1)
     return false;
-  failing.isTested = true;
+  failing.testIndex = log.lastIndex + 1;
   return true;
 }
 

@@ -21,7 +21,7 @@ import {
   noteOwnVoteDurable,
   tickElection,
 } from "./election.js";
-import { isFitPeer, tickFitness, unsyncedTicks } from "./fitness.js";
+import { isFitPeer, tickFitness } from "./fitness.js";
 import { checkState, checkTransition, watermarkOf } from "./invariants.js";
 import type { Configuration, Entry, Fitness, Message, NodeId } from "./message.js";
 import type { ProgressState } from "./progress.js";
@@ -142,7 +142,8 @@ export class Raft {
 
   /** For how long the oldest write has been waiting for this node's disk. */
   get unsyncedTicks(): number {
-    return unsyncedTicks(this.#state);
+    const { tickCount, pendingPersists } = this.#state;
+    return tickCount - (pendingPersists[0]?.tick ?? tickCount);
   }
 
   /** True while this follower's leader says that it's failing. The host then tests the disk. */

@@ -6,7 +6,6 @@
  * the count, so that it outlasts the change of leaders. A failing leader (fitness.ts) is replaced
  * without such a pause.
  */
-import { stalledTicks } from "./fitness.js";
 import type { NodeId, VoteResponse } from "./message.js";
 import { hasQuorum } from "./quorum.js";
 import { becomeFollower } from "./roles.js";
@@ -59,8 +58,7 @@ export function checkCommits(state: RaftState): void {
   while ((commitWaits[0]?.index ?? Infinity) <= commitIndex) commitWaits.shift();
   if (log.lastIndex > (commitWaits.at(-1)?.index ?? commitIndex))
     commitWaits.push({ index: log.lastIndex, tick });
-  // Followers that are too slow to be fit can still commit without this node's hung disk.
-  const waitTicks = Math.max(commitWaitTicks(state), stalledTicks(state));
+  const waitTicks = commitWaitTicks(state);
   const timelyTicks = Math.floor(options.commitTicksMax / 2);
   if (waitTicks <= timelyTicks) state.timelyTick = tick;
   if (waitTicks <= options.commitTicksMax) return;

@@ -122,9 +122,9 @@ export interface Transfer {
 interface Failing {
   /** From this tick on, the leader says that it's failing. */
   readonly fromTick: number;
-  /** True once a no-op tests the other disks. */
-  isTested: boolean;
-  /** Since when the other voters have looked like a better majority (older-voters.ts). */
+  /** While the leader is unfit itself: the no-op that tests the other disks. */
+  testIndex?: number | undefined;
+  /** Since when the other voters have looked like a better majority (loyal-voters.ts). */
   guessTick?: number | undefined;
 }
 

@@ -7,7 +7,7 @@ import type { Finding } from "./types.js";
 
 const checkDisk = "Check its disk, and what else uses it.";
 const reasons: Readonly<Record<string, readonly [why: string, action: string]>> = {
-  "disk-full": ["its disk is full", "Free some space there."],
+  "disk-full": ["it has too little free space", "Free some space there."],
   "writes-stuck": ["its writes wait for the disk", checkDisk],
   "reads-stuck": ["its reads wait for the disk", checkDisk],
   "applying-stuck": [

@@ -28,8 +28,8 @@ export const livenessMutants: readonly Mutant[] = [
     ...fitness,
     name: "hung-reads-are-no-trouble",
     why: "conditional appends wait for the leader's index, and nothing else is written",
-    find: '  if (readTicks > limit) return "reads-stuck";\n',
-    replace: "",
+    find: 'return "reads-stuck";',
+    replace: 'return "fit";',
   },
   {
     ...fitness,

@@ -54,17 +54,17 @@ describe("a follower is unfit", () => {
     expect(decodeMessage(encodeMessage(answer), answer)).toMatchObject({ fitness });
   });
 
-  test("if a write is older than a timeout, although earlier ones keep ending", () => {
+  test("only if no write ends for a timeout, however long each of them waits", () => {
     const core = new LoneCore();
     for (let index = 1; index <= 30; index += 1) {
-      core.append({
-        prevIndex: index - 1,
-        prevTerm: Math.sign(index - 1),
-        entries: commands(index, index),
-      });
+      const entries = commands(index, index);
+      core.append({ prevIndex: index - 1, prevTerm: Math.sign(index - 1), entries });
       core.step({ type: "persisted", token: Math.floor(index / 2) });
       core.tick();
     }
+    core.tick(9);
+    expect(fitnessOf(core)).toBe("fit");
+    core.tick();
     expect(fitnessOf(core)).toBe("writes-stuck");
   });
 
@@ -174,12 +174,44 @@ describe("a leader", () => {
     expect(sent(effects, "timeoutNow")).toMatchObject([{ to: "3" }]);
   });
 
-  test("whose disk hangs among slow followers lets one try after the limit for commits", () => {
-    const core = new LoneCore({ commitTicksMax: 100 }).lead();
+  test("may take two timeouts for a read", () => {
+    const fitnesses = [20, 21].map((readTicks) => {
+      const core = Object.assign(new LoneCore().lead(), { disk: { readTicks } });
+      core.tick();
+      return fitnessOf(core);
+    });
+    expect(fitnesses).toEqual(["fit", "reads-stuck"]);
+  });
+
+  test.each<[string, Record<string, Fitness>, string | undefined]>([
+    ["hung", { 2: "writes-stuck", 3: "writes-stuck" }, "disk-stalled"],
+    ["hung", { 2: "writes-stuck" }, "disk-stalled"],
+    ["hung", { 2: "fit" }, undefined],
+    ["full", { 2: "fit", 3: "reads-stuck" }, "disk-full"],
+    ["full", { 2: "reads-stuck" }, undefined],
+    ["unreadable", { 2: "fit", 3: "reads-stuck" }, undefined],
+  ])("that is %s beside %j leaves by itself with the cause %s", (trouble, followers, cause) => {
+    const core = new LoneCore().lead();
+    lead(core, 1, allFit);
+    core.disk = { isFull: trouble === "full", readTicks: trouble === "unreadable" ? 99 : 0 };
     core.propose(1);
-    const slow = { 2: "writes-stuck", 3: "writes-stuck" } as const;
-    expect(only(lead(core, 100, slow), "stateChanged")).toEqual([]);
-    expect(only(lead(core, 1, slow), "stateChanged")).toMatchObject([{ cause: "commits-slow" }]);
+    const effects = Array.from({ length: 35 }, () => {
+      if (trouble !== "hung") core.sync();
+      return lead(core, 1, followers);
+    });
+    expect(only(effects.flat(), "stateChanged")[0]?.cause).toBe(cause);
+  });
+
+  test("whose disk hangs leaves to followers that store the no-op, however slowly", () => {
+    const core = new LoneCore().lead();
+    let index = 1;
+    for (let tick = 1; tick <= 55; tick += 1) {
+      core.propose(1);
+      if (tick % 14 === 0) index = core.raft.status().lastIndex - 1;
+      for (const from of core.others) core.appendAnswer({ from, index, fitness: "writes-stuck" });
+      core.tick();
+    }
+    expect(core.raft.role).toBe("follower");
   });
 
   test.each<[string, LoneCore["disk"], Fitness]>([

@@ -26,7 +26,7 @@ test("a leader whose reads hang is replaced, and its status says why", async () 
   const leader = cluster.node("n1");
   delayReads(leader, 20_000);
   void keepReading(leader);
-  await cluster.advance(3000);
+  await cluster.advance(4000);
   expect(cluster.leader()?.name).toMatch(/n[23]/);
   const { members } = await client.cluster.status();
   expect(members.map(({ fitness }) => fitness)).toEqual(["reads-stuck", "fit", "fit"]);
@@ -40,7 +40,7 @@ test("a leader whose reads hang is replaced, and its status says why", async () 
   leader.crash();
 });
 
-test.each([700, 3000])("the leader stays if every disk takes %i ms for a read", async (ms) => {
+test.each([1400, 3000])("the leader stays if every disk takes %i ms for a read", async (ms) => {
   const cluster = await tunedCluster(3);
   const term = termOf(cluster);
   for (const node of cluster.nodes) delayReads(node, ms);
