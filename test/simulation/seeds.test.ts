@@ -61,6 +61,7 @@ const rareCases = {
   "keys share a hash through an election": runOf("bad-day", 3713833956),
   "a job's own timeout ends the lookup of its queue": runOf("careless", 252),
   "unwritten records take the room": runOf("liveness", 2033105510),
+  "a worker's node is cut off from a new leader": runOf("liveness", 3135),
   "a request to declare a schedule arrives late": runOf("schedules", 1331181201),
   "appends wait for a lookup while their client deletes the log": runOf("pipelines", 791951095),
 };

@@ -28,6 +28,8 @@ const balancedIdleMs = 3000;
 const hangingIdleMs = 500;
 /** A server that has answered a call this recently gets the next one without a question first. */
 const recentMs = 1000;
+/** Longer than it takes to ask the nodes who leads. */
+const silentRelayMs = 1000;
 
 export class GrpcTransport implements Transport {
   readonly #reads: LogReads;
@@ -73,6 +75,9 @@ export class GrpcTransport implements Transport {
         if (error === undefined) servers.succeeded(address);
         else if (error.leader !== undefined) servers.learnLeader(error.leader);
         else if (isUnanswered(error)) servers.failed(address, error);
+        // A node that may be cut off from the leader mustn't get the next try too.
+        else if (error.code === "outcome-unknown" && (servers.leader ?? address) !== address)
+          servers.passOver(address, silentRelayMs);
       },
       pauseMs: (attempt) => (attempt === 0 ? 0 : backoffMs(random, attempt, backoff)),
     };
