@@ -65,7 +65,8 @@ function keysOf({ key, keyPrefix }: KeyOptions, last?: number): KeyMatch | undef
 /** @throws ProglogError `invalid-request` */
 export function checkKey(key: unknown): string {
   if (isText(key)) return key;
-  throw invalid("A key must be a string without unpaired surrogates.");
+  if (typeof key === "string") throw invalid("A key can't contain unpaired surrogates.");
+  throw invalid(`A key must be a string, not ${key === null ? "null" : typeof key}.`);
 }
 
 const uniques = new WeakMap<object, Unique>();
