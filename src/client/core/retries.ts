@@ -36,6 +36,8 @@ export interface Route {
   note(server: string, error: ProglogError | undefined): void;
   /** How long to pause after a failed try: 0 for no pause, and Infinity to give up. */
   pauseMs(attempt: number): number;
+  /** True if these are all servers, including those that the route avoids for now. */
+  areAll?(servers: readonly string[]): boolean;
   /** True: a change is sent again after every retryable refusal, not only after the usual ones. */
   readonly isPatient?: boolean;
   /** Replaces the usual rule for errors: throws the error, unless a later try may succeed. */

@@ -14,7 +14,7 @@ export function isServerFault(error: ProglogError | undefined): boolean {
   return error !== undefined && faults.has(error.code);
 }
 
-/** @param route Tries each server once before it tries any of them again. */
+/** @param route May try a server again while it avoids another one, which could serve the read. */
 export function pastFaults(route: Route): Route {
   /** The faults since the last other failure, by server. */
   const round = new Map<string, ProglogError>();
@@ -22,7 +22,7 @@ export function pastFaults(route: Route): Route {
   return {
     ...route,
     note(server, error) {
-      isRoundOver = round.has(server);
+      isRoundOver = round.has(server) && route.areAll?.([...round.keys()]) !== false;
       if (error !== undefined && isServerFault(error)) round.set(server, error);
       else round.clear();
       route.note(server, error);

@@ -121,6 +121,11 @@ export class HttpServers {
     return this.readTimes.firstUnlessSlow(this.#allUntried(failed)) ?? this.current;
   }
 
+  /** True if no server of the cluster is left to try, not even one that is avoided. */
+  haveAllFailed(tried: readonly string[]): boolean {
+    return this.#ours(this.#urls).every((server) => tried.includes(server));
+  }
+
   #allUntried(failed: Set<string>): readonly string[] {
     const { current } = this;
     const nowMs = this.#clock.now();

@@ -44,6 +44,7 @@ export class FetchTransport implements Transport {
     const route = this.#readRoute(failed);
     return {
       ...route,
+      areAll: (tried) => this.#parts.servers.haveAllFailed(tried),
       note: (server, error) => {
         if (isServerFault(error)) this.#parts.servers.failed(server, failed);
         else route.note(server, error);

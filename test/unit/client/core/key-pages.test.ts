@@ -2,6 +2,7 @@
 import { expect, onTestFinished, test, vi } from "vitest";
 
 import { ProglogError } from "../../../../src/common/errors.js";
+import { ReplicatedLogs } from "../../../../src/service/logs/replicated-logs.js";
 import { ReplicatedLog } from "../../../../src/service/records/replicated-log.js";
 import { TestCluster } from "../../../../src/testing/index.js";
 import { openDesk, shown, watch } from "../fetch/http-desk.js";
@@ -84,6 +85,37 @@ test.each([
   const listing = watch(client.listKeys());
   for (const refusal of codes) await (await next(200)).refuse(refusal);
   expect((listing.error as ProglogError | undefined)?.code).toBe(code);
+});
+
+test("waits for the only server with the call, which is avoided after a silence", async () => {
+  const { client, clock, requests } = openDesk();
+  const listing = watch(client.listKeys({ timeoutMs: 30_000 }));
+  const isAtA = ({ line }: { line: string }): boolean => line.startsWith("a ");
+  // Server a leaves its first request, and the questions whether it's alive, without an answer.
+  for (let step = 0; step < 100 && !listing.isDone; step += 1) {
+    await clock.advance(100);
+    for (const asked of requests.slice(1))
+      await (isAtA(asked) ? asked.answer({ messages: [], next: null }) : asked.refuse("not-found"));
+  }
+  expect(requests.filter((asked) => !isAtA(asked)).length).toBeGreaterThan(1);
+  expect(listing).toEqual({ isDone: true, value: { records: [], next: null } });
+});
+
+test("in a TestCluster, a page waits for the one node that can read it", async () => {
+  const cluster = await TestCluster.start();
+  onTestFinished(async () => cluster.close());
+  const log = cluster.client().log("users", { create: { keys: true } });
+  await log.produce("v", { key: "ann" });
+  const listKeys = vi.spyOn(ReplicatedLog.prototype, "listKeys");
+  const { contexts: nodes } = vi.spyOn(ReplicatedLogs.prototype, "records").mock;
+  onTestFinished(() => void vi.restoreAllMocks());
+  let refusals = 0;
+  listKeys.mockImplementation(async () => {
+    if (nodes.at(-1) !== nodes[0]) throw new ProglogError("data-damaged", "The record is damaged.");
+    if ((refusals += 1) <= 5) throw new ProglogError("unavailable", "The index isn't ready.");
+    return Promise.resolve({ records: [], next: null });
+  });
+  expect(await log.listKeys()).toEqual({ records: [], next: null });
 });
 
 test("in a TestCluster, a page comes from the one node that can read it", async () => {
