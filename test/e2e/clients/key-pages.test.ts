@@ -131,6 +131,12 @@ test.each(["HTTP", "gateway"])("%s: a token with keys gets only its own pages", 
   expect(cluster.output).toContainEqual(expect.objectContaining(refusal));
 });
 
+test("a page has its first record even if the JSON of that alone is over 4 MiB", async () => {
+  const name = await logWith(["b"]);
+  await cluster.admin.log(name).produce("\u0001".repeat(750_000), { key: "a" });
+  expect(await keysOf(open("HTTP").client.log(name).listKeys())).toEqual([["a"], "a"]);
+});
+
 test("the routes take the clients' options, and refuse wrong ones", async () => {
   const path = `/logs/${await logWith(["a", "b", "a"])}`;
   const get = async (rest: string): Promise<unknown> =>

@@ -47,6 +47,31 @@ test("asks again after an empty page, with a new timeout for each request", asyn
   expect(listing.value).toMatchObject({ records: [{ offset: 3 }], next: "ax" });
 });
 
+test("a history goes on from an empty page's next, not from its own before", async () => {
+  const { client, next } = openDesk();
+  watch(client.stream("a").history({ before: 50 }));
+  await (await next()).answer({ messages: [], next: 9 });
+  expect((await next()).query).toMatchObject({ before: "9" });
+});
+
+test("a listing warns that a topic has other partitions", async () => {
+  const onWarning = vi.fn();
+  const { client, next } = openDesk({ onWarning });
+  watch(client.log("clicks").listKeys());
+  const headers = { "x-proglog-log": "1", "x-proglog-partitions": "3" };
+  await (await next()).respond(Response.json({}, { headers }));
+  expect(onWarning.mock.calls).toEqual([[expect.stringContaining("only partition 0")]]);
+});
+
+test("a typed history skips the copy of an erasure's tombstone", async () => {
+  const { client, next } = openDesk();
+  const reading = watch(client.log("default", { json: true }).stream("a").history());
+  const copy = { ...shown(2), key: "a", message: "", headers: { "proglog-erased": "true" } };
+  const messages = [copy, { ...shown(1), key: "a", message: 7 }];
+  await (await next()).answer({ messages, next: null });
+  expect(reading.value).toMatchObject({ records: [{ offset: 1, data: 7 }], next: null });
+});
+
 test("a signal ends a run of empty pages", async () => {
   const { client, next } = openDesk();
   const stop = new AbortController();
@@ -112,10 +137,10 @@ test("in a TestCluster, a page waits for the one node that can read it", async (
   let refusals = 0;
   listKeys.mockImplementation(async () => {
     if (nodes.at(-1) !== nodes[0]) throw new ProglogError("data-damaged", "The record is damaged.");
-    if ((refusals += 1) <= 5) throw new ProglogError("unavailable", "The index isn't ready.");
+    if ((refusals += 1) <= 30) throw new ProglogError("unavailable", "The index isn't ready.");
     return Promise.resolve({ records: [], next: null });
   });
-  expect(await log.listKeys()).toEqual({ records: [], next: null });
+  expect(await log.listKeys({ timeoutMs: 300_000 })).toEqual({ records: [], next: null });
 });
 
 test("in a TestCluster, a page comes from the one node that can read it", async () => {
