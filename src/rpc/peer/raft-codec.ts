@@ -240,7 +240,7 @@ function messageOf(
   frames: Buffer,
   head: Ends & { readonly term: number },
 ): Message {
-  const [a = 0, b = 0, c = 0, d = 0, e = 0, f = 0, g = 0] = values;
+  const [a = 0, b = 0, c = 0, d = 0, e = 0, f = 0] = values;
   const { from, to, term } = head;
   switch (type) {
     case "voteRequest":
@@ -282,22 +282,8 @@ function messageOf(
       };
       return f === 0 ? request : { ...request, isFailing: true };
     }
-    case "appendResponse": {
-      const answer: Writable<AppendEntriesResponse> = {
-        from,
-        to,
-        term,
-        type,
-        rejected: a !== 0,
-        index: b,
-        round: e,
-        conflictTerm: c,
-        conflictIndex: d,
-      };
-      if (f > 0) answer.spareBytes = f - 1;
-      if (g > 0) answer.fitness = fitnesses[g - 1] ?? "unfit";
-      return answer;
-    }
+    case "appendResponse":
+      return appendResponseOf(values, head);
     case "snapshotOffer":
       return { from, to, term, type, index: a, snapshotTerm: b, round: c };
     case "snapshotResponse":
@@ -311,6 +297,28 @@ function messageOf(
     default:
       return assertNever(type, "message type");
   }
+}
+
+function appendResponseOf(
+  values: readonly number[],
+  { from, to, term }: Ends & { readonly term: number },
+): AppendEntriesResponse {
+  const [rejected = 0, index = 0, conflictTerm = 0, conflictIndex = 0, round = 0] = values;
+  const [, , , , , room = 0, fitness = 0] = values;
+  const answer: Writable<AppendEntriesResponse> = {
+    from,
+    to,
+    term,
+    type: "appendResponse",
+    rejected: rejected !== 0,
+    index,
+    round,
+    conflictTerm,
+    conflictIndex,
+  };
+  if (room > 0) answer.spareBytes = room - 1;
+  if (fitness > 0) answer.fitness = fitnesses[fitness - 1] ?? "unfit";
+  return answer;
 }
 
 /**

@@ -176,12 +176,12 @@ function playOverGrpc(): void {
     if (name === "checkJobOptions") return { hasEvents: level >= 7 };
     if (name !== "takeTicket") return answer;
     return Object.assign({}, answer, { level: level >= 9 ? level : undefined });
-  } as typeof call);
+  });
 }
 
 /** An older HTTP server refuses both the newer routes and the newer fields. */
 const olderFetch: typeof fetch = async (input, init) => {
-  const { origin, pathname } = new URL(input as string);
+  const { origin, pathname } = new URL(input);
   if (played === undefined || /^\/(livez|readyz)/.test(pathname)) return fetch(input, init);
   const { level, now } = played;
   const name = pathname === "/ticket" ? "takeTicket" : now.name;

@@ -48,7 +48,7 @@ test("orders are listed by id, a page at a time, with their newest status", asyn
     { id: "a", status: "placed" },
     { id: "b", status: "paid" },
   ]);
-  const second = await shop.list({ limit: 2, after: first.next! });
+  const second = await shop.list({ limit: 2, after: first.next ?? "" });
   expect(second).toEqual({ orders: [{ id: "c", status: "placed" }], next: null });
 });
 
@@ -57,7 +57,7 @@ test("an order's history starts with its newest event", async () => {
   await shop.pay("a");
   const first = await shop.history("a", { limit: 1 });
   expect(first.events).toEqual([{ type: "paid", at: expect.any(Date) }]);
-  const second = await shop.history("a", { limit: 1, before: first.next! });
+  const second = await shop.history("a", { limit: 1, before: first.next ?? 0 });
   expect(second).toMatchObject({ events: [{ type: "placed", order }], next: null });
 });
 
