@@ -139,7 +139,7 @@ test("a follower without room for a rewrite isn't ready, and isn't said to catch
   await remove("k1");
   await cluster.advance(8000);
   const { findings } = await run(core().cluster.explain());
-  expect(findings.map(({ code }) => code)).toEqual(["member-stuck", "disk-low"]);
+  expect(findings.map(({ code }) => code)).toEqual(["member-stuck", "member-unfit", "disk-low"]);
   expect(coreOf(node).cluster.readiness().checks.at(-1)).toMatchObject({
     ok: false,
     detail: "its disk is full",
