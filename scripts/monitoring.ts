@@ -271,10 +271,10 @@ const rows: Readonly<Record<string, readonly Panel[]>> = {
       lines: { "{{member}}": `max by (member) (proglog_member_round_trip_seconds{${cluster}})` },
     },
     {
-      title: "Not fit to lead",
+      title: "Nodes that aren't fit to lead",
       description: "A fit majority replaces such a leader.",
       unit: "short",
-      lines: { "{{instance}}: {{reason}}": `proglog_raft_is_unfit{${cluster}} > 0` },
+      lines: { "{{reason}}": `sum by (reason) (proglog_raft_is_unfit{${cluster}})` },
     },
     {
       title: "Elections and lost leaderships",
