@@ -47,7 +47,8 @@ async function deadLinks(site: string): Promise<string[]> {
   const targets = new Set<string>();
   const links = new Set<string>();
   for (const place of collectPages().keys()) {
-    const address = new URL(place.replace(/index\.md$/, "").replace(/\.md$/, ".html"), site).href;
+    const path = place.replace(/\/index\.md$/, "/").replace(/\.md$/, ".html");
+    const address = new URL(path, site).href;
     if (!place.endsWith(".md")) continue;
     const html = await (await fetch(address)).text();
     expect(html, place).toContain("<h1");
