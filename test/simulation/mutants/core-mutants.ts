@@ -311,14 +311,6 @@ export const coreMutants: readonly Mutant[] = [
     replace: "return hasQuorum",
   },
   {
-    name: "read-commits-another-terms-entry",
-    rule: "R-Q6",
-    why: "a follower applies an entry that the leader is about to replace",
-    file: "src/raft/read-index.ts",
-    find: "if (state.log.termAt(index) === response.term) commitTo",
-    replace: "if (index <= state.log.lastIndex) commitTo",
-  },
-  {
     name: "transfer-never-ends",
     rule: "R-T1",
     why: "a target that doesn't take over stops all writes permanently",

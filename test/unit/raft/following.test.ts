@@ -201,3 +201,15 @@ describe("forwarded reads", () => {
     ]);
   });
 });
+
+test.each([
+  [1, 0],
+  [2, 2],
+])("an answer to a read commits an entry of term %i up to %i (rule R-Q6)", (term, committed) => {
+  const core = new LoneCore();
+  core.append({ term, entries: commands(1, 2, term) });
+  core.append({ term: 2 });
+  core.step({ type: "read", readId: 1 });
+  core.receive({ type: "readIndexResponse", ...core.head, readId: 1, index: 2, rejected: false });
+  expect(core.raft.commitIndex).toBe(committed);
+});
