@@ -27,7 +27,7 @@ export const keysCommand: ProglogCommand = {
   summary: "List the keys of a log",
   examples: [
     ["proglog keys --log users", "all keys that aren't deleted"],
-    ["proglog keys --log users --key-prefix a --limit 20", "the first 20 with this prefix"],
+    ["proglog keys --log users --key-prefix a", "only keys with this prefix"],
     ["proglog keys --log users --after ada", "continue after this key"],
     ["proglog keys --log users --json", "the newest record of each key"],
   ],
