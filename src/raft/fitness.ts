@@ -61,7 +61,9 @@ function symptomOf(state: RaftState, readTicks: number): Fitness {
 export function tickFitness(state: RaftState, readTicks: number): void {
   const { tickCount: tick, options, applyWaits, appliedIndex, commitIndex } = state;
   while ((applyWaits[0]?.index ?? Infinity) <= appliedIndex) applyWaits.shift();
-  if (commitIndex > (applyWaits.at(-1)?.index ?? appliedIndex))
+  // Applying may be stuck for days. Waits beyond the longest allowed lag would change nothing.
+  const hasRoom = applyWaits.length <= 2 * timeouts.leaderLag * options.electionTicks;
+  if (hasRoom && commitIndex > (applyWaits.at(-1)?.index ?? appliedIndex))
     applyWaits.push({ index: commitIndex, tick });
   const symptom = symptomOf(state, readTicks);
   if (symptom !== "fit") state.symptomTick = tick;

@@ -79,6 +79,22 @@ describe("a follower is unfit", () => {
     expect(seen.indexOf("applying-stuck")).toBe(11);
   });
 
+  test("while its applying is stuck for long, and fit again once it has caught up", () => {
+    const core = Object.assign(new LoneCore(), { applies: false });
+    core.append({ entries: commands(1, 200) });
+    core.sync();
+    for (let commitIndex = 1; commitIndex <= 200; commitIndex += 1) {
+      core.append({ prevIndex: 200, prevTerm: 1, commitIndex });
+      core.tick();
+    }
+    core.step({ type: "applied", index: 150 });
+    follow(core, 40, false);
+    expect(fitnessOf(core)).toBe("applying-stuck");
+    core.applies = true;
+    follow(core, 22, false);
+    expect(fitnessOf(core)).toBe("fit");
+  });
+
   test("for two timeouts after its trouble", () => {
     const core = Object.assign(new LoneCore(), { disk: { isFull: true } });
     follow(core, 1, false);
