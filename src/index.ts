@@ -238,13 +238,20 @@ class NodeWithClient implements EmbeddedNode {
 }
 
 /**
- * Starts a node. Resolves when the node answers requests, which may be before it has a leader.
- * The only voter of a cluster first applies its log, so it knows all that it has acknowledged.
+ * Starts a node. Resolves when the node answers requests, which may be before it has a leader. If
+ * the node is the cluster's only voter, it first replays its log, so all acknowledged writes are
+ * visible.
  *
  * @param given The options to set; docs/reference/options.md lists them with their defaults.
  * @param logger Receives the node's log events. By default, nothing is logged.
  * @throws UsageError if an option is wrong, StartError if the node can't start. The message says
  *   what to do.
+ * @example
+ * ```js
+ * const node = await startNode({ dataDir: "./data" });
+ * await node.client.produce("hello");
+ * await node.close();
+ * ```
  */
 export async function startNode(
   given: Partial<NodeOptions> = {},

@@ -88,11 +88,11 @@ const backoff = { baseMs: 25, maxMs: 1000 };
 const closeMsMax = 1500;
 
 /**
- * Appends and reads records. Finds the leader by itself, and the new leader after an election. Any
- * number of calls can use one client at the same time.
+ * Appends and reads records. The client finds the leader automatically, including after an
+ * election, and is safe for concurrent use.
  *
- * The client's methods for records use the default log. `log(name)` returns an object with the same
- * methods for another log. See docs/guide/client.md.
+ * The client's own methods, such as `produce`, use the default log. `log(name)` returns an object
+ * with the same methods for another log. See docs/guide/client.md.
  */
 export class Client extends ClientLog implements AsyncDisposable {
   /** Shows and changes the members and the leader of the cluster. */
@@ -106,9 +106,9 @@ export class Client extends ClientLog implements AsyncDisposable {
   #closed: Promise<void> | undefined;
 
   /**
-   * Makes a client, which connects on first use.
+   * Creates a client, which connects on first use.
    *
-   * @throws ProglogError `invalid-request` for a wrong or unknown option.
+   * @throws ProglogError `invalid-request` for an invalid or unknown option.
    */
   constructor(options: ClientOptions);
   constructor(options: ClientOptions, parts?: ClientParts) {
@@ -144,9 +144,15 @@ export class Client extends ClientLog implements AsyncDisposable {
   }
 
   /**
-   * Makes a client and waits until a node has answered.
+   * Creates a client and waits until a node has answered.
    *
    * @throws ProglogError `unavailable` if no node answers within `readTimeoutMs`.
+   * @example
+   * ```js
+   * const client = await Client.connect({ servers: ["127.0.0.1:8400"] });
+   * await client.produce("hello");
+   * await client.close();
+   * ```
    */
   static async connect(
     options: ClientOptions & { readonly signal?: AbortSignal | undefined },
@@ -163,16 +169,23 @@ export class Client extends ClientLog implements AsyncDisposable {
   }
 
   /**
-   * Returns the log with this name. It has the same methods for records as the client.
+   * Returns the log with this name. It has the same methods for appending and reading as the
+   * client.
    *
-   * With `schema` or `json`, it returns a view of the log whose appends take values of a type and
-   * store JSON, and whose records have `data`.
+   * With `schema` or `json`, it returns a typed log, which stores values as JSON and returns them
+   * in each record's `data`.
    *
-   * The log is looked up on first use. If it is deleted, all calls on the returned object fail
-   * with `unknown-log`, even if a new log gets the name. For the new log, call `log(name)` again.
-   * A log needs no closing: the client releases those that the program no longer uses.
+   * The log is looked up on first use. If it is deleted, all calls on the returned object fail with
+   * `unknown-log`, even if a new log gets the name. For the new log, call `log(name)` again. You
+   * don't need to close a log; the client releases unused ones.
    *
-   * @throws ProglogError `invalid-request` for a wrong or unknown option.
+   * @throws ProglogError `invalid-request` for an invalid or unknown option.
+   * @example
+   * ```js
+   * const users = client.log("users", { json: true, create: true });
+   * const { offset } = await users.produce({ name: "Ada" });
+   * console.log((await users.read(offset)).data.name); // Ada
+   * ```
    */
   log<Input, Output>(name: string, options: SchemaOptions<Input, Output>): TypedLog<Input, Output>;
   log<Data = unknown>(name: string, options: JsonOptions): TypedLog<Data>;
@@ -182,11 +195,19 @@ export class Client extends ClientLog implements AsyncDisposable {
   }
 
   /**
-   * Appends to several logs in one commit, exactly once: either all parts, or none. Calls that
-   * aren't awaited have no order, except through `after`.
+   * Appends to several logs in one commit, exactly once: either all parts, or none. Concurrent
+   * calls may be applied in any order, unless `after` orders them.
    *
    * @throws ProglogError as `produceBatch` does, with the fields `part` and `log` if one part has
    *   caused it; `unsafe-change` while a server runs an older release.
+   * @example
+   * ```js
+   * const audit = client.log("audit", { create: true });
+   * await client.produceAtomic([
+   *   { log, records: [{ key: "order-7", value: "paid" }] },
+   *   { log: audit, records: ["order-7 was paid"] },
+   * ]);
+   * ```
    */
   produceAtomic<const Targets extends readonly BatchLog[]>(
     parts: AtomicParts<Targets>,
@@ -200,9 +221,17 @@ export class Client extends ClientLog implements AsyncDisposable {
    * none. Transactions are strictly serializable. See docs/guide/transactions.md.
    *
    * @param fn Runs again if a key that it has read changes, so it must have no side effects.
-   * @returns What `fn` has returned.
+   * @returns The return value of `fn`.
    * @throws what `fn` throws; ProglogError `key-changed` if conflicts last until `timeoutMs`; the
    *   errors of `produceAtomic`.
+   * @example
+   * ```js
+   * const counters = client.log("counters", { json: true, create: { keys: true } });
+   * await client.transaction(async (tx) => {
+   *   const last = await tx.last(counters, "visits");
+   *   tx.produce(counters, (last?.data ?? 0) + 1, { key: "visits" });
+   * });
+   * ```
    */
   transaction<Value>(
     fn: (tx: Transaction) => Value | PromiseLike<Value>,
@@ -214,7 +243,7 @@ export class Client extends ClientLog implements AsyncDisposable {
   /**
    * Lists the logs, sorted by name, including the default log.
    *
-   * @throws ProglogError `unavailable` if no node answers in time; the signal's reason.
+   * @throws ProglogError `unavailable` if no node answers in time; the signal's reason if aborted.
    */
   async logs(options: ListLogsOptions = {}): Promise<LogDescription[]> {
     return this.#logs.list(options);
@@ -234,20 +263,30 @@ export class Client extends ClientLog implements AsyncDisposable {
    * Creates a log. If the log already exists, changes the settings that are given in the options.
    *
    * @throws ProglogError `invalid-request`, `too-many-logs`, `unsafe-change` if a member doesn't
-   *   support named logs, `outcome-unknown`, or the last error if no try succeeds within
-   *   `timeoutMs`; the signal's reason.
+   *   support named logs, `outcome-unknown`, or the last error if no attempt succeeds within
+   *   `timeoutMs`; the signal's reason if aborted.
+   * @example
+   * ```js
+   * await client.createLog("payments", { keys: true, retentionMs: 7 * 86_400_000 });
+   * ```
    */
   async createLog(name: string, options: CreateLogOptions = {}): Promise<LogDescription> {
     return this.#logs.create(name, options);
   }
 
   /**
-   * Creates the described logs, queues and schedules, and changes the fields that differ. Only
-   * with `prune` does it delete queues and schedules. See docs/guide/settings-as-code.md.
+   * Creates the described logs, queues and schedules, and changes the fields that differ. It
+   * deletes queues and schedules only with `prune`. See docs/guide/settings-as-code.md.
    *
    * @returns The changes. If nothing differs, the list is empty.
-   * @throws ProglogError `invalid-request` with the place of a mistake, or `unsafe-change` for a
-   *   change that needs `force`, before it changes anything; the errors of `createLog`.
+   * @throws ProglogError `invalid-request` with the path of an invalid field, or `unsafe-change` if
+   *   a change needs `force` (in both cases, nothing is changed); the errors of `createLog`.
+   * @example
+   * ```js
+   * await client.apply({
+   *   logs: { emails: { retentionMs: "7d", queues: { senders: { attempts: 3 } } } },
+   * });
+   * ```
    */
   async apply(spec: ClusterSpec, options: ApplyOptions = {}): Promise<SpecChange[]> {
     return applySpec(this.#calls, spec, options, this.#logs.beginChange());
@@ -264,7 +303,7 @@ export class Client extends ClientLog implements AsyncDisposable {
   }
 
   /**
-   * Resolves when every append so far has succeeded or failed, in all logs and of all producers.
+   * Resolves when every append so far has succeeded or failed, across all logs and producers.
    * Doesn't reject if one fails.
    */
   override async flush(): Promise<void> {
@@ -275,7 +314,7 @@ export class Client extends ClientLog implements AsyncDisposable {
   /**
    * Asks a node for the members and the leader.
    *
-   * @throws ProglogError `unavailable` if no node answers in time; the signal's reason.
+   * @throws ProglogError `unavailable` if no node answers in time; the signal's reason if aborted.
    */
   async status(options: CallOptions = {}): Promise<ClientStatus> {
     const { servers } = this.#shared.reads.parts;
@@ -286,8 +325,8 @@ export class Client extends ClientLog implements AsyncDisposable {
   }
 
   /**
-   * Closes all connections within two seconds, whatever state the nodes are in. Appends without an
-   * answer are rejected, so first await your appends or `flush()`.
+   * Closes all connections within two seconds, whatever state the nodes are in. Pending appends are
+   * rejected, so first await your appends or `flush()`.
    */
   async close(): Promise<void> {
     this.#closed ??= this.#close();

@@ -152,17 +152,17 @@ export interface HttpClientOptions {
   /** Base URLs of nodes or gateways, such as `http://127.0.0.1:5000`, tried in this order. */
   readonly servers: readonly string[];
   /**
-   * Token that this program shows, if the nodes have an access file. A function is asked for one at
-   * the first call, and again whenever a server has refused the last one.
+   * The token to authenticate with, if the nodes have an access file. If it's a function, it is
+   * called before the first request, and again whenever a server rejects the token.
    */
   readonly token?: string | (() => string | Promise<string>) | undefined;
   /** How long an append may take, retries included, in milliseconds; default 30 000. */
   readonly deliveryTimeoutMs?: number;
-  /** How long a read is tried, in milliseconds; default 10 000. */
+  /** Timeout for a read, including retries, in milliseconds; default 10 000. */
   readonly readTimeoutMs?: number;
   /**
    * Maximum number of appends that wait to be sent, in all logs together; default 10 000. Further
-   * appends throw `overloaded`. Logs with few waiting appends may use an eighth more.
+   * appends throw `overloaded`. Logs with few waiting appends may exceed the limit by an eighth.
    */
   readonly appendsWaitingMax?: number;
   /** Your own `fetch`, for extra headers or certificates. Default: the platform's. */
@@ -174,8 +174,8 @@ export interface HttpClientOptions {
    */
   readonly traceparent?: TraceOption | undefined;
   /**
-   * Hears of a likely mistake, such as a loop that reads only the first partition of a Kafka topic.
-   * Default: `console.warn`.
+   * Called with a warning about a likely mistake, such as a consumer that reads only the first
+   * partition of a Kafka topic. Default: `console.warn`.
    */
   readonly onWarning?: ((message: string) => void) | undefined;
   /** Replaces the platform's clock, for tests and simulators. */
@@ -206,6 +206,14 @@ const clientNames = [
 /**
  * Appends and reads records over HTTP, in browsers, workers and edge runtimes. Calls on the client
  * itself use the default log. See docs/guide/client-http.md.
+ *
+ * @example
+ * ```js
+ * const client = new HttpClient({ servers: ["http://127.0.0.1:5000"] });
+ * const { offset } = await client.produce("hello");
+ * console.log((await client.read(offset)).text()); // hello
+ * await client.close();
+ * ```
  */
 export class HttpClient extends HttpLog {
   /** Shows and changes the members and the leader of the cluster. */
@@ -218,7 +226,7 @@ export class HttpClient extends HttpLog {
   readonly #pending: HttpLogParts["pending"];
   readonly #logs: Logs<HttpKinds, HttpLog>;
 
-  /** @throws ProglogError `invalid-request` for a wrong or unknown option. */
+  /** @throws ProglogError `invalid-request` for an invalid or unknown option. */
   constructor(options: HttpClientOptions) {
     refuseUnknownOptions(options, clientNames);
     const urls = urlsOf(options.servers, options.fetch !== undefined);
@@ -270,16 +278,17 @@ export class HttpClient extends HttpLog {
   }
 
   /**
-   * Returns the log with this name. It has the same methods for records as the client.
+   * Returns the log with this name. It has the same methods for appending and reading as the
+   * client.
    *
-   * With `schema` or `json`, it returns a view of the log whose appends take values of a type and
-   * store JSON, and whose records have `data`.
+   * With `schema` or `json`, it returns a typed log, which stores values as JSON and returns them
+   * in each record's `data`.
    *
-   * The log is looked up on first use. If it is deleted, all calls on the returned object fail
-   * with `unknown-log`, even if a new log gets the name. For the new log, call `log(name)` again.
-   * A log needs no closing: the client releases those that the program no longer uses.
+   * The log is looked up on first use. If it is deleted, all calls on the returned object fail with
+   * `unknown-log`, even if a new log gets the name. For the new log, call `log(name)` again. You
+   * don't need to close a log; the client releases unused ones.
    *
-   * @throws ProglogError `invalid-request` for a wrong or unknown option.
+   * @throws ProglogError `invalid-request` for an invalid or unknown option.
    */
   log<Input, Output>(
     name: string,
@@ -292,8 +301,8 @@ export class HttpClient extends HttpLog {
   }
 
   /**
-   * Appends to several logs in one commit, exactly once: either all parts, or none. Calls that
-   * aren't awaited have no order, except through `after`.
+   * Appends to several logs in one commit, exactly once: either all parts, or none. Concurrent
+   * calls may be applied in any order, unless `after` orders them.
    *
    * @throws ProglogError as `produceBatch` does, with the fields `part` and `log` if one part has
    *   caused it; `unsafe-change` while a server runs an older release.
@@ -310,7 +319,7 @@ export class HttpClient extends HttpLog {
    * none. Transactions are strictly serializable. See docs/guide/transactions.md.
    *
    * @param fn Runs again if a key that it has read changes, so it must have no side effects.
-   * @returns What `fn` has returned.
+   * @returns The return value of `fn`.
    * @throws what `fn` throws; ProglogError `key-changed` if conflicts last until `timeoutMs`; the
    *   errors of `produceAtomic`.
    */
@@ -324,7 +333,7 @@ export class HttpClient extends HttpLog {
   /**
    * Lists the logs, sorted by name, including the default log.
    *
-   * @throws ProglogError `unavailable` if no node answers in time; the signal's reason.
+   * @throws ProglogError `unavailable` if no node answers in time; the signal's reason if aborted.
    */
   async logs(options: ListLogsOptions = {}): Promise<LogDescription[]> {
     return this.#logs.list(options);
@@ -344,20 +353,20 @@ export class HttpClient extends HttpLog {
    * Creates a log. If the log already exists, changes the settings that are given in the options.
    *
    * @throws ProglogError `invalid-request`, `too-many-logs`, `unsafe-change` if a member doesn't
-   *   support named logs, `outcome-unknown`, or the last error if no try succeeds within
-   *   `timeoutMs`; the signal's reason.
+   *   support named logs, `outcome-unknown`, or the last error if no attempt succeeds within
+   *   `timeoutMs`; the signal's reason if aborted.
    */
   async createLog(name: string, options: CreateLogOptions = {}): Promise<LogDescription> {
     return this.#logs.create(name, options);
   }
 
   /**
-   * Creates the described logs, queues and schedules, and changes the fields that differ. Only
-   * with `prune` does it delete queues and schedules. See docs/guide/settings-as-code.md.
+   * Creates the described logs, queues and schedules, and changes the fields that differ. It
+   * deletes queues and schedules only with `prune`. See docs/guide/settings-as-code.md.
    *
    * @returns The changes. If nothing differs, the list is empty.
-   * @throws ProglogError `invalid-request` with the place of a mistake, or `unsafe-change` for a
-   *   change that needs `force`, before it changes anything; the errors of `createLog`.
+   * @throws ProglogError `invalid-request` with the path of an invalid field, or `unsafe-change` if
+   *   a change needs `force` (in both cases, nothing is changed); the errors of `createLog`.
    */
   async apply(spec: ClusterSpec, options: ApplyOptions = {}): Promise<SpecChange[]> {
     return applySpec(this.#calls, spec, options, this.#logs.beginChange());
@@ -384,7 +393,8 @@ export class HttpClient extends HttpLog {
   /**
    * Returns what `GET /cluster` shows, and the members as `Client.status()` lists them.
    *
-   * @throws ProglogError `unavailable` if no server answers in time; the signal's reason.
+   * @throws ProglogError `unavailable` if no server answers in time; the signal's reason if
+   *   aborted.
    */
   async status(options: CallOptions = {}): Promise<HttpClientStatus> {
     const status = await this.cluster.status(options);
@@ -396,8 +406,8 @@ export class HttpClient extends HttpLog {
   }
 
   /**
-   * Ends all calls and loops at once, in all logs. Appends without an answer are rejected. Resolves
-   * within half a second, when the workers have given their jobs back, and never rejects.
+   * Stops all calls and consumers immediately, in all logs. Pending appends are rejected. Resolves
+   * within half a second, once the workers have released their jobs, and never rejects.
    */
   async close(): Promise<void> {
     this.#calls.close();

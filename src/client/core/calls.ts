@@ -33,9 +33,9 @@ import { withTicket } from "./tickets.js";
 
 /** Options of a call that appends no records. */
 export interface CallOptions {
-  /** Ends the call, which throws the signal's reason. */
+  /** Aborts the call, which throws the signal's reason. */
   readonly signal?: AbortSignal | undefined;
-  /** How long the client tries, in milliseconds; default `readTimeoutMs` of the client. */
+  /** Timeout, including retries, in milliseconds; default `readTimeoutMs` of the client. */
   readonly timeoutMs?: number | undefined;
 }
 

@@ -43,7 +43,12 @@ export class ClusterAdmin {
    * Returns what `GET /cluster` shows: the members, the leader, offsets, and whether there is a
    * quorum. Without a leader, it returns what one node knows.
    *
-   * @throws ProglogError `unavailable` if no node answers in time; the signal's reason.
+   * @throws ProglogError `unavailable` if no node answers in time; the signal's reason if aborted.
+   * @example
+   * ```js
+   * const { members } = await client.cluster.status();
+   * for (const { name, role } of members) console.log(name, role);
+   * ```
    */
   async status(options: CallOptions = {}): Promise<ClusterStatus> {
     return this.#calls.run(options, anyOf(options), async (one) =>
@@ -55,7 +60,7 @@ export class ClusterAdmin {
    * Returns what `GET /cluster/explain` shows: what is wrong in the cluster, and what to do. The
    * node that gets the call asks the other members to find this out.
    *
-   * @throws ProglogError `unavailable` if no node answers in time; the signal's reason.
+   * @throws ProglogError `unavailable` if no node answers in time; the signal's reason if aborted.
    */
   async explain(options: CallOptions = {}): Promise<Explanation> {
     return this.#calls.run(options, anyOf(options), async (one) =>
@@ -67,12 +72,12 @@ export class ClusterAdmin {
    * Adds the node at a gRPC address as a learner. If the node is already a member, it keeps its
    * role.
    *
-   * After the error `outcome-unknown`, look at the members before you try again. This applies to
-   * all changes.
+   * After the error `outcome-unknown`, check the members before you retry. The same goes for the
+   * other cluster changes.
    *
    * @throws ProglogError `member-unreachable`, `wrong-cluster`, `member-removed`, `unsafe-change`,
-   *   `outcome-unknown`, or the last error if no try succeeds within `timeoutMs`; the signal's
-   *   reason.
+   *   `outcome-unknown`, or the last error if no attempt succeeds within `timeoutMs`; the signal's
+   *   reason if aborted.
    */
   async addMember(rpcAddr: string, options: CallOptions = {}): Promise<AddedMember> {
     if (!this.#isAddress(rpcAddr)) {
@@ -124,11 +129,12 @@ export class ClusterAdmin {
   }
 
   /**
-   * Permanently gives up the records of a log of which no member and no object has a good copy.
-   * Their offsets become holes. It reads the whole log, or one partition of a topic.
+   * Permanently discards a log's damaged records if neither a member nor the bucket has an intact
+   * copy. Their offsets become holes. It scans the whole log, or one partition of a topic.
    *
    * @throws ProglogError `unknown-log`; `unsafe-change` while a member runs an older release, or
-   *   after an election; `unavailable`; the signal's reason. Some records may have been given up.
+   *   after an election; `unavailable`; the signal's reason if aborted. A failed call may already
+   *   have discarded some records.
    */
   async acceptDamage(log: string, options: AcceptDamageOptions = {}): Promise<DamageReport> {
     return acceptDamage(this.#calls, log, options);

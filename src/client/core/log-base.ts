@@ -70,7 +70,7 @@ import { warnOfUndefined } from "./options/undefined-options.js";
 
 /** Options of `setCursor`. */
 export interface SetCursorOptions extends CallOptions {
-  /** True: also move the cursor backwards. By default, a lower offset changes nothing. */
+  /** True: allow the cursor to move backwards. By default, a lower offset changes nothing. */
   readonly reset?: boolean | undefined;
 }
 
@@ -183,12 +183,19 @@ export class LogBase<
   }
 
   /**
-   * Reads the record at an offset, from any node. For a removed one, it has `isRemoved`.
+   * Reads the record at an offset, from any node. If compaction or an erasure has removed the
+   * record, it returns a stub with `isRemoved`.
    *
    * @throws ProglogError `offset-out-of-range` if there is no such record yet (the field
    *   `endOffset` says where the log ends); `offset-trimmed` if it was deleted (`startOffset` says
    *   where the log starts); the last error if no node answers within `timeoutMs`; the signal's
-   *   reason.
+   *   reason if aborted.
+   * @example
+   * ```js
+   * const { offset } = await log.produce("hello");
+   * const record = await log.read(offset);
+   * console.log(record.text()); // hello
+   * ```
    */
   async read(offset: number, options: ReadOptions = {}): Promise<Item> {
     checkOffset(offset);
@@ -224,19 +231,27 @@ export class LogBase<
   }
 
   /**
-   * Reads the log in order: `for await (const record of client.consume({ follow: true }))`.
+   * Returns a consumer, which yields the log's records in order, each of them once.
    *
-   * If a node fails, hangs or falls behind, the loop continues at another node. The loop yields
-   * each record once. A slow loop doesn't delay other calls. Without `follow`, the loop ends after
-   * the last record. It leaves out records that compaction or an erasure has removed.
+   * If a node fails, hangs or falls behind, the consumer switches to another node. A slow consumer
+   * doesn't delay other calls. Without `follow`, it stops after the last record. It skips records
+   * that compaction or an erasure has removed.
    *
-   * With `cursor`, the loop starts where the cursor stands. When you are done with a record, call
-   * its `commit()`, or append with the option `after`.
+   * With `cursor`, it starts at the cursor's offset. When you are done with a record, call its
+   * `commit()`, or pass it as the `after` option of an append.
    *
-   * @throws ProglogError that a retry can't fix, such as `offset-trimmed`, or
-   *   `offset-out-of-range` if a restore has undone records that the loop has passed; without
-   *   `follow`, `cannot-confirm` or `unavailable` after waiting for `timeoutMs`; with `cursor`,
-   *   `cursor-taken` or `cursor-moved` once another reader has taken over; the signal's reason.
+   * @throws ProglogError that a retry can't fix, such as `offset-trimmed`, or `offset-out-of-range`
+   *   if a restore has undone records that the consumer has already read; without `follow`,
+   *   `cannot-confirm` or `unavailable` after waiting for `timeoutMs`; with `cursor`,
+   *   `cursor-taken` or `cursor-moved` once another consumer has taken over; the signal's reason if
+   *   aborted.
+   * @example
+   * ```js
+   * for await (const record of log.consume({ cursor: "billing" })) {
+   *   console.log(record.offset, record.text());
+   *   await record.commit();
+   * }
+   * ```
    */
   consume(
     options: ConsumeOptions & TypedConsumeOptions<CursorItem> & { readonly cursor: string },
@@ -253,10 +268,17 @@ export class LogBase<
   }
 
   /**
-   * Like `consume`, but yields lists of the records that have arrived. No list is empty. With
-   * `cursor`, commit the last record of each list, or use it in `after`.
+   * Like `consume`, but yields the available records in batches. A batch is a non-empty array. With
+   * `cursor`, commit the last record of each batch, or pass it as `after`.
    *
    * @throws the errors of `consume`.
+   * @example
+   * ```js
+   * for await (const batch of log.batches({ cursor: "export", max: 500 })) {
+   *   console.log(batch.map((record) => record.text()));
+   *   await batch.at(-1).commit();
+   * }
+   * ```
    */
   batches(
     options: BatchesOptions & TypedConsumeOptions<CursorItem> & { readonly cursor: string },
@@ -419,10 +441,16 @@ export class LogBase<
   }
 
   /**
-   * Returns an object with which you read and append the records of one key, such as the events of
-   * one order. The log must keep an index by key (the setting `keys`).
+   * Returns an object for reading and appending the records of one key, such as the events of one
+   * order. The log needs `keys: true`.
    *
    * @throws ProglogError `invalid-request`
+   * @example
+   * ```js
+   * const order = log.stream("order-7");
+   * await order.append("shipped");
+   * console.log((await order.last()).text()); // shipped
+   * ```
    */
   stream(key: string): KeyStream<Item, Value, Terms> {
     const { readKey } = this.#transport;
@@ -444,11 +472,20 @@ export class LogBase<
 
   /**
    * Returns a page of keys: the newest record of each, in the order of the keys' UTF-8 bytes. For
-   * the next page, pass `next` as `after`. Keys that a table would count as deleted are left out.
-   * The log must keep an index by key (the setting `keys`).
+   * the next page, pass `next` as `after`. Deleted keys, whose newest value is empty or a JSON
+   * `null`, are skipped. The log needs `keys: true`.
    *
    * @throws ProglogError `keys-not-kept`; `unsafe-change` if all servers run an older release; the
    *   errors of `read`.
+   * @example
+   * ```js
+   * let after = null;
+   * do {
+   *   const page = await log.listKeys({ keyPrefix: "order-", after });
+   *   for (const record of page.records) console.log(record.key);
+   *   after = page.next;
+   * } while (after !== null);
+   * ```
    */
   async listKeys(options: ListKeysOptions & InvalidOptions<Item> = {}): Promise<KeysPage<Item>> {
     return listKeys({ log: this.#log, transport: this.#transport }, options);
@@ -459,11 +496,19 @@ export class LogBase<
   }
 
   /**
-   * Reads the log, and returns the newest record of each key. The table then follows the log until
-   * it is closed, or the client is. A JSON `null` or an empty value removes its key, and records
+   * Loads the newest record of each key into an in-memory table. The table then follows the log
+   * until you close it or the client. A JSON `null` or an empty value removes its key, and records
    * without a key are left out.
    *
    * @throws the errors of `consume`.
+   * @example
+   * ```js
+   * const table = await log.table();
+   * const { offset } = await log.produce("dark", { key: "theme" });
+   * await table.waitFor(offset);
+   * console.log(table.get("theme").text()); // dark
+   * await table.close();
+   * ```
    */
   async table(options: TableOptions & InvalidOptions<Item> = {}): Promise<Table<Item>> {
     warnOfUndefined(this.#calls, "table", options, this.#log.context);
@@ -490,7 +535,7 @@ export class LogBase<
   }
 
   /**
-   * Compacts the log now, and resolves when a pass over all earlier records has ended. On the first
+   * Compacts the log now, and resolves when all earlier records have been processed. On the first
    * partition of a topic, it covers all partitions.
    *
    * @throws ProglogError `unsafe-change` without the setting `compact`, or while a server runs an
@@ -501,12 +546,17 @@ export class LogBase<
   }
 
   /**
-   * Starts to remove all records that a key has so far, from every member. Resolves when the
-   * erasure's tombstone is appended. `erasures()` tells when the last copy is gone.
+   * Starts erasing a key's existing records from every member. Resolves when the erasure's
+   * tombstone is appended. Use `erasures()` to check whether the last copy is gone.
    *
-   * @param key Bytes are for a key that isn't text, which only Kafka's producers write.
+   * @param key Pass bytes for a binary key, which only Kafka producers can write.
    * @throws ProglogError `keys-not-kept`; `unsafe-change` while a server runs an older release; the
    *   errors of `cursors()`.
+   * @example
+   * ```js
+   * await log.erase("user-42");
+   * for (const { offset, state } of await log.erasures()) console.log(offset, state);
+   * ```
    */
   async erase(key: string | Uint8Array, options: CallOptions = {}): Promise<Erasure> {
     return eraseKey(this.#log, key, options);
@@ -519,10 +569,16 @@ export class LogBase<
 
   /**
    * Returns a work queue, whose workers share the records of this log as jobs. The queue is created
-   * on first use, with these options. If it exists, it keeps its settings. With `results`, another
-   * log with `keys`, its workers store what their handlers return.
+   * on first use, with these options. If it exists, it keeps its settings. To store the handlers'
+   * return values, set `results` to another log that has `keys: true`.
    *
-   * @throws ProglogError `invalid-request` for a wrong or unknown option.
+   * @throws ProglogError `invalid-request` for an invalid or unknown option.
+   * @example
+   * ```js
+   * const emails = client.log("emails", { json: true, create: true });
+   * const senders = emails.queue("senders", { attempts: 3 });
+   * await senders.add({ to: "ada@example.com" });
+   * ```
    */
   queue<Result = unknown, Stored = unknown>(
     name: string,
@@ -564,11 +620,15 @@ export class LogBase<
   }
 
   /**
-   * Makes the cluster append a value at planned times. It replaces a schedule of this name. If the
-   * rule stays the same, so does the next run, so every process may call this at its start.
+   * Creates or replaces a schedule, which appends a value at planned times. An unchanged rule keeps
+   * its next run time, so every process can safely call this at startup.
    *
    * @throws ProglogError `invalid-request` that names the field; `record-too-large` above 4 KiB;
    *   `unsafe-change` while a server runs an older release; the errors of `cursors()`.
+   * @example
+   * ```js
+   * await log.schedule("nightly", { cron: "0 3 * * *", timeZone: "Europe/Berlin" }, "report");
+   * ```
    */
   async schedule(
     name: string,
@@ -585,7 +645,7 @@ export class LogBase<
   }
 
   /**
-   * Appends one run of a schedule now, exactly once. Its planned runs stay as they are.
+   * Triggers a schedule now, and appends its record exactly once. Planned runs aren't affected.
    *
    * @throws ProglogError `unknown-schedule`; `unsafe-change` if a server runs an older release.
    */
@@ -596,7 +656,7 @@ export class LogBase<
   /**
    * Deletes a schedule. Its records stay in the log.
    *
-   * @returns False if there was none.
+   * @returns False if the schedule didn't exist.
    * @throws the errors of `cursors()`.
    */
   async unschedule(name: string, options: CallOptions = {}): Promise<boolean> {
@@ -607,7 +667,7 @@ export class LogBase<
    * Lists the cursors of the log.
    *
    * @throws ProglogError `unknown-log`; the last error if no node answers in time; the signal's
-   *   reason.
+   *   reason if aborted.
    */
   async cursors(options: CallOptions = {}): Promise<readonly CursorDescription[]> {
     const log = this.#log;
@@ -617,7 +677,7 @@ export class LogBase<
   }
 
   /**
-   * Shows where a cursor stands.
+   * Returns a cursor's offset, lag and holder.
    *
    * @throws ProglogError `unknown-cursor`; the errors of `cursors()`.
    */
@@ -638,7 +698,11 @@ export class LogBase<
    * Creates a cursor, or moves it to the offset of the next record to read.
    *
    * @throws ProglogError `invalid-request` if the log ends before that offset; `cursor-taken` if a
-   *   reader has claimed the cursor; `outcome-unknown`; the errors of `cursors()`.
+   *   consumer has claimed the cursor; `outcome-unknown`; the errors of `cursors()`.
+   * @example
+   * ```js
+   * await log.setCursor("billing", 0, { reset: true });
+   * ```
    */
   async setCursor(
     name: string,
@@ -662,7 +726,7 @@ export class LogBase<
   }
 
   /**
-   * Deletes a cursor, even if a reader has claimed it.
+   * Deletes a cursor, even if a consumer has claimed it.
    *
    * @throws ProglogError `unknown-cursor`, `outcome-unknown`; the errors of `cursors()`.
    */

@@ -29,9 +29,9 @@ import { WeakValues } from "./weak-values.js";
 /** Options of `client.log()`. */
 export interface LogOptions {
   /**
-   * True, or the settings of a new log: the first call creates the log if it doesn't
-   * exist. The caller then needs `admin` permission. A log that exists keeps its settings, and
-   * `onWarning` hears if they differ.
+   * Creates the log on first use if it doesn't exist, which needs `admin` permission. Pass true, or
+   * the settings for the new log. An existing log keeps its settings, and `onWarning` is called if
+   * they differ.
    */
   readonly create?: boolean | LogSettings | undefined;
 }
@@ -42,7 +42,7 @@ export interface SchemaOptions<Input, Output> extends LogOptions {
   readonly schema: StandardSchema<Input, Output>;
 }
 
-/** Options of `client.log()` for JSON values that nothing checks. */
+/** Options of `client.log()` for JSON values without validation. */
 export interface JsonOptions extends LogOptions {
   readonly json: true;
 }
@@ -52,7 +52,7 @@ export type OpenOptions = Partial<SchemaOptions<unknown, unknown> & JsonOptions>
 
 /**
  * Options of `client.createLog()`. If `retentionBytes` or `retentionMs` is left out, a new log
- * takes that setting from the leader's options. Without `keys`, a new log has no index by key.
+ * takes that setting from the leader's options. Without `keys`, a new log has no key index.
  */
 export interface CreateLogOptions extends LogSettings, CallOptions {}
 

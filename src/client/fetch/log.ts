@@ -161,8 +161,8 @@ export class HttpLog extends LogBase<
   }
 
   /**
-   * Resolves when the client is ready for a further append to this log, of any kind. If you don't
-   * await your appends, await `ready` before each of them.
+   * Resolves when the client can accept another append to this log. If you don't await your
+   * appends, await `ready()` before each one to apply back-pressure.
    */
   async ready(options: ReadyOptions = {}): Promise<void> {
     await this.#log.readiness.wait(this.#log.calls, options);

@@ -29,7 +29,7 @@ export interface HttpRecord extends RecordDetails {
   readonly key: string | undefined;
   /** Its headers, or an empty object. */
   readonly headers: Readonly<Record<string, string>>;
-  /** Only from `read`: true if compaction or an erasure has removed the record. */
+  /** True if compaction or an erasure has removed the record. Only `read` returns such stubs. */
   readonly isRemoved?: true;
 }
 
@@ -168,7 +168,7 @@ function bytesOf(base64: string): Uint8Array {
   return bytes;
 }
 
-/** A record from a loop with a cursor. */
+/** A record from a consumer with a cursor. */
 export class HttpCursorRecord implements HttpConsumedRecord {
   readonly offset: number;
   readonly timestampMs: number;
@@ -209,7 +209,10 @@ export class HttpCursorRecord implements HttpConsumedRecord {
     return jsonOf(this);
   }
 
-  /** The number of the loop's claim, which rises with each claim; 0 without `exclusive`. */
+  /**
+   * The fencing token of the consumer's claim, which increases with each claim; 0 without
+   * `exclusive`.
+   */
   get epoch(): number {
     return this.#loop.epoch;
   }
@@ -225,8 +228,8 @@ export class HttpCursorRecord implements HttpConsumedRecord {
    * Moves the cursor past this record. Resolves when that is durable in the cluster. Earlier
    * records then count as done too.
    *
-   * @throws ProglogError `cursor-taken` if another reader has claimed the cursor; the last error if
-   *   no try succeeds in time.
+   * @throws ProglogError `cursor-taken` if another consumer has claimed the cursor; the last error
+   *   if no attempt succeeds in time.
    */
   async commit(): Promise<void> {
     await this.#loop.commit(this.offset + 1);

@@ -190,10 +190,14 @@ export class ClientLog extends LogBase<ConsumedRecord, CursorRecord, StreamValue
    *
    * Records are appended in the order of the calls. Calls with `ifUnchanged`, a job in `after`, or
    * a `w` other than `majority` are sent separately, so that they don't delay other calls. But a
-   * call with `after` waits for the earlier ordered calls, and fails if one can't be delivered.
-   * To keep all calls in order, use `producer()`.
+   * call with `after` waits for the earlier ordered calls, and fails if one can't be delivered. To
+   * keep all calls in order, use `producer()`.
    *
    * @throws ProglogError whose `outcome` says what happened to the record.
+   * @example
+   * ```js
+   * const { offset } = await log.produce("paid", { key: "order-7" });
+   * ```
    */
   produce(
     value: RecordValue,
@@ -211,6 +215,13 @@ export class ClientLog extends LogBase<ConsumedRecord, CursorRecord, StreamValue
    * the order of the calls, with the same exceptions as for `produce`.
    *
    * @throws ProglogError whose `outcome` says what happened to the records.
+   * @example
+   * ```js
+   * const { offset, count } = await log.produceBatch([
+   *   { key: "order-8", value: "placed" },
+   *   { key: "order-8", value: "paid" },
+   * ]);
+   * ```
    */
   produceBatch(
     records: readonly (RecordInput | RecordValue)[],
@@ -224,8 +235,17 @@ export class ClientLog extends LogBase<ConsumedRecord, CursorRecord, StreamValue
   }
 
   /**
-   * Resolves when the client is ready for a further append to this log, of any kind. If you don't
-   * await your appends, await `ready` before each of them.
+   * Resolves when the client can accept another append to this log. If you don't await your
+   * appends, await `ready()` before each one to apply back-pressure.
+   *
+   * @example
+   * ```js
+   * for (let n = 0; n < 1000; n++) {
+   *   await log.ready();
+   *   log.produce(`click ${n}`).catch(console.error);
+   * }
+   * await log.flush();
+   * ```
    */
   ready(options: { readonly signal?: AbortSignal | undefined } = noOptions): Promise<void> {
     return promised(() => this.#producer().ready(options));
@@ -238,7 +258,7 @@ export class ClientLog extends LogBase<ConsumedRecord, CursorRecord, StreamValue
   }
 
   /**
-   * Makes a producer with its own id, order or limits.
+   * Creates a producer with its own id, order or limits.
    *
    * @throws ProglogError `invalid-request`; `unavailable` if the client is closed.
    */

@@ -21,8 +21,8 @@ const mebibyte = 1024 * 1024;
 /** How a producer groups records into appends, and how many records it may hold. */
 export interface ProducerLimits {
   /**
-   * How long a record waits for others when no append is under way, in milliseconds; default 0, at
-   * most 60 000. While an append is under way, records are collected for the next append anyway.
+   * How long a record waits for others when no append is in flight, in milliseconds; default 0, at
+   * most 60 000. While an append is in flight, records are collected for the next append anyway.
    */
   readonly lingerMs: number;
   /** Maximum bytes of records in one append; default 256 KiB, at most 4 MiB. */
@@ -30,20 +30,20 @@ export interface ProducerLimits {
   /** Maximum number of records in one append; default 4096, at most 1 000 000. */
   readonly batchRecordsMax: number;
   /**
-   * Maximum number of appends under way at once, from 1 to 5; default 5. They keep their order.
-   * There is only one at a time before the cluster has disk format 7, through an older gateway, and
-   * in a producer with an id.
+   * Maximum number of appends in flight at once, from 1 to 5; default 5. They keep their order. The
+   * limit is 1 if the cluster's disk format is below 7, the gateway runs an older release, or the
+   * producer has an id.
    */
   readonly appendsInFlightMax: number;
   /**
-   * Maximum bytes of records that wait for an answer, in all logs together; default 32 MiB. Logs
-   * with few waiting records may use an eighth more, so that a stuck log doesn't stop them.
+   * Maximum bytes of unacknowledged records, across all logs; default 32 MiB. Logs with few pending
+   * records may exceed the limit by an eighth, so that a stuck log doesn't block them.
    */
   readonly bufferedBytesMax: number;
   /**
    * What `produce` does when `bufferedBytesMax` is reached: `wait` for space (the default), or
    * `reject` the call with `overloaded`. At most 65 536 calls can wait. Don't change the bytes of a
-   * value while its call waits, because they are copied only when they fit.
+   * value while its call waits, because they are copied only once the buffer has space.
    */
   readonly whenFull: "wait" | "reject";
   /** How long an append may take, retries included, in milliseconds; default 30 000. */
@@ -63,12 +63,11 @@ export interface ClientOptions extends Partial<ProducerLimits>, SecretOptions {
    */
   readonly discovery?: boolean;
   /**
-   * How long the client tries `read`, `endOffset`, `status` and the calls about logs and the
-   * cluster, in milliseconds; default 10 000. It's also how long a `consume` loop waits, unless it
-   * follows the log.
+   * Timeout for `read`, `endOffset`, `status` and calls that manage logs or the cluster, in
+   * milliseconds; default 10 000. It also limits how long a consumer without `follow` waits.
    */
   readonly readTimeoutMs?: number;
-  /** How long a node waits for the commit of one try of an append, in ms; default 10 000. */
+  /** How long a node waits for each attempt of an append to commit, in ms; default 10 000. */
   readonly requestTimeoutMs?: number;
   /**
    * How old the list of members may be before it is fetched again, in ms; default 5000. At least
@@ -82,8 +81,8 @@ export interface ClientOptions extends Partial<ProducerLimits>, SecretOptions {
    */
   readonly traceparent?: TraceOption | undefined;
   /**
-   * Hears of a likely mistake, such as a loop that reads only the first partition of a Kafka topic.
-   * Default: `console.warn`.
+   * Called with a warning about a likely mistake, such as a consumer that reads only the first
+   * partition of a Kafka topic. Default: `console.warn`.
    */
   readonly onWarning?: ((message: string) => void) | undefined;
   /** Replaces the system's clock, for tests and simulators. */
@@ -186,15 +185,15 @@ export function resolveClientOptions(options: ClientOptions): ResolvedOptions {
 
 /** The limits of one producer. Two of them have short names. */
 export interface OwnLimits extends Partial<ProducerLimits> {
-  /** As for the client. For a producer, it limits each lookup of its log. */
+  /** See `ClientOptions`. For a producer, it limits each lookup of its log. */
   readonly readTimeoutMs?: number;
-  /** As for the client. */
+  /** See `ClientOptions`. */
   readonly requestTimeoutMs?: number;
-  /** As for the client. */
+  /** See `ClientOptions`. */
   readonly refreshMs?: number;
-  /** Short name of `lingerMs`. */
+  /** An alias of `lingerMs`. */
   readonly linger?: number;
-  /** Short name of `batchRecordsMax`. */
+  /** An alias of `batchRecordsMax`. */
   readonly batch?: number;
 }
 

@@ -85,7 +85,7 @@ export class ConsumedRecord {
   readonly value: Buffer;
   /** True if it was appended as JSON. */
   readonly isJson: boolean;
-  /** Only from `read`: true if compaction or an erasure has removed the record. */
+  /** True if compaction or an erasure has removed the record. Only `read` returns such stubs. */
   declare readonly isRemoved?: true;
   /** From a Kafka producer: its key, if that isn't UTF-8. */
   declare readonly keyBytes?: Uint8Array;

@@ -11,13 +11,13 @@ import { checkToken, TokenSource } from "../core/token.js";
 /** What a program shows to the nodes, and how it recognizes them (docs/operate/security.md). */
 export interface SecretOptions {
   /**
-   * Token that this program shows, if the nodes have an access file. A function is asked for one at
-   * the first call, and again whenever a server has refused the last one.
+   * The token to authenticate with, if the nodes have an access file. If it's a function, it is
+   * called before the first request, and again whenever a server rejects the token.
    */
   readonly token?: string | (() => string | Promise<string>) | undefined;
   /**
-   * Path or PEM text of the authorities that sign the nodes' certificates. If it's set, the client
-   * uses only TLS.
+   * Path or PEM text of the CA certificates for verifying the nodes. If it's set, the client uses
+   * only TLS.
    */
   readonly tlsCa?: string | undefined;
   /** Path or PEM text of this program's certificate. */
@@ -26,7 +26,7 @@ export interface SecretOptions {
   readonly tlsKey?: string | undefined;
   /**
    * The host that the server's certificate must name, instead of `node.proglog`. Use it for a load
-   * balancer that ends TLS. It turns on TLS; without `tlsCa`, the authorities of Node.js apply.
+   * balancer that terminates TLS. It turns on TLS; without `tlsCa`, Node's default CAs are used.
    */
   readonly tlsServerName?: string | undefined;
 }

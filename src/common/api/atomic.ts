@@ -42,7 +42,7 @@ export interface AtomicRequest<Records = Uint8Array> {
   readonly timeoutMs?: number | undefined;
 }
 
-/** Where the records of an atomic append are. */
+/** The offsets and timestamp of an atomic append. */
 export interface AtomicReceipt {
   /** For each part, in order: the offset of its first record, or null if it has no records. */
   readonly results: readonly { readonly offset: number | null; readonly count: number }[];

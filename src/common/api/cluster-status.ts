@@ -91,9 +91,9 @@ export interface Finding {
    * problem.
    */
   readonly severity: "error" | "warning" | "info";
-  /** What was found, for people. */
+  /** A human-readable description. */
   readonly detail: string;
-  /** What to do, for people. Empty if there is nothing to do. */
+  /** The suggested remedy. Empty if there is nothing to do. */
   readonly action: string;
   /** The member that this is about; null if it isn't about a single one. */
   readonly member: NamedMember | null;
@@ -110,7 +110,7 @@ export interface BucketStatus {
   readonly backupLagMs: number | null;
   /** Bytes of the sealed segments that aren't uploaded yet; null if unknown. */
   readonly pendingBytes: number | null;
-  /** When the last full read-back began that found the bucket whole, in ISO 8601. */
+  /** When the last successful full verification of the bucket started, in ISO 8601. */
   readonly verifiedAt?: string;
 }
 

@@ -10,7 +10,7 @@ export const lossAdvice =
 
 export interface AcceptDamageRequest {
   readonly log: string;
-  /** Only list what would be given up. */
+  /** Only list the records that would be discarded. */
   readonly dryRun?: boolean | undefined;
   /** Count copies that can't be reached as lost, and the readable records of a damaged batch. */
   readonly force?: boolean | undefined;
@@ -28,22 +28,22 @@ export interface LostRange {
 
 /** What the search for a log's lost records has found so far. */
 export interface DamageReport {
-  /** Names this search. */
+  /** The id of this search. */
   readonly run: string;
   /** False while the search continues. */
   readonly isDone: boolean;
   /** From 0 to 1. */
   readonly progress: number;
-  /** The first 10 000 ranges that were given up, or would be without `dryRun`. */
+  /** The first 10 000 ranges that were discarded, or would be without `dryRun`. */
   readonly lost: readonly LostRange[];
   /** The number of offsets in all such ranges. */
   readonly lostCount: number;
   /** The first 10 000 ranges that were kept, for a reason that `notes` gives. */
   readonly kept: readonly LostRange[];
-  /** The number of damaged segments that other copies make whole again. */
+  /** The number of damaged segments that can be repaired from other copies. */
   readonly repairedCount: number;
-  /** Which copies weren't read, and what else to do, in words. */
+  /** Human-readable notes on which copies weren't read, and what to do next. */
   readonly notes: readonly string[];
-  /** Only if the search has ended early: why. */
+  /** Why the search ended early, if it did. */
   readonly error?: string | undefined;
 }

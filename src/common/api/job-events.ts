@@ -7,13 +7,19 @@ import type { InQueue } from "./queues.js";
 
 export const eventOutcomes = ["done", "retry", "dead", "postponed"] as const;
 
-/** How one attempt of a job has ended. Its times are the cluster's, in milliseconds since 1970. */
+/**
+ * How one attempt of a job has ended. Times are from the cluster's clock, in milliseconds since
+ * 1970.
+ */
 export interface JobEvent {
   /** The name of the queue. */
   readonly queue: string;
-  /** Of the job. */
+  /** The job's offset. */
   readonly offset: number;
-  /** From 1. A postponed attempt doesn't count, so the next one has the same number. */
+  /**
+   * The attempt number, from 1. A postponed attempt doesn't count, so the next one has the same
+   * number.
+   */
   readonly attempt: number;
   /** `postponed` follows a `RetryAfter`. */
   readonly outcome: (typeof eventOutcomes)[number];

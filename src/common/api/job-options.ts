@@ -9,11 +9,11 @@ import { priorities, queueRanges } from "./queues.js";
 
 /** What a job can have of its own. It holds in every queue of the log. */
 export interface JobRules {
-  /** Counts in a queue with the setting `priorities`. Default: `normal`. */
+  /** Applies only if the queue has `priorities: true`. Default: `normal`. */
   readonly priority?: Priority | undefined;
-  /** Replaces the queue's setting. */
+  /** Overrides the queue's setting for this job. */
   readonly attempts?: number | undefined;
-  /** Replaces the queue's setting. */
+  /** Overrides the queue's setting for this job. */
   readonly backoffMs?: number | undefined;
 }
 

@@ -66,10 +66,10 @@ export interface KeyCondition {
   readonly unique?: Unique | undefined;
 }
 
-/** Makes a key the id of a job in one queue of the log. */
+/** Deduplicates jobs in one of the log's queues, using the key as the job id. */
 export interface Unique {
   readonly queue: string;
-  /** How long the id is taken. `waiting` leaves out the time in which the job is active. */
+  /** How long the id stays reserved. With `waiting`, it's free while the job is active. */
   readonly while?: "unfinished" | "waiting" | undefined;
 }
 

@@ -24,20 +24,20 @@ export interface LogSettings {
   readonly retentionBytes?: number | undefined;
   /** Minimum time to keep records, in milliseconds. */
   readonly retentionMs?: number | undefined;
-  /** True: keep an index by key, so that records can be read by key. */
+  /** True: keep a key index, so that records can be read by key. */
   readonly keys?: boolean | undefined;
   /** True: keep only the newest record of each key. A log with queues can't have this. */
   readonly compact?: boolean | undefined;
-  /** Compaction leaves newer records alone, in milliseconds; default 0. */
+  /** Minimum age of a record before compaction can remove it, in milliseconds; default 0. */
   readonly compactAfterMs?: number | undefined;
   /** How long a tombstone outlives the records of its key, in milliseconds; default a day. */
   readonly tombstoneMs?: number | undefined;
   /**
-   * Older records stay only in the bucket, once the nodes' disks have this many bytes of newer
-   * ones. 0 is no limit, and the default. No effect without a bucket, or with `compact`.
+   * How many bytes of recent records to keep on the nodes' disks. Older records are offloaded to
+   * the bucket. The default, 0, means no limit. No effect without a bucket, or with `compact`.
    */
   readonly localBytes?: number | undefined;
-  /** The same for records that are older than this, in milliseconds. Either limit is enough. */
+  /** Like `localBytes`, but by age, in milliseconds. Records beyond either limit are offloaded. */
   readonly localMs?: number | undefined;
 }
 
@@ -54,18 +54,21 @@ export interface LogDescription {
   readonly bytes: number;
   readonly retentionBytes: number;
   readonly retentionMs: number;
-  /** True if the log keeps an index by key; otherwise missing. */
+  /** True if the log keeps a key index; otherwise missing. */
   readonly keys?: true;
-  /** Only while the node that answers is building the index by key: how far it has come. */
+  /** The offset that the key index has reached, while the answering node is still building it. */
   readonly indexedOffset?: number;
   /**
-   * Disk space that the index by key takes on the node that answers, in addition to `bytes`.
-   * Missing if the index has no files. A small index is only in memory.
+   * Disk space that the key index takes on the node that answers, in addition to `bytes`. Missing
+   * if the index has no files. A small index is only in memory.
    */
   readonly indexBytes?: number;
   /** If the log is one of several partitions of a Kafka topic: how many the topic has. */
   readonly partitions?: number;
-  /** Once the log has events of queues: the id of their log, which is the only one it can serve. */
+  /**
+   * If this log holds job events: the id of the log whose queues write them. Queues of other logs
+   * can't use it.
+   */
   readonly eventsOf?: number;
   /** True if the log keeps only the newest record of each key; otherwise missing. */
   readonly compact?: true;
@@ -73,11 +76,13 @@ export interface LogDescription {
   readonly compactAfterMs?: number;
   /** Only if the log is compacted, or has been given this setting. */
   readonly tombstoneMs?: number;
-  /** Only if the log is or was compacted: compaction has seen the records below this offset. */
+  /**
+   * Only if the log is or was compacted: compaction has processed the records below this offset.
+   */
   readonly compactedOffset?: number;
   /** The offset after the last tombstone that was removed; missing if none was. */
   readonly purgedOffset?: number;
-  /** Rises whenever tombstones are removed; missing if none were. */
+  /** Increases whenever tombstones are removed; missing if none were. */
   readonly purgeCount?: number;
   /** The number of erasures that aren't done; missing if there are none. */
   readonly erasing?: number;
@@ -150,14 +155,15 @@ export interface CursorDescription {
   /** The next offset to read. */
   readonly offset: number;
   /**
-   * Number of offsets from there to the end of the log, without those that retention has deleted.
+   * Number of offsets from the cursor to the end of the log, excluding those that retention has
+   * deleted.
    */
   readonly lag: number;
   /** Number of unread records that retention has deleted; missing if there are none. */
   readonly deleted?: number;
-  /** Who has claimed it. */
+  /** The name of the consumer that has claimed it. */
   readonly holder: string | null;
-  /** Rises with each claim and release. */
+  /** Increases with each claim and release. */
   readonly epoch: number;
   /** When it was last moved (RFC 3339). */
   readonly movedAt: string;

@@ -7,18 +7,19 @@ import { formatFor } from "../formats.js";
 
 /** The settings of a queue. */
 export interface QueueSettings {
-  /** How often a job is tried before it is dead. Default 5, at most 1000. */
+  /** How many times a job is tried before it is dead. Default 5, at most 1000. */
   readonly attempts: number;
-  /** The pause after the first failed attempt. It doubles with each further one. Default 1 s. */
+  /** The delay before the first retry. It doubles with each further retry. Default 1 s. */
   readonly backoffMs: number;
-  /** The longest pause before a retry. Default 10 minutes. Both pauses can be at most a day. */
+  /** The maximum retry delay. Default 10 minutes. Neither this nor `backoffMs` can exceed a day. */
   readonly backoffMsMax: number;
   /** How long a worker holds a job without a renewal. Default 10 s, from 100 ms to an hour. */
   readonly leaseMs: number;
   /** How long a dead job is kept. Default 14 days. */
   readonly deadMs: number;
   /**
-   * With `key` (the default), the jobs of one key run one after the other; with `none`, at once.
+   * With `key` (the default), the jobs of one key run one after the other; with `none`,
+   * concurrently.
    */
   readonly order: "key" | "none";
   /** True: no job starts. Default false. */
@@ -37,12 +38,12 @@ export interface QueueSettings {
    */
   readonly only?: "all" | "newest";
   /**
-   * True: jobs start by their `priority`, and a key keeps its order only within a priority. Default
-   * false.
+   * True: jobs start in `priority` order. Jobs with the same key then stay in order only if they
+   * have the same priority. Default false.
    */
   readonly priorities?: boolean;
   /**
-   * The name of a log with `keys`, which gets a `JobEvent` for the end of each attempt. Default
+   * The name of a log with `keys`, which receives a `JobEvent` whenever an attempt ends. Default
    * null, which is off.
    */
   readonly events?: string | null;

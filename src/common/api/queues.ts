@@ -86,7 +86,7 @@ export interface QueueCounts {
   readonly delayed: number;
   readonly dead: number;
   readonly done: number;
-  /** Deleted by retention or an erasure before they were done. */
+  /** Jobs that retention or an erasure deleted before they were done. */
   readonly skipped: number;
   /** How many of the skipped jobs were erased; missing if none were. */
   readonly erased?: number;
@@ -100,9 +100,15 @@ export interface QueueStatus extends QueueSettings, QueueCounts {
   readonly id: number;
   /** The time since the oldest waiting job became due; 0 if none waits. */
   readonly oldestMs: number;
-  /** Only while the leader is still counting. Until then, some delayed jobs count as waiting. */
+  /**
+   * True while the leader is still counting jobs. Meanwhile, some delayed jobs are reported as
+   * waiting.
+   */
   readonly counting?: true;
-  /** Only while it has had no options and no worker. It takes the first options that it gets. */
+  /**
+   * True if the queue has never had options or a worker. It adopts the first options that it's
+   * given.
+   */
   readonly provisional?: true;
   readonly workers: readonly { readonly name: string; readonly active: number }[];
 }
@@ -250,7 +256,7 @@ export interface JobStatus {
   readonly state: JobStateName;
   /** Only for a finished job. */
   readonly outcome?: JobOutcome;
-  /** The attempts that have failed, and the one that runs. 0 for a finished job. */
+  /** The number of failed attempts, plus the running one, if any. 0 for a finished job. */
   readonly attempt: number;
   /** The last error; null if it hasn't failed, or is finished. */
   readonly error: string | null;
@@ -274,7 +280,7 @@ export interface JobSelection extends InQueue {
   readonly key?: string | undefined;
   /** Among delayed jobs, true selects the retries, and false those that are planned for later. */
   readonly hasFailed?: boolean | undefined;
-  /** Only dead jobs with this text in their error's message, code or causes. Case matters. */
+  /** Only dead jobs whose error message, code or causes contain this string (case-sensitive). */
   readonly error?: string | undefined;
 }
 

@@ -64,7 +64,7 @@ export interface CompactRequest extends InLog {
   readonly waitMs?: number | undefined;
 }
 
-/** How far a compaction has come. */
+/** The progress of a compaction. */
 export interface Compaction {
   /** It covers the records below this offset. */
   readonly offset: number;
@@ -87,16 +87,19 @@ export interface EraseRequest extends InLog {
  */
 export const erasureStates = ["pending", "values-removed", "done"] as const;
 
-/** The erasure of a key. It never tells the key. */
+/** The erasure of a key. It never includes the key itself. */
 export interface Erasure {
-  /** The offset of its tombstone, which names the erasure. */
+  /** The offset of its tombstone, which identifies the erasure. */
   readonly offset: number;
   readonly state: (typeof erasureStates)[number];
-  /** When it was asked for (RFC 3339). */
+  /** When it was requested (RFC 3339). */
   readonly startedAt: string;
-  /** What has to happen before its next state, in words. Empty once it is done. */
+  /** What must happen before it reaches its next state, in readable form. Empty once it is done. */
   readonly waitsFor: readonly string[];
-  /** In a listing: up to 10 cursors that haven't passed its tombstone. Missing if all have. */
+  /**
+   * Up to 10 cursors that haven't passed its tombstone, if there are any. Only `erasures()` reports
+   * this.
+   */
   readonly unseenBy?: readonly string[];
 }
 

@@ -4,7 +4,7 @@
  */
 
 /**
- * When a schedule runs: either `cron`, perhaps with `timeZone`, or `everyMs`. See
+ * When a schedule runs: either `cron`, optionally with `timeZone`, or `everyMs`. See
  * docs/guide/schedules.md.
  */
 export interface ScheduleRule {

@@ -26,7 +26,7 @@ export interface LogSpec extends WithUnits<LogSettings> {
   readonly schedules?: Readonly<Record<string, ScheduleSpec>> | undefined;
 }
 
-/** The settings that a queue should have. `from` counts only for a new queue. */
+/** The settings that a queue should have. `from` applies only to a new queue. */
 export type QueueSpec = WithUnits<Omit<QueueOptions, "create">>;
 
 /** The rule, value and options that a schedule should have. A new one needs a rule and a value. */
@@ -35,7 +35,7 @@ export interface ScheduleSpec extends WithUnits<
 > {
   /** A string and bytes are stored as they are, and anything else as JSON. */
   readonly value?: ScheduleValue | number | boolean | null | undefined;
-  /** Says that `value` stands for bytes. */
+  /** Set this if `value` is base64-encoded bytes. */
   readonly encoding?: "base64" | undefined;
   /** True: store a string as JSON. Bytes must already be the text of a JSON value. */
   readonly json?: boolean | undefined;
@@ -61,9 +61,9 @@ export interface SpecChange {
   readonly schedule?: string;
   /** `delete` occurs only with `prune`. */
   readonly action: "create" | "change" | "delete";
-  /** By name. null stands for a field that isn't set. */
+  /** The changed fields, by name. null means that the field isn't set. */
   readonly fields: Readonly<Record<string, { readonly from: unknown; readonly to: unknown }>>;
-  /** Only if the change needs `force`: what it can do. */
+  /** The risk of the change. Present only if it needs `force`. */
   readonly danger?: string;
 }
 

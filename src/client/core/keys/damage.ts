@@ -7,13 +7,13 @@ import { ProglogError } from "../../../common/errors.js";
 import type { CallOptions, Calls } from "../calls.js";
 import { warnOfUndefined } from "../options/undefined-options.js";
 
-/** The options of `client.cluster.acceptDamage`. `timeoutMs` limits each answer of the cluster. */
+/** The options of `client.cluster.acceptDamage`. `timeoutMs` applies to each request. */
 export interface AcceptDamageOptions extends CallOptions {
-  /** Only list what would be given up. */
+  /** Only list the records that would be discarded. */
   readonly dryRun?: boolean | undefined;
-  /** Count copies that can't be reached as lost. */
+  /** Treat unreachable copies as lost. */
   readonly force?: boolean | undefined;
-  /** Gets what has been found so far, about twice a second. If it throws, the call ends. */
+  /** Called with the results so far, about twice a second. If it throws, the call ends. */
   readonly onProgress?: ((report: DamageReport) => void) | undefined;
 }
 

@@ -22,7 +22,7 @@ import type { Markable } from "./markers.js";
 export interface PageOptions {
   /** Maximum number of records, from 1 to 1000. Default 100. */
   readonly limit?: number | undefined;
-  /** Ends the call, which throws the signal's reason. */
+  /** Aborts the call, which throws the signal's reason. */
   readonly signal?: AbortSignal | undefined;
   /** How long each request may take, in milliseconds; default `readTimeoutMs` of the client. */
   readonly timeoutMs?: number | undefined;
@@ -33,8 +33,8 @@ export interface ListKeysOptions extends PageOptions {
   /** Only keys that start with this. */
   readonly keyPrefix?: string | undefined;
   /**
-   * Start beyond this key, which needn't exist. Pass the `next` of the previous page. Null or an
-   * empty string means the start.
+   * Start after this key, which doesn't have to exist. Pass the `next` of the previous page. Null
+   * or an empty string means the start.
    */
   readonly after?: string | null | undefined;
   /** True: list the keys in descending order. Default false. */
@@ -51,7 +51,7 @@ export interface KeyHistoryOptions extends PageOptions {
 export interface KeysPage<Item> {
   /** The newest record of each key. It's empty only if `next` is null. */
   readonly records: readonly (Item & { readonly key: string })[];
-  /** The option `after` for the next page; null if nothing follows. It never expires. */
+  /** Pass this as `after` to get the next page; null on the last page. It never expires. */
   readonly next: string | null;
 }
 
@@ -59,7 +59,7 @@ export interface KeysPage<Item> {
 export interface KeyHistoryPage<Item> {
   /** Newest first. It's empty only if `next` is null. */
   readonly records: readonly Item[];
-  /** The option `before` for the next page; null if nothing follows. It never expires. */
+  /** Pass this as `before` to get the next page; null on the last page. It never expires. */
   readonly next: number | null;
 }
 

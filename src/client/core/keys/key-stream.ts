@@ -39,13 +39,13 @@ import { warnOfUndefined } from "../options/undefined-options.js";
 
 /** The records of a key, and the offset of the newest one. */
 export interface KeyState<Item> {
-  /** All records with the key, oldest first, except those that `onInvalid` has got. */
+  /** All records with the key, oldest first, except those passed to `onInvalid`. */
   readonly records: readonly Item[];
   /** The offset of the newest record; null if the key has no records. */
   readonly lastOffset: number | null;
 }
 
-/** Where the records of an append are. */
+/** The offsets and timestamp of the appended records. */
 export interface KeyReceipt {
   /** Offset of the first record. */
   readonly offset: number;
@@ -57,11 +57,11 @@ export interface KeyReceipt {
 
 /** Options of `read`. */
 export interface KeyReadOptions {
-  /** Ends the call, which throws the signal's reason. */
+  /** Aborts the call, which throws the signal's reason. */
   readonly signal?: AbortSignal | undefined;
   /**
    * How long to wait for the next record, in milliseconds; default `readTimeoutMs` of the client.
-   * The wait for the first one can be a quarter longer.
+   * The wait for the first one can be 25% longer.
    */
   readonly timeoutMs?: number | undefined;
 }
@@ -84,14 +84,14 @@ interface InnerReadOptions extends KeyReadOptions {
 /** Options of `update`. */
 export interface KeyUpdateOptions {
   /**
-   * Ends the call, which throws the signal's reason. During the append, the call throws a
+   * Aborts the call, which throws the signal's reason. During the append, the call throws a
    * `ProglogError` instead, whose `outcome` says what happened to the records.
    */
   readonly signal?: AbortSignal | undefined;
   /**
-   * How long the call may take, retries and the time of `decide` included, in milliseconds; default
-   * `deliveryTimeoutMs` of the client. In the last try, the read and the append may each take up
-   * to a second longer.
+   * How long the call may take, including retries and time spent in `decide`, in milliseconds;
+   * default `deliveryTimeoutMs` of the client. On the last attempt, the read and the append may
+   * each take up to a second longer.
    */
   readonly timeoutMs?: number | undefined;
 }
@@ -144,12 +144,12 @@ export interface KeyStreamParts<Item, Value, Terms extends KeyTerms> {
 
 type Decide<Item, Value> = (state: KeyState<Item>) => Decision<Value> | Promise<Decision<Value>>;
 
-/** The option of `append` that both clients have. */
+/** The `lastOffset` option of `append`, for optimistic concurrency control. */
 export interface LastOffset {
   /**
    * Append only if this is still the offset of the key's newest record. With `null`, append only if
    * the key has no records. If the condition isn't met, the call throws `key-changed`. Default:
-   * append in any case.
+   * append unconditionally.
    */
   readonly lastOffset?: number | null | undefined;
 }
@@ -193,7 +193,13 @@ export class KeyStream<Item extends Placed, Value, Terms extends KeyTerms> {
   /**
    * Reads all records of the key. If they might not fit in memory, use `log.consume({ key })`.
    *
-   * @throws ProglogError `keys-not-kept` and those of `consume`; the signal's reason.
+   * @throws ProglogError `keys-not-kept` and the errors of `consume`; the signal's reason if
+   *   aborted.
+   * @example
+   * ```js
+   * const { records } = await log.stream("order-7").read();
+   * for (const record of records) console.log(record.text());
+   * ```
    */
   async read(options: KeyReadOptions & InvalidOptions<Item> = {}): Promise<KeyState<Item>> {
     const stateOf = this.#stateMaker(options);
@@ -202,7 +208,7 @@ export class KeyStream<Item extends Placed, Value, Terms extends KeyTerms> {
 
   /**
    * Returns the newest record of the key, or undefined if it has none. The nodes don't send the
-   * earlier records. With `onInvalid`, it returns the newest record that fits.
+   * earlier records. With `onInvalid`, it returns the newest valid record.
    *
    * @throws the errors of `read`.
    */
@@ -216,9 +222,9 @@ export class KeyStream<Item extends Placed, Value, Terms extends KeyTerms> {
 
   /**
    * Returns a page of the records that `read` would return, newest first. For the next page, pass
-   * `next` as `before`. A page takes no longer if the key has many records.
+   * `next` as `before`. The cost of a page doesn't depend on how many records the key has.
    *
-   * @throws ProglogError `unsafe-change` if all servers run an older release; those of `read`.
+   * @throws ProglogError `unsafe-change` if all servers run an older release; the errors of `read`.
    */
   async history(
     options: KeyHistoryOptions & InvalidOptions<Item> = {},
@@ -306,7 +312,13 @@ export class KeyStream<Item extends Placed, Value, Terms extends KeyTerms> {
    * Appends one value, or several as a batch: all of them or none.
    *
    * @throws ProglogError `key-changed` if `lastOffset` isn't the newest offset any more;
-   *   `keys-not-kept`; those of `produce`.
+   *   `keys-not-kept`; the errors of `produce`.
+   * @example
+   * ```js
+   * const order = log.stream("order-8");
+   * const { lastOffset } = await order.append("placed", { lastOffset: null });
+   * await order.append("paid", { lastOffset });
+   * ```
    */
   async append(
     values: Value | readonly Value[],
@@ -360,16 +372,21 @@ export class KeyStream<Item extends Placed, Value, Terms extends KeyTerms> {
   }
 
   /**
-   * Reads the records, lets the program decide what to append, and appends it exactly once. If
-   * somebody else has appended to the key in the meantime, the call starts again, until `timeoutMs`
-   * has passed. With the option `after`, the call starts when the loop's earlier commits, appends
-   * and updates have ended.
+   * Reads the key's records, calls `decide`, and appends its result exactly once. If another writer
+   * has appended to the key in the meantime, the call retries until `timeoutMs` has passed. With
+   * `after`, it first waits for the consumer's earlier commits, appends and updates.
    *
-   * @param decide Gets the records of the key. Returns a value, a list of values, or nothing. It
-   *   may be called several times, so it must have no side effects.
-   * @returns Where the records are; undefined if `decide` has returned nothing.
-   * @throws what `decide` throws; ProglogError `key-changed` if every try met a conflict; those of
-   *   `read` and `append`.
+   * @param decide Receives the records of the key. Returns a value, a list of values, or nothing.
+   *   It may be called several times, so it must have no side effects.
+   * @returns The receipt, or undefined if `decide` returned nothing.
+   * @throws what `decide` throws; ProglogError `key-changed` if every attempt had a conflict; the
+   *   errors of `read` and `append`.
+   * @example
+   * ```js
+   * await log.stream("seat-12").update(({ records }) => {
+   *   return records.length === 0 ? "booked" : undefined;
+   * });
+   * ```
    */
   async update(
     decide: (state: KeyState<Item>) => Decision<Value> | Promise<Decision<Value>>,

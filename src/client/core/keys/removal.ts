@@ -20,14 +20,14 @@ import type { Deadline } from "../retries.js";
 
 /** Options of `compact`. */
 export interface CompactOptions {
-  /** Ends the call, which throws the signal's reason. The pass continues. */
+  /** Aborts the call, which throws the signal's reason. The compaction continues. */
   readonly signal?: AbortSignal | undefined;
   /**
-   * How long to wait for the end of the pass, in milliseconds. By default, the call waits for as
-   * long as the cluster answers.
+   * How long to wait for the compaction to finish, in milliseconds. By default, the call waits for
+   * as long as the cluster answers.
    */
   readonly timeoutMs?: number | undefined;
-  /** Hears how far the pass has come, about once a second and at its end. */
+  /** Called with the progress about once a second, and when the compaction finishes. */
   readonly onProgress?: ((compaction: Compaction) => unknown) | undefined;
 }
 

@@ -29,11 +29,11 @@ import type { Fits } from "../typed/invalid-values.js";
 
 /** Options of `table`. `signal` and `timeoutMs` limit only the first read of the log. */
 export interface TableOptions extends CallOptions {
-  /** Only keys that start with this. The log must then keep an index by key. */
+  /** Only keys that start with this. The log then needs `keys: true`. */
   readonly keyPrefix?: string | undefined;
   /**
-   * Gets the error that has stopped the table, that of each new value that is invalid, and those of
-   * listeners. Without this option, those of values and listeners are printed.
+   * Called if an error stops the table, a new value is invalid, or a listener throws. By default,
+   * the last two kinds of error are printed.
    */
   readonly onError?: ((error: unknown) => unknown) | undefined;
 }
@@ -190,7 +190,7 @@ export class Table<Row> {
   /**
    * Returns the newest record of a key, or undefined.
    *
-   * @throws ProglogError `invalid-value` if that record doesn't fit the log's schema; the error
+   * @throws ProglogError `invalid-value` if that record doesn't match the log's schema; the error
    *   that has stopped the table.
    */
   get(key: string): Row | undefined {
@@ -217,7 +217,7 @@ export class Table<Row> {
    * Resolves once the table has applied the record at this offset, such as that of a receipt.
    *
    * @throws ProglogError `unavailable` after `timeoutMs`, or if the table is closed first; the
-   *   error that has stopped the table; the signal's reason.
+   *   error that has stopped the table; the signal's reason if aborted.
    */
   async waitFor(offset: number, options: CallOptions = {}): Promise<void> {
     checkOffset(offset);

@@ -13,8 +13,8 @@ import type { IfUnchanged } from "./key-options.js";
 import { checkTimeout } from "./read-options.js";
 
 /**
- * How many members must have an append on disk before it is answered: a majority of the voters, all
- * members, or this many.
+ * How many members must have an append on disk before it is acknowledged: a majority of the voters,
+ * all members, or this many.
  */
 export type WriteConcern = "majority" | "all" | number;
 
@@ -28,7 +28,7 @@ export interface AppendTerms<CursorItem> extends Delay {
   /**
    * Append only if each of these keys still has its newest record at the given offset, or still has
    * no record (`null`). If not, the call throws `key-changed` (fields `key` and `lastOffset`). The
-   * log must keep an index by key.
+   * log needs `keys: true`.
    */
   readonly ifUnchanged?: IfUnchanged | undefined;
   /**
@@ -39,18 +39,18 @@ export interface AppendTerms<CursorItem> extends Delay {
    */
   readonly w?: WriteConcern | undefined;
   /**
-   * A record from a loop with a cursor. The append also moves the cursor past this record: both
-   * happen, or neither. If the cursor doesn't stand where the loop left it, the call throws
-   * `cursor-moved`.
+   * A record from a consumer with a cursor, or a job. The append atomically moves the cursor past
+   * the record, or finishes the job.
    *
-   * Or a job of a queue, which the append then finishes in the same way. If that is too late, the
-   * call throws `job-finished` or `lease-lost`.
+   * The call throws `cursor-moved` if the cursor is no longer where the consumer left it, and
+   * `job-finished` or `lease-lost` if it's too late to finish the job.
    */
   readonly after?: CursorItem | AnyJob | undefined;
   /**
-   * A name of 1 to 126 bytes for this append, such as the id of the request that it handles. If any
-   * program has already appended to this log with the same name, the call adds nothing, and returns
-   * the first append's offset. The cluster remembers the newest 1 048 576 keys across all logs.
+   * A unique string of 1 to 126 bytes for this append, such as the id of the request that it
+   * handles. If any program has already appended to this log with the same idempotency key, the
+   * call adds nothing, and returns the first append's offset. The cluster remembers the newest
+   * 1 048 576 keys across all logs.
    */
   readonly idempotencyKey?: string | undefined;
   /**

@@ -14,7 +14,7 @@ import { invalid } from "../errors.js";
  */
 export type IfUnchanged = Readonly<Record<string, number | null>>;
 
-/** Which records to read, by their keys. The log must keep an index by key. */
+/** Which records to read, by their keys. The log needs `keys: true`. */
 export interface KeyOptions {
   /** Only records with this key. */
   readonly key?: string | undefined;
@@ -24,11 +24,11 @@ export interface KeyOptions {
 
 /** Which records to search for. The nodes look at every record that no index rules out. */
 export interface SearchOptions {
-  /** Only records whose value has this text, of at most 250 bytes. Case matters. */
+  /** Only records whose value contains this string (case-sensitive, at most 250 bytes). */
   readonly contains?: string | undefined;
-  /** True: `key` and `keyPrefix` work without an index too, as they do with `contains`. */
+  /** True: let `key` and `keyPrefix` scan a log that has no key index. `contains` implies this. */
   readonly scan?: boolean | undefined;
-  /** While no record matches, gets the offset from which the loop could continue. */
+  /** Called while no records match, with the offset from which the consumer could resume. */
   readonly onProgress?: ((offset: number) => void) | undefined;
 }
 

@@ -10,8 +10,9 @@ import type { KeyOptions, SearchOptions } from "./key-options.js";
 import { refuseUnknownOptions } from "./known-options.js";
 
 /**
- * Who says where the log ends. `linearizable`: the leader, so no acknowledged record is missed.
- * `local`: any one node, which may be behind but can answer without a leader.
+ * How a read finds the end of the log. `linearizable` confirms it with the leader, so no
+ * acknowledged record is missed. `local` trusts a single node, which may be behind but can answer
+ * without a leader.
  */
 export type Consistency = "linearizable" | "local";
 
@@ -24,13 +25,13 @@ export type From = number | "earliest" | "latest" | Date;
 /** Options of `read` and `endOffset`. */
 export interface ReadOptions {
   /**
-   * Who confirms that a record doesn't exist yet: the leader (`linearizable`, the default) or any
-   * one node (`local`).
+   * Which node confirms that a record doesn't exist yet: the leader (`linearizable`, the default)
+   * or any one node (`local`).
    */
   readonly consistency?: Consistency | undefined;
-  /** Ends the call, which throws the signal's reason. */
+  /** Aborts the call, which throws the signal's reason. */
   readonly signal?: AbortSignal | undefined;
-  /** How long the client tries, in milliseconds; default `readTimeoutMs` of the client. */
+  /** Timeout, including retries, in milliseconds; default `readTimeoutMs` of the client. */
   readonly timeoutMs?: number | undefined;
 }
 
@@ -42,55 +43,59 @@ export interface ConsumeOptions extends KeyOptions, SearchOptions {
    */
   readonly from?: From | undefined;
   /**
-   * The loop ends before this offset, or before the first record at or after this time. With
-   * `follow`, it waits until the log has got that far.
+   * The consumer stops before this offset, or before the first record at or after this time. With
+   * `follow`, it waits until the log reaches that point.
    */
   readonly to?: number | Date | undefined;
   /** True: wait for new records at the end of the log. Default false: stop there. */
   readonly follow?: boolean | undefined;
   /**
-   * Who says where the log ends: the leader (`linearizable`, the default) or any node (`local`).
+   * Which node determines the end of the log: the leader (`linearizable`, the default) or any node
+   * (`local`).
    */
   readonly consistency?: Consistency | undefined;
-  /** Ends the loop. The loop then throws the signal's reason. */
+  /** Stops the consumer, which throws the signal's reason. */
   readonly signal?: AbortSignal | undefined;
   /**
-   * Only without `follow`: how long the loop waits for the next record, or for a node to confirm
-   * that there are no more, in milliseconds; default `readTimeoutMs` of the client.
+   * Only without `follow`: how long the consumer waits for the next record, or for a node to
+   * confirm that there are no more, in milliseconds; default `readTimeoutMs` of the client.
    */
   readonly timeoutMs?: number | undefined;
-  /** Ends the loop after this many records. */
+  /** Stops the consumer after this many records. */
   readonly limit?: number | undefined;
   /**
-   * Instead of `from`: the name of a cursor. The loop starts where the cursor stands, and each
-   * record has `commit()`, which moves the cursor. A missing cursor is created.
+   * The name of a cursor to start from, instead of `from`. Each record then has `commit()`, which
+   * moves the cursor. The cursor is created if it doesn't exist.
    */
   readonly cursor?: string | undefined;
-  /** Only with `cursor`: where a missing cursor is created, as for `from`; default `earliest`. */
+  /**
+   * Only with `cursor`: where a new cursor starts. Takes the same values as `from`; default
+   * `earliest`.
+   */
   readonly start?: From | undefined;
   /**
-   * Only with `cursor`. True: the loop waits until no other reader holds the cursor, then claims
-   * it, and holds it until the loop ends. Default false.
+   * Only with `cursor`. True: the consumer waits until the cursor is free, then claims it and holds
+   * it until it stops. Default false.
    */
   readonly exclusive?: boolean | undefined;
   /**
-   * Only with `exclusive`: the reader's name, which the cursor shows as its `holder`. Default: the
-   * host, the process id and some random digits.
+   * Only with `exclusive`: the consumer's name, which the cursor shows as its `holder`. Default:
+   * the host, the process id and some random digits.
    */
   readonly holder?: string | undefined;
   /**
-   * Only with `exclusive`: if the reader falls silent, how long it keeps the cursor before another
-   * can take over, in milliseconds, from 1000 to 30 000 (the default).
+   * Only with `exclusive`: how long an unresponsive consumer keeps the cursor before another can
+   * take over, in milliseconds, from 1000 to 30 000 (the default).
    */
   readonly leaseMs?: number | undefined;
 }
 
 /** Options of `batches`. */
 export interface BatchesOptions extends ConsumeOptions {
-  /** Maximum number of records in a list; default 1000. A list also ends at about 4 MiB. */
+  /** Maximum number of records in a batch; default 1000. A batch also ends at about 4 MiB. */
   readonly max?: number | undefined;
   /**
-   * How long a list waits for more records after its first one, in milliseconds. Default: 0 with
+   * How long a batch waits for more records after its first one, in milliseconds. Default: 0 with
    * `follow`. Otherwise 100, because the next records are already on their way.
    */
   readonly waitMs?: number | undefined;

@@ -24,7 +24,9 @@ export class JsonValue {
     this.text = text;
   }
 
-  /** Inside other JSON, such as the value of a typed log, this stands for the value itself. */
+  /**
+   * Lets you nest this in other JSON, such as a typed log's value, as if it were the plain value.
+   */
   toJSON?(): unknown {
     return parseJson(this.text);
   }
@@ -63,10 +65,14 @@ export function warnOfLoss(
 }
 
 /**
- * Makes a value that is stored as JSON: `client.produce(json({ order: 7 }))`.
+ * Wraps a value so that it is stored as JSON.
  *
  * @throws ProglogError `invalid-request` if JSON can't represent the value, such as a function or
  *   `NaN`.
+ * @example
+ * ```js
+ * await client.produce(json({ order: 7 }));
+ * ```
  */
 export function json(value: unknown): JsonValue {
   let text: unknown;
@@ -91,7 +97,7 @@ export interface RecordInput {
   readonly value: RecordValue;
   /** Stored with the record. Several records may have the same key. */
   readonly key?: string | undefined;
-  /** Names and values that are stored with the record. */
+  /** String headers to store with the record. */
   readonly headers?: Readonly<Record<string, string>> | undefined;
 }
 

@@ -18,14 +18,14 @@ import type { Context } from "../error-context.js";
 import { closedError, hasCode, invalid } from "../errors.js";
 import { hideDelay } from "./delay.js";
 
-/** The members of every job, whichever client has taken it. */
+/** The properties that a job has in both clients. */
 export interface AnyJob {
   readonly offset: number;
   /** The number of this attempt, from 1. */
   readonly attempt: number;
   /**
-   * Aborts if the job is cancelled, its lease is lost, `timeoutMs` has passed, or a closing worker
-   * can't wait longer.
+   * Aborts if the job is cancelled, its lease is lost, `timeoutMs` has passed, or a closing
+   * worker's grace period ends.
    */
   readonly signal: AbortSignal;
 }
@@ -35,11 +35,16 @@ export type Job<Item> = Item & AnyJob;
 
 /** A job as its handler gets it. */
 export type RunningJob<Item> = Job<Item> & {
-  /** Shows a JSON value of at most 1 KiB in `job()` and `active()`, until the attempt ends. */
+  /**
+   * Reports progress as a JSON value of at most 1 KiB. `job()` and `active()` show it until the
+   * attempt ends.
+   */
   readonly progress: (value: unknown) => void;
 };
 
-/** Throw this in a handler to run the job again after a pause. That costs no attempt. */
+/**
+ * Throw this in a handler to run the job again after a delay. It doesn't count as a failed attempt.
+ */
 export class RetryAfter extends Error {
   override readonly name = "RetryAfter";
   readonly delayMs: number;
@@ -58,7 +63,10 @@ export class RetryAfter extends Error {
   }
 }
 
-/** Throw this in a handler to make the job dead at once. The message becomes its `error`. */
+/**
+ * Throw this in a handler to mark the job as dead without further retries. The message becomes its
+ * `error`.
+ */
 export class GiveUp extends Error {
   override readonly name = "GiveUp";
 

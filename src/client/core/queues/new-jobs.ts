@@ -19,14 +19,14 @@ const jobNames = ["key", "headers", "unique", "delayMs", "runAt", ...ruleNames];
 
 interface OwnOptions extends Delay, Omit<RecordInput, "value"> {
   /**
-   * True: add nothing while the key's newest job is waiting, delayed or active. `waiting` also adds
-   * behind an active job. The log needs the setting `keys`.
+   * Deduplicates jobs by key. True: add nothing while the key's newest job is waiting, delayed or
+   * active. With `waiting`, an active job doesn't count as a duplicate. The log needs `keys: true`.
    */
   readonly unique?: boolean | "waiting" | undefined;
 }
 
 /**
- * Options of `queue.add()`. In `addBatch()`, they hold for each job that lacks its own. See
+ * Options of `queue.add()`. In `addBatch()`, they are the defaults for each job. See
  * docs/guide/jobs.md.
  */
 export interface AddOptions extends OwnOptions, Pick<JobTerms, (typeof callNames)[number]> {}

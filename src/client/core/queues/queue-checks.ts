@@ -15,16 +15,19 @@ import { checkInteger } from "../options/append-options.js";
 import { checkKey } from "../options/key-options.js";
 import { refuseUnknownOptions } from "../options/known-options.js";
 
-/** The settings of a queue, as a program gives them. */
+/** The queue settings that you can pass to `queue()` and `set()`. */
 export interface Settings extends Omit<PutQueueRequest["settings"], "events"> {
   /**
-   * A log with `keys`, or its name. It gets a `JobEvent` for the end of each attempt. Default null,
-   * which is off.
+   * A log with `keys`, or its name. It receives a `JobEvent` whenever an attempt ends. Default
+   * null, which is off.
    */
   readonly events?: string | { read(offset: number): Promise<unknown> } | null | undefined;
 }
 
-/** The settings and the first job of a queue that is new, or has only been looked at. */
+/**
+ * A queue's initial settings and starting offset. They apply only if the queue is new or still
+ * `provisional`.
+ */
 export interface QueueOptions extends Settings, Pick<PutQueueRequest, "from"> {
   /**
    * False: if the queue doesn't exist, calls throw `unknown-queue`. True: any call creates it. The
@@ -35,12 +38,15 @@ export interface QueueOptions extends Settings, Pick<PutQueueRequest, "from"> {
 
 /**
  * Selects the jobs with these offsets and this key. By default, all jobs are selected. A call that
- * changes jobs throws if one of them is `undefined`, or the filter itself is. Otherwise, a missing
- * `user.id` in `cancel({ key: user.id })` would cancel every job.
+ * changes jobs throws if you pass `undefined` as the filter or as one of its fields. Otherwise, a
+ * missing `user.id` in `cancel({ key: user.id })` would cancel every job.
  */
 export interface JobFilter extends CallOptions, Pick<JobSelection, "offsets" | "key"> {}
 
-/** Selects dead jobs. A change throws if `error` is `undefined`, which would select them all. */
+/**
+ * Selects dead jobs. A call that changes jobs throws if `error` is `undefined`, which would select
+ * them all.
+ */
 export interface DeadFilter extends JobFilter, Pick<JobSelection, "error"> {}
 
 /**

@@ -55,7 +55,10 @@ export interface CancelFilter extends JobFilter {
 
 /** Options of `queue.job()`. */
 export interface JobOptions extends CallOptions {
-  /** How long to wait for the job to be finished or dead; default 0. `timeoutMs` comes on top. */
+  /**
+   * How long to wait for the job to be finished or dead; default 0. This wait doesn't count towards
+   * `timeoutMs`.
+   */
   readonly waitMs?: number | undefined;
 }
 
@@ -72,13 +75,13 @@ type Listed<Item> = Omit<Item, "data"> & Partial<Pick<Item, keyof Item & "data">
 
 type Status = JobStatus & { readonly errorDetails?: string };
 
-/** A job that never runs again, and how it has ended. */
+/** A finished job, with its outcome. It never runs again. */
 export type FinishedJob<Item> = Listed<Item> & { readonly outcome: JobOutcome };
 
-/** A job in a list. */
+/** A job as `waiting()`, `active()`, `delayed()` and `dead()` list it. */
 export type ParkedJob<Item> = Listed<Item> &
   Pick<JobStatus, "priority" | "progress"> & {
-    /** The number of attempts that have failed, and the one that runs. */
+    /** The number of failed attempts, plus the running one, if any. */
     readonly attempt: number;
     /** When it died, or when it is or was due, in milliseconds since 1970. */
     readonly atMs: number;
@@ -109,7 +112,8 @@ export const adderParts = new WeakMap<object, AdderParts>();
  * Shares the records of a log among workers, as jobs. `log.queue(name)` returns one.
  *
  * Each call throws `unknown-queue` once the queue is deleted, even if a new one gets its name. Only
- * `add()` without `unique` may continue, because it appends to the log. See docs/guide/queues.md.
+ * `add()` without `unique` may still succeed, because it appends to the log. See
+ * docs/guide/queues.md.
  */
 export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
   readonly name: string;
@@ -187,7 +191,11 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
    * Appends a job to the log, exactly once. Every queue of the log gets it.
    *
    * @throws ProglogError as `produce` does; `invalid-request` for a priority if the queue lacks
-   *   `priorities`; `unsafe-change` for an option that a server's release lacks.
+   *   `priorities`; `unsafe-change` if a server is too old for one of the options.
+   * @example
+   * ```js
+   * await queue.add({ task: "remind" }, { key: "user-42", unique: true, delayMs: 60_000 });
+   * ```
    */
   async add(data: Data, options: AddOptions = {}): Promise<AddedJob> {
     if (arguments.length > 2) this.#warn(thirdArgument);
@@ -196,7 +204,15 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
     return present(added, "each job has an answer");
   }
 
-  /** Like `add`. It adds all jobs that aren't duplicates, or none. @returns One answer for each. */
+  /**
+   * Adds several jobs atomically, skipping duplicates. Otherwise like `add`.
+   *
+   * @returns One result for each job.
+   * @example
+   * ```js
+   * await queue.addBatch([{ data: { page: 1 } }, { data: { page: 2 }, attempts: 10 }]);
+   * ```
+   */
   async addBatch(jobs: readonly NewJob<Data>[], options: AddOptions = {}): Promise<AddedJob[]> {
     this.#isWanted = true;
     return this.#adder.add(() => checkJobs(this.#jobs, jobs, options), options);
@@ -240,9 +256,16 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
   /**
    * Starts a worker, which runs until it or the client is closed, and keeps the process alive.
    *
-   * @param handler Finishes the job if it returns, and fails the attempt if it throws. It may get a
-   *   job more than once. With `results`, its value is stored.
+   * @param handler Runs a job. If it returns, the job is done; if it throws, the attempt fails. It
+   *   may receive the same job more than once. With `results`, its return value is stored.
    * @throws ProglogError `invalid-request`; `unavailable` if the client is closed.
+   * @example
+   * ```js
+   * const worker = queue.work((job) => console.log(job.text()), { concurrency: 10 });
+   * const { offset } = await queue.add("resize photo 7");
+   * await queue.job(offset, { waitMs: 10_000 });
+   * await worker.close();
+   * ```
    */
   work(
     handler: (job: RunningJob<Item>) => Awaitable<Result | undefined> | Awaitable<void>,
@@ -365,7 +388,14 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
     return this.#log.run(options, [], find, this.#context);
   }
 
-  /** Changes the settings that are given. */
+  /**
+   * Changes the given settings, and keeps the others.
+   *
+   * @example
+   * ```js
+   * await queue.set({ startsMax: 100, startsPerMs: 60_000 });
+   * ```
+   */
   async set(settings: Settings, options: CallOptions = {}): Promise<QueueStatus> {
     checkSettings(settings, []);
     this.#named(settings);
@@ -377,17 +407,17 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
     });
   }
 
-  /** Lets no more jobs start, in any worker. Running jobs continue. */
+  /** Pauses the queue for all workers. Running jobs continue. */
   async pause(options?: CallOptions): Promise<void> {
     await this.set({ paused: true }, options);
   }
 
-  /** Lets jobs start again. */
+  /** Resumes a paused queue. */
   async resume(options?: CallOptions): Promise<void> {
     await this.set({ paused: false }, options);
   }
 
-  /** Deletes the queue, and ends its workers. The records stay in the log. */
+  /** Deletes the queue, and stops its workers. The records stay in the log. */
   async delete(options: CallOptions = {}): Promise<void> {
     const { calls } = this.#log;
     const remove = async (limits: Deadline): Promise<unknown> => {
@@ -405,8 +435,8 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
    */
   job(which: { readonly key: string }, options?: JobOptions): Promise<Status | undefined>;
   /**
-   * Returns the state of the job at an offset. With `waitMs`, it answers as soon as the job is
-   * finished or dead, or else with the state at the end of the wait.
+   * Returns the state of the job at an offset. With `waitMs`, it first waits up to that long for
+   * the job to be finished or dead.
    *
    * @throws ProglogError `offset-out-of-range` or `offset-trimmed`, as a read does.
    */
@@ -443,11 +473,21 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
     options?: JobOptions,
   ): Promise<(Status & { readonly record?: Stored }) | undefined>;
   /**
-   * Like `job()`. If the job has stored a result, `record` has it.
+   * Like `job()`, but also returns the job's stored result, if any, in `record`.
    *
    * @throws ProglogError `invalid-request` without the option `results`; `keys-not-kept`;
-   *   `offset-out-of-range` if a restore loses the job during the wait; `offset-trimmed` if the
-   *   job is deleted, and has no result.
+   *   `offset-out-of-range` if a restore loses the job during the wait; `offset-trimmed` if the job
+   *   is deleted, and has no result.
+   * @example
+   * ```js
+   * const results = client.log("squares", { json: true, create: { keys: true } });
+   * const numbers = client.log("numbers", { json: true, create: true });
+   * const squarers = numbers.queue("squarers", { results });
+   * squarers.work((job) => job.data ** 2);
+   * const { offset } = await squarers.add(7);
+   * const { record } = await squarers.result(offset, { waitMs: 10_000 });
+   * console.log(record?.data); // 49
+   * ```
    */
   result(offset: number, options?: JobOptions): Promise<Status & { readonly record?: Stored }>;
   async result(
@@ -539,17 +579,32 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
     return this.#list("active", filter);
   }
 
-  /** Lists the dead jobs, by offset. */
+  /**
+   * Lists the dead jobs (the dead-letter queue), by offset.
+   *
+   * @example
+   * ```js
+   * for await (const job of queue.dead()) console.log(job.offset, job.error);
+   * ```
+   */
   dead(filter: DeadFilter = {}): AsyncGenerator<ParkedJob<Item>, void, undefined> {
     return this.#list("dead", filter);
   }
 
-  /** Gives dead jobs all their attempts again. @returns How many. */
+  /**
+   * Retries dead jobs, and resets their attempt counts.
+   *
+   * @returns The number of jobs affected.
+   * @example
+   * ```js
+   * await queue.retryDead({ error: "ECONNREFUSED" });
+   * ```
+   */
   async retryDead(filter?: DeadFilter): Promise<number> {
     return this.#changeJobs("dead", "run", filterOf(filter, arguments.length), ["error"]);
   }
 
-  /** Forgets dead jobs. @returns How many. */
+  /** Removes dead jobs from the queue. @returns The number of jobs affected. */
   async dropDead(filter?: DeadFilter): Promise<number> {
     return this.#changeJobs("dead", "drop", filterOf(filter, arguments.length), ["error"]);
   }
@@ -559,16 +614,21 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
     return this.#list("delayed", filter);
   }
 
-  /** Makes delayed jobs due now. @returns How many. */
+  /** Makes delayed jobs due now. @returns The number of jobs affected. */
   async runNow(filter?: JobFilter): Promise<number> {
     return this.#changeJobs("delayed", "run", filterOf(filter, arguments.length));
   }
 
   /**
-   * Finishes jobs without running them: delayed ones, or those in `state`. An active job's signal
-   * aborts, and its `after` appends nothing.
+   * Cancels delayed jobs, or the jobs in the given `state`. If a job is active, its signal aborts,
+   * and it can no longer be used as the `after` option of an append.
    *
-   * @returns How many.
+   * @returns The number of jobs affected.
+   * @example
+   * ```js
+   * await queue.add("remind", { key: "user-42", delayMs: 60_000 });
+   * console.log(await queue.cancel({ key: "user-42" })); // 1
+   * ```
    */
   async cancel(filter?: CancelFilter): Promise<number> {
     const given: CancelFilter = filterOf(filter, arguments.length);

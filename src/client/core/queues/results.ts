@@ -24,7 +24,10 @@ import { GiveUp } from "./job.js";
 import { isPassing } from "./worker-calls.js";
 import type { StoreTroubles } from "./worker.js";
 
-/** A log of the same client, which takes values of the type `Result`, and returns `Stored`. */
+/**
+ * A log for job results, from the same client. It accepts `Result` values and returns `Stored`
+ * records.
+ */
 export interface ResultLog<Result = unknown, Stored = unknown> {
   schedule(name: string, rule: never, data: Result): unknown;
   read(offset: number): Promise<Stored>;

@@ -36,18 +36,21 @@ import { isPassing } from "./worker-calls.js";
 
 /** Options of `queue.work()`. */
 export interface WorkOptions<Job = AnyJob> {
-  /** How many jobs run at once, at most 1000. Default 1. With 0, it waits for `set()`. */
+  /**
+   * How many jobs run at once, at most 1000. Default 1. With 0, the worker is paused until you call
+   * `set()`.
+   */
   readonly concurrency?: number | undefined;
   /** If the handler takes longer, its signal aborts and the attempt fails. Default: no limit. */
   readonly timeoutMs?: number | undefined;
-  /** Returns the pause after a failed attempt, in milliseconds, or undefined for the usual one. */
+  /** Returns the retry delay in milliseconds, or undefined to use the configured backoff. */
   readonly backoff?: ((job: Job, error: unknown) => number | undefined) | undefined;
   /** The worker's name in `status()`; default: the host and the process id. */
   readonly name?: string | undefined;
   /**
-   * Hears of failed attempts and lost leases, with their job. Without a job, the cluster doesn't
-   * answer, or the worker has ended with this error. Default: `console.error`. If it throws or
-   * rejects, the worker prints that and continues.
+   * Called with the error and the job when an attempt fails or a lease is lost. Called without a
+   * job if the cluster is unreachable or an error has stopped the worker. Default: `console.error`.
+   * If it throws or rejects, the worker prints that error and continues.
    */
   readonly onError?: ((error: unknown, job?: Job) => void) | undefined;
   /** Closes the worker, as `close()` does. */
@@ -58,14 +61,15 @@ export interface WorkOptions<Job = AnyJob> {
 export interface QueueWorker {
   /**
    * Resolves once the queue exists and the worker takes jobs. Rejects if the worker ends before
-   * that: with its error, or with an `AbortError` if it was closed. You needn't await it.
+   * that: with its error, or with an `AbortError` if it was closed. Awaiting it is optional.
    */
   readonly ready?: Promise<void>;
   /** Resolves when the worker has closed. Rejects if an error has ended it. */
   readonly closed: Promise<void>;
   /**
-   * Takes no more jobs, and waits for the running ones. After `graceMs` (default 30 000), it aborts
-   * their signals and gives them back, which costs no attempt.
+   * Shuts down gracefully: stops taking jobs, and waits for the running ones. After `graceMs`
+   * (default 30 000), it aborts their signals and returns them to the queue, without counting a
+   * failed attempt.
    */
   close(options?: { readonly graceMs?: number | undefined }): Promise<void>;
 }

@@ -26,11 +26,11 @@ type Untyped<Item> = Item extends { readonly data: infer Data }
     : never
   : Item;
 
-/** The option that only the loops, streams and tables of a typed log have. */
+/** An option for the consumers, key streams and tables of a typed log. */
 export interface InvalidOptions<Item> {
   /**
-   * Only in a typed log: gets each record whose value doesn't fit. The call awaits the function,
-   * and continues unless it throws. Default: the error is thrown.
+   * Only in a typed log: called with each record whose value is invalid. The call awaits the
+   * function, and continues unless it throws. Default: the error is thrown.
    */
   readonly onInvalid?: ((error: ProglogError, record: Untyped<Item>) => unknown) | undefined;
 }
@@ -38,9 +38,9 @@ export interface InvalidOptions<Item> {
 /** The options that only the consumers of a typed log have. */
 export interface TypedConsumeOptions<Item> extends InvalidOptions<Item> {
   /**
-   * Only in a typed log: gets the tombstone of each erasure, so that you can delete your copies of
-   * its `key`. The consumer awaits the function, and continues unless it throws. Default: the
-   * consumer skips the tombstone, and warns once.
+   * Only in a typed log: called with the tombstone of each erasure, so that you can delete your
+   * copies of its `key`. The consumer awaits the function, and continues unless it throws. Default:
+   * the consumer skips the tombstone, and warns once.
    */
   readonly onErased?: ((tombstone: Untyped<Item>) => unknown) | undefined;
 }

@@ -70,9 +70,14 @@ export class TypedView<Input, Output, K extends Kinds> extends LogBase<
   }
 
   /**
-   * Checks a value, and appends it as JSON, as the log's own `produce` does.
+   * Validates a value, and appends it as JSON. Otherwise like `produce` of an untyped log.
    *
-   * @throws ProglogError `invalid-value`; those of the log's `produce`.
+   * @throws ProglogError `invalid-value`; the errors of the log's `produce`.
+   * @example
+   * ```js
+   * const users = client.log("users", { json: true, create: true });
+   * await users.produce({ name: "Ada" }, { key: "user-42" });
+   * ```
    */
   produce(data: Input, options?: K["produceOptions"]): Promise<K["receipt"]> {
     try {
@@ -83,9 +88,9 @@ export class TypedView<Input, Output, K extends Kinds> extends LogBase<
   }
 
   /**
-   * Checks the values, and appends either all of them, with consecutive offsets, or none.
+   * Validates the values, and appends either all of them, with consecutive offsets, or none.
    *
-   * @throws ProglogError `invalid-value`; those of the log's `produceBatch`.
+   * @throws ProglogError `invalid-value`; the errors of the log's `produceBatch`.
    */
   produceBatch(
     records: readonly TypedInput<Input>[],
@@ -117,8 +122,8 @@ export class TypedView<Input, Output, K extends Kinds> extends LogBase<
   }
 
   /**
-   * Resolves when the client is ready for a further append to this log, of any kind. If you don't
-   * await your appends, await `ready` before each of them.
+   * Resolves when the client can accept another append to this log. If you don't await your
+   * appends, await `ready()` before each one to apply back-pressure.
    */
   ready(options?: ReadyOptions): Promise<void> {
     return this.#plain.ready(options);
