@@ -5,6 +5,9 @@
  * Each export gets a section, and so does each of our types that a section names. In a comment, the
  * path of a page, such as docs/guide/queues.md, becomes a link. The tag `@internal` hides a member.
  *
+ * A section lists its fields, and then has a heading for each method. An `@example` tag holds a
+ * fenced `js` block.
+ *
  * TypeDoc shows computed types, such as `NodeOptions` and `TypedLog`, as formulas unless each has
  * a tag. It also can't know the options' descriptions, which are data and not comments.
  */
@@ -15,6 +18,7 @@ import type { OptionRow } from "../src/agent/options/option-kinds.js";
 import { optionTable } from "../src/agent/options/option-table.js";
 import { compile, isOurs, publicMembers } from "../test/repo/surface/exports.js";
 import type { Export } from "../test/repo/surface/exports.js";
+import { anchorOf } from "../test/repo/tidy/links.js";
 import { subjectOf, subjects } from "./api-subjects.js";
 import type { Subject } from "./api-subjects.js";
 
@@ -30,6 +34,16 @@ const entries = {
 /** Exports whose members have a reference of their own, which their comments name. */
 const describedElsewhere = new Set(["errorTable"]);
 
+/** Types that repeat the methods of another type, whose section has the details and examples. */
+const originals: Readonly<Record<string, string>> = {
+  TypedLog: "ClientLog",
+  HttpLog: "ClientLog",
+  HttpTypedLog: "ClientLog",
+  HttpClient: "Client",
+  RecordStream: "KeyStream",
+  HttpRecordStream: "KeyStream",
+};
+
 const flags: ts.NodeBuilderFlags =
   ts.NodeBuilderFlags.NoTruncation |
   ts.NodeBuilderFlags.UseAliasDefinedOutsideCurrentScope |
@@ -44,7 +58,9 @@ ${notice}
 
 Start with [Client](api/client.md#client), which connects to a cluster. Its \`log()\` method returns a [ClientLog](api/records.md#clientlog) for appending and reading records, and a log's \`queue()\` method returns a [Queue](api/queues.md#queue).
 
-These pages cover every export of \`proglog\`, \`proglog/http\` and \`proglog/testing\`. See the [guides](../README.md) for examples, and [errors](errors.md) for error codes. Names that end in \`Ms\` are in milliseconds.`;
+These pages cover every export of \`proglog\`, \`proglog/http\` and \`proglog/testing\`. See the [guides](../README.md) for complete programs, and [errors](errors.md) for error codes. Names that end in \`Ms\` are in milliseconds.
+
+In the examples, \`client\` is a connected client, \`log\` is a log with \`keys: true\`, and \`queue\` is one of its queues.`;
 
 /** The up-to-date text of each page of the reference, by its path. */
 export function apiPages(): Map<string, string> {
@@ -150,7 +166,7 @@ class Sections {
           : "Not exported.";
       const source = sources.length > 0 ? `From ${sources.join(" and ")}.` : otherwise;
       const body =
-        title === symbol.name ? this.#describe(symbol) : [`Another name of ${this.#link(symbol)}.`];
+        title === symbol.name ? this.#describe(symbol) : [`An alias of ${this.#link(symbol)}.`];
       const text = [`## ${title}`, source, ...body].filter((part) => part !== "").join("\n\n");
       written.push({ name: title, subject, isExported: sources.length > 0, text });
     }
@@ -181,9 +197,10 @@ class Sections {
 
   #describe(symbol: ts.Symbol): string[] {
     const comment = this.#comment(symbol);
+    const examples = this.#examples(symbol);
     if (describedElsewhere.has(symbol.name)) return [comment];
     if (symbol.name === "NodeOptions") return [comment, this.#nodeOptions(symbol).join("\n")];
-    if (!(symbol.flags & ts.SymbolFlags.Type)) return this.#items(symbol);
+    if (!(symbol.flags & ts.SymbolFlags.Type)) return [...this.#items(symbol), ...examples];
     const type = this.#checker.getDeclaredTypeOfSymbol(symbol);
     const members = type.isUnion() ? [] : publicMembers(type).filter(isShown);
     const head = `${symbol.name}${typeParametersOf(symbol)}`;
@@ -191,6 +208,7 @@ class Sections {
       return [
         comment,
         this.#item(`${head} = `, this.#typeNode(type, ts.NodeBuilderFlags.InTypeAlias)),
+        ...examples,
       ];
     }
     // A base that isn't exported is an implementation detail, so its members count as the type's.
@@ -204,13 +222,64 @@ class Sections {
       bases.push(...type.types.filter((one) => publicMembers(one).length === 0));
     const inherited = new Set(bases.flatMap(publicMembers).map((one) => one.declarations?.[0]));
     const own = members.filter((member) => !inherited.has(member.declarations?.[0]));
+    const statics = this.#classes.has(symbol)
+      ? publicMembers(this.#checker.getTypeOfSymbol(symbol))
+      : [];
+    const listed = [
+      ...statics.map((member) => ({ member, prefix: `${symbol.name}.` })),
+      ...own.map((member) => ({ member, prefix: "" })),
+    ];
+    const fields = listed.filter(({ member }) => this.#callsOf(member).length === 0);
+    const methods = listed.filter((one) => !fields.includes(one));
     const items = [
       ...(head === symbol.name ? [] : [`- \`${head}\``]),
       ...bases.map((base) => this.#item("extends ", this.#typeNode(base))),
-      ...this.#staticItems(symbol),
-      ...own.flatMap((member) => this.#items(member)),
+      ...fields.flatMap(({ member, prefix }) => this.#items(member, prefix)),
     ];
-    return [comment, items.join("\n")];
+    return [
+      comment,
+      ...examples,
+      items.join("\n"),
+      ...this.#constructors(symbol),
+      ...methods.flatMap(({ member, prefix }) => this.#method(symbol.name, member, prefix)),
+    ];
+  }
+
+  /** A method's heading, signatures, comment and examples. */
+  #method(owner: string, member: ts.Symbol, prefix: string): string[] {
+    const name = this.#checker.symbolToString(member);
+    const heading = `### ${methodTitle(owner, name)}`;
+    const summary = this.#summary(owner, member);
+    if (summary === undefined) {
+      return [heading, this.#items(member, prefix).join("\n"), ...this.#examples(member)];
+    }
+    const calls = this.#callsOf(member);
+    const items = calls.map((one) => this.#call(name, one, one === calls.at(-1) ? summary : ""));
+    return [heading, items.join("\n")];
+  }
+
+  /** If the type in `originals` describes the same method: its first sentence, and a link. */
+  #summary(owner: string, member: ts.Symbol): string | undefined {
+    const section = this.#sections.get(originals[owner] ?? "");
+    if (section === undefined) return undefined;
+    const { symbol, subject } = section;
+    const original = this.#checker.getDeclaredTypeOfSymbol(symbol).getProperty(member.name);
+    const comment = this.#comment(member);
+    if (original === undefined || this.#comment(original) !== comment) return undefined;
+    const [sentence = comment] = /^[^]*?\.(?=\s|<br>)/.exec(comment) ?? [];
+    const anchor = anchorOf(methodTitle(symbol.name, member.name));
+    return `${sentence} See [${symbol.name}.${member.name}()](${subject.file}#${anchor}).`;
+  }
+
+  #callsOf(symbol: ts.Symbol): readonly ts.Signature[] {
+    return this.#checker.getTypeOfSymbol(symbol).getCallSignatures();
+  }
+
+  #examples(owner: ts.Symbol | ts.Signature): string[] {
+    return owner
+      .getJsDocTags(this.#checker)
+      .filter(({ name }) => name === "example")
+      .map(({ text }) => ts.displayPartsToString(text).replace(/\r/g, ""));
   }
 
   /** These fields have no doc comments, because the option table describes them. */
@@ -224,8 +293,8 @@ class Sections {
     });
   }
 
-  /** The constructor and the static members of a class that programs can import as a value. */
-  #staticItems(symbol: ts.Symbol): string[] {
+  /** The heading and the constructors of a class that programs can import as a value. */
+  #constructors(symbol: ts.Symbol): string[] {
     if (!this.#classes.has(symbol)) return [];
     const value = this.#checker.getTypeOfSymbol(symbol);
     const constructors = value
@@ -236,9 +305,12 @@ class Sections {
           !declaration || !(ts.getCombinedModifierFlags(declaration) & ts.ModifierFlags.Private)
         );
       });
+    if (constructors.length === 0) return [];
+    const name = `new ${symbol.name}`;
     return [
-      ...constructors.map((one) => this.#call(`new ${symbol.name}`, one, this.#comment(one))),
-      ...publicMembers(value).flatMap((member) => this.#items(member, `${symbol.name}.`)),
+      `### \`${name}()\``,
+      constructors.map((one) => this.#call(name, one, this.#comment(one))).join("\n"),
+      ...constructors.flatMap((one) => this.#examples(one)),
     ];
   }
 
@@ -292,6 +364,7 @@ class Sections {
 
   #comment(owner: ts.Symbol | ts.Signature): string {
     const tags = owner.getJsDocTags(this.#checker).map(({ name, text }) => {
+      if (name === "example") return "";
       const words = ts.displayPartsToString(text);
       if (name === "param") return words.replace(/^\S+/, "`$&`:");
       return `**${name.replace(/^./, (first) => first.toUpperCase())}:** ${words}`;
@@ -302,6 +375,11 @@ class Sections {
       .replace(/\r/g, "")
       .replace(/\bdocs\/([\w/-]+\.md(?:#[\w-]+)?)/g, "[$1](../../$1)");
   }
+}
+
+/** With a dot in place of the colon, `Queue.status()` would take the anchor of `QueueStatus`. */
+function methodTitle(owner: string, name: string): string {
+  return `${owner}: \`${name}()\``;
 }
 
 function typeParametersOf({ declarations: [node] = [] }: ts.Symbol): string {
