@@ -1,5 +1,5 @@
 /**
- * Decides whether an atomic append is a repeat. Each log remembers only its own part, and the parts
+ * Decides whether an atomic append is a retry. Each log remembers only its own part, and the parts
  * are forgotten one by one (ADR-0066). The state machine and the leader share this rule.
  *
  * Invariant: an atomic append is new only if all of its parts are.
@@ -8,7 +8,7 @@ import type { Remembered, Repeat } from "./producers.js";
 
 /** Why an atomic append isn't new. `part` is the ordinal of the part that shows it. */
 export type AtomicRepeat =
-  /** It is in the logs. Parts without records have no original. */
+  /** The whole append is a duplicate. `originals` has undefined for each part without records. */
   | { readonly type: "whole"; readonly originals: readonly (Remembered | undefined)[] }
   /** Only some of its logs know the sequence. The others may have forgotten it. */
   | { readonly type: "partial"; readonly part: number }

@@ -99,12 +99,12 @@ export const conditionBytesMax = framePreambleBytesMax;
 export const producerIdBytesMax = 128;
 
 /**
- * Records that are appended together. A void append has a producer but no records
- * (machine/producers.ts).
+ * Records that are appended together. A "void" append has a producer but no records, and only uses
+ * up a sequence (machine/producers.ts).
  */
 export interface Append {
   readonly log: number;
-  /** Encoded and validated. */
+  /** The records, already encoded and validated. */
   readonly records: Buffer;
   readonly count: number;
   readonly expectedOffset?: number | undefined;
@@ -115,15 +115,16 @@ export interface Append {
   readonly cursor?: CursorStep | undefined;
   /** A job to finish together with the append. If it can't be finished, nothing is appended. */
   readonly job?: JobStep | undefined;
-  /** The run of a schedule that this append is. If it has run already, nothing is appended. */
+  /** Set if a schedule makes this append. If that run has already happened, nothing is appended. */
   readonly schedule?: ScheduleStep | undefined;
-  /** True if the only record is a tombstone, with which the erasure of its key starts. */
+  /** True if the append is a single tombstone that starts the erasure of its key. */
   readonly erases?: true | undefined;
 }
 
 /**
- * Appends to different logs, of which all are applied or none. Each part with records has the same
- * producer, if there is one. A part without records has none. Only the first has a cursor or a job.
+ * Appends to several logs that are applied all or nothing. If there is a producer, all parts with
+ * records share it, and parts without records don't have it. Only the first part can have a cursor
+ * or a job.
  */
 export interface AtomicAppend {
   readonly parts: readonly Append[];
@@ -172,8 +173,8 @@ export interface Condition {
 }
 
 /**
- * Settings that all nodes of a cluster share. They are the first command of the node that founds
- * the cluster.
+ * Settings that all nodes of a cluster share. They are the first command of the node that
+ * bootstraps the cluster.
  */
 export interface Settings {
   readonly clusterId: string;
@@ -188,7 +189,10 @@ export interface Part {
   readonly appends: readonly Append[];
 }
 
-/** The default log has entries of its own, which every release can read. */
+/**
+ * True if appends to these two logs may share an entry. The default log never shares one with named
+ * logs, so that every release can read its entries.
+ */
 export function mayShareEntry(log: number, other: number): boolean {
   return (log === 0) === (other === 0);
 }
@@ -242,7 +246,7 @@ function frameOfParts(kind: FrameKind, parts: readonly Part[], timestampMs: numb
     countAll += count;
   }
   const header = { preambleBytes, bodyBytes, timestampMs, count: countAll, ...unplaced };
-  // The records of a single part are the whole body.
+  // With a single part, the body's checksum equals that part's checksum.
   const bodyCrc = parts.length === 1 ? frame.readUInt32BE(frameHeaderBytes + 12) : undefined;
   sealFrame(frame, { kind, ...header }, bodyCrc);
   return frame;
@@ -290,8 +294,9 @@ export interface DecodedPart {
 }
 
 /**
- * @throws InvariantError if the preamble is invalid. It has passed its checksum, so our code wrote
- * it.
+ * Splits an entry into its parts, one for each log.
+ *
+ * @throws InvariantError if the preamble is invalid. It has passed its checksum, so that is a bug.
  */
 export function decodeParts(frame: Buffer, header: FrameHeader): DecodedPart[] {
   const preamble = framePreamble(frame, 0, header);
@@ -390,8 +395,9 @@ function writeCondition(
 }
 
 /**
- * @throws InvariantError if the preamble is invalid. It has passed its checksum, so our code wrote
- *   it.
+ * Decodes the condition blocks of a part.
+ *
+ * @throws InvariantError if they are invalid. They have passed their checksum, so that is a bug.
  */
 export function decodeConditions(preamble: Buffer): Condition[] {
   const conditions: Condition[] = [];
@@ -464,12 +470,14 @@ export function encodeCommand(kind: FrameKind, value: object, timestampMs: numbe
   return controlFrame(kind, { key: 0, term: 0, timestampMs }, Buffer.from(JSON.stringify(value)));
 }
 
-/** The value of such a command. It has passed its checksum, so our code wrote it. */
+/**
+ * Decodes a frame from `encodeCommand`. It has passed its checksum, so the value isn't validated.
+ */
 export function decodeCommand(frame: Buffer, header: FrameHeader): unknown {
   return parseJson(frameBody(frame, 0, header).toString());
 }
 
-/** Makes the frame of the founder's settings. */
+/** Makes the frame that holds a new cluster's settings. */
 export function encodeSettings(settings: Settings, timestampMs: number): Buffer {
   return encodeCommand(frameKinds.settings, settings, timestampMs);
 }

@@ -1,5 +1,5 @@
 /**
- * The text of the appends in a page of idempotency keys (docs/internals/formats.md#format-8).
+ * Encodes the appends in a page of idempotency keys as text (docs/internals/formats.md#format-8).
  *
  * Each append is written as its difference from the one before it, so most take a few characters.
  * The size of this text decides how long a snapshot takes.
@@ -16,7 +16,7 @@ export interface KeyAppend {
 
 const radix = 36;
 
-/** What the first append of a page is compared with. */
+/** The baseline from which the first append of a page is delta-encoded. */
 export function startOf({ timestampMs, position }: KeyPageRow): KeyAppend {
   return { timestampMs, position, offset: 0, count: 0 };
 }

@@ -1,12 +1,12 @@
 /**
  * The logs of a cluster: their names, numbers and retention.
  *
- * A topic is a log together with its further partitions (`partitionName`). They always have the
+ * A topic is a log together with its additional partitions (`partitionName`). They always have the
  * same retention, and are deleted together.
  *
  * All members apply the same changes in the same order. So the table is the same on every node, and
- * nothing here may depend on a clock or on chance. Changing a row must create a new object, because
- * a checkpoint compares the objects to find out what has changed.
+ * nothing here may depend on a clock or on randomness. Changing a row must create a new object,
+ * because a checkpoint compares the objects to find out what has changed.
  */
 import { partitionName, topicOf } from "../common/api/log-description.js";
 import { assert, present } from "../common/assert.js";
@@ -18,7 +18,7 @@ export const defaultLogName = "default";
 export type StoredLogSettings = Omit<LogRow, "log" | "name" | keyof TopicFields>;
 export type TopicFields = Pick<LogRow, "partitions" | "config">;
 export type NewLog = Omit<LogRow, "log">;
-/** A change of a whole topic, named by its first log. `partitions` can only rise. */
+/** A change to a whole topic. `log` is the topic's first partition. `partitions` can only grow. */
 export type LogChange = Partial<StoredLogSettings> & TopicFields & { readonly log: number };
 
 /**
@@ -35,7 +35,7 @@ export interface LogChanges {
 
 /**
  * A log and the first offset to keep. Records from `forcedOffset` on are also kept if a queue still
- * needs them. By default, it equals `startOffset`.
+ * needs them. `forcedOffset` defaults to `startOffset`.
  */
 export type LogTrim = readonly [log: number, startOffset: number, forcedOffset?: number];
 
@@ -44,7 +44,7 @@ export class LogTable {
   #defaultRetention: DefaultRetention;
   readonly #rows = new Map<number, LogRow>();
   readonly #numbers = new Map<string, number>();
-  /** Includes all logs with a source; undefined until it's needed. */
+  /** Caches the logs that receive queue events. Undefined until it's needed. */
   #eventLogs: number[] | undefined;
 
   constructor(named: NamedLogs | undefined) {
@@ -65,12 +65,12 @@ export class LogTable {
     return this.#rows.size;
   }
 
-  /** The named logs, by rising number. */
+  /** The named logs, in ascending order of their numbers. */
   rows(): IterableIterator<LogRow> {
     return this.#rows.values();
   }
 
-  /** Numbers of the logs that keep an index by key. */
+  /** Numbers of the logs that keep a key index. */
   withKeys(): number[] {
     return this.all().filter((log) => this.settingsOf(log)?.keys === true);
   }
@@ -85,14 +85,14 @@ export class LogTable {
   }
 
   /**
-   * The settings that entries have given to a log. The nodes' options stand in for missing ones.
-   * The object is replaced when they change.
+   * The settings stored for a log. Missing ones default to the node's options. Each change creates
+   * a new object.
    */
   settingsOf(log: number): (Partial<StoredLogSettings> & TopicFields) | undefined {
     return log === 0 ? this.#defaultRetention : this.#rows.get(log);
   }
 
-  /** The numbers of all logs, rising. */
+  /** The numbers of all logs, in ascending order. */
   all(): number[] {
     return [0, ...this.#rows.keys()];
   }
@@ -117,19 +117,21 @@ export class LogTable {
     return this.find(topicOf(this.nameOf(log) ?? "")) ?? log;
   }
 
-  /** The log whose events a log has got, unless that one is deleted. */
+  /**
+   * For an event log: the log whose queues send it their events. Undefined if that log is deleted.
+   */
   sourceOf(log: number): number | undefined {
     const source = this.settingsOf(log)?.eventsOf;
     return source === undefined || this.nameOf(source) === undefined ? undefined : source;
   }
 
-  /** The logs that have ever got events of a log's queues, by rising number. */
+  /** The logs that have ever received events from the queues of `source`, in ascending order. */
   eventLogsOf(source: number): number[] {
     this.#eventLogs ??= this.all().filter((log) => this.sourceOf(log) !== undefined);
     return this.#eventLogs.filter((log) => this.sourceOf(log) === source);
   }
 
-  /** Notes that a log gets the events of another one's queues. */
+  /** Records that `log` receives the events of the queues on the log `eventsOf`. */
   bind(log: number, eventsOf: number): void {
     if (this.sourceOf(log) === eventsOf) return;
     if (log === 0) this.#defaultRetention = { ...this.#defaultRetention, eventsOf };
@@ -137,7 +139,11 @@ export class LogTable {
     this.#eventLogs = undefined;
   }
 
-  /** Applies all changes but the trims, which concern no row. @returns The numbers of the logs. */
+  /**
+   * Applies all changes except trims, which don't affect this table.
+   *
+   * @returns The numbers of the affected logs.
+   */
   apply(changes: LogChanges): Record<"created" | "changed" | "deleted", number[]> {
     const created = [
       ...(changes.create ?? []).flatMap((wanted) => this.#create(wanted)),
@@ -154,7 +160,7 @@ export class LogTable {
     return this.#numbers.has(wanted.name) ? [] : this.#add(wanted, 0);
   }
 
-  /** Adds the partitions of a topic from this one on. */
+  /** Creates the partitions of a topic, starting with partition `from`. */
   #add(topic: NewLog, from: number): number[] {
     const { name, partitions = 1, config: _config, eventsOf: _, ...retention } = topic;
     const added: number[] = [];

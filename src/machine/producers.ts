@@ -13,7 +13,7 @@
  *
  * - Producers are ordered by the position of their newest append among the records of all logs, and
  *   then by id. Idempotency keys have a list of their own. From format 3 on, so do the ids that
- *   clients make up, and Kafka's producers. A node that starts from a checkpoint sorts all lists
+ *   clients generate, and Kafka's producers. A node that starts from a checkpoint sorts all lists
  *   again, so nothing else may affect the order. From format 8 on, keys are in key-pages.ts.
  * - All logs share one table. An id starts with a one-letter prefix. In a named log, the log's
  *   number follows that letter (`idIn`).
@@ -39,17 +39,20 @@ export interface ProducerSequence {
   /** From 0 to 2^53-1. It rises with each append, and gaps are allowed unless `isGapless`. */
   readonly sequence: number;
   /**
-   * A position that the cluster had reached before the append was first sent, or 0. With it, the
-   * append is refused if the cluster may have applied and forgotten it.
+   * A record position that the cluster had reached before the append was first sent, or 0. If this
+   * is set, the append is refused if the cluster may have applied and forgotten it.
    */
   readonly since?: number | undefined;
   /** Only for a gapless producer, from format 4 on: the digest of the append's records. */
   readonly digest?: number | undefined;
-  /** Only with a digest: the append may leave a gap, because a restore may have caused it. */
+  /**
+   * Allows a gap before this sequence, because a restore may have lost the appends in between. Used
+   * only together with `digest`.
+   */
   readonly maySkip?: boolean | undefined;
   /**
-   * True, from format 7 on: the append is refused unless the log has records of the sequence just
-   * before it (ADR-0097). False only asks the leader whether it could be chained.
+   * If true, the append is refused unless the producer's previous sequence added records to the log
+   * (ADR-0097, format 7). An explicit false only asks the leader whether it supports chaining.
    */
   readonly isChained?: boolean | undefined;
 }
@@ -58,12 +61,12 @@ export interface ProducerSequence {
 export const keyPrefix = "k/";
 /** Matches the id of an idempotency key, with or without the number of a named log. */
 const keyPattern = /^k\d*\//;
-/** Matches an id that a client has made up. */
+/** Matches a producer id that a client generated, as opposed to one that the application chose. */
 const clientPattern = /^p\d*\/~/;
 
 /**
- * Prefix of Kafka's producers (format 3). Their sequences count records and have no gaps, because
- * several appends may be under way, and none may overtake a lost one.
+ * Prefix of Kafka's producers (format 3), which are "gapless": their sequences count records, and
+ * may not skip a number. Several appends can be in flight, and none may overtake a lost one.
  */
 export const gaplessPrefix = "q/";
 
@@ -80,24 +83,31 @@ export function idIn(log: number, id: string): string {
  */
 export const producerCountMax = 8192;
 /**
- * Maximum number of remembered keys. They have their own limit, so they never push out a producer.
+ * Maximum number of remembered idempotency keys. They have their own limit, so they never push out
+ * a producer.
  */
 export const keyCountMax = 1_048_576;
-/** The same before format 8. */
+/** Maximum number of remembered idempotency keys before format 8. */
 const unpackedKeyCountMax = 32_768;
 /**
- * Maximum number of remembered ids that clients made up. A client needs one for each log that it
- * appends to. They have their own limit, so they never push out a producer that a program named.
+ * Maximum number of remembered client-generated ids. A client needs one for each log that it
+ * appends to. They have their own limit, so they never evict a producer that an application named.
  */
 export const clientCountMax = 32_768;
 
-/** The length of each list. Only the simulator uses other limits than `producerLimits`. */
+/**
+ * How many producers of each kind are remembered. Only the simulator overrides `producerLimits`.
+ */
 export interface ProducerLimits {
   readonly named: number;
-  /** Also the length of the list of Kafka's producers. */
+  /**
+   * The limit for client-generated ids. Kafka's producers have a separate list of the same size.
+   */
   readonly clients: number;
   readonly keys: number;
-  /** Keeps outsiders from choosing keys that share a bucket. No result depends on it. */
+  /**
+   * Salts the hash of keys, so that an attacker can't force collisions. It doesn't affect results.
+   */
   readonly salt?: string;
 }
 
@@ -127,13 +137,13 @@ export type Verdict = "new" | "too-old" | Remembered;
  */
 export type Settlement = Remembered | "never" | "open" | "forgotten" | "uncertain";
 
-/** The append's producer allows no gaps, and must go on with another sequence. */
+/** The producer doesn't allow gaps, and must continue with `nextSequence`. */
 interface OutOfSequence {
   readonly type: "out-of-sequence";
   readonly nextSequence: number;
 }
 
-/** Why an append with a producer isn't its next one. */
+/** Why an append fails the check of its producer's sequence. */
 export type Repeat =
   | OutOfSequence
   /** It is already in the log. */
@@ -150,9 +160,11 @@ export type Repeat =
 
 /** What is known about a gapless producer. */
 export interface Standing {
-  /** Oldest first. */
+  /** Its remembered appends, oldest first. */
   readonly appends: readonly Remembered[];
-  /** True if it's unknown, and may start with any sequence. */
+  /**
+   * True if the producer is unknown but may have existed before, so it may start with any sequence.
+   */
   readonly mayBeForgotten: boolean;
   /** True if the cluster was restored, and the producer hasn't appended since. */
   readonly mayBeLost: boolean;
@@ -161,9 +173,9 @@ export interface Standing {
 /** How far back the remembered idempotency keys reach. */
 export interface KeyMemory {
   readonly count: number;
-  /** Depends on the disk format. */
+  /** Maximum number of keys, which depends on the disk format. */
   readonly countMax: number;
-  /** 0 without keys. */
+  /** Age of the oldest key, or 0 if there are no keys. */
   readonly oldestAgeMs: number;
   /** True if new keys have pushed out old ones, or may have before this node started. */
   readonly hasForgotten: boolean;
@@ -175,10 +187,13 @@ export class Producers {
   readonly #clock: Pick<Clock, "now">;
   #keys: ProducerList | KeyPages;
   #named: ProducerList;
-  /** undefined before format 3. */
+  /** Producers with client-generated ids. Undefined before format 3. */
   #clients: ProducerList | undefined;
   readonly #gapless: ProducerList;
-  /** The logs of each gapless producer. Only used and kept up until their list is full. */
+  /**
+   * The logs that each gapless producer has appended to. This is maintained and used only until
+   * `#gapless` is full.
+   */
   readonly #logsOf = new Map<string, number[]>();
   #floor: number;
   /** The last result of `states`, and the lists that it was made of. */
@@ -217,14 +232,14 @@ export class Producers {
     }
   }
 
-  /** `Floors.position`. */
+  /** Producers whose newest append is below this position may have been forgotten (`Floors`). */
   get floor(): number {
     return this.#floor;
   }
 
-  /** Starts format 3: the ids that clients made up move to a list of their own. */
+  /** Starts format 3, which moves client-generated ids to a separate list. */
   separateClients(): void {
-    // The two shorter lists no longer show that the full one has forgotten producers.
+    // Save how much the combined list has forgotten, because the two shorter lists won't show it.
     this.#floor = this.#named.forgottenBelow;
     const all = this.#named;
     this.#named = all.part((id) => !clientPattern.test(id), this.#limits.named);
@@ -232,7 +247,8 @@ export class Producers {
   }
 
   /**
-   * Starts format 8, or continues it from a checkpoint. Keys that still have rows are handed over.
+   * Moves the idempotency keys from individual rows into pages (key-pages.ts). Called when format 8
+   * starts, and when a checkpoint that already has pages is loaded.
    */
   packKeys(rows: readonly KeyPageRow[] = [], floor?: number): void {
     const pages = new KeyPages(rows, this.#limits, this.#clock, floor);
@@ -241,7 +257,7 @@ export class Producers {
     this.#keys = pages;
   }
 
-  /** undefined before format 8. */
+  /** The pages of idempotency keys. Undefined before format 8. */
   get keyPages(): Pick<KeyPages, "rows" | "floor" | "index" | "pack"> | undefined {
     return this.#keys instanceof KeyPages ? this.#keys : undefined;
   }
@@ -252,7 +268,10 @@ export class Producers {
     return this.#clients !== undefined && clientPattern.test(id) ? this.#clients : this.#named;
   }
 
-  /** All lists, each in the order of the newest appends. */
+  /**
+   * The rows of all producers, for a checkpoint. Each kind is ordered by its producers' last
+   * appends.
+   */
   states(): readonly ProducerRow[] {
     const keys = this.#keys instanceof KeyPages ? this.#keys.unpacked : this.#keys;
     const lists = [this.#named, this.#clients, keys, this.#gapless].map((kind) => kind?.rows());
@@ -263,17 +282,22 @@ export class Producers {
     return this.#states.all;
   }
 
-  /** The length of the shortest list: this many appends can make a producer be forgotten. */
+  /** The smallest of the limits. After this many appends, a producer may have been forgotten. */
   get countMin(): number {
     const { named, clients, keys } = this.#limits;
     return Math.min(named, clients, keys);
   }
 
-  /** Only for people: no entry depends on it. @param nowMs The cluster's time. */
+  /**
+   * Statistics about idempotency keys, for operators. They never affect how entries are applied.
+   *
+   * @param nowMs The cluster's time.
+   */
   keyMemory(nowMs: number): KeyMemory {
     const keys = this.#keys;
     const oldest = keys.oldest();
-    // The timestamp outlasts a restart. This node's own time is right even if timestamps are ahead.
+    // Use the larger of two ages. The record's timestamp survives a restart, while this node's own
+    // clock is right even if timestamps are in the future.
     const agesMs = oldest ? [nowMs - oldest.timestampMs, this.#clock.now() - oldest.learntMs] : [0];
     return {
       count: keys.size,
@@ -284,8 +308,8 @@ export class Producers {
   }
 
   /**
-   * True if an append that counts as new may in fact have been applied and forgotten. Only an
-   * append with `since` can be suspected.
+   * True if an append that counts as new may in fact have been applied and forgotten. This can be
+   * detected only if the append has `since`.
    *
    * @param position The position of the next record.
    */
@@ -331,8 +355,8 @@ export class Producers {
   }
 
   /**
-   * True if a producer is unknown and has a reason for that: it may have been forgotten, or it
-   * counts on from a deleted log that had the same name.
+   * True if an unknown producer may start with any sequence. Either it may have been forgotten, or
+   * it is continuing its sequence from a deleted log of the same name.
    */
   #mayStartAnywhere(id: string, isDeleted: (log: number) => boolean): boolean {
     if (this.#gapless.has(id)) return false;

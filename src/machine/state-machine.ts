@@ -3,7 +3,7 @@
  * commit logs.
  *
  * No other code knows both the index and the offset of a record. The result depends only on the
- * entries, never on a clock or on chance, so every node produces the same bytes.
+ * entries, never on a clock or on randomness, so every node produces the same bytes.
  *
  * Invariants: appliedIndex rises by one. In each log, records get offsets in the order of the
  * entries, without gaps. Timestamps never run backwards. An unknown entry stops the node.
@@ -51,7 +51,7 @@ import { ScheduleTable } from "./schedule-table.js";
 import { tableEntries, tableOf } from "./table.js";
 import type { Table, Tables } from "./table.js";
 
-/** A Raft entry, as far as the state machine needs it. */
+/** The fields of a Raft entry that the state machine needs. */
 export type Input =
   | { readonly index: number; readonly term: number; readonly kind: "noop" }
   | {
@@ -69,7 +69,10 @@ export type Input =
       readonly frame: Buffer;
     };
 
-/** An append that added nothing when it was applied. */
+/**
+ * An append that was committed but added no records, because its sequence or a condition failed the
+ * check.
+ */
 export interface Dropped {
   readonly firstRecord: number;
   readonly count: number;
@@ -103,7 +106,7 @@ export interface Applied {
   readonly drop?: AtomicDrop;
   /** Logs that were trimmed, rewritten or deleted. */
   readonly changed?: readonly number[];
-  /** Logs that got events of queues. */
+  /** Logs that received queue events. */
   readonly eventLogs?: readonly number[];
   /** For an entry with changes of a table: the answer to each. */
   readonly answers?: readonly unknown[];
@@ -125,7 +128,7 @@ interface Place {
   readonly position: number | undefined;
 }
 
-/** The machine without the means to change it. */
+/** A read-only view of the state machine. */
 export type MachineState = Omit<StateMachine, "apply" | "capture" | "prepare">;
 
 const nothingApplied: Applied = {};
@@ -155,12 +158,18 @@ export class StateMachine {
   #timestampMs: number;
   #segmentBytes: number;
   #clusterId: string;
-  /** A checkpoint skips a log quickly if it gets the same object as last time. */
+  /**
+   * Caches each log's captured state. The checkpoint store skips a log quickly if it gets the same
+   * object as last time.
+   */
   readonly #captured = new WeakMap<object, NamedLogs["logs"][number]>();
-  /** Set if an entry may be half applied. */
+  /** Set if applying an entry threw an error, which may have left the entry half applied. */
   #failure: EntryError | undefined;
   readonly #producers: Producers;
-  /** Only passed on to checkpoints and to the leader. It doesn't affect how entries apply. */
+  /**
+   * Set if a restore or a recovery created the cluster. Only checkpoints and the leader use this.
+   * It doesn't affect how entries are applied.
+   */
   readonly restored: Checkpoint["restored"];
 
   /** @param clock Doesn't affect how entries are applied (machine/producers.ts). */
@@ -220,7 +229,10 @@ export class StateMachine {
     assert(isAtCheckpoint, "the commit log matches the checkpoint");
   }
 
-  /** Does in short steps what the first entries would otherwise do at once. */
+  /**
+   * Indexes the idempotency keys in short steps. Otherwise the first entries would have to do it
+   * all at once, and block the event loop.
+   */
   async prepare(clock: Pick<Clock, "defer">): Promise<this> {
     while (this.#producers.keyPages?.index(keyPagesPerTurn) === true) await nextTurn(clock);
     return this;
@@ -305,14 +317,14 @@ export class StateMachine {
     return this.#producers.standingOf(idIn(log, id), isDeleted, this.restored?.position);
   }
 
-  /** The number of records that all logs together have ever had. */
+  /** The total number of records ever appended to all logs, which is the next record's position. */
   get position(): number {
     return this.#position ?? this.#logs.default.endOffset;
   }
 
   /**
-   * Why an append with this producer would add nothing after the entries applied so far; undefined
-   * if it's new.
+   * Checks a producer's sequence against the entries applied so far. Returns why the append would
+   * be dropped, or undefined if it's new.
    */
   repeatOf(producer: ProducerSequence, log: number): Repeat | undefined {
     const { position } = this;
@@ -341,7 +353,7 @@ export class StateMachine {
       : { type: "duplicate", original: verdict };
   }
 
-  /** This many appends can make the machine forget a producer. */
+  /** The smallest number of appends after which the state machine may have forgotten a producer. */
   get producerCountMin(): number {
     return this.#producers.countMin;
   }
@@ -442,7 +454,10 @@ export class StateMachine {
     return { ...applied, eventLogs: this.#appendEvents(header.timestampMs, term) };
   }
 
-  /** They follow all other records of their entry, whose offsets are decided first. */
+  /**
+   * Appends the queue events that an entry generated. They come after the entry's own records,
+   * whose offsets are assigned first.
+   */
   #appendEvents(nowMs: number, term: number): number[] {
     assert(this.#format >= formatFor.queueEvents, "events are in force");
     this.#timestampMs = Math.max(this.#timestampMs, nowMs);
@@ -466,7 +481,7 @@ export class StateMachine {
         this.#timestampMs = Math.max(this.#timestampMs, header.timestampMs);
         return this.#appendAll(decodeParts(frame, header), term);
       case frameKinds.logs: {
-        this.#startNaming();
+        this.#enableNamedLogs();
         const changes = decodeCommand(frame, header) as LogChanges;
         const isDeletion = changes.delete?.some((log) => this.#logs.has(log)) === true;
         if (isDeletion && this.#format >= formatFor.wipes)
@@ -480,7 +495,7 @@ export class StateMachine {
         return this.#changeLogs({ trim: [[0, startOffset, forcedOffset]] });
       }
       case frameKinds.settings:
-        this.#found(decodeCommand(frame, header) as Settings);
+        this.#applySettings(decodeCommand(frame, header) as Settings);
         return nothingApplied;
       case frameKinds.format:
         this.#raiseFormat((decodeCommand(frame, header) as { readonly format: number }).format);
@@ -493,7 +508,7 @@ export class StateMachine {
   #changeTable(frame: Buffer, header: FrameHeader): Applied {
     const name = present(tableOf(header.kind), `a command of kind ${header.kind} is known`);
     const table: Table<never, unknown> = this.#tables[name];
-    this.#startNaming();
+    this.#enableNamedLogs();
     assert(this.format >= tableEntries[name].format, "a table's format is in force");
     const changes = decodeCommand(frame, header) as readonly never[];
     const answers = changes.map((change) => table.apply(change, header.timestampMs));
@@ -503,8 +518,10 @@ export class StateMachine {
     return { answers, changed: changes.flatMap(rewritten) };
   }
 
-  /** Only the founder writes settings, and it does so once. */
-  #found({ clusterId, segmentBytes, format = 1 }: Settings): void {
+  /**
+   * Applies the cluster's settings. Only the node that bootstraps the cluster writes them, once.
+   */
+  #applySettings({ clusterId, segmentBytes, format = 1 }: Settings): void {
     assert(this.#clusterId === "", "a cluster gets its settings once");
     assert(typeof clusterId === "string" && clusterId !== "", "settings name the cluster");
     assert(Number.isSafeInteger(segmentBytes), "settings name the segment size");
@@ -513,8 +530,11 @@ export class StateMachine {
     this.#raiseFormat(format);
   }
 
-  /** Format 2 has no entry of its own. It starts with the first change of logs or of a table. */
-  #startNaming(): void {
+  /**
+   * Raises the disk format to 2 (named logs). No `format` entry announces that format. It starts
+   * with the first change to a log or a table.
+   */
+  #enableNamedLogs(): void {
     this.#position ??= this.#logs.default.endOffset;
     this.#format = Math.max(this.#format, formatFor.logs);
   }
@@ -539,11 +559,18 @@ export class StateMachine {
     const dropped =
       added.conditions.length === 0
         ? []
-        : this.#unmet(added, decodeConditions(added.conditions), this.#logs.at(log).endOffset);
+        : this.#applyConditions(
+            added,
+            decodeConditions(added.conditions),
+            this.#logs.at(log).endOffset,
+          );
     return this.#store(added, dropped, term);
   }
 
-  /** Checks all parts before it changes anything, and checks nothing after that (ADR-0066). */
+  /**
+   * Applies an atomic append. All checks come before the first change, so that either every part is
+   * applied or none is (ADR-0066).
+   */
   #appendAll(decoded: readonly DecodedPart[], term: number): Applied {
     const parts = decoded.map((part) => ({ terms: decodeConditions(part.conditions)[0], ...part }));
     const repeat = atomicRepeatOf(
@@ -596,7 +623,7 @@ export class StateMachine {
 
   #changeLogs(changes: LogChanges): Applied {
     const changed: number[] = [];
-    const change = (changes.change ?? []).map((wanted) => this.#allowed(wanted));
+    const change = (changes.change ?? []).map((wanted) => this.#withoutUnsafeCompaction(wanted));
     const rows = this.#table.apply({ ...changes, change });
     for (const log of rows.created) this.#logs.create(log);
     for (const log of [...rows.created, ...rows.changed]) this.#cleaning.onChange?.(log);
@@ -618,15 +645,20 @@ export class StateMachine {
     return { changed };
   }
 
-  /** Compaction would remove jobs. A queue may have been created since the leader's check. */
-  #allowed(change: LogChange): LogChange {
+  /**
+   * Ignores `compact: true` if the topic has a queue, because compaction would remove jobs. The
+   * leader checks this too, but a queue may have been created since.
+   */
+  #withoutUnsafeCompaction(change: LogChange): LogChange {
     const { compact, ...rest } = change;
     const hasQueue = (log: number): boolean => this.#queues.countOf(log) > 0;
     return compact === true && this.#table.partitionsOf(change.log).some(hasQueue) ? rest : change;
   }
 
-  /** Returns the appends that add nothing. The others are remembered if they have a producer. */
-  #unmet(
+  /**
+   * Calls `#tryAccept` for each conditional append of a part, and returns those that are dropped.
+   */
+  #applyConditions(
     part: DecodedPart,
     conditions: readonly Condition[],
     offset: number,
@@ -635,7 +667,7 @@ export class StateMachine {
     let droppedCount = 0;
     for (const condition of conditions) {
       const actualOffset = offset + condition.firstRecord - droppedCount;
-      const why = this.#judge(part, condition, {
+      const why = this.#tryAccept(part, condition, {
         offset: actualOffset,
         position: this.#positionAt(actualOffset - offset),
       });
@@ -659,7 +691,7 @@ export class StateMachine {
    * job, remembers its producer and returns undefined. Otherwise, returns why the append adds
    * nothing.
    */
-  #judge(part: DecodedPart, condition: Condition, place: Place): Dropped["why"] | undefined {
+  #tryAccept(part: DecodedPart, condition: Condition, place: Place): Dropped["why"] | undefined {
     const { offset, position } = place;
     const producer = condition.producer && producerIn(part.log, condition.producer);
     // A retry gets the same answer as the first time, even if its condition is no longer met.
@@ -674,7 +706,7 @@ export class StateMachine {
     return fault;
   }
 
-  /** The condition that a new append doesn't meet, if any. Changes nothing. */
+  /** Returns the first condition that a new append fails, if any. It has no side effects. */
   #faultOf(condition: Condition, offset: number): Dropped["why"] | undefined {
     const { expectedOffset, cursor, job, schedule } = condition;
     if (expectedOffset !== undefined && expectedOffset !== offset) {
@@ -688,7 +720,10 @@ export class StateMachine {
     return undefined;
   }
 
-  /** Does everything that an append does besides adding records. Checks nothing. */
+  /**
+   * Carries out an accepted append's side effects on its schedule, job, erasure, cursor and
+   * producer. The caller checks the conditions and stores the records.
+   */
   #accept(
     { log, records }: DecodedPart,
     condition: Condition,
@@ -709,7 +744,9 @@ export class StateMachine {
     }
   }
 
-  /** Starts an erasure, in the log and in the events of its queues. */
+  /**
+   * Starts erasing the tombstone's key, both from the log and from the event logs of its queues.
+   */
   #erase(log: number, offset: number, tombstone: Buffer): void {
     const names = this.#queues.eventsOf(log);
     const record = names.length > 0 ? decodeRecord(tombstone, 0) : undefined;

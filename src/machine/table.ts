@@ -1,8 +1,8 @@
 /**
- * Tables: the parts of the state that consist of rows, and that entries of their own kind change.
- * The state machine and the replica treat all of them alike.
+ * A table is a part of the replicated state that consists of rows, such as the cursors. Each table
+ * has its own kind of entry. The state machine and the replica treat all of them alike.
  *
- * Invariants: nothing in a table depends on a clock or on chance. Changing a row creates a new
+ * Invariants: nothing in a table depends on a clock or on randomness. Changing a row creates a new
  * object, because a checkpoint compares the objects to find out what has changed.
  */
 import { formatFor } from "../common/formats.js";
@@ -34,9 +34,12 @@ export type AnswerOf<Name extends TableName> = Shapes[Name][1];
 export interface Table<Change, Answer> {
   /** @param timestampMs The leader's time when it made the entry. */
   apply(change: Change, timestampMs: number): Answer;
-  /** Its rows, for a checkpoint. The lists never change, and are best reused until a row does. */
+  /**
+   * Returns the rows for a checkpoint. The arrays must never be modified afterwards. Return the
+   * same arrays until a row changes, if possible.
+   */
   capture(): Partial<Rows>;
-  /** Its counters, for a checkpoint from format 3 on. */
+  /** Returns the counters that checkpoints store from format 3 on. */
   floors?(): Partial<Floors>;
   /** Drops the rows of a deleted log. */
   dropLog(log: number): void;

@@ -46,8 +46,8 @@ function advanceCommit(state: RaftState, index: number): void {
   assert(index <= state.log.lastIndex, "only held entries are committed");
   state.commitIndex = index;
   state.emit({ type: "apply", to: index });
-  // Forgets the configurations before the last committed one. Only a cut of the log could bring
-  // them back, and committed entries are never cut.
+  // Forgets the configurations before the last committed one. Only a truncation could bring them
+  // back, and committed entries are never truncated.
   while ((state.configurations[1]?.index ?? index + 1) <= index) state.configurations.shift();
 }
 

@@ -1,11 +1,11 @@
 /**
  * Membership changes, one voter at a time (thesis §4).
  *
- * A configuration is in force as soon as it is in the log. If it is cut from the log, the previous
- * configuration is in force again. A change is refused while an earlier change is uncommitted. It
- * is also refused until the leader has committed an entry of its own term. Otherwise, two
- * configurations could both commit with majorities that have no node in common (the erratum to
- * thesis §4.1).
+ * A configuration is in force as soon as it is in the log. If it is truncated from the log, the
+ * previous configuration is in force again. A change is refused while an earlier change is
+ * uncommitted. It is also refused until the leader has committed an entry of its own term.
+ * Otherwise, two configurations could both commit with majorities that have no node in common (the
+ * erratum to thesis §4.1).
  *
  * Invariant: two consecutive configurations differ in at most one voter.
  */
@@ -55,8 +55,9 @@ function checkChange(state: RaftState, change: ConfigurationChange): Configurati
 }
 
 /**
- * True if the member is heard and accepts entries. One that has lost entries refuses them, and one
- * that needs a snapshot may have no room for it. While the leader probes, either may turn out.
+ * True if the member is responding and accepts entries. A member that has lost entries rejects
+ * appends, and one that needs a snapshot may lack the disk space for it. A member in the `probe`
+ * state doesn't count, because it may turn out to have either problem.
  */
 function canStore(state: RaftState, id: NodeId): boolean {
   const progress = state.progress.get(id);
@@ -151,7 +152,7 @@ export function isLagging(state: RaftState, id: NodeId): boolean {
 }
 
 /** A leader steps down once its own removal or demotion is committed (thesis §4.2.2). */
-export function maybeLeaveOffice(state: RaftState): void {
+export function maybeStepDown(state: RaftState): void {
   if (state.role !== "leader" || state.isVoter) return;
   if (state.configurationIndex > state.commitIndex) return;
   const successor = furthestVoter(state);

@@ -12,7 +12,7 @@
  *    (Raft, figure 2; thesis §10.2.1).
  * 3. An entry may be applied before it is durable on this node, because a quorum has it on disk. A
  *    checkpoint covers only entries that are durable on this node.
- * 4. A failed persist is final. The host reports `ioFailed` and sends nothing more.
+ * 4. A failed persist is fatal. The host reports `ioFailed` and sends nothing more.
  */
 import type { Configuration, Entry, HardState, Member, Message, NodeId } from "./message.js";
 
@@ -56,8 +56,8 @@ export interface Proposal {
 
 export type Event =
   /**
-   * `isFull` says that this node's disk has nothing left but its reserve (room.ts), and `readTicks`
-   * for how long it has been busy with one read (fitness.ts).
+   * `isFull` is true if this node's free disk space is down to its reserve (room.ts). `readTicks`
+   * is how long the disk has been busy with a single read (fitness.ts).
    */
   | { readonly type: "tick"; readonly isFull?: boolean; readonly readTicks?: number }
   /** Leader: appends an entry only to see which members store it. */
@@ -100,12 +100,12 @@ export type Event =
   | { readonly type: "compact"; readonly index: number }
   | { readonly type: "ioFailed" };
 
-/** What must become durable, in this order: hard state, snapshot, cut, entries. */
+/** What must become durable, in this order: hard state, snapshot, truncation, entries. */
 export interface Persist {
   readonly type: "persist";
   readonly token: number;
   readonly hardState?: HardState;
-  /** Entries from this index on are cut. */
+  /** The log is truncated from this index on. */
   readonly truncateFrom?: number;
   readonly entries: readonly Entry[];
   /** The fetched snapshot replaces the log up to its index. */

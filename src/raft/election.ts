@@ -2,27 +2,28 @@
  * Elections (Raft §5.2, §5.4.1), with pre-vote (thesis §9.6), leader stickiness (thesis §4.2.3) and
  * check-quorum (thesis §6.2).
  *
- * A pre-vote is called a poll here. It changes nothing on either side. A vote is durable before it
- * is sent, and a candidate's own vote counts once it is durable. An answer counts only in the term
- * of its request, once per node, and only from a voter of the candidate's own configuration.
+ * A pre-vote changes no state on either side. A vote is durable before it is sent, and a
+ * candidate's own vote counts once it is durable. An answer counts only in the term of its request,
+ * once per node, and only from a voter of the candidate's own configuration.
  *
- * Votes may take longer than an election timeout on slow disks. So a candidate keeps counting them
- * while it polls for the next term, and a voter that is still syncing its vote refuses that poll.
+ * Votes may take longer than an election timeout on slow disks. So a candidate keeps counting votes
+ * while it runs the pre-vote for the next term, and a voter that is still syncing its vote rejects
+ * that pre-vote.
  */
 import { assert } from "../common/assert.js";
 import { checkFitness, hearsLeader, isDiskStalled, wantsOtherLeader } from "./fitness.js";
 import type { NodeId, TimeoutNow, VoteRequest, VoteResponse } from "./message.js";
-import { leaveLoyalVoters } from "./loyal-voters.js";
+import { checkLoyalVoters } from "./loyal-voters.js";
 import { hasQuorum } from "./quorum.js";
 import { appendNoop, followConfiguration } from "./replication.js";
 import { becomeFollower, rejectForwardedReads } from "./roles.js";
-import { checkCommits, hearSlowLeaders, isYielding, slowLeaderCount } from "./slow-commits.js";
+import { checkCommits, adoptSlowLeaderCount, isYielding, slowLeaderCount } from "./slow-commits.js";
 import { isIn } from "./state.js";
 import type { RaftState } from "./state.js";
 
 /**
- * True if this node leads, or hears a leader that it doesn't want to replace. The node then doesn't
- * vote for others.
+ * Leader stickiness. A node is "loyal" if it is the leader, or has recently heard from a leader
+ * that it doesn't want to replace. A loyal node doesn't vote for other nodes.
  */
 export function isLoyal(state: RaftState): boolean {
   return state.role === "leader" || (hearsLeader(state) && !wantsOtherLeader(state));
@@ -38,7 +39,10 @@ function mayCampaign(state: RaftState): boolean {
   return state.configurations.some(({ configuration }) => isIn(configuration.voters, state.id));
 }
 
-/** False if a new vote would have to wait behind an earlier one, or for a disk that hangs. */
+/**
+ * False if this node couldn't persist a vote promptly, because it is still syncing an earlier vote
+ * or term, or because its disk is stalled.
+ */
 function canStoreVote(state: RaftState): boolean {
   return state.hardStateToken <= state.durableToken && !isDiskStalled(state);
 }
@@ -54,7 +58,8 @@ export function tickElection(state: RaftState): void {
   const { voters } = state.configuration;
   const isAlone = state.role === "follower" && state.isVoter && voters.length === 1;
   if (lateTicks < 0 && !isAlone) return;
-  // Voters without trouble get the first try.
+  // A node that has a problem right now (fitness.ts) waits for one more election timeout, so that
+  // healthy voters campaign first.
   const hasTrouble = state.symptomTick === state.tickCount && !isAlone;
   const waits = hasTrouble && lateTicks < state.options.electionTicks;
   if (!waits && mayCampaign(state) && canStoreVote(state) && !isYielding(state)) {
@@ -66,7 +71,10 @@ export function tickElection(state: RaftState): void {
   if (!waits) state.resetElectionTimer();
 }
 
-/** Leader: steps down if it doesn't hear a quorum (rule R-E8), and checks whether it serves. */
+/**
+ * Leader: steps down if it hasn't heard from a quorum (check-quorum, rule R-E8). Otherwise checks
+ * whether it is still fit to lead, and whether its commits are too slow.
+ */
 export function checkLeadership(state: RaftState): void {
   const { electionTicks } = state.options;
   const isHeard = (id: NodeId): boolean =>
@@ -77,16 +85,16 @@ export function checkLeadership(state: RaftState): void {
     return;
   }
   if (checkFitness(state)) appendNoop(state);
-  leaveLoyalVoters(state);
+  checkLoyalVoters(state);
   if (state.role === "leader") checkCommits(state);
 }
 
-/** Starts a campaign, with a poll first unless the leader is handing over (thesis §3.10). */
+/** Starts a campaign, with a pre-vote first unless the leader is handing over (thesis §3.10). */
 function campaign(state: RaftState, isTransfer: boolean): void {
   assert(mayCampaign(state), "only a voter campaigns");
   assert(state.role !== "leader", "a leader does not campaign");
   state.transferCampaign = isTransfer;
-  // A node follows a failing leader until it has won the poll, which may never happen.
+  // A node keeps following a failing leader during the pre-vote, because it may never win.
   if (!hearsLeader(state)) forgetLeader(state);
   state.preVotes.clear();
   state.preVotes.set(state.id, true);
@@ -104,7 +112,9 @@ function forgetLeader(state: RaftState): void {
   state.role = "preCandidate";
 }
 
-/** The target of a transfer campaigns without a poll, if it is a voter that follows the sender. */
+/**
+ * The target of a transfer campaigns without a pre-vote, if it is a voter that follows the sender.
+ */
 export function handleTimeoutNow(state: RaftState, message: TimeoutNow): void {
   if (!state.isVoter || state.role !== "follower" || state.leaderId !== message.from) return;
   campaign(state, true);
@@ -162,7 +172,10 @@ function becomeLeader(state: RaftState): void {
   appendNoop(state);
 }
 
-/** Counts the candidate's own vote once it is durable. Its requests only leave now. */
+/**
+ * Counts the candidate's own vote once it is durable. The vote requests have waited for the same
+ * sync, so the election timeout restarts here.
+ */
 export function noteOwnVoteDurable(state: RaftState): void {
   if (state.role !== "candidate" || state.ownVoteToken > state.durableToken) return;
   if (state.votes.has(state.id)) return;
@@ -171,12 +184,16 @@ export function noteOwnVoteDurable(state: RaftState): void {
   if (isGranted(state, state.votes)) becomeLeader(state);
 }
 
-/** Answers a vote request or a poll (Raft §5.2, §5.4.1). The request's term is already checked. */
+/**
+ * Answers a vote request or a pre-vote request (Raft §5.2, §5.4.1). The request's term is already
+ * checked.
+ */
 export function handleVoteRequest(state: RaftState, request: VoteRequest): void {
   const isCurrent = state.log.isUpToDate(request.lastIndex, request.lastTerm);
   if (request.preVote) {
-    // A failing leader's new entries overtake the poll, so it can't be up to date. The poll then
-    // only ends that leader's term. The votes still compare the logs.
+    // A failing leader keeps appending while the pre-vote is in flight, so the requester's log
+    // can't look up to date. In that case, only the last terms are compared. This is safe: the
+    // pre-vote only ends that leader's term, and the real vote still compares the logs.
     const isGoodEnough = hearsLeader(state)
       ? request.isUnfit !== true && request.lastTerm >= state.log.lastTerm
       : isCurrent;
@@ -212,15 +229,15 @@ function respond(
 }
 
 /**
- * Counts an answer to this node's campaign or poll.
+ * Counts an answer to this node's vote request or pre-vote request.
  *
  * A refusal within the term usually means a split vote. The candidate doesn't wait for a quorum of
  * refusals, which may never come if some voters are down. One refusal is enough to shorten the
- * candidate's election timeout. When the timeout ends, the candidate polls again. A poll doesn't
- * disturb a leader that has won in the meantime.
+ * candidate's election timeout. When the timeout ends, the candidate starts another pre-vote, which
+ * doesn't disturb a leader that has won in the meantime.
  */
 export function handleVoteResponse(state: RaftState, response: VoteResponse): void {
-  hearSlowLeaders(state, response);
+  adoptSlowLeaderCount(state, response);
   const askedTerm = response.preVote ? state.term + 1 : state.term;
   const isAwaited = response.preVote ? state.preVotes.has(state.id) : state.role === "candidate";
   if (!isAwaited || (response.granted && response.term !== askedTerm)) return;
@@ -232,8 +249,8 @@ export function handleVoteResponse(state: RaftState, response: VoteResponse): vo
     else becomeLeader(state);
     return;
   }
-  // Voters that refuse a candidate's poll may be syncing their votes for it. A follower whose poll
-  // fails keeps its leader.
+  // A rejected pre-vote only matters to a pre-candidate. A candidate ignores it, because the voter
+  // may still be syncing its vote for that candidate. A follower just keeps its leader.
   if (response.granted || (response.preVote && state.role !== "preCandidate")) return;
   const isLost = hasQuorum(state.configuration.voters, (id) => answers.get(id) === false);
   if (isLost) becomeFollower(state, state.term, null);

@@ -1,14 +1,16 @@
 /**
- * Which nodes are fit to lead, and how a leader that can't serve is replaced (rules R-E9, R-E13,
- * ADR-0107).
+ * Decides which nodes are fit to lead, and replaces a leader that can't serve clients (rules R-E9,
+ * R-E13, ADR-0107).
  *
- * A node is fit if its disk has room, and its writes, reads and applying aren't stuck. A leader is
- * failing if it isn't part of a majority of fit voters that it reaches. It then says so in its
- * appends, and leads on. Fit followers stop being loyal to it, and poll. If they are a majority and
- * reach each other, they elect one of their own. If not, their polls change nothing.
+ * A node is "fit" if it has free disk space, and isn't stuck writing, reading or applying entries.
+ * A leader is "failing" unless it belongs to a majority of fit voters that it can reach. A failing
+ * leader keeps leading, but sets `isFailing` in its appends. Fit followers then give up leader
+ * stickiness and start a pre-vote. If they are a majority and can reach each other, they elect one
+ * of themselves. Otherwise nothing changes.
  *
- * An election makes no disk faster, so a follower has to be clearly better than the leader. It must
- * have had no trouble for a while, and an idle one has to show that its disk works.
+ * An election doesn't help if all disks are equally slow, so a follower must be clearly healthier
+ * than the leader. It must have had no problem for a while, and an idle follower must first show
+ * that its disk works.
  */
 import type { RoleCause } from "./effects.js";
 import type { Fitness, NodeId } from "./message.js";
@@ -16,24 +18,41 @@ import { hasQuorum } from "./quorum.js";
 import { isFull } from "./room.js";
 import type { RaftState } from "./state.js";
 
-/** Times in election timeouts. */
+/** Durations, as multiples of the election timeout. */
 const timeouts = {
-  /** A follower stays unfit for this long, because disks that pause together resume apart. */
+  /**
+   * How long a follower stays unfit after its problem ends. Disks that stall together don't all
+   * recover at the same moment.
+   */
   recovery: 2,
-  /** How far a leader's applying may fall behind while it moves on. Clients queue up there. */
+  /**
+   * How long a committed entry may wait to be applied on a leader that is still making progress.
+   * The leader gets extra time, because client requests queue up there.
+   */
   leaderLag: 4,
-  /** How long a leader's read may take. It reads the most, so it meets the slowest reads. */
+  /**
+   * How long one disk read may take on the leader. It gets extra time, because it reads the most
+   * and so sees the worst outliers.
+   */
   leaderRead: 2,
-  /** A follower of a failing leader votes for others after this long: its test has ended. */
+  /**
+   * How long a follower stays loyal to a failing leader. This gives it time to test its own disk.
+   */
   loyalty: 1.5,
-  /** A leader that was replaced waits this long before it says so again, and twice as long next. */
+  /**
+   * If a replaced leader is elected and fails again, it waits this long before it sets `isFailing`.
+   * The delay roughly doubles with each replacement.
+   */
   relapse: 2,
-  /** Replacements are forgotten after this long without failing. */
+  /** A node's count of replacements is reset once it hasn't been failing for this long. */
   recent: 100,
 } as const;
 const relapsesMax = 4;
 
-/** A disk that is slow, but finishes a write in each election timeout, isn't stalled. */
+/**
+ * True if a write is pending, and the disk hasn't completed one for an election timeout. A slow
+ * disk that keeps making progress isn't stalled.
+ */
 export function isDiskStalled(state: RaftState): boolean {
   const { tickCount, pendingPersists, persistedTick, options } = state;
   const sinceTick = Math.max(pendingPersists[0]?.tick ?? tickCount, persistedTick);
@@ -41,8 +60,8 @@ export function isDiskStalled(state: RaftState): boolean {
 }
 
 /**
- * What is wrong at this moment. The leader has more to do than the others, so it looks slower on an
- * equal disk, and gets more time.
+ * Returns this node's current problem, or "fit". The leader gets higher limits, because it does
+ * more work than its followers and would look slower on the same disk.
  */
 function symptomOf(state: RaftState, readTicks: number): Fitness {
   const { tickCount, options, applyWaits } = state;
@@ -57,11 +76,16 @@ function symptomOf(state: RaftState, readTicks: number): Fitness {
   return isStuck || isBehind ? "applying-stuck" : "fit";
 }
 
-/** Called at each tick. @param readTicks For how long the disk has been busy with one read. */
+/**
+ * Updates this node's fitness. Called at each tick.
+ *
+ * @param readTicks How long the disk has been busy with a single read.
+ */
 export function tickFitness(state: RaftState, readTicks: number): void {
   const { tickCount: tick, options, applyWaits, appliedIndex, commitIndex } = state;
   while ((applyWaits[0]?.index ?? Infinity) <= appliedIndex) applyWaits.shift();
-  // Applying may be stuck for days. Waits beyond the longest allowed lag would change nothing.
+  // The list is capped, because applying may be stuck for days. Samples beyond the longest allowed
+  // lag wouldn't change the result.
   const hasRoom = applyWaits.length <= 2 * timeouts.leaderLag * options.electionTicks;
   if (hasRoom && commitIndex > (applyWaits.at(-1)?.index ?? appliedIndex))
     applyWaits.push({ index: commitIndex, tick });
@@ -69,7 +93,7 @@ export function tickFitness(state: RaftState, readTicks: number): void {
   if (symptom !== "fit") state.symptomTick = tick;
   const isRecovering = tick - state.symptomTick <= timeouts.recovery * options.electionTicks;
   if (symptom !== "fit" || !isRecovering || state.role === "leader") state.fitness = symptom;
-  if (state.fitness !== "fit" || !state.isLeaderFailing) state.contentTick = tick;
+  if (state.fitness !== "fit" || !state.isLeaderFailing) state.loyalTick = tick;
 }
 
 /** True if this node has heard from a leader within the minimum election timeout. */
@@ -77,12 +101,15 @@ export function hearsLeader({ leaderId, tickCount, leaderTick, options }: RaftSt
   return leaderId !== null && tickCount - leaderTick < options.electionTicks;
 }
 
-/** Follower: a message of the leader restarts the election timer, unless it should be replaced. */
+/**
+ * Follower: notes a message from the leader, and restarts the election timer. If the leader has
+ * been failing for a while and this node is fit, the timer keeps running instead.
+ */
 export function hearLeader(state: RaftState): void {
-  const { tickCount, contentTick, options } = state;
+  const { tickCount, loyalTick, options } = state;
   state.leaderTick = tickCount;
   const testTicks = options.electionTicks + options.heartbeatTicks;
-  if (state.isLeaderFailing && tickCount - contentTick > testTicks) return;
+  if (state.isLeaderFailing && tickCount - loyalTick > testTicks) return;
   state.preVotes.clear();
   state.resetElectionTimer();
 }
@@ -90,7 +117,7 @@ export function hearLeader(state: RaftState): void {
 /** Follower: true if this node has been fit for a while, and its leader has been failing. */
 export function wantsOtherLeader(state: RaftState): boolean {
   const loyalTicks = timeouts.loyalty * state.options.electionTicks;
-  return state.isLeaderFailing && state.tickCount - state.contentTick > loyalTicks;
+  return state.isLeaderFailing && state.tickCount - state.loyalTick > loyalTicks;
 }
 
 /** Leader: true if the member lacks entries, and has stored none for an election timeout. */
@@ -99,7 +126,10 @@ export function isLate(state: RaftState, id: NodeId): boolean {
   return state.tickCount - advancedTick > state.options.electionTicks;
 }
 
-/** Leader: true if the member answers and is fit. Before 0.9.0, members don't say that. */
+/**
+ * Leader: true if the member is responding and reports that it is fit. Releases before 0.9.0 don't
+ * report their fitness, so they count as fit as long as they keep storing entries.
+ */
 export function isFitPeer(state: RaftState, id: NodeId): boolean {
   const progress = state.progress.get(id);
   if (progress === undefined || isFull(state, id)) return false;
@@ -107,12 +137,16 @@ export function isFitPeer(state: RaftState, id: NodeId): boolean {
   return progress.fitness === undefined ? !isLate(state, id) : progress.fitness === "fit";
 }
 
-/** Leader: true if it's part of a majority of fit voters that answer, and get their entries. */
+/**
+ * Leader: true if this node belongs to a majority of voters that are fit, are responding, and
+ * receive the entries that it sends.
+ */
 function hasFitMajority(state: RaftState): boolean {
   const { progress, configuration } = state;
   const isUnserved = (id: NodeId): boolean =>
     isLate(state, id) && progress.get(id)?.hasLostEntries === true;
-  // A snapshot may take long. Waiting for one is no reason to be replaced, and no reason to stay.
+  // A snapshot can take a long time, which is no reason to replace the leader. So a voter that
+  // waits for one counts towards the majority, unless entries to a responding voter are being lost.
   const isAnyUnserved = configuration.voters.some(({ id }) => state.isHeard(id) && isUnserved(id));
   const counts = (id: NodeId): boolean =>
     progress.get(id)?.state === "snapshot"
@@ -122,10 +156,10 @@ function hasFitMajority(state: RaftState): boolean {
 }
 
 /**
- * Leader: called at each tick.
+ * Leader: decides whether this node is failing. Called at each tick.
  *
- * @returns True if the leader must append a no-op now. A follower with nothing to write would look
- *   fit, although its disk may hang too.
+ * @returns True if the leader must append a no-op to test its followers' disks. A follower with
+ *   nothing to write would look fit even if its disk were stalled too.
  */
 export function checkFitness(state: RaftState): boolean {
   const { tickCount: tick, options, replaced, log } = state;
@@ -155,8 +189,9 @@ export function isFailing(state: RaftState): boolean {
 }
 
 /**
- * Leader: called when another node takes over. If this one was failing, it lets the others campaign
- * first, and waits longer the next time, in case the replacement didn't help.
+ * Leader: called when another node takes over. If this node was failing, it lets the others
+ * campaign first. It also waits longer before it next reports that it is failing, in case the
+ * replacement didn't help.
  */
 export function noteReplaced(state: RaftState): RoleCause {
   const { tickCount: tick, term, replaced, fitness } = state;

@@ -6,7 +6,7 @@
  * reads older ones from disk. Entries up to `snapshotIndex` have been dropped.
  *
  * Invariants: snapshotIndex <= cachedFrom - 1 <= lastIndex. Terms never fall along the log. A
- * committed entry is never cut; the caller asserts this, because it knows commitIndex.
+ * committed entry is never truncated; the caller asserts this, because it knows commitIndex.
  */
 import { assert, present } from "../common/assert.js";
 import type { Entry } from "./message.js";
@@ -166,7 +166,7 @@ export class RaftLog {
     }
   }
 
-  /** Cuts the entries from this index on, because of a conflict. */
+  /** Removes the entries from this index on, because they conflict with the leader's. */
   truncateSuffix(from: number): void {
     assert(from > this.#snapshotIndex, "entries that the snapshot covers are never cut");
     if (from > this.#lastIndex) return;
@@ -195,7 +195,7 @@ export class RaftLog {
     }
   }
 
-  /** Starts again after a snapshot that doesn't match this log. */
+  /** Empties the log, after a snapshot that doesn't match it. */
   reset(snapshotIndex: number, snapshotTerm: number): void {
     this.#snapshotIndex = snapshotIndex;
     this.#snapshotTerm = snapshotTerm;

@@ -1,10 +1,12 @@
 /**
- * A failing leader whose voters can't replace it, because one of them stays loyal (rule R-E13).
+ * Makes a failing leader step down if its followers can't vote it out, because one of them stays
+ * loyal to it (rule R-E13). fitness.ts defines "failing", and election.ts defines "loyal".
  *
- * A voter before 0.9.0 always does. An unfit voter does too, although it may still store entries,
- * while a leader that is full or hung serves nothing. Then the leader has to leave by itself, and
- * guess that silent voters are up. It only does so for troubles that it can compare with those of
- * the others: a full disk, and entries that aren't stored.
+ * Voters that run a release before 0.9.0 always stay loyal. So do unfit voters, although they may
+ * still store entries, while a leader with a full or stalled disk can't serve at all. The leader
+ * then has to step down by itself, and guess that silent voters are up. It does so only for
+ * problems that it can also observe on the other voters: a full disk, and entries that aren't being
+ * stored.
  */
 import { isDiskStalled, isFailing, isLate, noteReplaced } from "./fitness.js";
 import type { NodeId } from "./message.js";
@@ -14,7 +16,10 @@ import { blockingVoters, isFull } from "./room.js";
 import type { RaftState } from "./state.js";
 import { furthestVoter, sendTimeoutNow } from "./transfer.js";
 
-/** For how many election timeouts the others must look like a better majority. */
+/**
+ * The leader steps down once the other voters have looked able to serve for this many election
+ * timeouts.
+ */
 const patience = 2;
 
 function staysLoyal(state: RaftState, id: NodeId): boolean {
@@ -26,18 +31,25 @@ function staysLoyal(state: RaftState, id: NodeId): boolean {
   return servesNothing && progress.fitness !== "fit";
 }
 
-/** True if the voter answers, and keeps storing entries or has stored the one that tests it. */
+/**
+ * True if the voter is responding, and either keeps storing entries or has stored the no-op that
+ * tests its disk.
+ */
 function stores(state: RaftState, id: NodeId): boolean {
   const matchIndex = state.progress.get(id)?.matchIndex ?? 0;
   const hasPassed = matchIndex >= (state.failing?.testIndex ?? Infinity);
   return state.isHeard(id) && (hasPassed || !isLate(state, id));
 }
 
-/** False if the voter was sent entries, answers, and still hasn't stored them. */
+/**
+ * True if the voter might store another leader's entries. False if it is responding and was sent
+ * entries, but still hasn't stored them.
+ */
 function couldStore(state: RaftState, id: NodeId): boolean {
   const progress = state.progress.get(id);
   if (progress === undefined) return false;
-  // Others may reach it. But if it's down, full disks can't elect a leader, and reads need one.
+  // Other nodes may be able to reach a silent voter. Don't count on that if disks are full: should
+  // the voter be down, the rest couldn't elect a leader, and reads would stop too.
   if (!state.isHeard(id)) return blockingVoters(state).length === 0;
   return stores(state, id) || progress.hasLostEntries || progress.loading;
 }
@@ -53,16 +65,19 @@ function couldOthersServe(state: RaftState): boolean {
   return (isDiskStalled(state) || isWaiting) && hasQuorum(voters, (id) => couldStore(state, id));
 }
 
-/** Leader: called at each tick, after `checkFitness`. */
-export function leaveLoyalVoters(state: RaftState): void {
+/**
+ * Leader: steps down if it is failing, a voter stays loyal, and the other voters could serve
+ * without it. Called at each tick, after `checkFitness`.
+ */
+export function checkLoyalVoters(state: RaftState): void {
   const { failing, tickCount: tick, options, configuration, term } = state;
   if (failing === undefined || !isFailing(state)) return;
   if (!configuration.voters.some(({ id }) => staysLoyal(state, id)) || !couldOthersServe(state)) {
-    failing.guessTick = undefined;
+    failing.othersAbleTick = undefined;
     return;
   }
-  failing.guessTick ??= tick;
-  if (tick - failing.guessTick <= patience * options.electionTicks) return;
+  failing.othersAbleTick ??= tick;
+  if (tick - failing.othersAbleTick <= patience * options.electionTicks) return;
   const successor = furthestVoter(state);
   if (successor !== undefined && stores(state, successor) && !isFull(state, successor))
     sendTimeoutNow(state, successor);

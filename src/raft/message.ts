@@ -54,14 +54,17 @@ export interface HardState {
   readonly vote: NodeId | null;
 }
 
-/** Whether a node could serve as the leader, or why not (fitness.ts). In the wire's order. */
+/**
+ * Whether a node could serve as the leader, or why not (fitness.ts). The order matches the encoding
+ * on the wire.
+ */
 export const fitnesses = [
   "fit",
   "disk-full",
   "writes-stuck",
   "reads-stuck",
   "applying-stuck",
-  /** For a reason that only a later release knows. */
+  /** The node gave a reason that only a later release knows. */
   "unfit",
 ] as const;
 export type Fitness = (typeof fitnesses)[number];
@@ -70,15 +73,15 @@ interface Addressed {
   readonly from: NodeId;
   readonly to: NodeId;
   /**
-   * The sender's term. In a poll (`preVote`) and in an answer that grants the poll, it is the term
-   * of the planned campaign.
+   * The sender's term. In a pre-vote request, and in a response that grants it, it is the term of
+   * the planned campaign.
    */
   readonly term: number;
 }
 
 /**
- * Asks for a vote (Raft §5.2, §5.4.1). With `preVote`, it is a poll that changes nothing (thesis
- * §9.6).
+ * Asks for a vote (Raft §5.2, §5.4.1). With `preVote`, it is a pre-vote, which changes no state
+ * (thesis §9.6).
  */
 export interface VoteRequest extends Addressed {
   readonly type: "voteRequest";
@@ -90,20 +93,25 @@ export interface VoteRequest extends Addressed {
    * (thesis §4.2.3).
    */
   readonly transfer: boolean;
-  /** Such a node can't replace a failing leader (fitness.ts). */
+  /** Set if the sender is unfit, and so can't replace a failing leader (fitness.ts). */
   readonly isUnfit?: true;
 }
 
-interface WithRoom {
-  /** What the sender's disk can spare (room.ts). The host adds it when it sends the message. */
+interface WithSpareBytes {
+  /**
+   * The sender's free disk space beyond its reserve (room.ts). The host adds this field when it
+   * sends the message.
+   */
   readonly spareBytes?: number;
 }
 
-export interface VoteResponse extends Addressed, WithRoom {
+export interface VoteResponse extends Addressed, WithSpareBytes {
   readonly type: "voteResponse";
   readonly granted: boolean;
   readonly preVote: boolean;
-  /** How many leaders in a row have recently left because of slow commits (slow-commits.ts). */
+  /**
+   * How many leaders in a row have recently stepped down because of slow commits (slow-commits.ts).
+   */
   readonly slowLeaders?: number;
 }
 
@@ -111,7 +119,8 @@ export interface VoteResponse extends Addressed, WithRoom {
 export interface AppendEntriesRequest extends Addressed {
   readonly type: "appendRequest";
   /**
-   * It asks whether earlier entries have arrived, so it must not overtake them. Not on the wire.
+   * Set on an empty append that checks whether earlier entries have arrived. The transport must not
+   * let it overtake them. This flag isn't sent over the wire.
    */
   readonly followsEntries?: true;
   readonly prevIndex: number;
@@ -124,7 +133,7 @@ export interface AppendEntriesRequest extends Addressed {
   readonly isFailing?: true;
 }
 
-export interface AppendEntriesResponse extends Addressed, WithRoom {
+export interface AppendEntriesResponse extends Addressed, WithSpareBytes {
   readonly type: "appendResponse";
   readonly rejected: boolean;
   /**
@@ -143,7 +152,7 @@ export interface AppendEntriesResponse extends Addressed, WithRoom {
    */
   readonly conflictIndex: number;
   readonly round: number;
-  /** Missing before 0.9.0. */
+  /** The follower's fitness (fitness.ts). Releases before 0.9.0 don't send it. */
   readonly fitness?: Fitness;
 }
 

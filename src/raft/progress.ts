@@ -45,13 +45,18 @@ export class Progress {
    * is up.
    */
   hasAnswered = false;
-  /** What its last answer said. Members before 0.9.0 don't say it. */
+  /** The fitness in the peer's last response. Releases before 0.9.0 don't report it. */
   fitness: Fitness | undefined;
-  /** Latest tick at which the peer acknowledged new entries, or wasn't expected to. */
+  /**
+   * Latest tick at which the peer acknowledged new entries, or wasn't expected to acknowledge any.
+   */
   advancedTick: number;
   /** True if entries have been lost on their way since `advancedTick`. */
   hasLostEntries = false;
-  /** Tick of the last heartbeat, or of the last append that had no other one before it. */
+  /**
+   * Tick of the last message that counts as a heartbeat. An append counts if it wasn't queued
+   * behind other appends.
+   */
   sentTick = 0;
   /** Tick at which the wait for the next acknowledgement started. */
   ackTick = 0;
@@ -132,7 +137,9 @@ export class Progress {
     return Math.max(this.#lapTicks, tick - this.#lap.startTick) <= ticksMax;
   }
 
-  /** True if the peer has been refusing entries that it had confirmed, for at least `ticksMin`. */
+  /**
+   * True if the peer has been refusing entries that it had acknowledged, for at least `ticksMin`.
+   */
   hasForgotten(ticksMin: number, tick: number): boolean {
     return tick - (this.forgetTick ?? tick) >= ticksMin;
   }

@@ -10,7 +10,7 @@
 import { assertNever } from "../common/assert.js";
 import type { Random } from "../common/random.js";
 import { hasCommittedInTerm, maybeCommit } from "./commit.js";
-import { handleChange, isLagging, maybeLeaveOffice } from "./configuration.js";
+import { handleChange, isLagging, maybeStepDown } from "./configuration.js";
 import type { Effect, Event, Proposal } from "./effects.js";
 import {
   checkLeadership,
@@ -48,7 +48,7 @@ import {
 import { becomeFollower } from "./roles.js";
 import { blockingVoters } from "./room.js";
 import type { NeededBytes } from "./room.js";
-import { commitWaitTicks, remindFollower, slowLeaderCount } from "./slow-commits.js";
+import { commitWaitTicks, maybeAskToCampaign, slowLeaderCount } from "./slow-commits.js";
 import { handleSnapshotFetched, handleSnapshotOffer, handleSnapshotResponse } from "./snapshot.js";
 import { RaftState } from "./state.js";
 import type { InitialState, RaftOptions, Role } from "./state.js";
@@ -68,11 +68,14 @@ export interface FollowerStatus {
   readonly hasForgotten: boolean;
   /** True if a learner in this state can't be promoted yet. */
   readonly isLagging: boolean;
-  /** True if it answers, and its entries don't get lost. */
+  /** True if the follower is responding, and the entries sent to it aren't being lost. */
   readonly isConnected: boolean;
   /** True if it stores new entries within an election timeout. */
   readonly keepsUp: boolean;
-  /** What it has said about itself; undefined if it's silent, or runs a release before 0.9.0. */
+  /**
+   * The fitness that the follower last reported. Undefined if it's silent, or runs a release before
+   * 0.9.0.
+   */
   readonly fitness: Fitness | undefined;
 }
 
@@ -140,7 +143,7 @@ export class Raft {
     return this.#state.durableIndex;
   }
 
-  /** For how long the oldest write has been waiting for this node's disk. */
+  /** How long the oldest write has been waiting for this node's disk. */
   get unsyncedTicks(): number {
     const { tickCount, pendingPersists } = this.#state;
     return tickCount - (pendingPersists[0]?.tick ?? tickCount);
@@ -151,12 +154,12 @@ export class Raft {
     return this.#state.isLeaderFailing;
   }
 
-  /** For how long this leader's oldest uncommitted entry has been waiting. */
+  /** How long this leader's oldest uncommitted entry has been waiting. */
   get commitWaitTicks(): number {
     return commitWaitTicks(this.#state);
   }
 
-  /** How many leaders in a row have recently left because of slow commits. */
+  /** How many leaders in a row have recently stepped down because of slow commits. */
   get slowLeaderCount(): number {
     return slowLeaderCount(this.#state);
   }
@@ -166,7 +169,7 @@ export class Raft {
     return isFitPeer(this.#state, id);
   }
 
-  /** The voters that lack room, if this node leads and can commit nothing without them. */
+  /** Leader: the voters that are short of disk space, if nothing can commit without them. */
   blockingVoters(neededBytes: NeededBytes): NodeId[] {
     return this.role === "leader" ? blockingVoters(this.#state, neededBytes) : [];
   }
@@ -305,7 +308,8 @@ export class Raft {
   #propose(proposals: readonly Proposal[]): void {
     const state = this.#state;
     const entries: Entry[] = [];
-    // A small proposal must not overtake a refused one, because appends rely on their order.
+    // Once one proposal is refused, so are all later ones, even if they would fit. Appends must
+    // keep their order.
     let isOverloaded = false;
     for (const { id, data } of proposals) {
       if (state.role !== "leader") {
@@ -376,7 +380,7 @@ export class Raft {
     if (state.role !== "leader") return;
     if (maybeCommit(state)) {
       notifyCommit(state);
-      maybeLeaveOffice(state);
+      maybeStepDown(state);
       maybeStartRound(state);
     }
     maybeFinishTransfer(state);
@@ -403,7 +407,7 @@ export class Raft {
         handleAppendRequest(state, message);
         return;
       case "appendResponse":
-        if (state.role !== "leader") remindFollower(state, message.from);
+        if (state.role !== "leader") maybeAskToCampaign(state, message.from);
         handleAppendResponse(state, message);
         maybeConfirmRound(state);
         this.#afterProgress();
@@ -434,10 +438,10 @@ export class Raft {
   /**
    * A higher term makes this node a follower before it handles the message (Raft §5.1).
    *
-   * There are two exceptions. A poll, or an answer that grants a poll, names a term that nobody has
-   * entered yet. And a vote request is ignored while this node leads or is loyal to a leader,
-   * unless the request belongs to a transfer (thesis §4.2.3). Otherwise, a node that was removed or
-   * cut off could depose the leader.
+   * There are two exceptions. A pre-vote request, or a response that grants it, names a term that
+   * nobody has entered yet. And a vote request is ignored while this node leads or is loyal to a
+   * leader, unless the request belongs to a transfer (thesis §4.2.3). Otherwise, a node that was
+   * removed or cut off could depose the leader.
    *
    * @returns False if nothing is left to do with the message.
    */

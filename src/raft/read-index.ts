@@ -4,8 +4,8 @@
  *
  * Rounds are numbered, and answers repeat the number. A number is never used twice within a term,
  * so no late or duplicate answer can confirm a newer read (rule R-Q2). Reads that arrive during a
- * round share the next round. A follower passes its reads on to its leader. If the two are a
- * quorum, the request replaces the round (rule R-Q6).
+ * round share the next round. A follower passes its reads on to its leader. If that follower and
+ * the leader form a quorum, no round is needed (rule R-Q6).
  */
 import { assert } from "../common/assert.js";
 import { commitTo, hasCommittedInTerm } from "./commit.js";
@@ -14,7 +14,10 @@ import { hasQuorum, quorumValue } from "./quorum.js";
 import { broadcastHeartbeat } from "./replication.js";
 import type { RaftState } from "./state.js";
 
-/** On a long link, a read would otherwise wait for two round trips. */
+/**
+ * Maximum number of read rounds in flight. With only one, a read could wait for two round trips,
+ * which matters on a high-latency link.
+ */
 const openRoundsMax = 8;
 
 /** Handles a read that this node's own host has requested. */
@@ -40,8 +43,9 @@ export function handleReadIndexRequest(state: RaftState, request: ReadIndexReque
 }
 
 /**
- * A round shows that a quorum was still in this term after the read began. The request shows that
- * for its sender, however late it arrives, and this leader knows it of itself.
+ * True if the leader and the requesting follower form a quorum. A round only proves that a quorum
+ * was still in this term after the read began. The request already proves that for the follower,
+ * however late it arrives, and the leader knows its own term.
  */
 function needsNoRound(state: RaftState, { from, term }: ReadIndexRequest): boolean {
   assert(term === state.term, "a read is asked for in the current term");

@@ -1,8 +1,8 @@
 /**
  * Replication (Raft §5.3): the leader's appends and heartbeats, and the follower's answers.
  *
- * A follower cuts its log only at the first entry whose term conflicts. So a late, duplicate or
- * shorter append never removes entries that a newer append added. An answer is sent only once
+ * A follower truncates its log only at the first entry whose term conflicts. So a late, duplicate
+ * or shorter append never removes entries that a newer append added. An answer is sent only once
  * everything that it acknowledges is durable.
  */
 import { assert, present } from "../common/assert.js";
@@ -44,7 +44,7 @@ export function appendNoop(state: RaftState): number {
 
 /**
  * Sends as many appends as the member's limits allow. In the state `probe`, the limit is one
- * append, which is sent even if it has no entries. A repeated probe has none.
+ * append, which is sent even if it has no entries. A repeated probe never carries entries.
  */
 export function maybeAppend(state: RaftState, to: NodeId): void {
   const progress = present(state.progress.get(to), "a member has a progress");
@@ -80,7 +80,7 @@ function sendAppend(
   part: Pick<AppendEntriesRequest, "prevIndex" | "prevTerm" | "entries" | "followsEntries">,
 ): void {
   const last = part.entries.at(-1);
-  // What waits behind other entries may arrive too late to replace a heartbeat.
+  // An append that is queued behind others may arrive late, so it doesn't count as a heartbeat.
   const mayWait = part.followsEntries ?? (last !== undefined && progress.inflightCount > 0);
   if (!mayWait) progress.sentTick = state.tickCount;
   if (last !== undefined) {
@@ -154,7 +154,8 @@ export function tickHeartbeat(state: RaftState): void {
 
 /**
  * If appends stay unanswered for an election timeout, sends an empty one behind them. The follower
- * refuses it if any of them was lost. Sending them again would only fill a slow link further.
+ * refuses it if any of them was lost. Resending the entries instead would only congest a slow link
+ * further.
  *
  * Heartbeats don't reveal a loss: they are sent at matchIndex, so the follower accepts them even if
  * it lacks the entries after that index.
@@ -197,7 +198,8 @@ export function handleAppendRequest(state: RaftState, request: AppendEntriesRequ
 }
 
 /**
- * Skips entries that the log already has, cuts the log at the first conflict, and appends the rest.
+ * Skips entries that the log already has, truncates the log at the first conflict, and appends the
+ * rest.
  */
 function appendNew(state: RaftState, entries: readonly Entry[]): void {
   let skip = 0;

@@ -17,7 +17,8 @@ import type { RaftState } from "./state.js";
  * A newer term alone doesn't restart the election timer (Raft, figure 2). Otherwise, candidates
  * that can't win would keep delaying the node that can.
  *
- * @param cause Why the node steps down, if it leads. By default, another has taken over.
+ * @param cause Why the node steps down, if it leads. The default is that another node has taken
+ *   over.
  */
 export function becomeFollower(
   state: RaftState,

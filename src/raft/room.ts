@@ -1,25 +1,29 @@
 /**
- * Which voters have room on their disks (rule R-E15, ADR-0092).
+ * Tracks which voters have free disk space (rule R-E15, ADR-0092).
  *
- * Records are deleted by entries, so a quorum must always be able to store a few more. Each disk
- * has a reserve for that. A peer's answers say how many bytes it can spare beside its reserve, and
- * each tick says whether this node can spare any.
+ * Deleting records takes a committed entry, so a quorum must always be able to store a few more
+ * entries. Each disk keeps a reserve for that. Free space beyond the reserve is called "spare".
+ * Peers report their spare bytes in their responses, and each tick says whether this node has any.
  *
- * A node that names no number has room. It either has plenty, or runs a release before 0.7.0.
+ * A peer that reports no number is assumed to have space. It either has plenty, or runs a release
+ * before 0.7.0.
  */
 import type { NodeId } from "./message.js";
 import { hasQuorum } from "./quorum.js";
 import type { RaftState } from "./state.js";
 
-/** The bytes that a voter must spare if its log ends at this index. */
+/** Returns how many spare bytes a voter needs if its log ends at `matchIndex`. */
 export type NeededBytes = (matchIndex: number) => number;
 
-/** True if the node has nothing left but its reserve. As the leader, it would refuse appends. */
+/** True if the node's free space is down to its reserve. As the leader, it would refuse appends. */
 export function isFull(state: RaftState, id: NodeId): boolean {
   return state.spareBytes.get(id) === 0;
 }
 
-/** Leader: the voters that lack room, if nothing can commit without them. Otherwise none. */
+/**
+ * Leader: the voters that are short of disk space, if nothing can commit without them. Otherwise
+ * the list is empty.
+ */
 export function blockingVoters(state: RaftState, neededBytes: NeededBytes = () => 0): NodeId[] {
   const { configuration, progress, spareBytes, tickCount, options, log } = state;
   const isThere = (id: NodeId): boolean =>
@@ -29,7 +33,7 @@ export function blockingVoters(state: RaftState, neededBytes: NeededBytes = () =
     const spare = spareBytes.get(id) ?? Infinity;
     if (spare === Infinity) return false;
     const peer = progress.get(id);
-    // While a peer is probed, the leader doesn't know what it lacks.
+    // While a peer is probed, the leader doesn't know which entries the peer lacks.
     return spare <= neededBytes(peer?.state === "replicate" ? peer.matchIndex : log.lastIndex);
   };
   const stores = (id: NodeId): boolean =>

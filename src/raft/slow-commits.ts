@@ -1,10 +1,10 @@
 /**
- * A leader whose commits take longer than clients wait (rule R-E14, ADR-0080).
+ * Hands leadership over if commits take longer than clients will wait (rule R-E14, ADR-0080).
  *
- * It can't tell whether the cause is its own. So if the others are a quorum, it lets one of them
- * try. If that doesn't help, the pauses between such handovers double. Voters tell each candidate
- * the count, so that it outlasts the change of leaders. A failing leader (fitness.ts) is replaced
- * without such a pause.
+ * A leader can't tell whether it is the cause. So if the other voters form a quorum, it lets one of
+ * them try. If that doesn't help, the pause between handovers doubles each time. Vote responses
+ * carry the number of recent handovers, so that the next leader continues the backoff. The pause
+ * doesn't apply to a failing leader (fitness.ts).
  */
 import type { NodeId, VoteResponse } from "./message.js";
 import { hasQuorum } from "./quorum.js";
@@ -13,19 +13,22 @@ import { blockingVoters, isFull } from "./room.js";
 import type { RaftState } from "./state.js";
 import { furthestVoter, sendTimeoutNow } from "./transfer.js";
 
-/** A node that has left doesn't campaign for this many election timeouts. Its log would win. */
+/**
+ * After it steps down, a node doesn't campaign for this many election timeouts. Its log is up to
+ * date, so it would win again.
+ */
 const yieldTimeouts = 5;
 
-/** True if this node has just lost the lead, and lets another one try. */
+/** True if this node has just stepped down, and is letting other nodes campaign first. */
 export function isYielding({ tickCount, yielded, options }: RaftState): boolean {
   return tickCount - yielded.tick < yieldTimeouts * options.electionTicks;
 }
 
 /**
- * Called when a member answers a node that no longer leads. Entries that still trickle over a thin
- * link keep that member from campaigning, so it's asked to.
+ * Asks a member to campaign if it is still responding to this node's appends long after this node
+ * stepped down. On a slow link, old appends keep arriving and resetting its election timer.
  */
-export function remindFollower(state: RaftState, id: NodeId): void {
+export function maybeAskToCampaign(state: RaftState, id: NodeId): void {
   const { term, tick } = state.yielded;
   const isOverdue = state.tickCount - tick > state.options.electionTicks;
   if (term === state.term && isOverdue && !isFull(state, id)) sendTimeoutNow(state, id);
@@ -40,19 +43,25 @@ function pauseTicks({ slowLeaders, options }: RaftState): number {
   return Math.min(options.commitTicksMax * 2 ** slowLeaders.count, options.handoverPauseTicksMax);
 }
 
-/** A handover has helped if twice its pause, and a slow commit, go by without another. */
+/**
+ * The number of recent handovers in a row that slow commits caused. It returns to 0 if there is no
+ * further handover for twice the current pause plus `commitTicksMax`.
+ */
 export function slowLeaderCount(state: RaftState): number {
   const { tick, count } = state.slowLeaders;
   const recentTicks = 2 * pauseTicks(state) + state.options.commitTicksMax;
   return state.tickCount - tick < recentTicks ? count : 0;
 }
 
-/** Even an answer that comes after the election counts. */
-export function hearSlowLeaders(state: RaftState, { slowLeaders: count = 0 }: VoteResponse): void {
+/** Adopts a voter's count of handovers if it is higher, even if the election is already over. */
+export function adoptSlowLeaderCount(
+  state: RaftState,
+  { slowLeaders: count = 0 }: VoteResponse,
+): void {
   if (count > slowLeaderCount(state)) state.slowLeaders = { tick: state.tickCount, count };
 }
 
-/** Leader: called at each tick. */
+/** Leader: hands over if commits are too slow. Called at each tick. */
 export function checkCommits(state: RaftState): void {
   const { commitWaits, commitIndex, tickCount: tick, log, options, term } = state;
   while ((commitWaits[0]?.index ?? Infinity) <= commitIndex) commitWaits.shift();
@@ -62,17 +71,20 @@ export function checkCommits(state: RaftState): void {
   const timelyTicks = Math.floor(options.commitTicksMax / 2);
   if (waitTicks <= timelyTicks) state.timelyTick = tick;
   if (waitTicks <= options.commitTicksMax) return;
-  // Clients send little to a slow leader, so its commits may stay slow without getting slower.
+  // This measures how long commits have been slow, not the wait of one entry. Clients send less to
+  // a slow leader, so its commits can stay slow without getting any slower.
   const slowTicks = timelyTicks + tick - state.timelyTick;
   if (tick - state.slowLeaders.tick < pauseTicks(state)) return;
-  // Full disks may not store the votes or the first entry of another leader, and reads need those.
+  // Stay if disks are full. They might be unable to store votes or a new leader's first entry, and
+  // then reads would stop too.
   if (blockingVoters(state).length > 0) return;
   const lastResortTicks = options.slowTimeoutsMax * options.electionTicks;
   // A voter that this leader doesn't hear is probably down, but the others may still reach it.
   const isLastResort = slowTicks > lastResortTicks;
   if (!isLastResort && !hasQuorum(state.configuration.voters, (id) => state.isHeard(id))) return;
   const successor = nextVoter(state) ?? furthestVoter(state);
-  // The only voter leaves if its disk hangs, so that it no longer reports that it's ready.
+  // A sole voter has no successor. It still steps down if its disk hangs, so that it stops
+  // reporting that it's ready.
   if (successor === undefined ? waitTicks <= lastResortTicks : isFull(state, successor)) return;
   if (successor !== undefined) sendTimeoutNow(state, successor);
   state.slowLeaders = { tick, count: slowLeaderCount(state) + 1 };
@@ -80,7 +92,7 @@ export function checkCommits(state: RaftState): void {
   becomeFollower(state, term, null, "commits-slow");
 }
 
-/** The voters take turns, so that two slow ones can't keep the lead between them. */
+/** Picks a successor round-robin, so that two slow voters can't keep handing over to each other. */
 function nextVoter(state: RaftState): NodeId | undefined {
   const ids = state.configuration.voters.map(({ id }) => id);
   return [...ids.slice(ids.indexOf(state.id) + 1), ...ids].find(

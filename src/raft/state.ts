@@ -1,9 +1,9 @@
 /**
  * The state that all parts of the core share, and the basic operations on it.
  *
- * Durability: everything that a step changes (hard state, snapshot, cut, entries) is emitted as one
- * `persist` at the end of the step, with the token `stepToken`. A message that depends on these
- * changes names that token.
+ * Durability: everything that a step changes (hard state, snapshot, truncation, entries) is emitted
+ * as one `persist` at the end of the step, with the token `stepToken`. A message that depends on
+ * these changes names that token.
  *
  * Invariants, checked after every step (invariants.ts):
  *
@@ -38,7 +38,7 @@ export interface RaftOptions {
   readonly slowTimeoutsMax: number;
   /** A leader lets another node try if a commit takes longer than this (slow-commits.ts). */
   readonly commitTicksMax: number;
-  /** The longest pause between two such handovers. */
+  /** The longest pause between two handovers that slow commits cause. */
   readonly handoverPauseTicksMax: number;
   /** Largest append, in bytes of entries. A single entry may be larger. */
   readonly appendBytesMax: number;
@@ -106,7 +106,9 @@ export interface PendingRead {
 /** A persist that the host hasn't reported as durable yet. */
 export interface PendingPersist {
   readonly token: number;
-  /** Last index that this persist makes durable. A later cut of the log lowers this index. */
+  /**
+   * Last index that this persist makes durable. A later truncation of the log lowers this index.
+   */
   lastIndex: number;
   readonly tick: number;
 }
@@ -122,10 +124,12 @@ export interface Transfer {
 interface Failing {
   /** From this tick on, the leader says that it's failing. */
   readonly fromTick: number;
-  /** While the leader is unfit itself: the no-op that tests the other disks. */
+  /**
+   * Index of the no-op that tests the followers' disks. Set only while the leader itself is unfit.
+   */
   testIndex?: number | undefined;
-  /** Since when the other voters have looked like a better majority (loyal-voters.ts). */
-  guessTick?: number | undefined;
+  /** Tick since which the other voters have looked able to serve (loyal-voters.ts). */
+  othersAbleTick?: number | undefined;
 }
 
 export const noConfiguration: Configuration = { voters: [], learners: [] };
@@ -158,7 +162,7 @@ export class RaftState {
 
   /** Answers to this campaign: whether each node granted its vote. */
   readonly votes = new Map<NodeId, boolean>();
-  /** Answers to the poll for the next term, with this node's own. Empty unless it polls. */
+  /** Responses to the current pre-vote, including this node's own. Empty if none is running. */
   readonly preVotes = new Map<NodeId, boolean>();
   /** Token under which this candidate's own vote becomes durable. */
   ownVoteToken = 0;
@@ -173,39 +177,53 @@ export class RaftState {
   termStartIndex = 0;
   uncommittedBytes = 0;
   transfer: Transfer | null = null;
-  /** When this node was last failing as the leader, and how often it was recently replaced. */
+  /** When this node was last a failing leader, and how often it was recently replaced for that. */
   readonly replaced = { tick: -Infinity, count: 0 };
   /** When, and in which term, this node last stepped down to let another one try. */
   yielded = { tick: -Infinity, term: -1 };
-  /** How many leaders in a row have left because of slow commits, and when the last one did. */
+  /**
+   * How many leaders in a row have stepped down because of slow commits, and when the last one did.
+   */
   slowLeaders = { tick: -Infinity, count: 0 };
-  /** What disks can spare: this node's, and those of peers that answered since it campaigned. */
+  /**
+   * Spare disk space (room.ts) of this node, and of each peer that has responded since this node
+   * campaigned.
+   */
   readonly spareBytes = new Map<NodeId, number>();
-  /** Leader only: the uncommitted ends that the log has had at ticks, oldest first. */
+  /**
+   * Leader only: samples of `lastIndex` that aren't committed yet, oldest first. They measure how
+   * long commits take.
+   */
   commitWaits: { readonly index: number; readonly tick: number }[] = [];
   /** Leader only: the last tick at which no entry had waited for half of `commitTicksMax`. */
   timelyTick = 0;
-  /** Leader only, while it isn't part of a fit majority. */
+  /** Leader only: set while this node doesn't belong to a majority of fit voters (fitness.ts). */
   failing: Failing | undefined;
 
   /** Whether this node could serve as the leader (fitness.ts), and when it last had trouble. */
   fitness: Fitness = "fit";
   symptomTick = -Infinity;
-  /** The commit indexes at ticks, as long as they aren't applied. Oldest first. */
+  /**
+   * Samples of `commitIndex` that aren't applied yet, oldest first. They measure how far applying
+   * lags behind.
+   */
   readonly applyWaits: { readonly index: number; readonly tick: number }[] = [];
   /** Tick at which something was last applied. */
   appliedTick = 0;
   /** Follower only: when its leader was last heard, and whether it said that it's failing. */
   leaderTick = -Infinity;
   isLeaderFailing = false;
-  /** Follower only: the last tick at which its leader wasn't failing, or this node wasn't fit. */
-  contentTick = 0;
+  /**
+   * Follower only: the last tick at which this node had no reason to replace its leader, because
+   * the leader wasn't failing or this node was unfit.
+   */
+  loyalTick = 0;
 
   readRound = 0;
   /** Tick at which the latest round began. */
   roundTick = 0;
   confirmedRound = 0;
-  /** In order of their rounds. */
+  /** Reads whose round has started, oldest round first. */
   readonly pendingReads: PendingRead[] = [];
   /** Reads that wait for the next round, or for the first commit in this term. */
   readonly waitingReads: { readonly readId: number; readonly from: NodeId | null }[] = [];
@@ -326,7 +344,7 @@ export class RaftState {
     this.emit({ type: "configured", configuration, index: configurationIndex });
   }
 
-  /** Cuts a conflicting suffix. Configurations in it are no longer in force (thesis §4.1). */
+  /** Removes a conflicting suffix. Configurations in it are no longer in force (thesis §4.1). */
   truncateSuffix(from: number): void {
     assert(from > this.commitIndex, "a committed entry is never cut");
     assert(this.#newEntries.length === 0, "a step cuts before it appends");
@@ -341,10 +359,10 @@ export class RaftState {
   }
 
   /**
-   * The entries from this index on were cut, so they no longer count as durable. Persists under way
-   * may still contain them. When such a persist ends, it doesn't make the new entries at the same
-   * indexes durable. This is the ABA problem, and the reason why durability is tracked by token,
-   * not by index.
+   * The entries from this index on were truncated, so they no longer count as durable. Persists
+   * under way may still contain them. When such a persist ends, it doesn't make the new entries at
+   * the same indexes durable. This is the ABA problem, and the reason why durability is tracked by
+   * token, not by index.
    */
   #forgetDurable(from: number): void {
     this.durableIndex = Math.min(this.durableIndex, from - 1);

@@ -44,9 +44,9 @@ export function handleTransfer(state: RaftState, id: number, wanted: NodeId | un
 }
 
 /**
- * Of the other voters, the one whose log reaches furthest. A silent voter is chosen only if all are
- * silent, a full one only if the others are full or silent, and an unfit one only if none is fit.
- * One that has lost entries comes last, because it can't win.
+ * Picks the best successor: the other voter with the longest log. Health comes before length, so
+ * fit voters are preferred, then unfit ones, then those with a full disk, then silent ones. A voter
+ * that has lost entries comes last, because it can't win.
  */
 export function furthestVoter(state: RaftState): NodeId | undefined {
   const { electionTicks } = state.options;

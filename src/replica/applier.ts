@@ -3,12 +3,12 @@
  * taken from the core's memory if it is still there. Other entries are read from disk, up to 1 MiB
  * at a time.
  *
- * The applier waits while the commit log still has too much to write to its files, while a
- * rewrite has no room (retention/rewrite-room.ts), and while a snapshot is being installed.
+ * The applier waits while the commit log still has too much to write to its files, while a rewrite
+ * is waiting for disk space (retention/rewrite-room.ts), and while a snapshot is being installed.
  *
  * Invariant: an entry that was read from disk is only applied if the log still has an entry with
- * the same index and term. The entry may have been cut during the read, and another one committed
- * at its index.
+ * the same index and term. The entry may have been truncated during the read, and another one
+ * committed at its index.
  */
 import type { Clock, Timer } from "../common/clock.js";
 import type { Applied, Input, StateMachine } from "../machine/state-machine.js";
@@ -18,7 +18,7 @@ import type { CommitLogs } from "../storage/commit-log/commit-logs.js";
 export interface ApplierParts {
   readonly raft: Pick<Raft, "entry" | "termAt">;
   readonly logs: Pick<CommitLogs, "isBehind" | "hasTrimmed">;
-  /** False while an entry must wait for room on the disk. */
+  /** Returns false while the entry must wait for disk space. */
   readonly admits?: (entry: Entry) => boolean;
   readonly clock: Clock;
   /** Reads durable entries from an index on. Returns none if the log no longer has them. */
@@ -40,7 +40,7 @@ export class Applier {
   #machine: StateMachine;
   /** Everything up to here is committed. */
   #commitIndex: number;
-  /** Entries that were read from disk, and aren't applied yet. The next one is the last. */
+  /** Entries that were read from disk but aren't applied yet, in reverse order for `pop()`. */
   #read: Entry[] = [];
   #isReading = false;
   #isPaused = false;
@@ -73,7 +73,7 @@ export class Applier {
     this.#apply();
   }
 
-  /** A snapshot is in force: entries after it go to this state machine. */
+  /** Switches to the state machine of a snapshot that was just installed. */
   replace(machine: StateMachine): void {
     this.#machine = machine;
     this.#commitIndex = Math.max(this.#commitIndex, machine.appliedIndex);
@@ -145,7 +145,7 @@ export class Applier {
     const { raft } = this.#parts;
     const index = this.#machine.appliedIndex + 1;
     const read = this.#read.at(-1);
-    // The entry may have been cut in the meantime, and another one committed at its index.
+    // The entry may have been truncated in the meantime, and another one committed at its index.
     if (read?.index === index && raft.termAt(index) === read.term) return read;
     if (read !== undefined) this.#read = [];
     return raft.entry(index);

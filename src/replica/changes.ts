@@ -13,7 +13,7 @@ import { ProglogError } from "../common/errors.js";
 import type { Applied } from "../machine/state-machine.js";
 import { refusalError } from "./refusals.js";
 
-/** Called with what was applied, with `done` after a transfer of leadership, or with an error. */
+/** Called with the entry's result, with "done" after a leadership transfer, or with an error. */
 type Answer = (result: Applied | "done" | ProglogError) => void;
 
 interface Placed {

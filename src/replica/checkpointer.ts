@@ -32,7 +32,7 @@ interface CheckpointerParts {
   capture(): Checkpoint;
   whenDurable(index: number): Promise<void>;
   compact(index: number): void;
-  /** The last entry that the Raft log may drop, however far the checkpoint has come. */
+  /** Returns the last index that the Raft log may drop, even if the checkpoint covers more. */
   readonly droppableIndex?: () => number;
 }
 
@@ -62,7 +62,7 @@ export class Checkpointer {
    */
   #retryAtBytes = 0;
   #saved: Checkpoint | undefined;
-  /** How far the Raft log was last allowed to drop its entries. */
+  /** The index up to which the Raft log was last compacted. */
   #droppedIndex = 0;
   #isHeld = false;
 
@@ -92,13 +92,13 @@ export class Checkpointer {
   }
 
   /**
-   * Runs a removal of files beside the checkpoints, because these may be waiting for its room. Like
-   * them, it never overlaps the install of a snapshot.
+   * Deletes files concurrently with checkpoints, because a checkpoint may be waiting for the space.
+   * Like a checkpoint, the deletion never runs while a snapshot is being installed.
    */
   free(remove: () => Promise<void>): void {
     if (this.#isPaused) return;
     this.#freeing ??= remove()
-      // The next checkpoint tries the same, and reports the error.
+      // The next checkpoint retries the deletion, and reports the error.
       .catch(() => undefined)
       .finally(() => (this.#freeing = undefined));
   }
@@ -148,12 +148,18 @@ export class Checkpointer {
     logger.debug({ appliedIndex, startOffset, endOffset, compactedTo: index }, "checkpoint");
   }
 
-  /** Drops the entries of the Raft log that were held, and aren't any more. */
+  /**
+   * Drops Raft log entries that were kept for a follower or the journal, once they aren't needed.
+   */
   shortenLog(): void {
     if (this.#isHeld && !this.#isPaused) this.#shorten(this.#droppedIndex);
   }
 
-  /** Drops what the saved checkpoint covers, if that goes beyond an index. @returns How far. */
+  /**
+   * Compacts the Raft log as far as the saved checkpoint allows, if that is further than `beyond`.
+   *
+   * @returns The last index that may be dropped.
+   */
   #shorten(beyond: number): number {
     const { raftLog, options, droppableIndex } = this.#parts;
     const { appliedIndex = 0 } = this.#saved ?? {};
@@ -188,14 +194,14 @@ export class Checkpointer {
     const saved = this.#saved;
     if (saved === undefined || saved.appliedIndex < index || saved.startOffset < startOffset) {
       if (this.#isPaused) return undefined;
-      // If one runs already, it began after this call.
+      // A checkpoint that is already running started after this call, so it is recent enough.
       this.#start();
       await this.#ended();
     }
     return this.#saved;
   }
 
-  /** Like `trimmed`, but resolves when an attempt has ended that began after the call. */
+  /** Like `trimmed`, but waits for the end of a checkpoint attempt that started after this call. */
   async tidy(): Promise<void> {
     await this.#ended();
     if (this.#running === undefined) this.trimmed();
@@ -207,7 +213,7 @@ export class Checkpointer {
     return this.#saved;
   }
 
-  /** Waits for the checkpoint in progress, but not for the next one: they may never stop. */
+  /** Waits only for the current checkpoint, because new ones may follow each other indefinitely. */
   async #ended(): Promise<void> {
     await this.#running?.catch(() => undefined);
   }
@@ -237,7 +243,7 @@ export class Checkpointer {
   }
 
   #report(error: unknown): void {
-    // A stop that has run out of time skips the checkpoint on purpose.
+    // A shutdown that has run out of time skips the checkpoint on purpose.
     if (this.#parts.logs.isHurried) return;
     this.#parts.logger.error({ error: (error as Error).message }, "checkpoint-failed");
   }

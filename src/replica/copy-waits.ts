@@ -35,7 +35,7 @@ interface Wait {
 export class CopyWaits {
   readonly #clock: Clock;
   readonly #countMax: number;
-  /** undefined on a node that doesn't lead. */
+  /** Returns undefined if this node isn't the leader. */
   readonly #disks: () => MemberDisks | undefined;
   /**
    * The waits, by the number of copies that they need. Each list is sorted by index, because later

@@ -9,7 +9,7 @@
 export type LeaderWork = (term: number, signal: AbortSignal) => void;
 
 export class Leading {
-  /** The work, and how to end it if it runs. */
+  /** Each registered task, with the controller that aborts it while it is running. */
   readonly #works = new Map<LeaderWork, AbortController | undefined>();
   readonly #termNow: () => number | undefined;
   #term: number | undefined;

@@ -58,7 +58,10 @@ import { Lag } from "./watch/lag.js";
 import { LeadWatch } from "./watch/lead-watch.js";
 import type { ReplicaObserver } from "./watch/observer.js";
 
-/** A disk that can spare this much can't fill before its next answer, so it needn't say so. */
+/**
+ * A node with this much spare disk space doesn't report the amount to the leader, because the disk
+ * can't fill up before the node's next response.
+ */
 const plentyBytes = 4 * 1024 ** 3;
 
 /** What a replica consists of; open-replica.ts puts it together. */
@@ -76,7 +79,7 @@ export interface ReplicaParts {
   readonly logger: Logger;
   readonly options: ReplicaOptions;
   readonly observer?: ReplicaObserver;
-  /** The time of the last entry on disk at the start. It may not be applied yet. */
+  /** Timestamp of the last entry that was on disk at startup. That entry may not be applied yet. */
   readonly storedMs?: number;
 }
 
@@ -160,7 +163,8 @@ export class ReplicaLoop {
       ...parts,
       intervalMs: parts.options.diskCheckMs,
       freeBytesMin: parts.options.diskFreeBytesMin,
-      // The Raft log has the unwritten records already, so they need only one more copy.
+      // DiskWatch counts each pending byte twice, once for each log. Unwritten records are already
+      // in the Raft log, so they must count only once.
       pendingBytes: () =>
         this.proposals.pendingBytes + Math.ceil(parts.logs.unwrittenBytes / copies),
       onFailed: this.#onFailed,
@@ -193,7 +197,7 @@ export class ReplicaLoop {
     });
   }
 
-  /** What the disk can take beside its reserve. */
+  /** Free disk space beyond the reserve (raft/room.ts). */
   get #spareBytes(): number {
     const { raftLog, logs } = this.#parts;
     return raftLog.isFull || logs.isFull ? 0 : this.diskWatch.spareBytes;
@@ -296,7 +300,7 @@ export class ReplicaLoop {
 
   /**
    * True if this node has heard from the member in the last two election timeouts. A live voter
-   * that has no leader polls at least that often.
+   * that has no leader starts a pre-vote at least that often.
    */
   isHeard(id: NodeId): boolean {
     const { clock, transport, options } = this.#parts;
@@ -373,7 +377,7 @@ export class ReplicaLoop {
   #persist(persist: Persist): void {
     const { hardState, truncateFrom, entries, token, snapshot } = persist;
     for (const entry of entries) numberCommand(entry);
-    // A leader has counted its appends when it accepted them.
+    // Count the entries against the free disk space. A leader did so when it accepted the appends.
     if (this.raft.role !== "leader" && this.#spareBytes > 0)
       for (const { data } of entries) this.diskWatch.take(data.length);
     const append = {
@@ -416,8 +420,8 @@ export class ReplicaLoop {
     });
   }
 
-  /** Answers tell the leader when room gets short (raft/room.ts). */
-  #withRoom(message: Message): Message {
+  /** Adds `spareBytes` to a response if disk space is getting low (raft/room.ts). */
+  #withSpareBytes(message: Message): Message {
     if (message.type !== "appendResponse" && message.type !== "voteResponse") return message;
     const spareBytes = this.#spareBytes;
     return spareBytes < plentyBytes ? { ...message, spareBytes } : message;
@@ -425,7 +429,7 @@ export class ReplicaLoop {
 
   #transmit(message: Message): void {
     if (this.#isStopped) return;
-    if (this.#parts.transport.send(this.clockWatch.timed(this.#withRoom(message)))) return;
+    if (this.#parts.transport.send(this.clockWatch.timed(this.#withSpareBytes(message)))) return;
     // A dropped append leaves a gap: the core must find out again where the logs match.
     if (message.type !== "appendRequest" || !isBulk(message)) return;
     const peer = message.to;
@@ -440,7 +444,7 @@ export class ReplicaLoop {
     try {
       entries = await this.#readEntries(from, bytesMax);
     } catch (error) {
-      // A wipe may have deleted the file during the read.
+      // It isn't damage if the entry is gone: an erasure may have deleted the file during the read.
       if (this.#parts.raftLog.places.at(from) !== undefined)
         this.#parts.logger.error({ from, error: (error as Error).message }, "raft-log-damaged");
       this.dispatch({ type: "loadFailed", peer });

@@ -23,7 +23,10 @@ export interface ReplicaOptions {
   readonly keepBytes: number;
   /** Maximum bytes of the Raft log that are kept for the bucket's journal. By default, none. */
   readonly heldBytesMax?: number | undefined;
-  /** How long a stop may sync logs for its last checkpoint, which only shortens the next start. */
+  /**
+   * How long a shutdown may spend syncing logs for its final checkpoint. Skipping that checkpoint
+   * is safe, and only slows down the next startup.
+   */
   readonly closeMsMax: number;
   /** With fewer free bytes than this, writes are refused. */
   readonly diskFreeBytesMin: number;
@@ -31,11 +34,14 @@ export interface ReplicaOptions {
   readonly diskCheckMs: number;
   /** How long a jump of the wall clock must last before the node believes it. */
   readonly clockPatienceMs: number;
-  /** Only `proglog/testing` sets this: new records get no earlier timestamp than it returns. */
+  /** Returns the minimum timestamp for new records. Only `proglog/testing` sets this. */
   readonly stampMsMin?: (() => number) | undefined;
-  /** Maximum number of keys that an index by key holds in memory before writing them to disk. */
+  /** Maximum number of keys that a key index holds in memory before writing them to disk. */
   readonly recentKeysMax: number;
-  /** How many producers are remembered. Only the simulator sets this, equally on all nodes. */
+  /**
+   * How many producers are remembered. Only the simulator sets this, to the same value on all
+   * nodes.
+   */
   readonly producers?: ProducerLimits | undefined;
 }
 

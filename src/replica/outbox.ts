@@ -1,12 +1,13 @@
 /**
  * Outgoing messages that have to wait. Some wait for this node's own disk, because what they
- * promise must be durable first (Raft, figure 2). Others wait because a better message may replace
+ * promise must be durable first (Raft, figure 2). Others wait because a newer message may replace
  * them.
  *
- * Invariant: a message only leaves when the token that it names is durable, and never after a
- * failure. Acknowledgements are cumulative, so if several for one peer become ready together, only
- * the last is sent. A heartbeat without a new read round waits for the next tick, and only for a
- * moment if it announces a commit. Under load, the next append says the same, and replaces it.
+ * Invariant: a message is sent only once the persist that it depends on is durable, and never after
+ * a failure. Acknowledgements are cumulative, so if several for one peer become ready together,
+ * only the last is sent. A heartbeat that doesn't start a read round is delayed until the next
+ * tick, or by `commitDelayMs` if it announces a commit. Under load, the next append carries the
+ * same information and replaces it.
  */
 import { assert } from "../common/assert.js";
 import type { Clock, Timer } from "../common/clock.js";
@@ -17,7 +18,10 @@ import type {
   NodeId,
 } from "../raft/index.js";
 
-/** Readers at a follower wait for the commit. Under load, the next append comes sooner. */
+/**
+ * How long a heartbeat that announces a commit is delayed. This is short, because readers on the
+ * follower are waiting for the commit, but under load the next append still comes first.
+ */
 const commitDelayMs = 2;
 
 interface Held {
@@ -30,10 +34,13 @@ export class Outbox {
   readonly #send: (message: Message) => void;
   #held: Held[] = [];
   #durableToken = 0;
-  /** By peer: a heartbeat that waits for the tick. */
-  readonly #quiet = new Map<NodeId, AppendEntriesRequest>();
-  /** By peer: the last append or heartbeat that was sent. */
-  readonly #said = new Map<NodeId, Pick<AppendEntriesRequest, "term" | "round" | "commitIndex">>();
+  /** The delayed heartbeat for each peer. */
+  readonly #delayed = new Map<NodeId, AppendEntriesRequest>();
+  /** The last append or heartbeat that was sent to each peer. */
+  readonly #lastSent = new Map<
+    NodeId,
+    Pick<AppendEntriesRequest, "term" | "round" | "commitIndex">
+  >();
   /** Set while a waiting heartbeat announces a commit. */
   #commitTimer: Timer | undefined;
 
@@ -42,7 +49,7 @@ export class Outbox {
     this.#send = send;
   }
 
-  /** Sends the message now, or once the token is durable. */
+  /** Sends the message as soon as the persist with the token `after` is durable. */
   put(message: Message, after: number): void {
     if (after <= this.#durableToken) {
       if (message.type === "appendRequest") this.#putAppend(message);
@@ -62,27 +69,27 @@ export class Outbox {
       this.#send(request);
       return;
     }
-    const said = this.#said.get(to);
-    if (request.entries.length > 0 || said?.term !== term || round > said.round) {
+    const lastSent = this.#lastSent.get(to);
+    if (request.entries.length > 0 || lastSent?.term !== term || round > lastSent.round) {
       this.#sendAppend(request);
       return;
     }
-    this.#quiet.set(to, request);
-    if (request.commitIndex > said.commitIndex)
+    this.#delayed.set(to, request);
+    if (request.commitIndex > lastSent.commitIndex)
       this.#commitTimer ??= this.#clock.setTimer(commitDelayMs, () => this.tick());
   }
 
   #sendAppend(request: AppendEntriesRequest): void {
     const { to, term, round, commitIndex } = request;
-    this.#said.set(to, { term, round, commitIndex });
-    if (this.#quiet.delete(to) && this.#quiet.size === 0) this.#stopTimer();
+    this.#lastSent.set(to, { term, round, commitIndex });
+    if (this.#delayed.delete(to) && this.#delayed.size === 0) this.#stopTimer();
     this.#send(request);
   }
 
-  /** Sends the heartbeats that nothing has replaced. */
+  /** Sends the delayed heartbeats that no append has replaced. */
   tick(): void {
-    if (this.#quiet.size === 0) return;
-    for (const request of [...this.#quiet.values()]) this.#sendAppend(request);
+    if (this.#delayed.size === 0) return;
+    for (const request of [...this.#delayed.values()]) this.#sendAppend(request);
   }
 
   #stopTimer(): void {
@@ -90,7 +97,9 @@ export class Outbox {
     this.#commitTimer = undefined;
   }
 
-  /** Everything up to the token is durable: sends what waited for it. */
+  /**
+   * Called when all persists up to `token` are durable. Sends the messages that waited for them.
+   */
   release(token: number): void {
     assert(token >= this.#durableToken, "durability only grows");
     this.#durableToken = token;
@@ -109,7 +118,7 @@ export class Outbox {
   /** Drops everything, because the disk has failed or the node stops. */
   clear(): void {
     this.#held = [];
-    this.#quiet.clear();
+    this.#delayed.clear();
     this.#stopTimer();
   }
 }

@@ -1,15 +1,17 @@
 /**
- * Decides when gathered writes are proposed: at the end of their turn of the event loop, or a
- * little later if the leader is short of processor time (ADR-0104). Each entry costs every node a
- * sync and messages, so fuller entries leave more time for calls.
+ * Decides when pending writes are proposed: at the end of the event loop's current turn, or a
+ * little later if the leader is short of CPU time (ADR-0104). Each entry costs every node a sync
+ * and some messages, so fewer, larger entries leave more time for requests.
  *
- * Invariants: steps run in the order in which they were added. A step waits only while an earlier
- * entry is under way, and for `gapMs` at most.
+ * A "step" is a callback that proposes writes. Invariants: steps run in the order in which they
+ * were added. A step is delayed only while an earlier entry is in flight, and for at most `gapMs`.
  */
 import type { Clock, Timer } from "../common/clock.js";
 
 const gapMs = 12;
-/** The event loop is loaded if it was active for this share of a period of at least `ms`. */
+/**
+ * The event loop counts as loaded if its utilization reaches `share`, measured over at least `ms`.
+ */
 const load = { share: 0.6, ms: 50 };
 
 export class Pace {
@@ -18,9 +20,9 @@ export class Pace {
   readonly #held: (() => void)[] = [];
   #timer: Timer | undefined;
   #ranMs = -Infinity;
-  #judged = { nowMs: -Infinity, activeMs: 0, isLoaded: false };
+  #loadSample = { nowMs: -Infinity, activeMs: 0, isLoaded: false };
 
-  /** @param hasBacklog True if an entry is under way, and many writes wait for their answers. */
+  /** @param hasBacklog True if an entry is in flight, and many writes wait for their answers. */
   constructor(clock: Clock, hasBacklog: () => boolean) {
     this.#clock = clock;
     this.#hasBacklog = hasBacklog;
@@ -30,7 +32,7 @@ export class Pace {
     return this.#held.length > 0;
   }
 
-  /** @param step Must not throw. */
+  /** Runs `step` at the end of this turn, or a little later under load. It must not throw. */
   add(step: () => void): void {
     this.#clock.defer(() => {
       this.#held.push(step);
@@ -42,18 +44,18 @@ export class Pace {
   }
 
   #isLoaded(nowMs: number): boolean {
-    // A simulation has no load to measure, and should test the waits.
+    // A simulated clock can't measure load. Assume load, so that simulations exercise the delays.
     if (this.#clock.activeMs === undefined) return true;
-    const passedMs = nowMs - this.#judged.nowMs;
+    const passedMs = nowMs - this.#loadSample.nowMs;
     if (passedMs >= load.ms) {
       const activeMs = this.#clock.activeMs();
-      const isLoaded = activeMs - this.#judged.activeMs >= load.share * passedMs;
-      this.#judged = { nowMs, activeMs, isLoaded };
+      const isLoaded = activeMs - this.#loadSample.activeMs >= load.share * passedMs;
+      this.#loadSample = { nowMs, activeMs, isLoaded };
     }
-    return this.#judged.isLoaded;
+    return this.#loadSample.isLoaded;
   }
 
-  /** Call this when entries have been applied. */
+  /** Releases the delayed steps if the backlog has cleared. Call it after entries were applied. */
   follow(): void {
     if (this.isHolding && !this.#hasBacklog()) this.#clock.defer(() => this.release());
   }

@@ -58,14 +58,16 @@ export interface EntryTimes {
   readonly committedMs?: number;
 }
 
-/** Called once, with what became of an append, and the times of its entry if it got into one. */
+/**
+ * Called once with the result of an append. `times` is set if the append became part of an entry.
+ */
 export type AppendDone = (result: Appended | ProglogError, times?: EntryTimes) => void;
 
 interface Pending {
-  /** Of an atomic append, the first part with records. */
+  /** The append. For an atomic append, this is its first part that has records. */
   append: Append;
   readonly atomic: AtomicAppend | undefined;
-  /** What it counts towards `pendingBytesMax`. */
+  /** The bytes that the append counts towards `pendingBytesMax`. */
   readonly bytes: number;
   readonly done: AppendDone;
   /** Called when this node's disk has the append, if that happens before `done`. */
@@ -107,7 +109,7 @@ export class Proposals {
   readonly #stampMs: () => number;
   #waiting: Pending[] = [];
   #pendingBytes = 0;
-  /** No append runs out of time before this. */
+  /** The earliest time at which an append can time out. */
   #nextDeadline = Infinity;
   #nextId = 1;
   /** Passed to the core, but without a place in the log yet. */
@@ -119,7 +121,7 @@ export class Proposals {
   /** Entries that aren't committed yet, in the order of the log. */
   #awaitingCommit: Group[] = [];
 
-  /** @param stampMs The time for new records. */
+  /** @param stampMs Returns the timestamp for new records. */
   constructor(clock: Clock, limits: ProposalLimits, stampMs = (): number => clock.wallNow()) {
     this.#clock = clock;
     this.#limits = limits;
@@ -135,7 +137,8 @@ export class Proposals {
    * The number of appends, answered or not, that a leader may still apply. Each part of an atomic
    * append counts, because each can make the state machine forget a producer.
    *
-   * @param term The leader's term. Entries that it proposed in an earlier term may have been cut.
+   * @param term The leader's term. Entries that it proposed in an earlier term may have been
+   *   truncated.
    */
   unappliedCount(term: number): number {
     let count = partCountOf(this.#waiting);
@@ -196,7 +199,7 @@ export class Proposals {
     return this.#waiting.length === 1;
   }
 
-  /** True if an append that waits for its entry has `since`. */
+  /** True if an append that isn't proposed yet has `producer.since`. */
   get hasSince(): boolean {
     return this.#waiting.some(({ append }) => append.producer?.since !== undefined);
   }
@@ -267,8 +270,8 @@ export class Proposals {
     this.#proposed.delete(id);
     group.index = index;
     group.term = term;
-    // If this node had another entry at this index, that entry was cut. Its outcome is unknown:
-    // another node may still have that entry, become leader and commit it.
+    // If this node had another entry at this index, that entry was truncated. Its outcome is
+    // unknown: another node may still have that entry, become leader and commit it.
     for (const pending of this.#placed.get(index)?.pending ?? []) {
       this.#finish(pending, unknownOutcome(pending));
     }
@@ -394,7 +397,8 @@ export class Proposals {
       if (pending.deadline <= now) this.#finish(pending, error(pending));
       else if (!pending.isDone) next = Math.min(next, pending.deadline);
     };
-    // The rest of a series must not overtake its start, whose time ends a moment earlier.
+    // If a producer's append times out, later appends with a producer to the same log fail too.
+    // Otherwise the rest of a series could overtake its first append, which times out just before.
     const brokenLogs = new Set<number>();
     for (const pending of this.#waiting.filter(({ isDone }) => !isDone)) {
       const { log, producer } = pending.append;
@@ -443,8 +447,8 @@ function firstWithRecords<One extends { readonly count: number }>(
 }
 
 /**
- * Sorts only between atomic appends. An append that overtook one could change a key that the leader
- * has already checked.
+ * Sorts appends by log, but never moves one across an atomic append. Such a move could change a key
+ * that the leader has already checked.
  */
 function sortedByLog(waiting: Pending[]): Pending[] {
   const byLog = (one: Pending, other: Pending): number => one.append.log - other.append.log;
@@ -489,7 +493,9 @@ function superseded(): ProglogError {
   return new ProglogError("no-leader", detail);
 }
 
-/** The answer to an append that added nothing. */
+/**
+ * The result of an append that the state machine dropped: an error, or the original of a duplicate.
+ */
 function answerOf(append: Append, { why }: Pick<Dropped, "why">): Appended | ProglogError {
   switch (why.type) {
     case "mismatch":
@@ -532,7 +538,7 @@ export function dropAnswer({ parts }: AtomicAppend, drop: AtomicDrop): Appended 
   return isOfCall ? error : inPart(error, { part });
 }
 
-/** The answer to an append that isn't new. */
+/** The result of an append whose sequence isn't its producer's next one, such as a duplicate. */
 export function repeatAnswer(repeat: Repeat): Appended | ProglogError {
   switch (repeat.type) {
     case "duplicate": {

@@ -58,7 +58,10 @@ export class Reads {
     });
   }
 
-  /** The id of one request to the leader for all gathered reads; undefined if no read waits. */
+  /**
+   * Groups the new reads into one ReadIndex request, and returns its id. Undefined if there are
+   * none.
+   */
   take(): number | undefined {
     if (this.#gathered.length === 0) return undefined;
     const readId = this.#nextId;
@@ -68,7 +71,9 @@ export class Reads {
     return readId;
   }
 
-  /** The leader has confirmed. Answers at once if this node has applied that far. */
+  /**
+   * Called with the leader's ReadIndex. The reads resolve once this node has applied that index.
+   */
   ready(readId: number, index: number, appliedIndex: number): void {
     const waiting = this.#asked.get(readId);
     if (waiting === undefined) return;
@@ -106,7 +111,9 @@ export class Reads {
   }
 }
 
-/** There is no leader to ask, no answer came, or too many reads wait for one. */
+/**
+ * The error for a read if there is no leader, the leader doesn't answer, or too many reads wait.
+ */
 export function cannotConfirm(): ProglogError {
   return new ProglogError(
     "cannot-confirm",

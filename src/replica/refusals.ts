@@ -17,7 +17,7 @@ export function stopping(): ProglogError {
   return new ProglogError("unavailable", "The node is stopping. The record wasn't applied.");
 }
 
-/** The error for a cursor that can't be changed as wanted. */
+/** The error for a cursor that can't be changed as requested. */
 export function cursorError({ row, fault }: CursorAnswer): ProglogError {
   if (row === undefined && fault === "unknown") {
     return new ProglogError("unknown-cursor", "There is no such cursor, or its log was deleted.");
@@ -43,7 +43,7 @@ const jobFaults = {
   "lease-lost": "The job's lease has ended, and another worker may have the job.",
 } as const satisfies Record<JobFault, string>;
 
-/** The error for a queue or a job that can't be changed as wanted. */
+/** The error for a queue or a job that can't be changed as requested. */
 export function jobError(fault: JobFault): ProglogError {
   return new ProglogError(fault, jobFaults[fault]);
 }

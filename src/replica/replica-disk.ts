@@ -1,5 +1,5 @@
 /**
- * A replica's disk, as services see it: how much room it has, and the ways to free more.
+ * A replica's disk, as services see it: how much free space it has, and the ways to free more.
  *
  * Nothing here removes a record from a log. It only deletes files that the state no longer needs.
  */
@@ -9,16 +9,18 @@ import type { ReplicaLoop, ReplicaParts } from "./loop.js";
 import type { DiskWiper } from "./retention/disk-wiper.js";
 import { copies } from "./watch/disk-watch.js";
 
-/** Beside a new segment, its index and the checkpoint need room. */
+/**
+ * A rewrite needs this multiple of the new segment's size, to fit its index and a checkpoint too.
+ */
 const rewriteMargin = 1.25;
-/** The share of the reserve that one leader may use for records that can't be refused. */
+/** The fraction of the disk's reserve that one leader may use for queue events (`borrow`). */
 const borrowedShare = 1 / 8;
 
 export class ReplicaDisk {
   readonly #parts: ReplicaParts;
   readonly #loop: ReplicaLoop;
   readonly #wiper: DiskWiper;
-  /** Since appends have been refused. */
+  /** Bytes taken from the reserve since this leader started to refuse appends. */
   #borrowedBytes = 0;
 
   constructor(parts: ReplicaParts, loop: ReplicaLoop, wiper: DiskWiper) {
@@ -37,7 +39,9 @@ export class ReplicaDisk {
     return this.#loop.diskWatch.isLow || logs.isFull || raftLog.isFull;
   }
 
-  /** The names of the voters without room, if appends could only commit by using their reserve. */
+  /**
+   * The names of the voters with full disks, if appends can't commit without using their reserve.
+   */
   get fullVoters(): string[] {
     const { raft, proposals } = this.#loop;
     const ids = raft.blockingVoters(
@@ -48,7 +52,7 @@ export class ReplicaDisk {
     return voters.filter(({ id }) => ids.includes(id)).map(({ name }) => name);
   }
 
-  /** Why this leader takes no appends now; undefined if there is room for them. */
+  /** The `disk-full` error for new appends, or undefined if there is enough space. */
   refusal(): ProglogError | undefined {
     const remedy = "Free some space, then retry.";
     if (this.isLow) return new ProglogError("disk-full", `The leader's disk is full. ${remedy}`);
@@ -58,7 +62,12 @@ export class ReplicaDisk {
     return new ProglogError("disk-full", `${fact} ${remedy}`);
   }
 
-  /** Counts records that follow from other entries. @returns False if they must be left out. */
+  /**
+   * Claims disk space for records that other entries generate, such as queue events. Those entries
+   * can't be refused, so on a full disk the records may use a part of the reserve.
+   *
+   * @returns False if the records don't fit, and must be left out.
+   */
   borrow(bytes: number): boolean {
     const total = this.refusal() === undefined ? 0 : this.#borrowedBytes + copies * bytes;
     if (total > borrowedShare * this.#parts.options.diskFreeBytesMin) return false;
@@ -71,7 +80,7 @@ export class ReplicaDisk {
     return this.#parts.raftLog.bytes;
   }
 
-  /** True while the disk has no room for the Raft log's next file. */
+  /** True while the disk has no space for the Raft log's next file. */
   get isRaftLogFull(): boolean {
     return this.#parts.raftLog.isFull;
   }
@@ -81,7 +90,7 @@ export class ReplicaDisk {
     return this.#loop.diskPace.slowAgoMs;
   }
 
-  /** Deletes the remains of snapshots if this node has caught up, or needs their room to do so. */
+  /** Deletes leftover snapshot files if this node has caught up, or needs the space to catch up. */
   tidy(): void {
     const { raft, lag } = this.#loop;
     const isLevel = raft.role === "leader" || (raft.leaderId !== null && lag.entries === 0);
@@ -99,11 +108,12 @@ export class ReplicaDisk {
   /**
    * Waits until a rewrite with a new segment of this size wouldn't hold up later entries here.
    *
-   * @returns False if this disk, or those of most voters, have no room for it. @throws DiskError
+   * @returns False if this disk, or those of most voters, have no space for it. @throws DiskError
    */
   async makeRoomFor(bytes: number): Promise<boolean> {
     const { disk, logs, options } = this.#parts;
-    // A rewrite may borrow the reserve. A voter that can't finish it couldn't apply a later trim.
+    // A rewrite may use the reserve, but it must fit. A voter that is stuck in a rewrite couldn't
+    // apply a later trim to free space.
     const beyondReserve = rewriteMargin * bytes - options.diskFreeBytesMin;
     if (!this.isLow && this.#loop.raft.blockingVoters(() => beyondReserve).length > 0) return false;
     const hasRoom = async (): Promise<boolean> => (await disk.freeBytes()) >= rewriteMargin * bytes;
@@ -112,7 +122,7 @@ export class ReplicaDisk {
     return hasRoom();
   }
 
-  /** How far this node has cleared its disk of removed records. @throws DiskError */
+  /** This node's progress in wiping removed records from its disk. @throws DiskError */
   async wipeState(): Promise<WipeState> {
     return { id: this.#loop.raft.status().id, ...(await this.#wiper.state()) };
   }

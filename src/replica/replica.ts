@@ -2,8 +2,8 @@
  * A replica: one node's copy of the log, as services and the node see it.
  *
  * It answers questions from the current state, and hands appends, reads and changes to the loop
- * (loop.ts), which runs the Raft core. It has no member for a single table or feature: services
- * read a table through `state`, and write it with `change`.
+ * (loop.ts), which runs the Raft core. It has no methods for individual tables or features:
+ * services read a table through `state`, and write it with `change`.
  */
 import { present } from "../common/assert.js";
 import { ProglogError } from "../common/errors.js";
@@ -46,7 +46,10 @@ import type { Introduction } from "./transport.js";
 import type { Lag } from "./watch/lag.js";
 import { DiskWiper } from "./retention/disk-wiper.js";
 
-/** Who leads, and whether a leader can be elected. This tells `no-leader` from `no-quorum`. */
+/**
+ * Who leads, and whether a leader can be elected. Callers use it to choose between the errors
+ * `no-leader` and `no-quorum`.
+ */
 export interface Contact {
   readonly leaderId: NodeId | null;
   /** True if this node recently heard from enough voters to elect a leader. */
@@ -59,9 +62,12 @@ interface Batch {
   readonly applied: Promise<Applied | undefined>;
 }
 
-/** Keeps an entry quick to apply. */
+/** Maximum total weight of the table changes in one entry, so that the entry is quick to apply. */
 const entryWeightMax = 2000;
-/** This many unanswered writes are a backlog. A single producer has five at most. */
+/**
+ * This many unanswered writes count as a backlog (pace.ts). A single producer never causes one,
+ * because it has at most five in flight.
+ */
 const backlogMin = 8;
 
 export class Replica {
@@ -76,11 +82,11 @@ export class Replica {
   readonly lag: Lag;
   /** The members' current addresses, as handshakes report them. */
   readonly addresses: AddressBook;
-  /** Where records with a key are, for logs that keep an index by key. */
+  /** The key indexes, which find records by key in the logs that have one. */
   readonly keys: KeyIndexes;
   /** The highest record time of each sealed segment, for Kafka's search by time. */
   readonly times: SegmentTimes;
-  /** The time of the event loop, which all long work of the process shares. */
+  /** Shares the event loop's time among all long-running work in the process. */
   readonly budget: WorkBudget;
   readonly background: Background;
   readonly #parts: ReplicaParts;
@@ -88,22 +94,25 @@ export class Replica {
   readonly #leading: Leading;
   readonly #wiper: DiskWiper;
   readonly #pace: Pace;
-  /** The changes of tables that wait for their answer. */
+  /** The number of table changes that are waiting for their result. */
   #changeCount = 0;
-  /** The number of appends since the last ones were proposed. */
-  #gathered = 0;
+  /** The number of appends that have arrived since the last proposal. */
+  #appendsSinceProposal = 0;
   /**
-   * True if the next append may be proposed without waiting for the end of the turn: the last
-   * append was alone, so the next one probably will be too. False if the last append was refused at
-   * once, so that a caller that retries without a pause can't block the event loop.
+   * True if the next append may be proposed without waiting for the end of the event loop's turn:
+   * the last append was alone, so the next one probably will be too. False if the last append was
+   * refused at once, so that a caller that retries without a pause can't block the event loop.
    */
-  #mayHurry = false;
+  #canProposeImmediately = false;
   /** The changes of each table that aren't proposed yet. */
   readonly #batches = new Map<TableName, Batch>();
   /** The changes of logs that wait for their answer. */
   readonly #logChanges = new Set<LogChanges>();
-  /** Changes of logs whose outcome was unknown in this term are at or below this index. */
-  #unsure = { term: 0, index: 0 };
+  /**
+   * Set when `changeLogs` fails, because its entry may still be applied in this term. If there is
+   * such an entry, it is at or below `index`.
+   */
+  #unresolvedLogChange = { term: 0, index: 0 };
 
   constructor(parts: ReplicaParts) {
     this.#parts = parts;
@@ -130,7 +139,8 @@ export class Replica {
     this.#leading = new Leading(() =>
       this.isLeader && this.hasAppliedInTerm && !this.serving.isOutvoted ? this.term : undefined,
     );
-    // These are the first listeners, so all others find a leader's work started or ended.
+    // These listeners are registered first, so that leader-only work has already started or stopped
+    // when the other listeners run.
     this.onChange(() => this.#leading.follow());
     this.onApplied(() => this.#leading.follow());
     this.#pace = new Pace(parts.clock, () => this.#hasBacklog());
@@ -162,12 +172,12 @@ export class Replica {
     return this.#loop.applier.machine;
   }
 
-  /** How long commits wait, and who has failed as the leader. */
+  /** Tracks how long commits take, and which members have recently failed as the leader. */
   get leadWatch(): ReplicaLoop["leadWatch"] {
     return this.#loop.leadWatch;
   }
 
-  /** The states that members want to compare. */
+  /** This node's state as of certain entries, kept so that members can compare their states. */
   get keptStates(): ReplicaLoop["keptStates"] {
     return this.#loop.keptStates;
   }
@@ -216,13 +226,13 @@ export class Replica {
 
   /** True if no entry in this leader's log will still change the settings of a log. */
   isSettled(log: number): boolean {
-    const { term, index } = this.#unsure;
-    const isSure = term !== this.term || this.appliedIndex >= index;
+    const { term, index } = this.#unresolvedLogChange;
+    const isResolved = term !== this.term || this.appliedIndex >= index;
     const first = this.state.logTable.firstPartitionOf(log);
     const isChanging = [...this.#logChanges].some(({ change }) =>
       change?.some((one) => one.log === first),
     );
-    return !isChanging && isSure && this.hasAppliedInTerm;
+    return !isChanging && isResolved && this.hasAppliedInTerm;
   }
 
   /** True if messages from this member have arrived in the last two election timeouts. */
@@ -247,7 +257,7 @@ export class Replica {
     return this.#loop.raft.role === "leader";
   }
 
-  /** The entries that the bucket's journal still lacks. */
+  /** Keeps entries in the Raft log until they have been copied to the bucket's journal. */
   get journal(): ReplicaLoop["journal"] {
     return this.#loop.journal;
   }
@@ -259,9 +269,9 @@ export class Replica {
   }
 
   /**
-   * True if a waiting append may be both applied and forgotten before an append that is proposed
-   * now gets applied. This can happen if many appends wait, because the state machine remembers
-   * only a limited number of producers.
+   * True if so many appends are pending that the state machine could apply one of them, and forget
+   * its producer again, before it reaches an append that is proposed now. The state machine
+   * remembers only a limited number of producers.
    */
   get mayForgetUnapplied(): boolean {
     // The count doesn't include entries of earlier terms, so it's only valid once those are all
@@ -340,7 +350,7 @@ export class Replica {
    *
    * The appends of one turn of the event loop share an entry, as far as they fit. Appends for named
    * logs share a separate entry. As long as appends come one at a time, they don't wait for the end
-   * of the turn. A busy leader gathers for a little longer (pace.ts).
+   * of the turn. A busy leader collects appends for a little longer (pace.ts).
    *
    * @param done Called exactly once. A rejection may come before `propose` returns.
    * @param onDurable Called at most once, before `done`, when this node's disk holds the append.
@@ -362,10 +372,10 @@ export class Replica {
     // grown.
     if (this.#loop.proposals.pendingBytes > pendingBytes)
       this.#loop.diskWatch.take(recordBytesOf(append));
-    this.#gathered += 1;
+    this.#appendsSinceProposal += 1;
     if (!isFirst) return;
-    const go = (): void => this.#proposeTaken();
-    if (isAlone && this.#mayHurry && !this.#pace.isHolding) process.nextTick(go);
+    const go = (): void => this.#proposeWaiting();
+    if (isAlone && this.#canProposeImmediately && !this.#pace.isHolding) process.nextTick(go);
     else this.#pace.add(go);
   }
 
@@ -376,15 +386,16 @@ export class Replica {
   }
 
   /** Proposes all appends of one turn together. */
-  #proposeTaken(): void {
+  #proposeWaiting(): void {
     try {
       if (this.formats.applied < formatFor.separateProducers && this.#loop.proposals.hasSince) {
-        // An entry of an earlier term may still raise the format. Then `since` must stay, or the
-        // append could be applied twice. All appends wait, so that they keep their order.
+        // The current disk format doesn't support `since`, but an unapplied entry of an earlier
+        // term may still raise the format. Dropping `since` could then apply an append twice. So
+        // wait until those entries are applied. All appends wait, to keep their order.
         if (this.isLeader && !this.hasAppliedInTerm) {
           const end = this.onApplied(() => {
             end();
-            this.#parts.clock.defer(() => this.#proposeTaken());
+            this.#parts.clock.defer(() => this.#proposeWaiting());
           });
           return;
         }
@@ -392,8 +403,9 @@ export class Replica {
       }
       const proposals = this.#loop.proposals.take();
       if (proposals.length > 0) this.#loop.dispatch({ type: "propose", proposals });
-      this.#mayHurry = this.#gathered === 1 && !this.#loop.proposals.isEmpty;
-      this.#gathered = 0;
+      this.#canProposeImmediately =
+        this.#appendsSinceProposal === 1 && !this.#loop.proposals.isEmpty;
+      this.#appendsSinceProposal = 0;
     } catch (error) {
       this.#loop.fail(error as Error);
     }
@@ -443,7 +455,7 @@ export class Replica {
     return this.status().lastIndex;
   }
 
-  /** The voters that could take over from this leader at once, the furthest first. */
+  /** The voters that could take over from this leader at once, longest log first. */
   successors(): NodeId[] {
     const { configuration, followers } = this.status();
     return followers
@@ -496,7 +508,7 @@ export class Replica {
     try {
       await this.#command(frameKinds.logs, changes);
     } catch (error) {
-      this.#unsure = { term: this.term, index: this.status().lastIndex };
+      this.#unresolvedLogChange = { term: this.term, index: this.status().lastIndex };
       throw error;
     } finally {
       this.#logChanges.delete(changes);
@@ -524,7 +536,8 @@ export class Replica {
       const propose = async (): Batch["applied"] => {
         if (this.#batches.get(name)?.changes === changes) this.#batches.delete(name);
         try {
-          // The caller has decided on the change as the leader of that term.
+          // The caller validated the change as the leader of `term`, so it's only valid in that
+          // term.
           if (term !== this.term) throw refusalError("leadership-lost");
           return await this.#command(kind, changes);
         } finally {
@@ -554,7 +567,7 @@ export class Replica {
 
   /** @returns What was applied, if the request was an entry. */
   async #request(event: (id: number) => Event): Promise<Applied | undefined> {
-    // Writes of earlier turns come first.
+    // Propose any delayed writes first, so that this request doesn't overtake them.
     this.#pace.release();
     if (this.#loop.isStopped) throw new ProglogError("unavailable", "The node is stopping.");
     return new Promise((resolve, reject) => {
@@ -566,7 +579,10 @@ export class Replica {
     });
   }
 
-  /** The newest checkpoint that this process has saved. With `isWanted`, it first takes one. */
+  /**
+   * The newest checkpoint that this process has saved. With `isWanted`, this method first brings it
+   * up to date.
+   */
   async checkpoint(isWanted: boolean): Promise<Checkpoint | undefined> {
     const { checkpointer } = this.#loop;
     const takesOne = isWanted && !this.#loop.isStopped;

@@ -1,5 +1,6 @@
 /**
- * Knows which members have stopped serving, because a majority has another state than they have.
+ * Tracks the "outvoted" members, which have stopped serving because their state differs from the
+ * majority's.
  *
  * Invariant: once this node has stopped serving, it never serves again in this process.
  */
@@ -26,8 +27,8 @@ export class Serving {
   }
 
   /**
-   * From now on, this node proposes nothing but changes of the members, and gives its data to
-   * nobody. It still stores and applies entries, and votes.
+   * Stops serving. From now on, this node proposes only membership changes, and doesn't send its
+   * data to clients or peers. It still stores and applies entries, and votes.
    */
   stop(): void {
     this.#isOutvoted = true;

@@ -22,14 +22,19 @@ export interface Introduction extends Member {
   readonly kafkaAddr?: string | undefined;
   /** Its `--leader-zone`: "" for none, undefined if this message doesn't say. */
   readonly leaderZone?: string | undefined;
-  /** The options that members compare: none before 0.7.0, undefined if this message doesn't say. */
+  /**
+   * The options that members compare with each other. Empty for a release before 0.7.0, and
+   * undefined if this message doesn't carry them.
+   */
   readonly options?: Tags | undefined;
 }
 
-/** A message that may tell the sender's time, in milliseconds since 1970 (watch/clock-watch.ts). */
+/**
+ * A message that may carry the sender's time, in milliseconds since 1970 (watch/clock-watch.ts).
+ */
 export type TimedMessage = Message & { readonly wallMs?: number; readonly clusterMs?: number };
 
-/** True for the messages that travel with the entries, apart from the small ones. */
+/** True for messages that use the stream for entries, rather than the stream for small messages. */
 export function isBulk(message: Message): boolean {
   if (message.type !== "appendRequest") return message.type === "snapshotOffer";
   return message.entries.length > 0 || message.followsEntries === true;

@@ -1,5 +1,5 @@
 /**
- * The frame: the form of data in both logs, and between peers.
+ * The frame: the unit of data in the Raft log, in the commit log, and between peers.
  *
  * A frame is a header, an optional preamble (conditions that the state machine reads) and a body
  * (encoded records, or other data, such as a configuration), padded with zeros to a multiple of 8
@@ -77,15 +77,17 @@ export const frameKinds = {
   schedules: 12,
   /** Entry: seals and rewrites segments, and notes how far compactions and erasures have come. */
   cleaning: 13,
-  /** Entry: says which objects in the bucket count, and evicts segments. */
+  /** Entry: records which objects in the bucket are in use, and evicts segments. */
   bucket: 14,
   /** Entry: records to append to several logs, either all of them or none. */
   atomicRecords: 15,
   /** Raft log only: the term and the vote. */
   hardState: 16,
-  /** Raft log only: entries from the index in `key` on are void. */
+  /** Raft log only: truncates the log from the index in `key` on. */
   truncate: 17,
-  /** Raft log only: written at a clean stop, for its barrier. */
+  /**
+   * Raft log only: an empty frame, written at a clean shutdown to mark all earlier ones as durable.
+   */
   barrier: 18,
   /** Commit log only: the records that remain in a range of offsets (commit-log/survivors.ts). */
   survivors: 24,
@@ -231,7 +233,7 @@ export function readHeader(buffer: Buffer, position: number): FrameHeader | unde
   };
 }
 
-/** The file id of a possible frame, before any checks. */
+/** Reads the file id at a position, without checking that there is a valid frame. */
 export function readFileId(buffer: Buffer, position: number): number {
   return readU64(buffer, position + 32);
 }
@@ -252,7 +254,10 @@ export function findFileId(buffer: Buffer, position: number, fileId: number): nu
   return Math.max(at, -1);
 }
 
-/** The position of the first possible frame that doesn't end below an offset, before any checks. */
+/**
+ * Skips the frames whose records are all below `offset`, and returns the position of the next
+ * frame. It doesn't validate the frames.
+ */
 export function skipFramesBelow(frames: Buffer, offset: number): number {
   let at = 0;
   while (at + frameHeaderBytes <= frames.length) {
@@ -262,7 +267,7 @@ export function skipFramesBelow(frames: Buffer, offset: number): number {
   return at;
 }
 
-/** The size of a possible frame's preamble, before any checks. */
+/** Reads the preamble's size at a position, without checking that there is a valid frame. */
 export function readPreambleBytes(buffer: Buffer, position: number): number {
   return buffer.readUInt16BE(position + 6);
 }
@@ -285,7 +290,10 @@ export function isBodyValid(buffer: Buffer, position: number, header: FrameHeade
   );
 }
 
-/** Like `isBodyValid`, but quicker, for records that are in a commit log and need no cuts. */
+/**
+ * Like `isBodyValid`, for records that are already in a commit log. It is faster, because it
+ * doesn't also divide the records into pieces (record-cuts.ts).
+ */
 export function isStoredBodyValid(buffer: Buffer, position: number, header: FrameHeader): boolean {
   return (
     isWhole(buffer, position, header) &&

@@ -10,16 +10,16 @@
  * A trim raises the start of the log, and readers see the new start at once. On disk, only whole
  * segments are removed, once a durable checkpoint no longer names them (`removeTrimmed`).
  *
- * A rewrite removes records from sealed segments, and leaves holes. The old segments' files go in
- * the same way as those of trimmed ones.
+ * A rewrite removes records from sealed segments, and leaves holes. The old segments' files are
+ * deleted in the same way as those of trimmed ones.
  *
- * An evicted segment stays in the log, and is read from elsewhere once its file has been removed.
+ * An evicted segment stays in the log, and is read from the bucket once its file has been removed.
  *
  * Invariants: offsets have no gaps. A frame is never split between segments. Where a segment ends
  * depends only on the frames and the cluster's segment size, so segments are the same on every
  * node.
  *
- * A full disk delays writing (`isFull`). Any other fault is final (`onFailed`).
+ * A full disk delays writing (`isFull`). Any other error is fatal (`onFailed`).
  */
 import { crc32 } from "node:zlib";
 
@@ -81,13 +81,22 @@ export interface CommitLogOptions extends WriteBehindOptions {
   readonly openFilesMax: number;
   /** If true, the log opens even with damaged or missing segments, because peers have copies. */
   readonly isRepairable: boolean;
-  /** True if the node goes on with damage although it has no peers. */
+  /**
+   * Returns true if the node keeps running with damaged segments, although it has no peers to
+   * repair them from.
+   */
   readonly keepsRemains?: () => boolean;
-  /** For the rewrites of compressed segments. Without it, they become plain. */
+  /**
+   * Compresses the output when compressed segments are rewritten. Without it, the output is
+   * uncompressed.
+   */
   readonly compress?: CompressBlock | undefined;
-  /** Where evicted segments are read. */
+  /** Reads evicted segments from the bucket. */
   readonly remote?: RemoteSegments | undefined;
-  /** Replaces `pieceBytes`, so that a simulation's small frames have pieces too. */
+  /**
+   * Overrides the size of pieces (pieces/piece-table.ts), so that a simulation's small frames are
+   * divided too.
+   */
   readonly pieceBytes?: number | undefined;
 }
 
@@ -109,7 +118,10 @@ export interface CommitLogAppend {
   readonly count: number;
   readonly term: number;
   readonly timestampMs: number;
-  /** Empty for a hole, which only a restore appends. */
+  /**
+   * The encoded records. Empty for a hole (a range of removed records), which only a restore
+   * appends.
+   */
   readonly records: Buffer;
   /** CRC-32 of `records`. */
   readonly recordsCrc: number;
@@ -165,7 +177,7 @@ export class CommitLog {
   #startOffset = 0;
   #endOffset = 0;
   #generation = 0;
-  /** The cache may have records below this offset that have been removed. */
+  /** Below this offset, the tail cache may still hold records that a rewrite has removed. */
   #rewrittenOffset = 0;
   #isClosed = false;
   #closed: Promise<void> | undefined;
@@ -177,7 +189,7 @@ export class CommitLog {
    */
   readonly #damaged = new Map<number, DamageError>();
   #isInstalling = false;
-  /** Calls of `buildPieces` that haven't ended. */
+  /** The number of `buildPieces` calls in progress. */
   #buildCount = 0;
 
   /**
@@ -292,7 +304,7 @@ export class CommitLog {
     return unwrittenBytes > this.#options.unwrittenBytesMax || rewriteCount >= 2;
   }
 
-  /** Plain size of the segments, including bytes that aren't written yet. */
+  /** Uncompressed size of the segments, including bytes that aren't written yet. */
   get bytes(): number {
     this.#sealedBytes ??= bytesIn(this.#segments.slice(0, -1));
     return this.#sealedBytes + (this.#segments.at(-1)?.bytes ?? 0);
@@ -452,7 +464,8 @@ export class CommitLog {
       inputs[at].isEvicted === (stored !== undefined);
     const endOffset = inputs.at(-1)?.endOffset;
     if (endOffset === undefined || !ids.every(isSame)) return undefined;
-    // A log that has rested forgets the generations of trimmed segments, so only these may decide.
+    // Compare with the current segments, not with `#generation`. That field can differ between
+    // nodes, because a log forgets the generations of trimmed segments when it is resumed.
     if (result.generation <= generationOf(this.state().segments)) return undefined;
     const id = segmentId(this.#options.log, baseOffset, result.generation);
     const evicted = stored && ({ stored, isEvicted: true } as const);
@@ -470,10 +483,11 @@ export class CommitLog {
   }
 
   /**
-   * Gives a sealed segment an object, or takes it away from one that isn't evicted.
+   * Sets or clears the bucket object that holds a copy of a sealed segment. An evicted segment
+   * can't be changed.
    *
-   * @param name The object that the segment must have now.
-   * @returns False if that has no effect.
+   * @param name The name of the object that the segment is expected to have now.
+   * @returns False if nothing was changed.
    */
   store(id: SegmentId, name: string | undefined, stored: StoredSegment | undefined): boolean {
     const [segment] = this.holds(id) ? sealedFrom(this.#segments, id.baseOffset, 1) : [];
@@ -484,7 +498,9 @@ export class CommitLog {
     return true;
   }
 
-  /** Evicts the oldest local segment if it has this object. Its file stays for now. */
+  /**
+   * Evicts the oldest local segment, if its bucket object has this name. The file is deleted later.
+   */
   evict(name: string): boolean {
     const segment = this.#segments[firstLocalIn(this.#segments)];
     if (segment?.stored?.name !== name) return false;
@@ -561,7 +577,7 @@ export class CommitLog {
     if (!this.#shares.hasTails) await segment.cutBack();
   }
 
-  /** A named log may have lost its whole directory. Makes it again, durably. */
+  /** Recreates a named log's directory, durably, if it has been lost. */
   async #restoreDirectory(): Promise<void> {
     const { directory } = this.#options;
     if ((await this.#disk.list(directory)).length > 0) return;
@@ -578,7 +594,7 @@ export class CommitLog {
 
   /** When a segment starts, the one before it is complete, so its index can be saved. */
   async #settleBefore(segment: Segment): Promise<void> {
-    // By now, either of the two may have been rewritten.
+    // A rewrite may have replaced either segment by now, so look up the previous one by offset.
     const sealed = segmentWith(this.#segments, segment.baseOffset - 1);
     if (sealed?.generation !== 0) return;
     try {
@@ -595,7 +611,7 @@ export class CommitLog {
 
   /**
    * Drops all records below an offset. Readers get `offset-trimmed` for them from now on. Segments
-   * that have no records left leave the log, but the default log keeps its active segment. So does
+   * with no remaining records are dropped, but the default log keeps its active segment. So does
    * any log whose active segment is empty, because the next one would have the same name.
    *
    * @param startOffset An offset below the current start has no effect. An offset beyond the end
@@ -650,7 +666,7 @@ export class CommitLog {
    * @param startOffset The start of the log in a durable checkpoint. After this call, no older
    *   checkpoint can be used.
    * @param named The segments in that checkpoint.
-   * @param keepsRewritten True to delete only what is below the start.
+   * @param keepsRewritten True to delete only trimmed segments, and keep rewritten ones.
    * @throws DiskError; the call can be repeated for the remaining files.
    */
   async removeTrimmed(
@@ -701,10 +717,10 @@ export class CommitLog {
 
   /**
    * Reads batches from an offset on. The first batch starts exactly at that offset. Removed records
-   * come as holes.
+   * are returned as holes.
    *
-   * @param bytesMax Stops after this many bytes, but returns at least one batch. With up to
-   *   `pieceBytes`, the disk reads only one piece, so that may be a part of an appended batch.
+   * @param bytesMax Stops after this many bytes, but returns at least one batch. If this is at most
+   *   `pieceBytes`, only one piece is read from disk, so the result may be just a part of a batch.
    * @returns An empty array if the offset is at or past the end.
    * @throws DamageError if the records are damaged; ProglogError `offset-trimmed`.
    */
@@ -718,7 +734,9 @@ export class CommitLog {
     return this.#reader.read(segment, offset, bytesMax);
   }
 
-  /** Gives a segment its table of pieces, if that's possible now. Never rejects. */
+  /**
+   * Builds a segment's piece table (pieces/piece-table.ts), if that's possible now. Never rejects.
+   */
   async buildPieces(baseOffset: number): Promise<void> {
     const build = async (): Promise<void> => {
       const segment = this.#segmentAt(baseOffset);
@@ -731,11 +749,12 @@ export class CommitLog {
     this.#buildCount -= 1;
   }
 
-  /** What the cache has from an offset on, without the old records of a rewritten segment. */
+  /** Reads from the tail cache, but never returns the outdated records of a rewritten segment. */
   #cached(offset: number, bytesMax: number): RecordBatch[] | undefined {
     const cached = this.#tail.read(offset, bytesMax);
     if (cached === undefined || offset >= this.#rewrittenOffset) return cached;
-    // An earlier segment that wasn't rewritten may be nowhere else yet.
+    // A segment that wasn't rewritten must still come from the cache, because it may not be on disk
+    // yet.
     const { generation, endOffset } = this.#reader.segmentOf(offset);
     return generation === 0 ? cached.filter((batch) => batch.offset < endOffset) : undefined;
   }
@@ -763,14 +782,17 @@ export class CommitLog {
     });
   }
 
-  /** Counts a file that a read opens. There may be too many named logs to keep each one's open. */
+  /**
+   * Counts a segment against the limit on open files. The active segment of a named log can be
+   * closed too, because there may be too many named logs to keep a file open for each.
+   */
   #use(segment: Segment): void {
     if (segment.isSealed || this.#options.log === 0) {
       this.#open.use(segment);
       return;
     }
     this.#open.use(segment, () => {
-      // Otherwise the file is open for writing, which has its own limit (commit-logs.ts).
+      // A file that is being written stays open. Such files have their own limit (commit-logs.ts).
       if (this.#writes.isAtRest) segment.pause();
     });
   }
@@ -797,7 +819,8 @@ export class CommitLog {
   #noteDamage(segment: Segment, damage: DamageError): void {
     const { ref } = segment;
     if (isEvicted(ref)) {
-      // No member can repair it. But the object may be intact, or may arrive intact the next time.
+      // Peers can't repair an evicted segment. Drop the local and cached copies instead, because
+      // the object in the bucket may be intact, or the next download may be.
       this.#options.remote?.forget(ref);
       this.evicted.leaveFile(segment);
       return;
@@ -806,7 +829,7 @@ export class CommitLog {
     if (isHeld && !this.#isClosed) this.#onDamage(segment.baseOffset, damage);
   }
 
-  /** Reads the plain bytes of a segment from the disk, without checking their frames. */
+  /** Reads the uncompressed bytes of a segment from the disk, without checking their frames. */
   async readRaw(
     baseOffset: number,
     position: number,
@@ -829,13 +852,15 @@ export class CommitLog {
     }
   }
 
-  /** What a failed rewrite has left beyond the size of its segment. @throws DiskError */
+  /**
+   * Reads the bytes that a failed rewrite left past the segment's expected size. @throws DiskError
+   */
   async readExcess(id: SegmentId): Promise<Buffer> {
     const segment = this.holds(id) ? this.#segmentAt(id.baseOffset) : undefined;
     return segment === undefined ? Buffer.alloc(0) : readableOf(segment, segment.bytes);
   }
 
-  /** The piece with an offset, if this node has a table of that segment. */
+  /** Finds the piece that contains an offset, if this node has a piece table for the segment. */
   async findPiece(id: SegmentId, offset: number): Promise<Piece | undefined> {
     return this.holds(id) ? this.#segmentAt(id.baseOffset)?.findPiece(offset) : undefined;
   }
@@ -894,7 +919,7 @@ export class CommitLog {
         this.#writes.rewrite({ segment, position, buffers, done });
       },
     });
-    // The table may have been made from the bytes that were there before.
+    // The piece table may have been built from the damaged bytes.
     segment.forgetPieces();
     await this.sync();
     void this.buildPieces(baseOffset);
@@ -909,8 +934,8 @@ export class CommitLog {
 
   /**
    * Replaces the file of a sealed segment. Readers that have the old file open continue with it,
-   * and all others get the new one. A crash leaves either the old file or the new one. It first
-   * waits for another replacement in this log.
+   * and all others get the new one. A crash leaves either the old file or the new one. Only one
+   * replacement runs at a time in each log.
    *
    * @param ref Describes the copy that `write` makes. `write` must reject if its copy doesn't
    *   match.
@@ -1009,7 +1034,7 @@ export class CommitLog {
     }
   }
 
-  /** Makes everything durable, and then ends the use of this object. Readers can finish. */
+  /** Makes everything durable, and then closes this object. Reads in progress can finish. */
   async retire(): Promise<void> {
     await this.sync();
     this.#isClosed = true;
@@ -1028,7 +1053,7 @@ export class CommitLog {
    * Writes the remaining appends if the disk allows it, and closes. Appends that can't be written
    * are still in the Raft log.
    *
-   * @param isHurried True to start no write, and only wait if one is under way.
+   * @param isHurried True to skip the final sync, unless a write is already in progress.
    */
   async close(isHurried = false): Promise<void> {
     this.#closed ??= this.#close(isHurried);

@@ -1,6 +1,7 @@
 /**
- * All commit logs of a node, by number. The default log is log 0. Its files are as in disk format
- * 1, so it has another directory, never rests, and writes by itself. Callers see no difference.
+ * All commit logs of a node, by number. The default log is log 0. It keeps the layout of disk
+ * format 1, so it has a different directory, always stays open, and schedules its own writes.
+ * Callers see no difference.
  *
  * A named log has a directory of its own. Most logs are unused most of the time: they "rest". A
  * resting log has no open file and no object of its own, only the state from which it continues
@@ -53,7 +54,7 @@ export const openLogsMax = 1000;
 const restMs = 60_000;
 
 export interface CommitLogsOptions extends CommitLogOptions {
-  /** Replaces `openLogsMax`, if the process may open only few files. */
+  /** Overrides `openLogsMax` if the process has a low limit on open files. */
   readonly openLogsMax?: number;
 }
 
@@ -77,7 +78,7 @@ export class CommitLogs {
   readonly #restingBytes = new WeakMap<LogState, number>();
   /** The named logs that aren't resting. */
   readonly #awake = new Map<number, CommitLog>();
-  /** Logs that were used since the last time that logs were put to rest. */
+  /** Logs that were used since the last call of `#restUnused`. */
   readonly #used = new Set<number>();
   /** Logs with records that may not be durable. */
   #unsynced = new Set<number>();
@@ -92,7 +93,7 @@ export class CommitLogs {
   #syncing: Promise<void> | undefined;
   #restTimer: Timer | undefined;
   #isWriting = false;
-  /** True if something was appended since the writing began. */
+  /** True if something was appended since the current round of writes began. */
   #hasMore = false;
   #retryTimer: Timer | undefined;
   #isClosed = false;
@@ -144,7 +145,7 @@ export class CommitLogs {
     );
   }
 
-  /** The numbers of all logs, rising. */
+  /** The numbers of all logs, in ascending order. */
   all(): number[] {
     return [0, ...this.#resting.keys(), ...this.#awake.keys()].sort((one, other) => one - other);
   }
@@ -165,7 +166,7 @@ export class CommitLogs {
     return existing(this.#ifAwake(log)?.state() ?? this.#resting.get(log), log);
   }
 
-  /** Like `stateOf`, and as quick for a long log as for a short one. */
+  /** A log's start and end offsets. Unlike `stateOf`, this takes constant time. */
   boundsOf(log: number): Omit<LogState, "segments"> {
     const found = this.#ifAwake(log) ?? this.#resting.get(log);
     const { startOffset, endOffset } = existing(found, log);
@@ -177,7 +178,9 @@ export class CommitLogs {
     return this.#ifAwake(log)?.generation ?? generationOf(this.stateOf(log).segments);
   }
 
-  /** Plain size of a log's segments. It is as quick as `boundsOf`. */
+  /**
+   * Uncompressed size of a log's segments. The sum is cached, so this is as cheap as `boundsOf`.
+   */
   bytesOf(log: number): number {
     const awake = this.#ifAwake(log);
     if (awake !== undefined) return awake.bytes;
@@ -220,7 +223,7 @@ export class CommitLogs {
       log,
       directory,
       writeDelayMs: Infinity,
-      // Other members may join while the log is awake.
+      // This is a getter, because the value changes if other members join while the log is awake.
       get isRepairable(): boolean {
         return common.isRepairable;
       },
@@ -264,7 +267,7 @@ export class CommitLogs {
     if (this.#awake.size > 0) this.#restLater();
   }
 
-  /** A new log, without records. */
+  /** Creates an empty log. */
   create(log: number): void {
     assert(!this.has(log), "a log's number is never used again");
     this.#resting.set(log, emptyCommitLog);
@@ -403,18 +406,20 @@ export class CommitLogs {
     return true;
   }
 
-  /** As `CommitLog.store`. */
+  /** See `CommitLog.store`. */
   store(id: SegmentId, name: string | undefined, stored: StoredSegment | undefined): boolean {
     return this.at(id.log).store(id, name, stored);
   }
 
-  /** As `CommitLog.evict`. */
+  /** See `CommitLog.evict`. */
   evict({ log }: SegmentId, name: string): boolean {
     this.evictedCount += 1;
     return this.at(log).evict(name);
   }
 
-  /** The names of the objects whose segments have left their logs since the last call. */
+  /**
+   * Returns the names of the bucket objects that segments have stopped using since the last call.
+   */
   takeRetired(): string[] {
     return this.#shares.retired.splice(0);
   }
@@ -443,7 +448,7 @@ export class CommitLogs {
     return bytesIn(this.localSealedOf(log)) + (active?.bytes ?? 0);
   }
 
-  /** True if the segment is in its log, and every node needs its file. */
+  /** True if the segment is in its log and isn't evicted, so every node needs its file. */
   holdsFile(id: SegmentId): boolean {
     return this.holds(id) && this.at(id.log).evicted.at(id.baseOffset) === undefined;
   }
@@ -463,7 +468,7 @@ export class CommitLogs {
     return this.default.isBehind;
   }
 
-  /** Like `isBehind`, but only if the disk is too slow for the records. */
+  /** Like `isBehind`, but true only if the cause is a slow disk, not a full disk or a rewrite. */
   get isDiskBehind(): boolean {
     return this.unwrittenBytes > this.#ports.options.unwrittenBytesMax && !this.isFull;
   }
@@ -519,7 +524,7 @@ export class CommitLogs {
       await this.#ports.disk.syncDirectory("");
     } catch (error) {
       this.#shares.hasNewDirectories = true;
-      // After a failed sync, nobody knows what isn't durable (ADR-0004).
+      // A failed sync is fatal, because there is no way to tell which data was lost (ADR-0004).
       if (!(error instanceof DiskError) || error.fault !== "full")
         this.#ports.onFailed(error as Error);
       throw error;
@@ -531,7 +536,8 @@ export class CommitLogs {
    */
   async #syncFiles(): Promise<void> {
     const isCrowded = this.#isCrowded;
-    // The logs that have become idle make room, so that the others may keep their files open again.
+    // If too many files are open, close those of idle logs too, so that busy logs can keep theirs
+    // open again.
     const waiting = isCrowded ? new Set([...this.#unsynced, ...this.#inUse]) : this.#unsynced;
     this.#unsynced = new Set();
     for (const log of waiting) {
@@ -550,7 +556,7 @@ export class CommitLogs {
     }
   }
 
-  /** Reads the plain bytes of a segment, even if its log was deleted just now. */
+  /** Reads the uncompressed bytes of a segment, even if its log was deleted just now. */
   async readRaw(id: SegmentId, position: number, bytes: number): Promise<Buffer> {
     // A snapshot can remove a log while this node is sending another snapshot or a backup.
     if (!this.removal.deleted.has(id.log) && !this.has(id.log)) throw segmentTrimmed();
@@ -558,7 +564,7 @@ export class CommitLogs {
     return commitLog.readRaw(id.baseOffset, position, bytes, id.generation);
   }
 
-  /** As `FileRemoval.follow`. */
+  /** Deletes the files that a durable checkpoint no longer needs. See `FileRemoval.follow`. */
   async removeTrimmed(checkpoint: Checkpoint): Promise<void> {
     await this.removal.follow(checkpoint);
   }
@@ -594,7 +600,7 @@ export class CommitLogs {
     }
   }
 
-  /** The active segments that have records, and pass the checks of a start. */
+  /** Returns the non-empty active segments that pass the same checks as at startup. */
   async intactActive(): Promise<SegmentRef[]> {
     const active = this.all()
       .flatMap((log) => this.stateOf(log).segments.slice(-1))
@@ -609,7 +615,10 @@ export class CommitLogs {
     return [...intact];
   }
 
-  /** Prepares an `install`, which must follow. Nothing may be applied in between. */
+  /**
+   * Appends a snapshot's additional bytes to an active segment (segment-tail.ts). The caller must
+   * call `install` next, and must not apply entries in between.
+   */
   async addTail(tail: SegmentTail): Promise<void> {
     this.#endIfHurried();
     const { log, baseOffset } = tail.ref;
@@ -659,7 +668,9 @@ export class CommitLogs {
     void this.#buildPieces(fetched);
   }
 
-  /** A snapshot brings only frames, so its segments get their tables in the background. */
+  /**
+   * Builds the piece tables of fetched segments in the background. A snapshot doesn't include them.
+   */
   async #buildPieces(fetched: ReadonlySet<string>): Promise<void> {
     const refs = this.all().flatMap((log) =>
       this.stateOf(log)
@@ -681,7 +692,9 @@ export class CommitLogs {
     return this.#isHurried;
   }
 
-  /** From now on, named logs aren't synced. The Raft log has the records that they lack. */
+  /**
+   * Stops syncing named logs, to speed up a shutdown. Their unsynced records are in the Raft log.
+   */
   hurry(): void {
     this.#isHurried = true;
   }

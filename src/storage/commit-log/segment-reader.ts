@@ -30,7 +30,7 @@ export interface ReaderParts {
   readonly segments: () => readonly Segment[];
   /** Called for damage that a read has found. */
   readonly noteDamage: (segment: Segment, damage: DamageError) => void;
-  /** Called if a small read had to take whole frames. */
+  /** Called if a small read couldn't use the piece table, and had to read whole frames. */
   readonly noteMiss: (segment: Segment) => void;
   /** Bytes to read at once in a search by time. */
   readonly searchBytes: number;
@@ -72,7 +72,7 @@ export class SegmentReader {
       return batches;
     });
 
-  /** True if the log has given up the file of an evicted segment, and now reads its object. */
+  /** True if the log has dropped an evicted segment's file, and now reads it from the bucket. */
   #hasMoved(segment: Segment): boolean {
     return segment.isEvicted && segment.isRetired && !this.#parts.segments().includes(segment);
   }
@@ -196,7 +196,7 @@ async function readFrom(
       throw new DamageError(segment.path, frame.position, `offset ${String(expected)} is missing`);
     }
     for (const batch of batchesIn(frame, offset)) {
-      // A hole counts too, or a read of one batch would return many.
+      // A hole counts as one byte. Otherwise a request for a single batch could return many holes.
       bytes += isHole(batch) ? 1 : batch.records.length;
       if (batches.length > 0 && bytes > bytesMax) return trimStart(batches, offset);
       batches.push(batch);

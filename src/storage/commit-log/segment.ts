@@ -5,7 +5,9 @@
  * Nothing in a frame differs between nodes. So sealed segments are the same bytes on every node,
  * and can be compared by checksum and copied. A node may store them compressed (segment-bytes.ts).
  *
- * An evicted segment is read from its object (eviction/), once its file is gone.
+ * An evicted segment is read from its object in the bucket (eviction/), once its file is gone. For
+ * small reads, a segment is divided into "pieces", which can be read and verified separately
+ * (pieces/piece-table.ts).
  *
  * A rewrite replaces sealed segments with one of a higher generation, in a file with another name.
  *
@@ -47,7 +49,7 @@ import { SparseIndex } from "./sparse-index.js";
 
 export type { SegmentId, SegmentRef };
 
-/** A segment's id alone. */
+/** Builds a segment id, leaving out a generation of 0. */
 export function segmentId(log: number, baseOffset: number, generation = 0): SegmentId {
   return generation === 0 ? { log, baseOffset } : { log, baseOffset, generation };
 }
@@ -57,7 +59,7 @@ export function isEvicted(ref: SegmentRef | undefined): ref is StoredRef {
   return ref?.isEvicted === true;
 }
 
-/** The ordinal of a log's first segment that isn't evicted, or else their number. */
+/** The array index of the first segment that isn't evicted, or `segments.length` if all are. */
 export function firstLocalIn(segments: readonly { readonly isEvicted?: boolean }[]): number {
   let [low, high] = [0, segments.length];
   while (low < high) {
@@ -80,14 +82,14 @@ export interface LocatedFrame {
 interface ReadPlan {
   /** How many bytes to read at a position. A larger frame is read whole. */
   readonly bytesAt: (position: number) => number;
-  /** False ends the read before a frame. */
+  /** Returns false to end the read before this frame. */
   readonly isWanted?: (header: FrameHeader) => boolean;
   readonly isFresh?: boolean;
 }
 
 /** Bytes to read at once. */
 const readBytes = 256 * 1024;
-/** A reader that wants little gets this much at first. The index has a frame every 4 KiB. */
+/** Size of the first disk read for a small request. The index points to a frame every 4 KiB. */
 const smallReadBytes = 8 * 1024;
 
 function stemOf(baseOffset: number, generation: number): string {
@@ -107,7 +109,7 @@ function piecesName(baseOffset: number, generation = 0): string {
   return `${stemOf(baseOffset, generation)}.pieces`;
 }
 
-/** Names of a segment's store, index and table of pieces. */
+/** File names of a segment's store, index and piece table. */
 export function filesOf({ baseOffset, generation }: Omit<SegmentId, "log">): string[] {
   return [storeName, indexName, piecesName].map((nameOf) => nameOf(baseOffset, generation));
 }
@@ -119,12 +121,14 @@ export function segmentOfFile(name: string, log = 0): SegmentId | undefined {
   return segmentId(log, Number(baseOffset), Number(generation));
 }
 
-/** The name under which a segment's new file is written, before it replaces the old one. */
+/**
+ * The path of a "draft": a segment's new file while it's written, before it replaces the old one.
+ */
 export function draftOf(path: string): string {
   return `${path}.repair`;
 }
 
-/** The ordinal of the first segment that starts at or after an offset, or else their number. */
+/** The array index of the first segment that starts at or after an offset, or `segments.length`. */
 export function ordinalFrom(
   segments: readonly Pick<SegmentId, "baseOffset">[],
   offset: number,
@@ -161,19 +165,21 @@ export function generationOf(segments: readonly SegmentId[]): number {
 export interface SegmentPlace {
   readonly directory: string;
   readonly log: number;
-  /** Without it, an evicted segment can be read only while it has its file. */
+  /**
+   * Reads from the bucket. Without it, an evicted segment is readable only while its file exists.
+   */
   readonly remote?: RemoteSegments | undefined;
-  /** Replaces `pieceBytes`. */
+  /** Overrides the default size of pieces. */
   readonly pieceBytes?: number | undefined;
   readonly pages?: PageCache;
 }
 
-/** False for a segment that is too small to gain from pieces. */
+/** False if the segment is too small to benefit from a piece table. */
 export function needsPieces(bytes: number, place: Pick<SegmentPlace, "pieceBytes">): boolean {
   return bytes > 3 * (place.pieceBytes ?? pieceBytes);
 }
 
-/** The directory of the named logs' directories. */
+/** The parent directory of all named logs. */
 export const namedDirectory = "logs";
 
 /** Directory of a log's segments: `logs/0000000007` for log 7. */
@@ -205,12 +211,14 @@ export function segmentName(id: SegmentId): string {
 }
 
 /**
- * Only the methods of `Segment` change its stage:
+ * The life cycle of a segment. A sealed segment takes no more records, and it is "settled" once its
+ * files are completely written. Only the methods of `Segment` change the stage:
  *
  *     active ──seal──▶ sealed ──settle──▶ settled ◀──settle── rewriting
  *
- * A segment from a checkpoint starts as settled (`sealAs`) or active (`resumeAsActive`), and that
- * of a rewrite as rewriting (`rewriteAs`). In any stage, it can be evicted (`storeAs`) or retired.
+ * A segment from a checkpoint starts as settled (`sealAs`) or active (`resumeAsActive`), and the
+ * output of a rewrite starts as rewriting (`rewriteAs`). In any stage, it can be evicted
+ * (`storeAs`) or retired.
  */
 type Stage = "active" | "sealed" | "settled" | "rewriting";
 
@@ -218,7 +226,7 @@ export class Segment {
   readonly baseOffset: number;
   #stage: Stage = "active";
   #generation = 0;
-  /** Only while it's `rewriting`. */
+  /** Waits until the rewrite has written the file. Set only in the `rewriting` stage. */
   #whenWritten: (() => Promise<void>) | undefined;
   #endOffset: number;
   #bytes = 0;
@@ -228,7 +236,7 @@ export class Segment {
   #isUnchecked = false;
   #stored: StoredSegment | undefined;
   #isEvicted = false;
-  /** Only if it's evicted: false once its file is known to be gone, or to be no use. */
+  /** False once the local file of an evicted segment is known to be deleted or unusable. */
   #mayHaveFile = true;
   #isRetired = false;
   #readerCount = 0;
@@ -239,12 +247,12 @@ export class Segment {
   #pieceFile: PieceFile | undefined;
   /** The call of `buildPieces` that is under way. */
   #build: { readonly stop: AbortController; readonly ended: Promise<unknown> } | undefined;
-  /** What readers use: its file or its object, while that is open. */
+  /** The open file or bucket object that readers use. */
   #source: StoredBytes | undefined;
-  /** The same, unless it's an object. */
+  /** Equals `#source` if that is a local file, and is undefined otherwise. */
   #file: DiskFile | undefined;
   #opening: Promise<StoredBytes> | undefined;
-  /** The plain bytes of `#source`, once it's known how the file stores them. */
+  /** An uncompressed view of `#source`. Set once it's known whether the source is compressed. */
   #plain: SegmentBytes | undefined;
   #ref: SegmentRef | undefined;
 
@@ -288,7 +296,7 @@ export class Segment {
     return this.#stage === "settled";
   }
 
-  /** True if its file may still have what a crash has left after the checkpoint. */
+  /** True if the file may still contain bytes past the checkpoint, left over from a crash. */
   get isUnchecked(): boolean {
     return this.#isUnchecked;
   }
@@ -315,36 +323,36 @@ export class Segment {
     this.#syncedBytes = bytes;
   }
 
-  /** Cuts off what a crash has left after the checkpoint. @throws DiskError */
+  /** Truncates the bytes that a crash left past the checkpoint. @throws DiskError */
   async cutBack(): Promise<void> {
     await (await this.file()).truncate(this.#writtenBytes);
     this.#isUnchecked = false;
   }
 
-  /** Nothing more is added. That may be so already. */
+  /** Stops the segment from growing. Does nothing if it's already sealed. */
   seal(): void {
     if (this.#stage === "active") this.#stage = "sealed";
   }
 
-  /** Its files are complete. */
+  /** Marks the segment's files as completely written. */
   settle(): void {
     assert(this.#stage !== "active", "a segment is sealed before it's settled");
     this.#stage = "settled";
     this.#whenWritten = undefined;
   }
 
-  /** Starts as sealed and durable, as `ref` describes it. */
+  /** Initializes a sealed, durable segment from `ref`. */
   sealAs(ref: SegmentRef): this {
     return this.#startAs("settled", ref);
   }
 
-  /** Starts as the active segment of a checkpoint. Call `cutBack` before the first write. */
+  /** Initializes the active segment from a checkpoint. Call `cutBack` before the first write. */
   resumeAsActive(ref: SegmentRef): this {
     this.#isUnchecked = true;
     return this.#startAs("active", ref);
   }
 
-  /** Starts as the result of a rewrite. Readers wait for its file. */
+  /** Initializes the output of a rewrite. Readers wait until its file is written. */
   rewriteAs(ref: SegmentRef, whenWritten: () => Promise<void>): this {
     this.#whenWritten = whenWritten;
     return this.#startAs("rewriting", ref);
@@ -362,7 +370,7 @@ export class Segment {
     return this.storeAs(ref);
   }
 
-  /** Takes over what a ref says about the segment's object. */
+  /** Sets the segment's object in the bucket, and whether the segment is evicted. */
   storeAs({
     stored,
     isEvicted = false,
@@ -382,7 +390,9 @@ export class Segment {
     return this.#isEvicted;
   }
 
-  /** Of its file, or the name of the object that it's read from. */
+  /**
+   * The path of the segment's file, or the object's name if the segment is read from the bucket.
+   */
   get path(): string {
     if (this.isRemote && this.#stored) return this.#stored.name;
     return `${this.#directory}/${storeName(this.baseOffset, this.#generation)}`;
@@ -400,7 +410,7 @@ export class Segment {
     return this.#place.directory;
   }
 
-  /** The same object as last time, unless the segment has grown. */
+  /** Describes the segment for a checkpoint. Returns the same object until the segment changes. */
   get ref(): SegmentRef {
     const { endOffset, bytes, checksum } = this;
     if (this.#ref?.bytes !== bytes || this.#ref.checksum !== checksum) {
@@ -432,9 +442,9 @@ export class Segment {
     return this.#file;
   }
 
-  /** The file itself, to write to it. */
+  /** Returns the local file for writing, and opens it if necessary. */
   async file(): Promise<DiskFile> {
-    // A pause may close the file again before this goes on.
+    // This is a loop, because `pause()` may close the file again during the await.
     while (this.#file === undefined) {
       await this.#openSource();
       assert(!this.isRemote, "an object is never written to");
@@ -481,19 +491,19 @@ export class Segment {
     throw new ProglogError("unavailable", detail);
   }
 
-  /** True if the segment is known to be read from its object. */
+  /** True if the segment is known to be read from the bucket. */
   get isRemote(): boolean {
     return !this.#mayHaveFile;
   }
 
-  /** A copy of an evicted segment that never looks at the file. */
+  /** Returns a copy of an evicted segment that always reads from the bucket. */
   withoutFile(): Segment {
     const segment = new Segment(this.#disk, this.#place, this.baseOffset).sealAs(this.ref);
     segment.#mayHaveFile = false;
     return segment;
   }
 
-  /** Where a search by time may start, if the segment is read from its object. */
+  /** Starting points for a search by time. Undefined unless the segment is read from the bucket. */
   async timeMarks(): Promise<readonly TimeMark[] | undefined> {
     return this.#reading(async () => {
       if (!this.isRemote) return undefined;
@@ -502,7 +512,10 @@ export class Segment {
     });
   }
 
-  /** A part of the keys in its object, if the segment is read from there. */
+  /**
+   * Reads a range of the keys that are stored in the segment's object. Undefined unless the segment
+   * is read from the bucket.
+   */
   async readKeys(range: ByteRange): Promise<Buffer | undefined> {
     return this.#reading(async () => {
       if (!this.isRemote) return undefined;
@@ -511,10 +524,10 @@ export class Segment {
     });
   }
 
-  /** The plain bytes of the file. */
+  /** Returns an uncompressed view of the file. */
   async #bytesOf(file: StoredBytes): Promise<SegmentBytes> {
     if (this.#source === file && this.#plain !== undefined) return this.#plain;
-    // If the disk can't read the start of a plain file, it may still read the rest.
+    // If the start of the file is unreadable, treat it as uncompressed. The rest may be readable.
     const isPacked = this.isRemote
       ? this.#stored?.isCompressed
       : await isCompressed(file).catch(() => undefined);
@@ -529,20 +542,23 @@ export class Segment {
     return this.#reading(async (file) => (await this.#bytesOf(file)) !== file);
   }
 
-  /** The number of plain bytes in the file. @throws DamageError, DiskError */
+  /** The uncompressed size of the file. @throws DamageError, DiskError */
   async size(): Promise<number> {
     return this.#reading(async (file) => (await this.#bytesOf(file)).size());
   }
 
-  /** Like `size`, but it reads nothing if the file is at least `bytes` long. */
+  /**
+   * Like `size`, but capped at `bytes`. It doesn't read the file if that is at least `bytes` long.
+   */
   async sizeUpTo(bytes: number): Promise<number> {
     const stored = await this.#reading(async (file) => file.size());
     return stored >= bytes ? bytes : Math.min(bytes, await this.size());
   }
 
   /**
-   * Makes the file a plain one, to write to it. Only a node that has lost its newest checkpoint
-   * finds a compressed file at the end of a log. Damaged parts become zeros, for a repair to fill.
+   * Decompresses the file, so that it can be written to. Only a node that has lost its newest
+   * checkpoint finds a compressed file at the end of a log. Damaged parts become zeros, for a
+   * repair to fill.
    */
   async expand(): Promise<void> {
     if (!(await this.isCompressed())) return;
@@ -572,7 +588,7 @@ export class Segment {
     return this.#readerCount > 0 || this.#opening !== undefined;
   }
 
-  /** Closes the file of a segment at rest. The next read or write opens it again. */
+  /** Closes an idle segment's file, and frees its index. The next read or write opens it again. */
   release(): void {
     const isAtRest = this.isSealed || this.#syncedBytes === this.#bytes;
     assert(isAtRest && !this.isBeingRead, "only a segment at rest is released");
@@ -639,7 +655,8 @@ export class Segment {
   /** The index: from memory, from its file, or rebuilt from the frames. */
   async #usableIndex(): Promise<SparseIndex> {
     if (this.#index !== undefined) return this.#index;
-    // The bucket's reads share their requests themselves, and each has its own time limit.
+    // Don't share this promise. Bucket reads already merge their requests, and each read has its
+    // own timeout.
     if (this.#isEvicted) return this.#findIndex();
     this.#indexing ??= this.#findIndex().finally(() => {
       this.#indexing = undefined;
@@ -672,7 +689,7 @@ export class Segment {
     return index;
   }
 
-  /** True if a few records are read from a piece, once the segment has a table of them. */
+  /** True if small reads should use the piece table, once it has been built. */
   get usesPieces(): boolean {
     return !this.isRemote && needsPieces(this.#bytes, this.#place);
   }
@@ -688,7 +705,10 @@ export class Segment {
     return (this.#pieceFile = new PieceFile(this.#disk, path, this.ref, this.#place.pages));
   }
 
-  /** The piece with an offset, if a table has it. This doesn't need the segment's file. */
+  /**
+   * Finds the piece that contains an offset, if the piece table covers it. This doesn't need the
+   * segment's store.
+   */
   async findPiece(offset: number): Promise<Piece | undefined> {
     if (this.isRemote) return undefined;
     const relative = offset - this.baseOffset;
@@ -696,7 +716,10 @@ export class Segment {
     return piece ?? (this.isSettled ? this.#savedPieces.find(relative) : undefined);
   }
 
-  /** The piece with an offset, and its unchecked bytes; undefined if no table has it. */
+  /**
+   * Reads the piece that contains an offset, without verifying its bytes. Undefined if the piece
+   * table doesn't cover the offset.
+   */
   pieceAt(offset: number): Promise<[Piece, Buffer] | undefined> {
     return this.#reading(async (file) => {
       const piece = await this.findPiece(offset);
@@ -737,7 +760,7 @@ export class Segment {
     if (this.#isRetired) await this.#savedPieces.remove();
   }
 
-  /** Drops the table in memory. */
+  /** Drops the in-memory piece table. */
   forgetPieces(): void {
     if (this.#index !== undefined) this.#index.pieces = new PieceTable(this.#place.pieceBytes);
   }
@@ -751,7 +774,7 @@ export class Segment {
   /**
    * Reads frames, starting with the one that contains the offset.
    *
-   * @param bytesMax It ends before a further frame that would bring the records beyond this size.
+   * @param bytesMax Maximum bytes of records. The first frame is returned even if it's larger.
    * @throws DamageError at the first frame that isn't what was written.
    */
   async *framesFrom(
@@ -763,7 +786,7 @@ export class Segment {
       const index = await this.#usableIndex();
       let bytes = 0;
       const plan: ReadPlan = {
-        // A read ends soon after the start of a frame, so that the next call reads little again.
+        // End each disk read just past the start of a frame, so that little has to be read twice.
         bytesAt: (position) => {
           const end = index.positionBelow(position + Math.min(readBytes, bytesMax - bytes));
           return Math.max(0, end - position) + smallReadBytes;
@@ -888,7 +911,7 @@ export class Segment {
         position += located.bytes.length;
         continue;
       }
-      // At least the whole frame, if its header is known.
+      // Read at least the whole frame, if its header is known.
       const wanted = Math.max(bytesAt(position), header === undefined ? 0 : frameBytesOf(header));
       if (
         located !== undefined ||

@@ -13,21 +13,22 @@ export class CommitLogShares {
   readonly tail: TailLimit;
   readonly open: OpenSegments;
   readonly load = new WriteLoad();
-  /** Of the sealed segments' tables of pieces. */
+  /** Caches pages of the sealed segments' piece tables. */
   readonly pages = new PageCache();
   readonly builds = new PieceBuilds();
   /**
-   * The indexes of the active segments of resting logs, about a 200th of their size. They have no
-   * file, so without this, the first read after a rest would read the whole segment.
+   * The indexes of the active segments of resting logs (commit-logs.ts). Each is about 0.5% of its
+   * segment's size. An active segment has no index file, so without this map, the first read after
+   * a log wakes up would scan the whole segment.
    */
   readonly indexes = new WeakMap<SegmentRef, SparseIndex>();
   /** True if directories of named logs were created since `namedDirectory` was synced. */
   hasNewDirectories = false;
-  /** True while active segments have bytes of a snapshot that isn't in force yet. */
+  /** True while active segments contain bytes from a snapshot that isn't installed yet. */
   hasTails = false;
   /** Rises when a repair or a snapshot has replaced files of segments. */
   replacedCount = 0;
-  /** The names of the objects whose segments have just left their logs (`takeRetired`). */
+  /** The names of the bucket objects that segments have stopped using (`takeRetired`). */
   readonly retired: string[] = [];
 
   constructor(options: Readonly<Record<"tailCacheBytes" | "openFilesMax", number>>) {
@@ -36,7 +37,7 @@ export class CommitLogShares {
   }
 }
 
-/** Limits the files that are open for reading. One that is being read or written stays open. */
+/** An LRU limit on the files that are open for reading. A file that is in use stays open. */
 export class OpenSegments {
   readonly #countMax: number;
   /** The most recently used segment is at the end. */

@@ -31,7 +31,10 @@ export interface IndexedSegment {
 }
 
 export class SparseIndex {
-  /** Of the frames that were seen whole. It has a file of its own (pieces/piece-file.ts). */
+  /**
+   * The piece table of the frames that were appended or fully read. It is saved in a separate file
+   * (pieces/piece-file.ts).
+   */
   pieces: PieceTable;
   #offsets = new Uint32Array(64);
   #positions = new Uint32Array(64);

@@ -4,8 +4,8 @@
  *
  * Only a checkpoint waits for these writes. Readers get the records from memory, and the Raft log
  * keeps the records until they are durable in the segments. So a small write waits briefly for more
- * appends, and a full disk only causes a delay: the same write is tried again. Any other fault is
- * final (ADR-0004).
+ * appends, and a full disk only causes a delay: the same write is tried again. Any other error is
+ * fatal (ADR-0004).
  *
  * Invariant: frames reach their files in the order in which they were added.
  */
@@ -76,7 +76,7 @@ interface Rewrite {
 }
 
 interface Waiter {
-  /** This many writes must have reached their files, or be durable. */
+  /** The wait ends once this many writes have reached their files, or for a sync, are durable. */
   readonly count: number;
   readonly resolve: () => void;
   readonly reject: (error: Error) => void;
@@ -124,7 +124,7 @@ export class WriteBehind {
     return this.#isFull;
   }
 
-  /** True after a final fault. Nothing is written any more. */
+  /** True after a fatal error. Nothing is written any more. */
   get hasFailed(): boolean {
     return this.#hasFailed;
   }
@@ -194,7 +194,7 @@ export class WriteBehind {
     this.#addUnwritten(-this.#unwrittenBytes);
   }
 
-  /** Ends writing after a final fault. Passes the error to the node and to everyone who waits. */
+  /** Ends writing after a fatal error. Passes the error to the node and to everyone who waits. */
   fail(error: Error): void {
     if (this.#hasFailed) return;
     this.#hasFailed = true;
@@ -307,7 +307,7 @@ export class WriteBehind {
 
   /**
    * Tries again later if the disk is full, because nothing was promised about the bytes yet. Any
-   * other fault is final.
+   * other error is fatal.
    */
   #onWriteError(error: Error): void {
     if (!(error instanceof DiskError) || error.fault !== "full") {

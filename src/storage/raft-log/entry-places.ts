@@ -1,8 +1,9 @@
 /**
  * Where each entry of the Raft log is stored: the file, the position and the size, by index.
  *
- * The places are rebuilt from the files at every start. Small appends leave a million of them, so
- * they are kept outside the heap, which may grow to four times its content.
+ * These "places" are rebuilt from the files at startup. With small appends, there can be a million
+ * of them. So they are kept in typed arrays, outside the V8 heap, which may grow to four times the
+ * size of its live data.
  *
  * Invariant: there is a place for every index from `firstIndex` to `lastIndex`.
  */
@@ -23,7 +24,7 @@ const pageOf = (index: number): number => Math.floor(index / pagePlaces);
 const startOf = (index: number): number => fieldCount * (index % pagePlaces);
 
 export class EntryPlaces {
-  /** By `pageOf`. */
+  /** The pages of places, keyed by `pageOf(index)`. */
   readonly #pages = new Map<number, Float64Array>();
   #firstIndex = 1;
   #lastIndex = 0;

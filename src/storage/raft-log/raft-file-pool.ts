@@ -2,7 +2,7 @@
  * Prepares files for the Raft log before they are needed. The next file is a recycled one or a new
  * one. All its blocks are written, and its header is durable.
  *
- * While a file is being prepared, it has the name of a draft, so a crash never leaves a
+ * While a file is being prepared, it has a temporary name (the "draft"), so a crash never leaves a
  * half-prepared file in the log. A full disk delays the preparation: `isFull` is true, and the pool
  * tries again every `fullRetryMs`.
  */
@@ -21,9 +21,9 @@ export interface LogFile {
   readonly file: DiskFile;
   readonly bytes: number;
   readonly salt: number;
-  /** True if this process has filled it with zeros, so it has nothing of an earlier use. */
+  /** True if this process has filled the file with zeros, so that it contains no old data. */
   readonly isZeroed?: boolean;
-  /** Highest index of the file's entries, not counting those that were cut, or 0. */
+  /** Highest index of the file's entries, not counting those that were truncated, or 0. */
   lastIndex: number;
 }
 
@@ -78,7 +78,7 @@ export class RaftFilePool {
    * Prepares the file with this sequence.
    *
    * @param takeCovered Returns a file that isn't needed any more, if there is one.
-   * @param isStale True if nothing of that file's bytes may stay.
+   * @param isStale Returns true if that file's old contents must be zeroed.
    * @returns undefined if the pool was closed while the disk was full.
    */
   async prepare(
@@ -97,7 +97,7 @@ export class RaftFilePool {
       }
       try {
         const bytes = covered?.bytes ?? Math.max(this.#options.fileBytes, bytesMin);
-        // A file that can't be completed must not take the last bytes, which a checkpoint needs.
+        // Don't start a file that won't fit. It would use up the space that a checkpoint needs.
         if (covered !== undefined || (await this.#disk.freeBytes()) >= bytes) {
           const file = await this.#make(sequence, bytes, isReused);
           this.#isFull = false;
@@ -132,7 +132,7 @@ export class RaftFilePool {
     const salt = 1 + randomInteger(this.#random, saltMax - 1);
     const file = await this.#openDraft();
     try {
-      // A recycled file that has lost its end is filled with zeros, like a new one.
+      // A recycled file of the wrong size is filled with zeros, like a new one.
       if (!isReused || (await file.size()) !== bytes) await zero(file, 0, bytes);
       await writeAll(file, 0, encodeRaftFileHeader({ sequence, bytes, salt }));
       await syncFile(file);
@@ -146,7 +146,7 @@ export class RaftFilePool {
     const size = await opened.size();
     assert(size <= bytes, "a prepared file isn't longer than it was made");
     if (size === bytes) return made;
-    // The file has lost its end while it was being prepared.
+    // Something truncated the file while it was being prepared, so start again.
     await this.#draftCovered(made);
     return this.#make(sequence, bytes, false);
   }
@@ -171,7 +171,8 @@ export async function zero(file: DiskFile, from: number, to: number): Promise<vo
   const zeros = Buffer.alloc(1024 * 1024);
   for (let at = from; at < to; at += zeros.length) {
     await writeAll(file, at, zeros.subarray(0, Math.min(zeros.length, to - at)));
-    // In small pieces: one large sync would delay the log's own syncs by tens of milliseconds.
+    // Sync each chunk, because one large sync would delay the log's own syncs by tens of
+    // milliseconds.
     await syncFile(file);
   }
 }

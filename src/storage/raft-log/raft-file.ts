@@ -55,7 +55,9 @@ export function sequenceOf(name: string): number | undefined {
   return match === null ? undefined : Number(match[1]);
 }
 
-/** The name of a file while it is being prepared. A start removes any leftover draft. */
+/**
+ * The name of the "draft": the file that is being prepared. A leftover one is deleted at startup.
+ */
 export const draftName = "next.tmp";
 
 export interface RaftFileHeader {
@@ -241,7 +243,7 @@ function readFrame(bytes: Buffer, at: number, salt: number): FrameHeader | undef
 }
 
 /**
- * Checks that the chain ends where it must.
+ * Checks that the chain of valid frames covers everything that was durable.
  *
  * @param nextKey The position at which this file ended, according to the next file. Undefined for
  *   the active file and for files without frames.

@@ -1,5 +1,5 @@
 /**
- * Reads the files of the Raft log at a start, and checks them.
+ * Reads the files of the Raft log at startup, and checks them.
  *
  * This code changes nothing on the disk. Damage to durable data is an error. A torn tail is
  * reported, so that the caller can zero it.
@@ -35,7 +35,7 @@ export interface FoundFile {
   readonly path: string;
   readonly bytes: number;
   readonly salt: number;
-  /** Highest index of the file's entries, not counting those that were cut, or 0. */
+  /** Highest index of the file's entries, not counting those that were truncated, or 0. */
   lastIndex: number;
   /** Position after the file's last frame. */
   end: number;
@@ -60,7 +60,7 @@ export interface FoundLog {
   barrier: number;
   /** Damaged files and all files before them, oldest first. The checkpoint covers their entries. */
   readonly needless: string[];
-  /** The first entry that starts an unknown disk format, unless a later frame has cut it. */
+  /** The first entry that starts an unknown disk format, unless a later frame has truncated it. */
   tooNew?: { readonly index: number; readonly error: NewerFormatError } | undefined;
 }
 
@@ -141,7 +141,7 @@ function startOver(found: FoundLog, needless: readonly string[]): void {
   found.needless.splice(0, Infinity, ...needless);
 }
 
-/** Lowers the last index of each file, because all entries from an index on have been cut. */
+/** Lowers the last index of each file, because all entries from an index on have been truncated. */
 export function forgetCut(files: readonly { lastIndex: number }[], from: number): void {
   for (const file of files) file.lastIndex = Math.min(file.lastIndex, from - 1);
 }
@@ -163,7 +163,10 @@ export function checkReaches(found: FoundLog, sequence: number): void {
   throw new DamageError("raft", 0, what);
 }
 
-/** What follows the start of an unknown format may look damaged, so that error comes first. */
+/**
+ * Like `readFiles`, but reports an unknown disk format in preference to damage, because data in a
+ * newer format may look damaged.
+ */
 async function readKnownFiles(
   found: FoundLog,
   disk: Disk,

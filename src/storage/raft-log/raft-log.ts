@@ -11,9 +11,10 @@
  * the old entry and all entries after it become void. Once all entries of a file are covered by a
  * checkpoint, the file is recycled. The file's old frames aren't valid after that (raft-file.ts).
  *
- * A recycled file still has old bytes. So a wipe starts a file of zeros, and deletes all before it.
+ * A recycled file still contains its old bytes, which may include erased records. So a wipe
+ * switches to a zero-filled file, and deletes all earlier files, which are called "stale".
  *
- * A failed write or sync is final: `onFailed` is called, and nothing is acknowledged any more
+ * A failed write or sync is fatal: `onFailed` is called, and nothing is acknowledged any more
  * (ADR-0004). A full disk only causes a delay: the log needs space only to prepare a new file, and
  * it retries the preparation.
  */
@@ -42,7 +43,7 @@ export interface RaftLogOptions {
   readonly directory: string;
   /** Size of a file. A frame that is too large for this size gets a larger file. */
   readonly fileBytes: number;
-  /** How many files that a checkpoint covers are kept to be used again. A new file costs more. */
+  /** How many obsolete files are kept for recycling, which is cheaper than creating a new file. */
   readonly spareCount: number;
   /** Maximum bytes to write before a sync. */
   readonly groupBytesMax: number;
@@ -79,7 +80,7 @@ export interface RaftLogPorts {
 /** What one append makes durable, in this order. */
 export interface RaftLogAppend {
   readonly hardState?: StoredHardState;
-  /** Entries from this index on are void. */
+  /** The log is truncated from this index on. */
   readonly truncateFrom?: number;
   /** With `truncateFrom`: a durable checkpoint covers the entries up to this index. */
   readonly coveredIndex?: number;
@@ -96,10 +97,10 @@ interface QueuedFrame {
   /** The entry's index, or 0 for a control frame. */
   readonly index: number;
   readonly term: number;
-  /** For a cut: the first index that is void. */
+  /** For a truncation: the first index that is removed. */
   readonly truncateFrom?: number;
   readonly hardState?: StoredHardState;
-  /** True if the log should go on in the next file before it writes this frame. */
+  /** True if the log must switch to the next file before it writes this frame. */
   readonly startsFile?: boolean;
   /** Called when the frame is durable. Set only on the last frame of an append. */
   readonly done: (() => void) | undefined;
@@ -125,7 +126,7 @@ export class RaftLogStore {
   #trimming: Promise<void> = Promise.resolve();
   #position: number;
   #durablePosition: number;
-  /** The latest hard state that has a frame. */
+  /** The latest hard state that was written to a file. */
   #hardState: StoredHardState;
   #queue: QueuedFrame[] = [];
   #isWriting = false;
@@ -134,10 +135,13 @@ export class RaftLogStore {
   #closed: Promise<void> | undefined;
   /** A checkpoint covers the entries up to here, so they can be dropped. */
   #coveredIndex = 0;
-  /** Index of the last entry that is durable and hasn't been cut, or 0. */
+  /** Index of the last entry that is durable and hasn't been truncated, or 0. */
   #lastDurableIndex: number;
   #whenIdle: (() => void)[] = [];
-  /** Files with a lower sequence may have removed records. If one is recycled, it's zeroed. */
+  /**
+   * Files with a lower sequence are stale: they may still contain erased records. A stale file is
+   * zeroed if it is recycled.
+   */
   #staleBelow = 0;
 
   /**
@@ -334,7 +338,7 @@ export class RaftLogStore {
   }
 
   /**
-   * Keeps `lastIndex` of the files up to date. Once a cut is durable, the entries that were cut
+   * Keeps `lastIndex` of the files up to date. Once a truncation is durable, the removed entries
    * don't count any more. Otherwise they would keep their file from being recycled.
    */
   #noteDurable(index: number, truncateFrom = index): void {
@@ -442,7 +446,7 @@ export class RaftLogStore {
     return oldest;
   }
 
-  /** Drops the places of the entries in a file that is being recycled or removed. */
+  /** Forgets the locations of the entries in a file that is being recycled or removed. */
   #forgetFile(file: LogFile): void {
     let last = 0;
     for (let index = this.#places.firstIndex; index <= file.lastIndex; index += 1) {
@@ -460,7 +464,10 @@ export class RaftLogStore {
     });
   }
 
-  /** Removes the covered files beyond the spare ones, so that the log shrinks after a peak. */
+  /**
+   * Deletes files that a checkpoint covers, except `spareCount` of them, so that the log shrinks
+   * after a peak.
+   */
   async #trim(): Promise<void> {
     const { spareCount } = this.#options;
     for (;;) {
@@ -479,14 +486,14 @@ export class RaftLogStore {
   }
 
   /**
-   * Goes on in a file that has no older bytes. The files before it are stale from then on.
-   * After a failure, this never resolves.
+   * Switches to a zero-filled file, and marks all earlier files as stale. After a failure, this
+   * never resolves.
    */
   async startAfresh(): Promise<void> {
     this.#staleBelow = Infinity;
     const before = this.#files.at(-1);
     for (let active = before; active === before || active?.isZeroed !== true;) {
-      // Appends would wait too if the next file weren't ready.
+      // Wait until the next file is ready. Switching earlier would block appends too.
       await this.#preparing;
       await this.#write(
         controlFrame(frameKinds.barrier, { key: 0, term: 0 }, Buffer.alloc(0)),
@@ -517,7 +524,8 @@ export class RaftLogStore {
    */
   async dropStale(coveredIndex: number): Promise<void> {
     assert(coveredIndex >= this.staleIndex, "a checkpoint covers the stale files");
-    // The log may be empty afterwards. This cut of nothing shows if that checkpoint gets lost.
+    // The log may be empty afterwards. So store `coveredIndex` in a truncate frame that removes
+    // nothing. Recovery can then detect if the checkpoint is lost.
     const nothing = { key: Number.MAX_SAFE_INTEGER, term: 0 };
     const body = Buffer.from(JSON.stringify({ coveredIndex }));
     await this.#write(controlFrame(frameKinds.truncate, nothing, body), false);
@@ -526,7 +534,7 @@ export class RaftLogStore {
     if (this.#staleFiles.length > 0) throw new Error("the Raft log is closed");
   }
 
-  /** About how many bytes the written entries after this index have. */
+  /** The approximate size, in bytes, of the written entries after this index. */
   bytesAfter(index: number): number {
     const { places } = this;
     const first = places.at(Math.max(index + 1, places.firstIndex));
@@ -567,7 +575,7 @@ export class RaftLogStore {
     return frames;
   }
 
-  /** Reads a byte, to see how long that takes. @throws DiskError */
+  /** Reads one byte, to test the disk's latency. @throws DiskError */
   async readAnything(): Promise<void> {
     await this.#files[0]?.file.read(0, 1);
   }
