@@ -16,9 +16,9 @@ export interface RunningNode {
    * option says 0.
    */
   readonly httpAddr: string;
-  /** The same for the node's gRPC server. */
+  /** The address at which others reach the node's gRPC server. */
   readonly rpcAddr: string;
-  /** The same for Kafka's clients; undefined without the option `kafkaAddr`. */
+  /** The address for Kafka clients; undefined unless the `kafkaAddr` option is set. */
   readonly kafkaAddr?: string | undefined;
   readonly dataDirectory: string;
   /**
@@ -32,15 +32,20 @@ export interface RunningNode {
    * Errors that the listener throws are logged.
    *
    * @returns A function that removes the listener.
+   * @example
+   * ```js
+   * const unsubscribe = node.onMembership(({ type, member }) => console.log(type, member?.name));
+   * ```
    */
   onMembership(listener: (event: MembershipEvent) => void): () => void;
   /**
-   * Stops the node: it hands leadership over, finishes the calls under way and releases everything.
-   * If `leaveOnTerminate` is set, it leaves the cluster first. Further calls do nothing more.
+   * Stops the node: it hands over leadership, finishes the requests in flight, and releases its
+   * ports and files. If `leaveOnTerminate` is set, it leaves the cluster first. It's safe to call
+   * twice.
    */
   close(): Promise<void>;
   /** Resolves with the reason if the node can't continue, for example after a failed fsync. */
   readonly failed: Promise<Error>;
-  /** After `close()`: what the backup in the bucket lacks, if the last uploads have failed. */
+  /** Set after `close()` if the last uploads to the bucket failed. Says what the backup lacks. */
   readonly backupFault?: string | undefined;
 }

@@ -33,6 +33,7 @@ export interface TestClientParts {
   readonly onPutLog: () => void;
 }
 
+/** A `Client` on the simulated network. Create one with `cluster.client()`. */
 export class TestClient extends PartedClient {
   /** The client's host on the network. */
   readonly host: string;

@@ -7,15 +7,15 @@ import type { Timer } from "../common/clock.js";
 import { shownValue } from "../common/shown-value.js";
 import type { VirtualTime } from "./virtual-time.js";
 
-/** A cluster's time. The functions also work without their object. */
+/** A cluster's virtual clock. You can pass its methods around without binding them. */
 export interface TestClock {
   /** Virtual milliseconds since the cluster was created, in place of `performance.now()`. */
   readonly now: () => number;
-  /** Milliseconds since 1970 on the cluster's calendar, in place of `Date.now()`. */
+  /** Virtual milliseconds since 1970, in place of `Date.now()`. */
   readonly wallNow: () => number;
-  /** Calls `fire` after this much virtual time. The timer doesn't make time move. */
+  /** Calls `fire` after this much virtual time. Setting a timer doesn't advance time. */
   readonly setTimer: (delayMs: number, fire: () => void) => Timer;
-  /** Lets this much virtual time pass. If the signal aborts first, rejects with its reason. */
+  /** Waits for `delayMs` of virtual time. If the signal aborts first, rejects with its reason. */
   readonly sleep: (delayMs: number, signal?: AbortSignal) => Promise<void>;
 }
 

@@ -50,19 +50,16 @@ export interface TestClusterOptions {
   /** Determines everything random in the run. Default 1. */
   readonly seed?: number;
   /**
-   * Where the cluster's calendar starts. Default 2026-01-01T00:00:00Z. Pass `new Date()` if the
-   * program takes times from the real clock, such as a `runAt`.
+   * The cluster's initial date and time. Default 2026-01-01T00:00:00Z. Pass `new Date()` if the
+   * program computes times, such as `runAt`, from the real clock.
    */
   readonly startTime?: Date | undefined;
   readonly network?: NetworkConditions;
-  /**
-   * Longest time that a disk call takes, in ms. Each call takes a random time up to this. Default
-   * 1.
-   */
+  /** Maximum latency of a disk call, in ms; each call's latency is random. Default 1. */
   readonly diskLatencyMs?: number;
   /**
-   * How long the program may wait for real timers or real I/O in a handler, or while a loop follows
-   * the log, in real ms. After that, virtual time moves on. Default 1000.
+   * How long virtual time pauses for real timers or real I/O, in real ms. It applies in a handler,
+   * and while a consumer follows the log. Default 1000.
    */
   readonly realWaitMs?: number;
   /** Options of the nodes (see docs/reference/options.md). */
@@ -81,7 +78,7 @@ export interface TestClusterOptions {
 
 /** Options of `until` and `settle`. */
 export interface UntilOptions {
-  /** Time limit in virtual milliseconds. Default 60 000. */
+  /** Timeout in virtual milliseconds. Default 60 000. */
   readonly timeoutMs?: number;
 }
 
@@ -143,6 +140,12 @@ export class TestCluster implements AsyncDisposable {
    * Starts a cluster, and waits until all nodes are members and one of them leads.
    *
    * @throws TestClusterError, or UsageError for invalid options.
+   * @example
+   * ```js
+   * const cluster = await TestCluster.start({ nodes: 3, seed: 42 });
+   * await cluster.client().produce("hello");
+   * await cluster.close();
+   * ```
    */
   static async start(options: TestClusterOptions = {}): Promise<TestCluster> {
     const cluster = new TestCluster(options);
@@ -157,7 +160,14 @@ export class TestCluster implements AsyncDisposable {
 
   /**
    * Runs a program with a new cluster, and closes the cluster afterwards. If the program throws,
-   * the error's message gets the seed, instructions to repeat the run, and the last events.
+   * the error message includes the seed, how to reproduce the run, and the last events.
+   *
+   * @example
+   * ```js
+   * await TestCluster.run({ seed: 42 }, async (cluster) => {
+   *   await cluster.client().produce("hello");
+   * });
+   * ```
    */
   static async run<T>(
     options: TestClusterOptions,
@@ -192,7 +202,7 @@ export class TestCluster implements AsyncDisposable {
     }
     const given: Partial<NodeOptions> = { ...options.options };
     if (given.bucket !== undefined) {
-      throw new TestClusterError("A TestCluster can't use a bucket. Leave out the option bucket.");
+      throw new TestClusterError("A TestCluster can't use a bucket. Remove the bucket option.");
     }
     const epochMs = epochMsOf(options.startTime);
     this.seed = seed;
@@ -322,7 +332,7 @@ export class TestCluster implements AsyncDisposable {
     throw this.#error(`There is no node ${JSON.stringify(name)}. The nodes are ${names}`);
   }
 
-  /** Creates a client, as `new Client(…)` does. Without `servers` it knows all nodes. */
+  /** Creates a client, as `new Client(…)` does. `servers` defaults to all nodes. */
   client(options: TestClientOptions = {}): TestClient {
     this.#mustBeOpen();
     this.#clientCount += 1;
@@ -347,6 +357,13 @@ export class TestCluster implements AsyncDisposable {
   /**
    * Cuts all links between the groups, and replaces any earlier cut. Nodes that you don't name form
    * one more group. Clients that you don't name reach all nodes.
+   *
+   * @example
+   * ```js
+   * cluster.partition([cluster.leader()]); // isolates the leader
+   * await cluster.client().produce("goes to the new leader");
+   * cluster.heal();
+   * ```
    */
   partition(...groups: readonly (readonly Place[])[]): void {
     const named = groups.flat();
@@ -409,7 +426,7 @@ export class TestCluster implements AsyncDisposable {
     };
   }
 
-  /** Lets this much virtual time pass. */
+  /** Advances virtual time by `ms` milliseconds. */
   async advance(ms: number): Promise<void> {
     if (!(ms >= 0 && ms < 2 ** 31)) {
       throw this.#error(`advance(): ms must be at least 0 and less than 2^31, not ${String(ms)}`);
@@ -418,9 +435,15 @@ export class TestCluster implements AsyncDisposable {
   }
 
   /**
-   * Lets time pass until the condition is true. The condition may be async.
+   * Advances time until the condition is true. The condition may be async.
    *
-   * @throws TestClusterError if the condition isn't true in time; any error of the condition.
+   * @throws TestClusterError if the condition isn't true in time; any error that the condition
+   *   throws.
+   * @example
+   * ```js
+   * cluster.leader().crash();
+   * await cluster.until(() => cluster.leader() !== undefined);
+   * ```
    */
   async until(isTrue: () => boolean | Promise<boolean>, options: UntilOptions = {}): Promise<void> {
     refuseUnknownOptions(options, ["timeoutMs"]);
@@ -430,7 +453,7 @@ export class TestCluster implements AsyncDisposable {
   }
 
   /**
-   * Lets time pass until one node leads and every running node has applied every entry.
+   * Advances time until one node leads and every running node has applied every entry.
    *
    * @throws TestClusterError if that takes too long. The message says what is missing.
    */
@@ -486,7 +509,7 @@ export class TestCluster implements AsyncDisposable {
     return controller.signal;
   }
 
-  /** Ends all nodes and clients. Open calls of the clients are rejected. */
+  /** Stops all nodes and closes all clients. Their pending calls are rejected. */
   async close(): Promise<void> {
     if (this.#isClosed) return;
     this.#isClosed = true;

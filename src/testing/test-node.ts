@@ -38,7 +38,7 @@ export interface TestNodeStatus {
   readonly startOffset: number;
   /** The offset after the last committed record on this node. */
   readonly endOffset: number;
-  /** The reason why the node ended by itself, if it did. */
+  /** The error that made the node exit, if any. */
   readonly failure: Error | undefined;
 }
 
@@ -88,7 +88,7 @@ class DiskOwner implements EventOwner {
   }
 }
 
-/** A node of a `TestCluster`, with the faults that it can have. */
+/** A node of a `TestCluster`, with methods that inject faults. */
 export class TestNode {
   readonly name: string;
   /** The node's host on the network. */
@@ -190,7 +190,17 @@ export class TestNode {
     if (this.#clockStepMs !== 0) this.#node.process?.stepWall(this.#clockStepMs);
   }
 
-  /** Ends the process at once, whatever it is doing. @throws if the node is down. */
+  /**
+   * Kills the process at once, whatever it is doing.
+   *
+   * @throws if the node is down.
+   * @example
+   * ```js
+   * const node = cluster.leader();
+   * node.crash({ loseUnsynced: true });
+   * await node.restart();
+   * ```
+   */
   crash(options: CrashOptions = {}): void {
     refuseUnknownOptions(options, ["loseUnsynced"]);
     const { loseUnsynced = false } = options;
@@ -205,7 +215,7 @@ export class TestNode {
   }
 
   /**
-   * Stops the node as SIGTERM does: it hands over leadership, takes a checkpoint and ends.
+   * Stops the node as SIGTERM does: it hands over leadership, takes a checkpoint and exits.
    *
    * @throws if the node isn't running.
    */
@@ -225,8 +235,8 @@ export class TestNode {
   /**
    * Starts the node again on its disk, and waits until it answers. Stops it first if it is running.
    *
-   * @throws if the node is paused or still starting, or if it ends by itself because its disk is
-   *   full or fails.
+   * @throws if the node is paused or still starting, or if it exits because its disk is full or
+   *   fails.
    */
   async restart(): Promise<void> {
     this.#mustBe("restart()", ["running", "down"]);
@@ -258,8 +268,8 @@ export class TestNode {
   }
 
   /**
-   * Makes every write and sync take this long, until `healDisk()`. A leader hands over if only its
-   * own disk hangs for several election timeouts.
+   * Makes every write and sync take this long, until `healDisk()`. A leader hands over leadership
+   * if its disk hangs for several election timeouts while the other disks work.
    */
   slowDisk(options: { readonly ms: number }): void {
     refuseUnknownOptions(options, ["ms"]);
@@ -283,8 +293,8 @@ export class TestNode {
 
   /**
    * Leaves this much free space on the disk, until `healDisk()`. Default 0 bytes. The node notices
-   * a full disk within a second, and refuses writes with `disk-full`. A full leader hands over
-   * about two seconds later, if a majority has free space.
+   * a full disk within a second, and refuses writes with `disk-full`. A leader with a full disk
+   * hands over leadership about two seconds later, if a majority has free space.
    */
   fillDisk(options: { readonly leaveBytes?: number } = {}): void {
     refuseUnknownOptions(options, ["leaveBytes"]);
@@ -294,10 +304,7 @@ export class TestNode {
     disk.capacityBytes = disk.fileSystem.usedBytes() + leaveBytes;
   }
 
-  /**
-   * Ends all faults of the disk, and removes its space limit. A node that has stopped isn't
-   * restarted.
-   */
+  /** Clears all disk faults, including the space limit. A node that has stopped isn't restarted. */
   healDisk(): void {
     this.#note("disk healed");
     const { disk } = this.#node;
@@ -306,8 +313,8 @@ export class TestNode {
   }
 
   /**
-   * Makes the node's clock wrong. The skew lasts across restarts. The cluster ignores a wrong
-   * clock, but timestamps follow at once if all clocks are ahead.
+   * Makes the node's clock wrong. The skew lasts across restarts. The cluster ignores one wrong
+   * clock. If all clocks are ahead, its timestamps jump ahead at once.
    *
    * @param skew `rate` is the speed of the node's timers, where 1 is normal. `stepMs` is how far
    *   its wall clock is ahead, in milliseconds.

@@ -271,7 +271,7 @@ export class VirtualTime {
     } else if (this.#areLoopsOverdue) {
       const seconds = String(followMsMax / 1000);
       this.#failAll(
-        describe(`Only loops that follow the log were awaited for ${seconds} virtual seconds`),
+        describe(`The test awaited only consumers with follow for ${seconds} virtual seconds`),
       );
     } else {
       this.#standstill = eventLoop.setTimer(realWaitMs, () => {

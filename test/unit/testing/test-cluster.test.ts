@@ -100,7 +100,7 @@ describe("time", () => {
     const follow = async (): Promise<void> => {
       for await (const _record of cluster.client().consume({ follow: true }));
     };
-    await expect(follow()).rejects.toThrow(/Only loops that follow.*seed 1/);
+    await expect(follow()).rejects.toThrow(/only consumers with follow.*seed 1/);
   });
 
   test("timeoutSignal aborts a loop in virtual time", async () => {

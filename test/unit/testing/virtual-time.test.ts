@@ -98,6 +98,9 @@ test("a loop that follows the log goes on while other operations are awaited", a
   const following = time.wait(never, "follow").catch((error: unknown) => error);
   for (let minute = 0; minute < 30; minute += 1) await time.advance(60_000);
   const untilEndMs = time.nowMs;
-  expect(await following).toHaveProperty("message", expect.stringContaining("loops that follow"));
+  expect(await following).toHaveProperty(
+    "message",
+    expect.stringContaining("consumers with follow"),
+  );
   expect(time.nowMs - untilEndMs).toBeGreaterThanOrEqual(600_000);
 });
