@@ -152,8 +152,9 @@ function stopError(error: Error, disk: NodeDisk): Error {
   if (disk.isLost) {
     const what = `The data directory ${disk.rootDirectory} was deleted, moved or replaced.`;
     const remedy =
-      "If it was moved, start the node with its new place as --data-dir. Otherwise remove the " +
-      "member, and start it with an empty directory and --join. A single node needs a backup.";
+      "If it was moved, start the node with its new path as --data-dir. Otherwise remove the " +
+      "member, and start it with an empty directory and --join. For a single node, restore a " +
+      "backup.";
     return new Error(`${what} ${remedy}`, { cause: error });
   }
   if (isOutOfFiles(error)) return new Error(outOfFilesText, { cause: error });

@@ -200,7 +200,7 @@ function Banner({ cluster: { atMs, problem } }: { readonly cluster: Polled<unkno
     <div class="notice bad banner" role="alert">
       <p>
         <strong>{atMs === undefined ? "No answer." : "Connection lost."}</strong>{" "}
-        {visible(problem?.message ?? "", 500)} The page keeps asking.{" "}
+        {visible(problem?.message ?? "", 500)} The page keeps retrying.{" "}
         {atMs !== undefined && `It shows data from ${zonedTime(atMs)}.`}
       </p>
       <button type="button" onClick={refresh}>

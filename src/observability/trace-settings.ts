@@ -115,7 +115,7 @@ function tracesUrl({ endpoint, env }: TraceInputs): string {
   return url.href;
 }
 
-const pairsRule = "must be name=value, with commas in between and percent-encoded values";
+const pairsRule = "must be name=value pairs, comma-separated, with percent-encoded values";
 
 function headersIn(read: Variables, name: string): Record<string, string> {
   const isHeader = ([key, value]: Pair): boolean =>

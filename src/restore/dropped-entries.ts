@@ -34,10 +34,10 @@ export function whyNotBefore(
   if (index <= commitIndex) {
     return (
       `${fault}, because the node's checkpoint includes the entries up to ${commitIndex}. If the ` +
-      "node has been recovered already, start it. Otherwise take another node, or restore a backup."
+      "node has been recovered already, start it. Otherwise use another node, or restore a backup."
     );
   }
-  return index > 2 ? undefined : `${fault}, because the first two entries found the cluster.`;
+  return index > 2 ? undefined : `${fault}, because the first two entries create the cluster.`;
 }
 
 export function noneDropped(firstIndex: number): DroppedEntries {

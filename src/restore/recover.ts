@@ -239,7 +239,7 @@ async function removeTraces(disk: Disk, { named }: Checkpoint): Promise<void> {
 function clusterOf({ clusterId }: Checkpoint, identity: Identity): string {
   if (clusterId !== "") return identity.clusterId ?? clusterId;
   const remedy = "Empty the directory and start the node with --join or --bootstrap.";
-  throw new UsageError(`The node has no data of a cluster yet. ${remedy}`);
+  throw new UsageError(`The node has no cluster data yet. ${remedy}`);
 }
 
 /** A configuration with this node as the only member, with its old name and addresses. */

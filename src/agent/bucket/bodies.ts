@@ -93,7 +93,7 @@ export async function receive(download: Download, range: ByteRange | undefined):
   const [start, total] = extentOf(download);
   const from = range?.position ?? 0;
   const end = Math.min(total ?? Infinity, from + (range?.bytes ?? Infinity));
-  if (start > from) throw oddAnswer("has another range");
+  if (start > from) throw oddAnswer("has the wrong range");
   if (total !== undefined && end - from > objectBytesMax) throw oddAnswer("is too large");
   const whole = total === undefined ? undefined : Buffer.allocUnsafeSlow(Math.max(0, end - from));
   const parts: Buffer[] = [];
@@ -111,7 +111,7 @@ export async function receive(download: Download, range: ByteRange | undefined):
   }
   if (bytes < (whole?.length ?? 0)) throw oddAnswer("ends early");
   if (range !== undefined && bytes === 0) {
-    throw new BucketError("not-found", "The object ends before the range.");
+    throw new BucketError("not-found", "The object ends before the requested range.");
   }
   return whole ?? Buffer.concat(parts);
 }

@@ -208,7 +208,7 @@ export class S3Bucket implements Bucket {
       if (answer.IsTruncated === undefined) throw oddAnswer("isn't a listing");
       const next = answer.IsTruncated ? (answer.NextContinuationToken ?? "") : undefined;
       if (next === "" || (next !== undefined && next === page)) {
-        throw oddAnswer("doesn't lead to the next page");
+        throw oddAnswer("has no valid continuation token");
       }
       const objects = listedIn(answer)
         .filter(({ key }) => key.startsWith(Prefix))
@@ -300,7 +300,7 @@ export class S3Bucket implements Bucket {
   #object(key: string, { name, root } = this.#own): S3Object {
     // Some servers resolve such a key, and would reach beyond the prefix.
     if (key.split("/").includes("..")) {
-      throw new BucketError("refused", "A key can't have a folder with the name of two dots.");
+      throw new BucketError("refused", "An object key can't have '..' as a path segment.");
     }
     return { Bucket: name, Key: root + key };
   }

@@ -23,18 +23,18 @@ type Verdict = readonly [fault: BucketFault | "busy" | "stale", advice: string];
 const credentialNames = "AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY";
 const untrusted = /CERT|SELF_SIGNED|UNABLE_TO_VERIFY/;
 const noObject: Verdict = ["not-found", "The bucket has no such object."];
-const noRange: Verdict = ["not-found", "The object ends before the range."];
+const noRange: Verdict = ["not-found", "The object ends before the requested range."];
 const noRoom: Verdict = ["full", "The store is full, or its quota is used up."];
 const noRight: Verdict = [
   "refused",
-  "Check the credentials, and their rights to put, get, list and delete objects.",
+  "Check the credentials, and their permissions to put, get, list and delete objects.",
 ];
 const noKeyRight: Verdict = [
   "refused",
   "The bucket is encrypted with KMS. Allow kms:GenerateDataKey and kms:Decrypt on its key.",
 ];
-const throttled: Verdict = ["busy", "The store asks for fewer requests."];
-const passing: Verdict = ["unavailable", "The store or the network has a fault."];
+const throttled: Verdict = ["busy", "The store is throttling requests."];
+const passing: Verdict = ["unavailable", "The store or the network failed."];
 const wrongRegion: Verdict = ["refused", "Check --bucket-region and --bucket-endpoint."];
 const notS3: Verdict = ["refused", "Check that --bucket-endpoint is the address of an S3 API."];
 
@@ -63,7 +63,7 @@ const byCode: readonly (readonly [RegExp, Verdict])[] = [
   [/^AccessDenied$/, noRight],
   [/Quota|StorageFull|InsufficientStorage|CapacityExceeded/, noRoom],
   [/^(?:SlowDown|Throttl|TooManyRequests|RequestLimitExceeded|KMS\.Throttl)/, throttled],
-  [/^KMS\.(?:KMSInternal|DependencyTimeout|KeyUnavailable)/, ["busy", "KMS has a fault."]],
+  [/^KMS\.(?:KMSInternal|DependencyTimeout|KeyUnavailable)/, ["busy", "KMS is unavailable."]],
   [/^KMS\.AccessDenied/, noKeyRight],
   [/^KMS\./, ["refused", "Check that the bucket's key in KMS exists and is enabled."]],
   // These have a status below 500, but another try may succeed.
@@ -73,8 +73,8 @@ const byCode: readonly (readonly [RegExp, Verdict])[] = [
 
 /** By the code of STS's error. */
 const byStsCode: readonly (readonly [RegExp, Verdict])[] = [
-  [/^(?:Throttl|IDPCommunicationError|RequestLimitExceeded)/, ["busy", "That may pass by itself."]],
-  [/^ExpiredToken/, ["stale", "The token that asks for the role has expired. Renew it."]],
+  [/^(?:Throttl|IDPCommunicationError|RequestLimitExceeded)/, ["busy", "This may be temporary."]],
+  [/^ExpiredToken/, ["stale", "The token used to assume the role has expired. Renew it."]],
   [
     /^(?:InvalidIdentityToken|IDPRejectedClaim)/,
     ["stale", "The token of the service account isn't accepted. Check its issuer and audience."],
@@ -82,7 +82,7 @@ const byStsCode: readonly (readonly [RegExp, Verdict])[] = [
   [/^RegionDisabled/, ["refused", "Enable STS in this region."]],
   [
     /^(?:InvalidClientTokenId|SignatureDoesNotMatch)/,
-    ["stale", "The credentials that ask for the role are wrong."],
+    ["stale", "The credentials used to assume the role are wrong."],
   ],
 ];
 
@@ -138,11 +138,11 @@ function unanswered({ name = "", message = "", code }: S3Failure): Verdict {
   }
   const cause = causeOf({ code, name });
   if (cause === "ERR_INVALID_CHAR") {
-    return ["refused", "The credentials have a line break or another wrong character."];
+    return ["refused", "The credentials contain a line break or another invalid character."];
   }
   if (untrusted.test(cause)) {
     const advice =
-      "Check --bucket-endpoint, or name its authority in AWS_CA_BUNDLE or NODE_EXTRA_CA_CERTS.";
+      "Check --bucket-endpoint, or put its CA certificate in AWS_CA_BUNDLE or NODE_EXTRA_CA_CERTS.";
     return ["refused", `The store's certificate isn't trusted (${cause}). ${advice}`];
   }
   const advice = "Check --bucket-endpoint, the store and the network.";
@@ -171,7 +171,7 @@ export function credentialsErrorOf(thrown: unknown): BucketError {
   const code = codeOf(failure);
   const usual: Verdict =
     status >= 500 || status === 429
-      ? ["busy", "That may pass by itself."]
+      ? ["busy", "This may be temporary."]
       : ["refused", "Check the role in AWS_ROLE_ARN or in the profile, and its trust policy."];
   const [fault, advice] = byStsCode.find(([pattern]) => pattern.test(code))?.[1] ?? usual;
   const answer = `${status} ${code}`.trim();
@@ -187,7 +187,7 @@ function unloaded(failure: S3Failure): Verdict {
   }
   if (name.endsWith("ProviderError") || message.startsWith("Region ")) return unanswered(failure);
   if (untrusted.test(cause)) {
-    const advice = "Name its authority in AWS_CA_BUNDLE.";
+    const advice = "Set AWS_CA_BUNDLE to its CA certificate.";
     return ["refused", `The certificate of STS isn't trusted (${cause}). ${advice}`];
   }
   const advice = "Check that this machine can reach STS, or set HTTPS_PROXY.";
@@ -211,7 +211,7 @@ export function throwAboutBucket(thrown: unknown): never {
   if (bucketErrorOf(thrown).fault !== "not-found") throw thrown;
   throw new BucketError(
     "refused",
-    "The store takes the bucket's name for that of an object. Remove the bucket's name from the " +
+    "The store treats the bucket's name as an object key. Remove the bucket's name from the " +
       "host or the path of --bucket-endpoint.",
   );
 }

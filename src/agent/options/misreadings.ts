@@ -108,7 +108,7 @@ export class Misreadings {
       this.#refuse(startOf(given), "brackets as a key", "If it's a placeholder, fill it in.");
     const { value, source = "" } = isScalar(key) ? key : { value: "" };
     if (typeof value !== "symbol" && String(value) !== source)
-      this.#refuse(startOf(given), "a key that would be read as another", quote);
+      this.#refuse(startOf(given), "a key that YAML would convert to another value", quote);
     return source;
   }
 
@@ -147,7 +147,7 @@ export class Misreadings {
   #targetOf(alias: Alias): Node {
     const known = this.#targets.get(alias);
     if (known !== undefined) return known;
-    const remedy = "Put a text that starts with * in quotes.";
+    const remedy = "Put a string that starts with * in quotes.";
     const target =
       this.#anchors.get(alias.source) ??
       this.#refuse(startOf(alias), "an alias (*) that can't be resolved", remedy);

@@ -270,7 +270,7 @@ export function allowedText(row: OptionRow): string {
     case "duration": {
       const unit = row.isInSeconds === true ? "seconds" : "milliseconds";
       const zero = row.orZero === true ? "0 or " : "";
-      return `${zero}a time from ${rangeText(row)}, or its whole ${unit}`;
+      return `${zero}a time from ${rangeText(row)}, or an integer in ${unit}`;
     }
     case "boolean":
       return "true or false";
@@ -291,14 +291,14 @@ export function allowedText(row: OptionRow): string {
     case "listenAddress":
       return `host:port, such as 127.0.0.1:${row.examplePort}`;
     case "addresses":
-      return `host:port, or up to ${String(listMax)} of them with commas in between`;
+      return `host:port, or up to ${String(listMax)} of them, separated by commas`;
     case "origins":
-      return "origins such as https://app.example.com (no path), with commas in between, or *";
+      return "origins such as https://app.example.com (no path), separated by commas, or *";
     case "tagValue":
       return "1 to 63 letters, digits and ._:/-";
     case "tags":
       return (
-        `name=value, or up to ${String(tagCountMax)} of them with commas in between; ` +
+        `name=value, or up to ${String(tagCountMax)} of them, separated by commas; ` +
         "at most 63 letters, digits and ._:/- for each name and value"
       );
   }

@@ -76,7 +76,7 @@ export function parseSettings(title: string, given: string, dialect: Dialect): S
   const document = parseDocument(text, { ...own, ...quiet, lineCounter, uniqueKeys: false });
   if (/^\s*\/[/*]/.test(text)) refuse(text.indexOf("/"), "a comment", "Start it with # instead.");
   const [error] = document.errors;
-  if (error?.code === "MULTIPLE_DOCS") refuse(error.pos[0], "a second document", "Make them one.");
+  if (error?.code === "MULTIPLE_DOCS") refuse(error.pos[0], "a second document", "Merge the two.");
   if (error !== undefined) {
     const why = `${error.code.toLowerCase().replaceAll("_", " ")} at ${where(error.pos[0])}`;
     const advice = adviceFor(text, lineCounter.linePos(error.pos[0]).line);
@@ -94,7 +94,7 @@ export function parseSettings(title: string, given: string, dialect: Dialect): S
   try {
     return { content: document.toJS(own), withLine };
   } catch {
-    const what = "aliases (*) that expand too often, or a merge (<<) of something without fields";
+    const what = "aliases (*) that expand too often, or a merge (<<) of a value that isn't a map";
     throw new UsageError(`The ${title} has ${what}.`);
   }
 }
@@ -106,7 +106,7 @@ function isAboutTag({ code }: YAMLError): boolean {
 /** The parser may notice a comment only in the next line. */
 function adviceFor(text: string, line: number): string {
   const near = text.split("\n", line).slice(-2);
-  if (/:\s+\*/.test(near.at(-1) ?? "")) return " Put a text that starts with * in quotes.";
+  if (/:\s+\*/.test(near.at(-1) ?? "")) return " Put a string that starts with * in quotes.";
   return near.some((one) => /(?:^|[\s,])\/[/*]/.test(one)) ? " Start a comment with #." : "";
 }
 

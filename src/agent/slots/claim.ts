@@ -38,7 +38,7 @@ export async function claim(volume: Volume, former: ReadonlySet<string>): Promis
 function refuseMisplaced(slots: readonly Slot[]): void {
   const misplaced = slots.find(({ content, fault }) => content === undefined && fault);
   if (misplaced === undefined || slots.some(hasCluster)) return;
-  const remedy = `Move a node's files to ${misplaced.name}/data, and others out of the volume.`;
+  const remedy = `Move node files to ${misplaced.name}/data, and other files out of the volume.`;
   throw new StartError(`${String(misplaced.fault?.message)}. ${remedy}`);
 }
 

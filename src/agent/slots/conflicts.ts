@@ -12,7 +12,7 @@ export function refuseConflicts(slots: readonly Slot[]): void {
   const conflict = conflictIn(slots);
   if (conflict === undefined) return;
   const imported = slots.some(({ content }) => content === "import")
-    ? " An import comes back at each start, until its --data-dir is emptied."
+    ? " An import is repeated at each start, until you empty its --data-dir."
     : "";
   const remedy = "Stop all replicas, and delete the slots that you don't want to keep.";
   throw new StartError(`${conflict} ${remedy}${imported}`);

@@ -105,7 +105,7 @@ async function lockDraft(nodeId: string, volume: Volume): Promise<HeldSlot> {
 async function lockOrFail(name: string, volume: Volume): Promise<HeldSlot> {
   const slot = await volume.lock(name);
   if (slot !== undefined) return slot;
-  throw new StartError(`Another process is using ${name}, where this node moves to. Start again.`);
+  throw new StartError(`Another process is using ${name}, this node's new slot. Start again.`);
 }
 
 /** Steps 3 and 4. */

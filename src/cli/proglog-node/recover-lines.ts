@@ -83,7 +83,7 @@ function entryLines(what: string, dropped: DroppedEntries, { logs = [] }: Survey
     ...firstLogs(records),
     ...(erasureCount > 0 ? [`${counted(erasureCount, "erasure")}; erase those keys again`] : []),
     ...(unreadableCount > 0
-      ? [`${unreadableCount} of the entries can't be read, and may hold more`]
+      ? [`${unreadableCount} of the entries can't be read, so more may be lost`]
       : []),
   ];
 }
@@ -115,7 +115,7 @@ export function verdictLines({ best, missing, isComplete }: Comparison): string[
   ];
   if (best.isOutvoted === true) {
     lines.push(
-      "But it was outvoted: most members had another state, and the recovery keeps this one.",
+      "But it was outvoted: its state differs from the majority's, and recovery would keep it.",
       "First decide which side is right. See docs/operate/damage.md#members-differ",
     );
   }
@@ -156,7 +156,7 @@ export function backupLines({
   return [
     "The backup in the bucket may have records that this node lacks. To compare, run",
     `  proglog bucket check ${place}`,
-    `If it gets beyond entry ${best.lastIndex}, or this node is damaged, restore instead.`,
+    `If the backup goes past entry ${best.lastIndex}, or this node is damaged, restore instead.`,
   ];
 }
 
@@ -164,9 +164,9 @@ function lossLines({ endOffset, logs }: Survey): string[] {
   const from = String(endOffset);
   if (logs?.length === 0) return [`From offset ${from} on, records may be missing.`];
   return [
-    `In the log default, records may be missing from offset ${from} on.`,
+    `In the default log, records may be missing from offset ${from} on.`,
     "Every other log may lack its newest records too, and the newest logs may be missing.",
-    "Cursors may stand at earlier offsets, and finished jobs may run again.",
+    "Cursors may be at earlier offsets, and finished jobs may run again.",
   ];
 }
 
@@ -206,6 +206,6 @@ export function doneLines(dataDir: string, recovered: Recovered): string[] {
     ...bucketLines(recovered),
     ...keptLines(dataDir, recovered),
     "Start the node, with the other nodes in --join. Then empty their directories, and start them",
-    "with --join too. Restart gateways before release 0.5.0, which keep to the old cluster.",
+    "with --join too. Restart gateways older than 0.5.0, which stay with the old cluster.",
   ];
 }

@@ -305,7 +305,7 @@ async function confirm(
     survey.dropped === undefined
       ? "Records that only the lost nodes had"
       : `The entries from ${survey.dropped.firstIndex} on`;
-  const answer = await ask(`${lost} will be gone. To go on, type the cluster's id: `);
+  const answer = await ask(`${lost} will be gone. To continue, type the cluster's id: `);
   if (answer.trim() === clusterId) return;
   throw new UsageError("That isn't the cluster's id. Nothing was changed.");
 }

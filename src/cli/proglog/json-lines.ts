@@ -45,8 +45,8 @@ export function jsonOfLine(line: Buffer): string | undefined {
   const text = textOfLine(line);
   if (text === undefined || isJson(text)) return text;
   const remedy = /\r./.test(text)
-    ? "Save the file with LF or CRLF line ends, not CR."
-    : "Each line must have one whole value, without comments, NaN or a last comma.";
+    ? "Save the file with LF or CRLF line endings, not CR."
+    : "Each line must have one whole value, without comments, NaN or a trailing comma.";
   throw new ProglogError("invalid-request", `The value isn't JSON. ${remedy}`);
 }
 

@@ -226,7 +226,7 @@ async function compact(name: string, isJsonPrinted: boolean, session: Session): 
   const work = client.log(name).compact({ signal, onProgress: (told) => (share = told.progress) });
   const pass = await waitingFor(session, wait, work).finally(() => {
     progress.stop();
-    if (signal.aborted && share !== undefined) surroundings.complain("The compaction goes on.");
+    if (signal.aborted && share !== undefined) surroundings.complain("The compaction continues.");
   });
   const before = covered.reduce((sum, { bytes }) => sum + bytes, 0);
   const line = `compacted ${name} (${log.id}) from ${before} to ${pass.bytes} bytes`;

@@ -188,7 +188,7 @@ function selectionOf(split: SplitArguments) {
   const offsets = textsOf(split, "offset").flatMap((list) => list.split(","));
   const [key, error] = [textOf(split, "key"), textOf(split, "error")];
   if (error === "")
-    throw new UsageError("--error needs a text. An empty one would select all jobs.");
+    throw new UsageError("--error can't be empty, because that would select all jobs.");
   const isDead = !isOn(split, "delayed") && (textOf(split, "state") ?? "dead") === "dead";
   if (error !== undefined && !isDead) throw new UsageError("--error selects only dead jobs.");
   return {
@@ -262,7 +262,7 @@ async function run(plan: Plan, session: Session, print: Print): Promise<void> {
   if (before === undefined || (before.provisional === true && from !== undefined)) {
     const other = queues.find(({ done, dead }) => done + dead > 0);
     if (other !== undefined && from === undefined && after.waiting > 0) {
-      const remedy = "To leave them out, delete it, and set it with --from latest.";
+      const remedy = "To skip them, delete the new queue and create it with --from latest.";
       surroundings.complain(`${name} repeats the jobs that ${other.name} has run. ${remedy}`);
     }
     const json = JSON.stringify({ ...after, created: true });
@@ -276,7 +276,7 @@ async function run(plan: Plan, session: Session, print: Print): Promise<void> {
       ([setting, value]) => (Reflect.get(old, setting) ?? null) === value,
     )
   ) {
-    surroundings.complain(`Nothing changed: ${name} was already so.`);
+    surroundings.complain(`Nothing changed: ${name} already has these settings.`);
   }
 }
 

@@ -121,7 +121,7 @@ function summaryLines(status: ClusterStatus, logs: LogDescription[] | undefined)
   if (left >= behindCountMin) {
     const entries = countedEntries(left);
     lines.push(
-      `behind   ${status.node.name} has ${entries} left to apply, so it counts too few records`,
+      `behind   ${status.node.name} has ${entries} left to apply, so its record counts are too low`,
     );
   }
   if (source === "local" && leader?.id !== status.node.id) {

@@ -114,7 +114,7 @@ export class RecordSearch {
   #take({ log, to: asked }: Rest, text: string): void {
     const { records, next, from, to, keysMayBeMissing } = pageOf(text);
     if (next === null || from === undefined || to === undefined) {
-      throw new Error("it doesn't say how far the search has come");
+      throw new Error("it doesn't report the search's progress");
     }
     const texts = recordTextsIn(text);
     const found = records.map((record, at) => ({ log, record, text: texts[at] ?? "" }));

@@ -177,7 +177,7 @@ function Latency({ status }: OfCluster): VNode {
   return (
     <Plot title="Append latency" lines={lines} points={value?.points} format={duration}>
       {isLeading
-        ? (problem?.message ?? "Appends that this node answered, estimated from buckets.")
+        ? (problem?.message ?? "Appends that this node answered, estimated from a histogram.")
         : "Only the leader measures appends."}
       {!isLeading && leader && (
         <>

@@ -179,7 +179,8 @@ function Members({ group }: OfGroup): VNode {
     { title: "Lag", kind: "number", cell: (member) => count(lagOf(member)), rank: lagOf },
     { title: "Partitions", kind: "long", cell: (member) => <Assigned {...member} /> },
   ];
-  const hidden = "You may not read all topics of the members, so they aren't shown.";
+  const hidden =
+    "The members are hidden, because you don't have permission to read all their topics.";
   return (
     <List
       title="Members"
@@ -245,7 +246,7 @@ function Target({ topic }: { readonly topic: string }): VNode {
         <select name="to" onChange={(event) => setTime(event.currentTarget.value === "time")}>
           <option value="earliest">the oldest record</option>
           <option value="latest">the end</option>
-          <option value="time">the first record from a time on</option>
+          <option value="time">the first record at or after a time</option>
         </select>
       </label>
       {isTime && (

@@ -59,7 +59,7 @@ function Stored({
       <Trouble of={read} what="the result" />
       {isGone && (
         <p class="empty">
-          That record is newer than the job's end. The result was probably deleted with its log.
+          That record was written after the job ended. The result was probably deleted with its log.
         </p>
       )}
       {read.value && !isGone && <Whole record={read.value} path={path} />}

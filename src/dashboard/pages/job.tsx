@@ -191,7 +191,7 @@ function Attempts({ history }: { readonly history: Polled<HistoryPage> }): VNode
         rows={page?.rows}
         hasFailed={history.problem !== undefined}
         idOf={({ at }) => at}
-        empty="This job has no events. An attempt gets one when it ends, if events are on by then."
+        empty="This job has no events. If events are on, one is recorded when each attempt ends."
       />
       {history.value?.next != null && <p class="notice plain">Still looking for more events.</p>}
       {page?.foot}

@@ -120,9 +120,9 @@ function Change({ log, partitions, refusal }: OfTopic): VNode {
       <Covers log={log} partitions={partitions} />
       <SettingFields {...settings} />
       <p class="note">
-        A lower retention deletes the older records permanently. So does compaction, with all but
-        the newest record of each key. Records beyond the local retention stay only in the bucket,
-        if there is one.
+        A lower retention deletes the older records permanently. Compaction permanently deletes all
+        but the newest record of each key. Records beyond the local retention stay only in the
+        bucket, if there is one.
       </p>
     </>
   );

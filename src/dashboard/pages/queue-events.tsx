@@ -88,7 +88,7 @@ export function Trends({
       {events?.gap === "limit" && (
         <p class="notice warn">
           <strong>This doesn't cover the whole {name}.</strong> The page reads at most{" "}
-          {count(heldEventsMax)} events of the log {visible(log)}. It has those from{" "}
+          {count(heldEventsMax)} events of the log {visible(log)}. It shows those from{" "}
           {zonedTime(events.fromMs)} to {zonedTime(events.toMs)}.
         </p>
       )}
@@ -148,7 +148,7 @@ function TurnOn({ queue, refusal }: InQueue): VNode {
         />
       </label>
       <p class="note">
-        It needs an index by key. A missing log is created, and keeps its records for{" "}
+        It needs an index by key. If the log is missing, it's created and keeps its records for{" "}
         {duration(newLog.retentionMs)}. That needs the admin permission.
       </p>
     </>

@@ -77,7 +77,7 @@ export function QueuePage({ log, name }: { readonly log: string; readonly name: 
   const toggle = async (): Promise<string> => {
     const body = JSON.stringify({ id: queue?.id, paused: !queue?.paused });
     await requestChange(path, { method: "PUT", body });
-    return queue?.paused ? "The queue runs again." : "The queue is paused. Active jobs finish.";
+    return queue?.paused ? "The queue has resumed." : "The queue is paused. Active jobs finish.";
   };
   const above = [
     ["Queues", linkTo(["queues"])],
@@ -96,7 +96,7 @@ export function QueuePage({ log, name }: { readonly log: string; readonly name: 
       </Heading>
       <Trouble of={isGone ? { problem: polled.problem } : polled} what="this queue" />
       {queue && ofLog && (
-        <PartitionNotice log={ofLog}>This queue gets no records of the others.</PartitionNotice>
+        <PartitionNotice log={ofLog}>This queue doesn't read the other partitions.</PartitionNotice>
       )}
       {queue?.counting && (
         <Floating>

@@ -167,7 +167,9 @@ function Jump(): VNode {
       <button type="submit">Go</button>
       {isWrong && (
         <p class="fault" role="alert">
-          {kind === "Time" ? "Enter a day and a time." : "An offset is a whole number from 0."}
+          {kind === "Time"
+            ? "Enter a day and a time."
+            : "An offset must be a whole number, 0 or more."}
         </p>
       )}
     </form>

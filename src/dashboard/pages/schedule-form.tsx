@@ -73,7 +73,7 @@ export function ChangeSchedule(props: InLog & { readonly schedule: Schedule }): 
     <>
       <RuleFields cron={cron} timeZone={timeZone} everyMs={everyMs} />
       <StoredRecord log={log} name={name} />
-      <p class="note">A program that declares it at its start will change it back.</p>
+      <p class="note">A program that declares it at startup will change it back.</p>
     </>
   );
   const title = `Change the schedule ${visible(name)}`;
@@ -201,7 +201,7 @@ function RecordFields(props: {
           name="value"
           {...typed}
           rows={3}
-          placeholder={text === undefined ? "Bytes, which stay unless you type here" : ""}
+          placeholder={text === undefined ? "Binary value, kept unless you type here" : ""}
           defaultValue={text}
           onInput={noteEdit}
         />

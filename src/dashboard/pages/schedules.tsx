@@ -120,7 +120,7 @@ export function RunNow({ log, refusal, name }: InLog & { readonly name: string }
     const answer = await request(path, { method: "POST", body });
     const { offset } = parseJson(await answer.text()) as { offset: number };
     key.current = undefined;
-    return `Appended a run of ${name} at offset ${count(offset)}. Its plan stays as it is.`;
+    return `Appended a run of ${name} at offset ${count(offset)}. The schedule is unchanged.`;
   };
   return (
     <Action change={change} refusal={refusal} label={`Run now: ${visible(name)}`}>
@@ -137,9 +137,7 @@ function Delete({ log, refusal, name }: InLog & { readonly name: string }): VNod
     return `Deleted the schedule ${shown}.`;
   };
   const body = (
-    <p>
-      Its records stay in the log. A program that declares it at its start will create it again.
-    </p>
+    <p>Its records stay in the log. A program that declares it at startup will create it again.</p>
   );
   return (
     <Action

@@ -99,7 +99,7 @@ function Form(props: {
         <button type="submit" class="primary">
           Search
         </button>
-        <span class="note">Every field is optional. Upper and lower case differ.</span>
+        <span class="note">Every field is optional. The search is case-sensitive.</span>
       </div>
     </form>
   );

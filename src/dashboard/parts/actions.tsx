@@ -51,7 +51,7 @@ address.listen(() => {
 });
 
 const loadingRights = "Your permissions are still loading.";
-const unknownRights = "The node hasn't said yet what you may do.";
+const unknownRights = "The node hasn't reported your permissions yet.";
 const outcomes: Readonly<Record<string, string>> = {
   not_applied: "Nothing was changed.",
   unknown: "The change may have been made.",

@@ -92,7 +92,7 @@ function Values({ title, lines, points = [], format, period }: PlotProps): VNode
       <summary>Show as a table</summary>
       {isOpen && (
         <Table
-          title={`${title}: ${period ?? "the means of ten seconds"}, newest first`}
+          title={`${title}: ${period ?? "ten-second averages"}, newest first`}
           columns={columns}
           rows={stepsOf(points, 10_000)}
           idOf={({ atMs }) => atMs}

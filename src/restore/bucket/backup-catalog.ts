@@ -183,7 +183,7 @@ export interface OpenBase {
 export async function openBase(calls: BucketCalls, base: Base): Promise<OpenBase> {
   const opened = await readBase(calls, base);
   if (!(await isForeignBase(calls, base.writers, opened.checkpoint))) return opened;
-  throw new DamageError(base.end.key, 0, "the base has another history than the journal");
+  throw new DamageError(base.end.key, 0, "the base and the journal have different histories");
 }
 
 async function readBase(calls: BucketCalls, { end, parts }: Base): Promise<OpenBase> {

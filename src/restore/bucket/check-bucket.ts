@@ -40,7 +40,7 @@ import { workAhead } from "./work-ahead.js";
 /** The fault of a cluster that has neither a base nor a journal. */
 export const noBackup = "there is no backup, so the check can't tell whether segments are missing";
 
-const disowned = "it has another history than the newest base, because a copy of a node has run";
+const disowned = "its history differs from the newest base's, because a copy of a node has run";
 
 export interface BucketFault {
   /** Below the bucket's prefix. */

@@ -99,7 +99,7 @@ async function lacksWriter(
 export type Rival = ClusterObject & BaseId;
 
 export function rivalText({ index }: Rival): string {
-  return `a copy of a node has run, and the other side has reached entry ${index}`;
+  return `a copy of a node has run, and the other history has reached entry ${index}`;
 }
 
 /** The furthest marker that can't be of this past, or of a leader that went on from it. */

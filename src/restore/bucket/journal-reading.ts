@@ -57,7 +57,7 @@ export async function entriesIn(calls: BucketCalls, object: JournalObject): Prom
   const entries = decodeEntries(frames) ?? [];
   const isInOrder = entries.every(({ index }, at) => index === first + at);
   if (isInOrder && entries.length === last - first + 1) return entries;
-  throw new DamageError(key, 0, "the object doesn't have the entries that its name says");
+  throw new DamageError(key, 0, "the object's entries don't match its name");
 }
 
 /** When the leader made an entry; 0 for no-ops and configurations. */

@@ -83,7 +83,7 @@ export async function downloadMissing(
         log === ref.log && ref.baseOffset <= baseOffset && baseOffset < ref.endOffset,
     );
     if (cause !== undefined) return { ...cause, ref };
-    throw new DamageError(segmentPath(ref), 0, "the rewritten segment can't be made");
+    throw new DamageError(segmentPath(ref), 0, "the rewritten segment can't be rebuilt");
   };
   const [left, all]: [LostSegment[], number] = [[], bytesIn(missing)];
   let bytes = 0;

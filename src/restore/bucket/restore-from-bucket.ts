@@ -35,7 +35,7 @@ import { restoreLogs } from "./restore-logs.js";
 import { copySegments, ownersOf } from "./segment-objects.js";
 
 const damageRemedy = "to restore all other records, add --accept-damage";
-const wholeSegments = "which leaves out each whole segment, even its records that are readable";
+const wholeSegments = "which leaves out each whole segment, including its readable records";
 const evictedRemedy = `first try restore --local, which may get them back; ${damageRemedy}`;
 
 export interface BucketRestoreParts extends FoundingParts, BucketCallsParts, RestoreGoal {
@@ -148,7 +148,7 @@ async function checkRival(
   throw new UnreachableTime(
     `The cluster has two histories: ${rivalText(rival)} (${rival.key}). So the backup may have ` +
       "the copy's records. With --until, choose a time before the copy started. To restore this " +
-      `side anyway, add --before-entry ${past.index + 1}.`,
+      `history anyway, add --before-entry ${past.index + 1}.`,
   );
 }
 

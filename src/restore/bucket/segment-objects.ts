@@ -61,7 +61,7 @@ async function plainOf(calls: BucketCalls, object: ClusterObject, ref: SegmentRe
   const bytes = (await isCompressed(file)) ? new CompressedFile(file) : file;
   const plain = await bytes.read(0, ref.bytes);
   if (plain.length === ref.bytes && crc32(plain) === ref.checksum) return plain;
-  throw new DamageError(object.key, 0, "the object doesn't have the segment that was saved");
+  throw new DamageError(object.key, 0, "the object doesn't match the segment that was saved");
 }
 
 function fileOf(path: string, contents: Buffer): StoredBytes {

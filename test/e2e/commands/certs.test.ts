@@ -253,7 +253,7 @@ describe("a renewal", () => {
     const text = await make("client", "orders");
     const day = new Date(before.to).toISOString().slice(0, 10);
     expect(text).toContain(
-      `Copy the renewed authority to all nodes, gateways and clients before ${day}`,
+      `Copy the renewed CA certificate to all nodes, gateways and clients before ${day}`,
     );
     const renewed = lifetime(certificate("ca.pem"));
     expect(renewed.to - before.to).toBe(3300 * dayMs);
@@ -302,7 +302,7 @@ describe("what can't be done", () => {
       "without the authority's key",
       () => rmSync(place("ca-key.pem")),
       ["node", "b"],
-      "ca-key.pem, which signs new certificates. Run the command where the authority was made",
+      "ca-key.pem, which signs new certificates. Run the command where the CA was created",
     ],
     [
       "with the key of another authority",

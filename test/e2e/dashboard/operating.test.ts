@@ -326,7 +326,7 @@ describe("topics and groups", () => {
     await openAs("admin", "queues?search=views");
     await stage.shows("tbody", /Queue misses partitions/);
     await stage.press(stage.link("counters"));
-    await stage.shows(".partition", /^Partition 0 of 3 .*gets no records of the others/);
+    await stage.shows(".partition", /^Partition 0 of 3 .*doesn't read the other partitions/);
     await stage.visit("topics/views?tab=settings");
     await stage.shows("main", /retention\.ms\s+604800000/);
     await stage.press(stage.button("Change the settings"));

@@ -217,7 +217,7 @@ export class Stage {
     await this.agree("Drop all planned jobs");
     await expectQueue(/^Dropped 3 jobs\./, { delayed: 0, waiting: 4 });
     await this.press(this.button("Resume"));
-    await expectQueue(/runs again/, { paused: false });
+    await expectQueue(/has resumed/, { paused: false });
 
     await this.visit(`logs/${log}?tab=cursors`);
     await this.press(this.button("Reset billing"));

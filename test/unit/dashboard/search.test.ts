@@ -47,7 +47,7 @@ test("goes on at the start of the log if retention overtakes it", async () => {
 test("never takes an unfiltered page for matches", async () => {
   const page = JSON.stringify({ messages: [{ offset: 0, message: "b", timestamp }], next: 1 });
   const search = new RecordSearch([log], criteria, async () => page);
-  await expect(search.run(signal, () => undefined)).rejects.toThrow("how far");
+  await expect(search.run(signal, () => undefined)).rejects.toThrow("progress");
   expect(search.matches).toEqual([]);
 });
 

@@ -145,7 +145,7 @@ describe("a recovery", () => {
 
   test("refuses a node that has no data of a cluster", async () => {
     await expect(recover(partsOf(await directoryWith({ clusterId: "" })))).rejects.toThrow(
-      "no data of a cluster",
+      "no cluster data",
     );
   });
 

@@ -109,7 +109,7 @@ export async function issue(place: CertificatePlace, request: CertificateRequest
   const paths = pathsIn(place.directory, request.file);
   const former = readCertificate(paths.cert);
   if (former !== undefined && !isFormer(former, request)) {
-    const remedy = "Choose another directory, or put another host first";
+    const remedy = "Choose another directory, or list another host first";
     throw new Error(`${paths.cert} is a certificate for something else. ${remedy}.`);
   }
   const found = readKey(paths.key);
@@ -161,7 +161,7 @@ async function openAuthority(
   const former = readCertificate(paths.cert);
   const found = readKey(paths.key);
   if (former !== undefined && found === undefined) {
-    const remedy = "Run the command where the authority was made, or choose another directory";
+    const remedy = "Run the command where the CA was created, or choose another directory";
     throw new Error(`There is no ${paths.key}, which signs new certificates. ${remedy}.`);
   }
   const heir = place.isSelfRenewing === true ? heirOf(paths.cert) : undefined;

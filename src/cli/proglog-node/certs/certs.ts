@@ -76,7 +76,7 @@ function writtenLines({ signed, newAuthority }: Issued): string[] {
   const { former } = newAuthority;
   if (former === undefined) return lines;
   const where = "to all nodes, gateways and clients";
-  return [...lines, `Copy the renewed authority ${where} before ${dayOf(former)}.`];
+  return [...lines, `Copy the renewed CA certificate ${where} before ${dayOf(former)}.`];
 }
 
 function filesOf(written: Written, what: string, key: string): string[][] {

@@ -55,7 +55,7 @@ export async function applyFile(plan: Plan, session: Session): Promise<number> {
   });
   await print(changes);
   const count = counted(changes.length, "change");
-  if (changes.length === 0) surroundings.complain("Nothing changed: the cluster fits the file.");
+  if (changes.length === 0) surroundings.complain("Nothing changed: the cluster matches the file.");
   else if (options.dryRun === true) surroundings.complain(`This dry run would make ${count}.`);
   return exitCodes.done;
 }

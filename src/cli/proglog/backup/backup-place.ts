@@ -147,10 +147,10 @@ async function replacedMs(disk: Disk, name: string): Promise<number> {
 
 const faults: Readonly<Record<DiskFault, string>> = {
   full: "the disk is full",
-  "not-found": "its directory or its draft doesn't exist",
-  exists: "something else has its name",
+  "not-found": "its directory or its temporary file doesn't exist",
+  exists: "its name is already taken",
   locked: "another process is using it",
-  denied: "its owner or mode doesn't allow it",
+  denied: "permission was denied",
   io: "the disk failed",
 };
 

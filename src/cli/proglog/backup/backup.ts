@@ -252,7 +252,7 @@ async function warnOfOthers({ source, note }: Copying): Promise<void> {
   const count = `${hasMore ? "at least " : ""}${counted(names.length, "other log")}`;
   const some = `${names.slice(0, namesMax).join(", ")}${names.length > namesMax ? ", …" : ""}`;
   const left = `It leaves out ${count} (${some}) and all cursors and queues`;
-  note(`This backup has only the log default. ${left}. Use --all to save the whole cluster.`);
+  note(`This backup has only the default log. ${left}. Use --all to save the whole cluster.`);
 }
 
 async function warnOfPartitions({ options, source, note }: Copying): Promise<void> {

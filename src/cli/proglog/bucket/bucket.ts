@@ -147,7 +147,7 @@ async function check(run: Run): Promise<Result> {
   for (const one of checks) if (await isUnusedCopy(run, one, checks)) copies.add(one.clusterId);
   const lines = checks.flatMap(({ clusterId, objectCount, bytes, faults, gapCount, ...end }) => {
     const read = `${counted(objectCount, "object")}, ${roundBytes(bytes)}`;
-    if (copies.has(clusterId)) return `${clusterId}: ${read}, copies without a backup of their own`;
+    if (copies.has(clusterId)) return `${clusterId}: ${read}, copied segments with no backup`;
     const verdict = faults.length === 0 ? "intact" : counted(faults.length, "fault");
     const gaps = gapCount === 0 ? "" : `; ${counted(gapCount, "gap")}, which bucket list shows`;
     return [
@@ -166,7 +166,7 @@ function endLines(
   { lastIndex, lastMs }: Pick<BucketCheck, "lastIndex" | "lastMs">,
   toEntry: number | undefined,
 ): string[] {
-  const end = `  A restore reaches entry ${lastIndex}, of ${timeText(lastMs)}.`;
+  const end = `  A restore reaches entry ${lastIndex}, written at ${timeText(lastMs)}.`;
   const limit =
     "  The bucket can't show whether later uploads were lost. To check, add --to-entry.";
   return toEntry === undefined ? [end, limit] : [end];
@@ -199,7 +199,7 @@ async function checkUnneeded(calls: BucketCalls, clusterId: string): Promise<voi
     if (id === clusterId || !(await describeCluster(calls, id)).needs.includes(clusterId)) continue;
     throw new Error(
       `The cluster ${id} still needs offloaded records of this one, so nothing was deleted. Wait ` +
-        "until its finding bucket-copying ends. If this error then remains, run proglog bucket " +
+        "until its bucket-copying finding clears. If this error persists, run proglog bucket " +
         "base. To delete those records anyway, add --force.",
     );
   }
@@ -211,7 +211,7 @@ async function confirm(session: BucketSession, cluster: ClusterDescription): Pro
   if (!surroundings.terminals.stdin) {
     throw new UsageError("This needs a confirmation. Run it in a terminal, or add --yes.");
   }
-  const question = "All of this will be deleted. To go on, type the cluster's id: ";
+  const question = "All of this will be deleted. To continue, type the cluster's id: ";
   surroundings.writeError([...linesOf(cluster), question].join("\n"));
   const lines = createInterface({ input: surroundings.stdin, signal });
   const answer = await lines[Symbol.asyncIterator]().next();

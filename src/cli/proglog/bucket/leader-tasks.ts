@@ -46,7 +46,7 @@ export async function runLeaderTask(
     const { index, keepMs } = await waitingFor(session, wait, work);
     const kept = keepMs === 0 ? "no backup" : `a backup of ${formatDuration(keepMs)}`;
     const line =
-      action === "base" ? `took a base with entry ${index}` : `the cluster keeps ${kept}`;
+      action === "base" ? `took a base backup at entry ${index}` : `the cluster keeps ${kept}`;
     await output.line(isOn(split, "json") ? JSON.stringify({ index, keepMs }) : line);
     return exitCodes.done;
   } finally {

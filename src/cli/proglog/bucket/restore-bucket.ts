@@ -129,7 +129,7 @@ function* notesOf(
     yield `The records ${from} to ${to - 1} of the log ${log} are lost, and are holes now.`;
   }
   if (restored.fork !== undefined) {
-    yield `In the backup, ${forkText(restored.fork)}. This is the history that went further.`;
+    yield `In the backup, ${forkText(restored.fork)}. The longer history was restored.`;
   }
   if (restored.rival !== undefined) {
     yield (
@@ -139,7 +139,7 @@ function* notesOf(
   }
   for (const { file, what } of passedOver) yield `An older base was used. ${file}: ${what}.`;
   if (lost[0] !== undefined) {
-    const reads = "Reads of their records get data-damaged, until proglog logs accept-damage.";
+    const reads = "Reading them fails with data-damaged until you run proglog logs accept-damage.";
     const segments = counted(lost.length, "evicted segment");
     yield `${segments} couldn't be restored, such as ${lost[0]}. ${reads}`;
     yield "The journal may still have those records. To get them, try restore --local.";
@@ -158,7 +158,7 @@ function* notesOf(
   }
   if (hasGap) {
     const lost = unknownCount > 0 ? ` At least ${unknownCount} of them can't be repeated.` : "";
-    const gap = "The backup has a gap after this time, and may not know the keys erased in it.";
+    const gap = "The backup has a gap after this time, so erasures in the gap may be missing.";
     yield `${gap}${lost} Erase those keys again.`;
   }
   yield* retentionNote(settingsIn(checkpoint), options);

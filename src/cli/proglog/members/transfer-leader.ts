@@ -74,6 +74,6 @@ async function newLeader(
     if (leader !== null && leader.id !== formerId) return leader;
     await sleep(clock, pollMs, stopping);
   }
-  const detail = "The leader has handed over, but no node has named the new leader in time.";
+  const detail = "The leader has handed over, but no node reported the new leader in time.";
   throw unconfirmed ?? new ProglogError("outcome-unknown", detail);
 }

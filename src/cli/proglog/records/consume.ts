@@ -343,7 +343,7 @@ class Consumption {
     const escaped = search.contains?.replace(/[^ -~]/g, (unit) => {
       return `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`;
     });
-    complain(`JSON may have this text with escapes. Search for that too: ${escaped ?? ""}`);
+    complain(`JSON may store this string escaped. Search for that too: ${escaped ?? ""}`);
   }
 
   #tellHowToContinue(): void {
@@ -450,7 +450,7 @@ async function lookAtCursor(
 export function unconfirmed(error: unknown, consistency: Consistency): unknown {
   if (!(error instanceof ProglogError) || error.code !== "unavailable") return error;
   if (consistency === "local") {
-    const detail = "No node said in time where its log ends. Try a longer --timeout";
+    const detail = "No node reported the end of its log in time. Try a longer --timeout";
     return new ProglogError("unavailable", detail, { outcome: null, cause: error });
   }
   const detail = "A node answered, but none could confirm in time where the log ends";

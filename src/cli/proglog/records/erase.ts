@@ -111,7 +111,7 @@ async function erase({ key, waits, isJson }: ErasePlan, session: Session): Promi
     if (waits) erasure = await untilDone(erasure, { calls, log }, session);
     else surroundings.complain(later);
   } catch (error) {
-    if (signal.aborted) surroundings.complain(`The erasure ${erasure.offset} goes on. ${later}`);
+    if (signal.aborted) surroundings.complain(`The erasure ${erasure.offset} continues. ${later}`);
     throw error;
   }
   const { offset, state } = erasure;
@@ -122,14 +122,14 @@ async function erase({ key, waits, isJson }: ErasePlan, session: Session): Promi
 /** Says which partitions an erasure covers, and why it takes long. */
 function notesOn(log: LogDescription): string[] {
   const { name, partitions, tombstoneMs = removalDefaults.tombstoneMs } = log;
-  const stays = `The tombstone has the key, and stays for ${formatDuration(tombstoneMs)}`;
+  const stays = `The tombstone contains the key, and stays for ${formatDuration(tombstoneMs)}`;
   const notes =
     tombstoneMs === 0 ? [] : [`${stays} (--tombstone-ms). The erasure isn't done before then.`];
   if (partitions === undefined) return notes;
   const covers =
     partitionOf(name) === 0
       ? `This covers all ${partitions} partitions of the topic ${name}.`
-      : `This covers only partition ${partitionOf(name)}. The topic's name covers all.`;
+      : `This covers only partition ${partitionOf(name)}. Name the topic to cover all.`;
   return [covers, ...notes];
 }
 
@@ -178,7 +178,7 @@ async function lookAgain(
   // After a restore, another erasure may have the offset.
   if (found?.offset === erasure.offset && found.startedAt === erasure.startedAt) return found;
   const detail =
-    `The erasure ${erasure.offset} isn't listed any more. Either very many others are done too, ` +
+    `The erasure ${erasure.offset} isn't listed any more. Either newer erasures displaced it, ` +
     "or the cluster was restored. To be sure, erase the key again.";
   throw new ProglogError("not-found", detail, { outcome: null });
 }

@@ -54,7 +54,10 @@ export const keysCommand: ProglogCommand = {
 async function printKeys({ limit, isJson, ...range }: KeysPlan, session: Session): Promise<number> {
   const { client, logName, timeoutMs, stopping: signal, output } = session;
   const log = client.log(logName);
-  await tellOfPartitions(session, `This lists only the first. The next is --log ${logName}~1.`);
+  await tellOfPartitions(
+    session,
+    `This lists only the first. For the next, use --log ${logName}~1.`,
+  );
   let { after } = range;
   for (let left = limit; left > 0 && after !== null && !output.gone.aborted;) {
     const options = { ...range, after, limit: Math.min(left, pageLimit.maximum) };

@@ -72,7 +72,8 @@ export function contentOfLine(line: string): NewContent | undefined {
     ...timeIn(fields),
   };
   if (isStub(given)) return undefined;
-  if (isSet(fields, "isRemoved")) throw invalid('Only a stub has "isRemoved". Remove the field.');
+  if (isSet(fields, "isRemoved"))
+    throw invalid('"isRemoved" is only for the stub of a removed record. Remove the field.');
   const content = wholeContentOf(given);
   checkEncodable(content);
   return content;
@@ -84,7 +85,7 @@ function objectOf(line: string): Fields {
     parsed = parseJson(line);
   } catch {
     const remedy = /\r./.test(line)
-      ? "Save the file with LF or CRLF line ends, not CR."
+      ? "Save the file with LF or CRLF line endings, not CR."
       : "Each line must have one whole record, as consume --json and jq -c write it.";
     throw invalid(`The line isn't JSON. ${remedy}`);
   }
@@ -129,7 +130,7 @@ function headersIn(fields: Fields): Pick<LogRecord, "headers" | "headerList"> {
     ([name, value]) => [textOf(name, "headers"), textOf(value, "headers")] as const,
   );
   if (headerList === null) return pairs.length === 0 ? {} : { headers: Object.fromEntries(pairs) };
-  if (!Array.isArray(headerList)) throw invalid('"headerList" must be a list.');
+  if (!Array.isArray(headerList)) throw invalid('"headerList" must be an array.');
   const list = headerList.map(headerOf);
   const texts = list.flatMap(({ name, value }) =>
     typeof value === "string" ? [[name, value] as const] : [],
@@ -163,7 +164,7 @@ function bytesOf(given: unknown, encoding: unknown, name: string): Buffer {
   // `Buffer.from` skips what it can't read.
   const bytes = Buffer.from(text, "base64");
   if (bytes.toString("base64") === text) return bytes;
-  throw invalid(`A text in "${name}" isn't base64 with padding.`);
+  throw invalid(`A string in "${name}" isn't base64 with padding.`);
 }
 
 function textOf(given: unknown, name: string): string {

@@ -114,10 +114,13 @@ function listLines(groups: readonly GroupSummary[]): string[] {
 
 function groupLines(group: GroupDescription): string[] {
   const { name, state, protocol, memberCount, lag, deleted, members, partitions } = group;
-  const hidden = members.length < memberCount ? ", which also read topics that you may not" : "";
+  const hidden =
+    members.length < memberCount ? ", hidden because you can't read all of their topics" : "";
   const unknownCount = partitions.filter(({ offset }) => offset === null).length;
   const left =
-    unknownCount > 0 ? `, besides ${counted(unknownCount, "partition")} without an offset` : "";
+    unknownCount > 0
+      ? `, not counting ${counted(unknownCount, "partition")} without an offset`
+      : "";
   const summary = tableLines([
     ["group", name],
     ["state", protocol === "" ? state : `${state}, assigned by ${protocol}`],

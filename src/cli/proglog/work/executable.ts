@@ -19,7 +19,9 @@ export function refuseMissing(file: string, env: NodeJS.ProcessEnv): void {
   const [interpreter] = missing;
   const [name, fault] = [JSON.stringify(file), "isn't found, or isn't executable"];
   if (interpreter === undefined)
-    throw new UsageError(`The program ${name} ${fault}. For a line of shell, use -- sh -c 'LINE'.`);
+    throw new UsageError(
+      `The program ${name} ${fault}. To run a shell command, use -- sh -c 'LINE'.`,
+    );
   const what = `The interpreter ${JSON.stringify(interpreter)} in the first line of ${name}`;
   const remedy = interpreter.endsWith("\r") ? " Change its line endings from CRLF to LF." : "";
   throw new UsageError(`${what} ${fault}.${remedy}`);

@@ -52,7 +52,7 @@ function planOf(name: string, split: SplitArguments) {
 async function work(plan: ReturnType<typeof planOf>, session: Session): Promise<number> {
   const { name, words, concurrency = 1, timeoutMs, graceMs, results } = plan;
   const { client, logName, stopping, surroundings } = session;
-  if (results === logName) throw new UsageError("--results needs another log than the jobs have.");
+  if (results === logName) throw new UsageError("--results can't be the log that holds the jobs.");
   const broken = new AbortController();
   const onBroken = (error: Error): void => broken.abort(error);
   const outlets = outletsOf(surroundings, onBroken);

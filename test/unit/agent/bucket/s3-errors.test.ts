@@ -20,7 +20,7 @@ test.each([
   [416, "", "not-found", "ends before"],
   [404, "NoSuchBucket", "refused", "doesn't exist"],
   [404, "", "refused", "--bucket-endpoint"],
-  [403, "AccessDenied", "refused", "rights"],
+  [403, "AccessDenied", "refused", "permissions"],
   [403, "InvalidAccessKeyId", "refused", "credentials are wrong"],
   [403, "SignatureDoesNotMatch", "refused", "credentials are wrong"],
   [400, "InvalidToken", "refused", "credentials are wrong"],
@@ -28,18 +28,18 @@ test.each([
   [403, "RequestTimeTooSkewed", "refused", "clock"],
   [403, "InvalidObjectState", "refused", "archived"],
   [400, "KMS.DisabledException", "refused", "key in KMS"],
-  [400, "KMS.ThrottlingException", "unavailable", "fewer requests"],
+  [400, "KMS.ThrottlingException", "unavailable", "throttling"],
   [501, "NotImplemented", "refused", "--bucket-endpoint"],
   [403, "QuotaExceeded", "full", "quota"],
   [507, "XMinioStorageFull", "full", "full"],
-  [503, "SlowDown", "unavailable", "fewer requests"],
-  [429, "", "unavailable", "fewer requests"],
-  [500, "InternalError", "unavailable", "fault"],
-  [502, "", "unavailable", "fault"],
-  [400, "RequestTimeout", "unavailable", "fault"],
-  [400, "BadDigest", "unavailable", "fault"],
-  [409, "OperationAborted", "unavailable", "fault"],
-  [307, "TemporaryRedirect", "unavailable", "fault"],
+  [503, "SlowDown", "unavailable", "throttling"],
+  [429, "", "unavailable", "throttling"],
+  [500, "InternalError", "unavailable", "network failed"],
+  [502, "", "unavailable", "network failed"],
+  [400, "RequestTimeout", "unavailable", "network failed"],
+  [400, "BadDigest", "unavailable", "network failed"],
+  [409, "OperationAborted", "unavailable", "network failed"],
+  [307, "TemporaryRedirect", "unavailable", "network failed"],
 ])("%i %s is %s, after one try", async (status, code, fault, advice) => {
   const { AWS_ACCESS_KEY_ID: key } = s3Environment;
   const body = code === "" ? `<html>${key}<br>` : errorXml(code, `<Message>${key}</Message>`);
@@ -109,7 +109,7 @@ test("a key with a line break is refused without being shown", async () => {
   const [bucket] = await mockBucket(reply(200));
   vi.stubEnv("AWS_ACCESS_KEY_ID", "hidden\n");
   await expect(bucket.put("a", bytes, signal)).rejects.toThrow(
-    /^The credentials have a line break or another wrong character.$/,
+    /^The credentials contain a line break or another invalid character.$/,
   );
 });
 
@@ -156,7 +156,7 @@ test("errors inside a 200 count", async () => {
   store.answer = reply(200, result("NoSuchKey"));
   await bucket.remove(["a", "b"], signal);
   store.answer = reply(200, errorXml("SlowDown"));
-  await expect(bucket.copy("a", "b", signal)).rejects.toThrow("fewer requests");
+  await expect(bucket.copy("a", "b", signal)).rejects.toThrow("throttling");
 });
 
 test("an unclear refusal of a copy is not-found only if the source is missing", async () => {

@@ -128,9 +128,9 @@ describe("a value", () => {
   test.each([
     ["voters", "4", `--voters can't be "4". Use an odd number from 1 to 9.`],
     ["maxRecordBytes", "1MB", "Use a size from 1KiB to 16MiB."],
-    ["retentionMs", "5", "Use 0 or a time from 1s to 3650d, or its whole milliseconds."],
+    ["retentionMs", "5", "Use 0 or a time from 1s to 3650d, or an integer in milliseconds."],
     ["followerWrites", "drop", "Use redirect or forward."],
-    ["tag", "zone", `--tag can't be "zone". Use name=value, or up to 16 of them with commas`],
+    ["tag", "zone", `--tag can't be "zone". Use name=value, or up to 16 of them, separated by`],
     ["logLevel", "loud", "Use trace, debug, info, warn, error, fatal or silent."],
   ] as const)(
     "of %s that is refused gets an error that says what to use",

@@ -42,7 +42,7 @@ test.each([
   ['{ "a": "b" // s3cret\n}', "comment"],
   ["a: { b: 5 /* s3cret */ }", "comment"],
   ['{ 1: s3cret, "1": b }', "duplicate key"],
-  ["007: s3cret", "read as another"],
+  ["007: s3cret", "convert to another"],
   ["<<: { a: s3cret }", "merge key"],
   ["a: s3cret\ufffd", "isn't UTF-8"],
   ["claims: { a: 1,50 }", "comma"],

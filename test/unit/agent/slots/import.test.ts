@@ -182,7 +182,7 @@ describe("a node stays where it is", () => {
 
   test.each([
     ["another cluster", { nodeId: "n2", clusterId: "c2" }, /different clusters: .*an import/],
-    ["the same node", {}, /copies of node n1 in .*until its --data-dir is emptied/],
+    ["the same node", {}, /copies of node n1 in .*until you empty its --data-dir/],
   ])("if the volume has %s, and then no replica starts", async (_, other, message) => {
     const machine = await withSlot(other);
     await expect(machine.start()).rejects.toThrow(message);

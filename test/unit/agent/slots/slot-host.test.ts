@@ -238,6 +238,6 @@ test("no cluster forms beside a node that was restored to the top of a slot", as
   await world.done(world.shared.disk.makeDirectory("slot-restored/raft"));
   const [replica] = world.add();
   await world.until("it fails", () => replica?.failure !== undefined);
-  expect(replica?.failure?.message).toContain("Move a node's files to slot-restored/data");
+  expect(replica?.failure?.message).toContain("Move node files to slot-restored/data");
   expect(world.slotNames).toEqual(["slot-restored"]);
 });

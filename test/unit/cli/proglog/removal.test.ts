@@ -102,7 +102,7 @@ test("a key is erased as it was typed, and the output doesn't repeat it", async 
     code: exitCodes.done,
     printed: "erasure 8 in typed: pending\n",
     complaints: [
-      "The tombstone has the key, and stays for 1d (--tombstone-ms). The erasure isn't done before then.",
+      "The tombstone contains the key, and stays for 1d (--tombstone-ms). The erasure isn't done before then.",
       "To see its state, run proglog erasures --log typed",
     ],
   });

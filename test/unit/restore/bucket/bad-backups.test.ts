@@ -247,7 +247,7 @@ describe("after a copy of a node has run", () => {
     await source.fill(20);
     plant(copy, source, copy.keys("bases/"));
 
-    expect(await faultsOf(source)).toContain("another history");
+    expect(await faultsOf(source)).toContain("different histories");
     expect(await (await source.revive()).texts()).toEqual(source.texts);
   });
 
@@ -265,7 +265,7 @@ describe("after a copy of a node has run", () => {
     plant(short, long, uploaded);
     plant(short, long, [...short.keys("bases/"), ...short.keys("segments/")]);
 
-    await expect(long.restore()).rejects.toThrow(/another history.*two histories/);
+    await expect(long.restore()).rejects.toThrow(/different histories.*two histories/);
   });
 
   /** Each has a leader of its own in the same term. */
@@ -292,7 +292,7 @@ describe("after a copy of a node has run", () => {
     await long.cluster.node("n1").stop();
     plant(short, long, [...uploaded, ...short.keys("bases/"), ...short.keys("segments/")]);
 
-    await expect(long.restore()).rejects.toThrow(/another history.*two histories/);
+    await expect(long.restore()).rejects.toThrow(/different histories.*two histories/);
   });
 
   test("two journals aren't joined where one ends and the other begins", async () => {

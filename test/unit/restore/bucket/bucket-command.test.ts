@@ -181,7 +181,7 @@ test("check says how far the backup reaches, and fails short of --to-entry", asy
   source.store.lose(source.keys("journal/").at(-1) ?? "");
   const { index, atMs } = await source.restore({ isLocal: true });
   const plain = await run(source, { action: "check" });
-  expect(plain.printed).toContain(`reaches entry ${index}, of ${timeText(atMs)}`);
+  expect(plain.printed).toContain(`reaches entry ${index}, written at ${timeText(atMs)}`);
   const { code, printed } = await run(source, { action: "check", toEntry });
   expect([code, printed]).toEqual([1, expect.stringContaining(`entry ${index}, not ${toEntry}`)]);
 });

@@ -30,7 +30,7 @@ test.each([
       [ref],
     );
     if (isCause) expect(await left).toEqual([{ ...cause, ref }]);
-    else await expect(left).rejects.toThrow("can't be made");
+    else await expect(left).rejects.toThrow("can't be rebuilt");
   },
 );
 

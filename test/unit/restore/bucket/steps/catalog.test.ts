@@ -126,7 +126,7 @@ test("a file that was set aside is used only if it's intact", async () => {
   expect(await downloadMissing(parts, [ref])).toEqual([]);
   expect(crc32(await readWholeFile(disk, segmentPath(ref)))).toBe(ref.checksum);
   const { stored: _, ...rewritten } = { ...ref, generation: 1 };
-  await expect(downloadMissing(parts, [rewritten])).rejects.toThrow("can't be made");
+  await expect(downloadMissing(parts, [rewritten])).rejects.toThrow("can't be rebuilt");
 });
 
 test("a restore and a check fail if the only base is damaged", async () => {

@@ -119,7 +119,7 @@ describe("a restore", () => {
     const { base, restore, plant } = startBackup();
     const [ref] = (await base(9, { oldest: "stored" })).segments;
     plant(ref?.stored?.name ?? "", [Buffer.alloc(ref?.bytes ?? 0)]);
-    await expect(restore()).rejects.toThrow("doesn't have the segment");
+    await expect(restore()).rejects.toThrow("doesn't match the segment");
   });
 
   test("sees a copy of the wrong size without reading it", async () => {

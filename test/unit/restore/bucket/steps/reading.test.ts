@@ -61,7 +61,7 @@ test.each([[3], [3, 5], [4, 3], [3, 4, 5]])(
     plant("a", encodeEntries(indexes.map((index) => recordAt(index))));
     await expect(
       entriesIn(calls, { ...objectOf(clusterId, "a", 1), first: 3, last: 4, term: 1 }),
-    ).rejects.toThrow("its name says");
+    ).rejects.toThrow("don't match its name");
   },
 );
 
