@@ -602,6 +602,7 @@ export class LogBase<
         log instanceof LogBase && log.#calls === this.#calls ? log.#log : undefined,
       encode: (data) => this.#encode(data),
       read: async (offset, options) => untyped.read(offset, options),
+      readKey: async (key, options) => (await untyped.stream(key).read(options)).records,
       consume: (options) => untyped.#loop(options),
     };
   }

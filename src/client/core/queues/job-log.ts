@@ -2,6 +2,7 @@
  * What a queue needs of its own log, and of the log for its results.
  * log-base.ts provides it, for typed and untyped logs of both clients.
  */
+import type { CallOptions } from "../calls.js";
 import type { KeyAppends } from "../keys/key-stream.js";
 import type { Markable } from "../keys/markers.js";
 import type { LogLookup } from "../log-lookup.js";
@@ -28,5 +29,7 @@ export interface JobLog {
   /** Checks a value as `schedule` does. @throws ProglogError */
   encode(data: unknown): RecordValue;
   read(offset: number, options: ReadOptions): Promise<PlainRecord & Markable>;
+  /** Reads all records of a key, in one call if they are few and small. */
+  readKey(key: string, options: CallOptions): Promise<readonly (PlainRecord & Markable)[]>;
   consume(options: ConsumeOptions): AsyncIterable<PlainRecord & Markable>;
 }

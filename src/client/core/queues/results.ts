@@ -196,10 +196,15 @@ export class Results {
   /** Keys are used again, so only the header tells which record belongs to the job. */
   async #readKey(job: PlainRecord, options: CallOptions): Promise<Found> {
     const { name, key } = this.#namesOf(job);
-    const from = new Date(job.timestampMs ?? 0);
+    const fromMs = job.timestampMs ?? 0;
+    // A search by time takes more round trips, so it's only for a key that other jobs may share.
+    const records =
+      job.key === undefined
+        ? await this.#log.readKey(key, options)
+        : this.#log.consume({ ...options, key, from: new Date(fromMs) });
     let found: Found;
-    for await (const record of this.#log.consume({ ...options, key, from })) {
-      if (record.headers[resultHeader] !== name) continue;
+    for await (const record of records) {
+      if (record.headers[resultHeader] !== name || (record.timestampMs ?? 0) < fromMs) continue;
       if (!this.#mayBeEvent(record, job)) return record;
       found = "unsure";
     }
