@@ -77,6 +77,8 @@ export interface NodeServices extends LogSources {
       readonly series: SeriesAppends;
       /** With `id`, it throws `unknown-log` if another log has the name now. */
       find(name: string, id?: number): Promise<{ readonly id: number }>;
+      /** Waits until this node has everything that was acknowledged before the call. */
+      confirm(): Promise<void>;
     };
   readonly topics: Pick<Topics, "change" | "create" | "grow" | "trim" | "logOf" | "list" | "find">;
   readonly groups: Groups;
@@ -126,9 +128,13 @@ const handlers: Handlers<NodeServices> = {
   ...sharedHandlers,
   takeTicket: async ({ tickets }, { log }) =>
     Promise.resolve({ ticket: tickets.take(log), level: ownLevel }),
-  async findLog(services, request, context) {
-    await services.catchUp.beforeLookup();
-    return sharedHandlers.findLog(services, request, context);
+  async findLog({ catchUp, logs }, { log, confirm }) {
+    await catchUp.beforeLookup();
+    // If the log is missing, `find` has confirmed that.
+    const known = await logs.find(log);
+    if (confirm !== true) return known;
+    await logs.confirm();
+    return { ...(await logs.find(log)), isConfirmed: true };
   },
   async listLogs(services, request, context) {
     await services.catchUp.beforeList();

@@ -115,8 +115,17 @@ export const bindings: { readonly [N in Name]: Binding<In<N>, Out<N>> } = {
   ),
   findLog: bind(
     log.getLog,
-    [(asked) => ({ name: asked.log }), ({ name }) => ({ log: name })],
-    [(found) => ({ log: logToWire(found) }), (wire) => logFromWire(wire.log)],
+    [
+      (asked) => ({ name: asked.log, confirm: asked.confirm }),
+      ({ name, confirm }) => ({ log: name, ...(confirm === true && { confirm }) }),
+    ],
+    [
+      (found) => ({ log: logToWire(found), isConfirmed: found.isConfirmed }),
+      ({ log: found, isConfirmed }) => ({
+        ...logFromWire(found),
+        ...(isConfirmed === true && { isConfirmed }),
+      }),
+    ],
   ),
   listLogs: bind(
     log.listLogs,

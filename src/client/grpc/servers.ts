@@ -425,6 +425,15 @@ export class Servers {
         pending -= 1;
         if (hasLeader || pending === 0) resolve();
       };
+      // The first answer would cause a vote anyway. Its ballots name the leader too, and no
+      // follower relays them.
+      if (this.choice.id === null) {
+        void this.choice.settle().then(() => {
+          if (this.#leader === undefined || this.#leader === suspect) return;
+          answers += 1;
+          resolve();
+        });
+      }
       for (const address of asked) {
         this.#listAt(address, timeoutMs).then(
           (list) => {

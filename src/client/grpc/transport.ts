@@ -142,11 +142,17 @@ export class GrpcTransport implements Transport {
   ): Promise<number> {
     return this.#reads.ask(limits, async ({ address }, one) => {
       const node = this.#nodeAt(address);
-      const { id, partitions = 1, ...settings } = await node.call("findLog", { log }, one);
+      const request = consistency === "local" ? { log } : ({ log, confirm: true } as const);
+      const {
+        id,
+        partitions = 1,
+        isConfirmed,
+        ...settings
+      } = await node.call("findLog", request, one);
       hear?.(partitions, settings);
-      if (consistency === "local") return id;
+      if (consistency === "local" || isConfirmed === true) return id;
       try {
-        // The node may not know yet that the log was deleted. The node is up to date once the
+        // A node before 0.9.0 may not know yet that the log was deleted. It's up to date once the
         // leader has confirmed where the log ends.
         await endOf(node, { log: id, logName: log, consistency }, one);
         return id;

@@ -87,7 +87,11 @@ interface Shapes {
     { readonly log?: string | undefined },
     { readonly ticket: string; readonly level?: number | undefined },
   ];
-  findLog: [{ readonly log: string }, LogDescription];
+  /** `confirm` asks for a linearizable answer. Older nodes ignore it, and omit `isConfirmed`. */
+  findLog: [
+    { readonly log: string; readonly confirm?: true },
+    LogDescription & { readonly isConfirmed?: true },
+  ];
   listLogs: [Partial<LogsRequest>, LogsPage];
   /** With `ifNew`, a log that exists keeps its settings. */
   putLog: [
@@ -185,6 +189,8 @@ export interface Operation<N extends Name = Name> {
   readonly isSlow?: true;
   /** True if programs make the call for each record or job. Such calls may share a stream. */
   readonly isFrequent?: true;
+  /** True if a gateway makes the call for each request of a common read. It shares a stream too. */
+  readonly isGatewayRead?: true;
   /** True if the call may take minutes, because it makes up to thousands of entries. */
   readonly isBulk?: true;
   /** True if the answer has up to 4 MiB of records. Clients spread such calls over all nodes. */
@@ -226,7 +232,7 @@ const forKafka = { ...write, right: "node", isSlow: true } as const;
 /** The rules of each operation. */
 export const operations: { readonly [N in Name]: Operation<N> } = {
   takeTicket: { ...read, at: "leader" },
-  findLog: read,
+  findLog: { ...read, isGatewayRead: true },
   listLogs: { ...read, needs: 2 },
   putLog: { ...admin, repeat: "safe", isSlow: true, subject: theLog, needs: levelOfLog },
   deleteLog: { ...admin, subject: theLog, needs: 2 },
@@ -291,8 +297,8 @@ export const operations: { readonly [N in Name]: Operation<N> } = {
     appendBytes: ({ calls }) => calls.reduce((sum, call) => sum + bytesOfAtomic(call), 0),
   },
   readKey: { ...read, isFrequent: true },
-  listKeys: { ...read, isPage: true, needs: 9 },
-  keyHistory: { ...read, isPage: true, needs: 9 },
+  listKeys: { ...read, isPage: true, isGatewayRead: true, needs: 9 },
+  keyHistory: { ...read, isPage: true, isGatewayRead: true, needs: 9 },
   // Asking for an outcome may decide that the append is never applied.
   outcome: { ...read, right: "write", isSlow: true },
   status: read,

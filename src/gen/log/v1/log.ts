@@ -295,10 +295,16 @@ export interface LogDescription {
 
 export interface GetLogRequest {
   name: string;
+  /** Makes the answer linearizable. Otherwise a follower may describe a log that was just deleted. */
+  confirm?: boolean | undefined;
 }
 
 export interface GetLogResponse {
-  log: LogDescription | undefined;
+  log:
+    | LogDescription
+    | undefined;
+  /** True if the answer is linearizable. Nodes before release 0.9.0 ignore `confirm`. */
+  isConfirmed?: boolean | undefined;
 }
 
 export interface PutLogRequest {
@@ -3299,13 +3305,16 @@ export const LogDescription: MessageFns<LogDescription> = {
 };
 
 function createBaseGetLogRequest(): GetLogRequest {
-  return { name: "" };
+  return { name: "", confirm: undefined };
 }
 
 export const GetLogRequest: MessageFns<GetLogRequest> = {
   encode(message: GetLogRequest, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
     if (message.name !== "") {
       writer.uint32(10).string(message.name);
+    }
+    if (message.confirm !== undefined) {
+      writer.uint32(16).bool(message.confirm);
     }
     return writer;
   },
@@ -3331,6 +3340,14 @@ export const GetLogRequest: MessageFns<GetLogRequest> = {
             message.name = reader.string();
             continue;
           }
+          case 2: {
+            if (tag !== 16) {
+              break;
+            }
+
+            message.confirm = reader.bool();
+            continue;
+          }
         }
         if ((tag & 7) === 4 || tag === 0) {
           break;
@@ -3345,13 +3362,16 @@ export const GetLogRequest: MessageFns<GetLogRequest> = {
 };
 
 function createBaseGetLogResponse(): GetLogResponse {
-  return { log: undefined };
+  return { log: undefined, isConfirmed: undefined };
 }
 
 export const GetLogResponse: MessageFns<GetLogResponse> = {
   encode(message: GetLogResponse, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
     if (message.log !== undefined) {
       LogDescription.encode(message.log, writer.uint32(10).fork()).join();
+    }
+    if (message.isConfirmed !== undefined) {
+      writer.uint32(16).bool(message.isConfirmed);
     }
     return writer;
   },
@@ -3375,6 +3395,14 @@ export const GetLogResponse: MessageFns<GetLogResponse> = {
             }
 
             message.log = LogDescription.decode(reader, reader.uint32());
+            continue;
+          }
+          case 2: {
+            if (tag !== 16) {
+              break;
+            }
+
+            message.isConfirmed = reader.bool();
             continue;
           }
         }

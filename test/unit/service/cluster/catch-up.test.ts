@@ -70,3 +70,23 @@ test("a restarted node without a leader lists nothing, but its records can be fo
   await expect(call("listAllCursors", {}, anybody)).rejects.toMatchObject(refusal);
   expect(await call("findLog", { log: "t" }, anybody)).toMatchObject({ name: "t" });
 });
+
+test("a follower that has missed a deletion never gives a new client the former log", async () => {
+  await TestCluster.run({ nodes: 3, seed: 1 }, async (cluster) => {
+    const [leader, follower] = [cluster.leader()!, cluster.followers()[0]!];
+    const admin = cluster.client({ servers: [leader.rpcAddr], discovery: false });
+    await admin.createLog("t");
+    await cluster.settle();
+    cluster.cut(leader, follower);
+    await admin.deleteLog("t");
+    await admin.createLog("t");
+    cluster.heal();
+    const client = cluster.client({ servers: [follower.rpcAddr], discovery: false });
+    const { call } = follower.life!.core;
+    const stale = await call("findLog", { log: "t" }, anybody);
+    const confirming = call("findLog", { log: "t", confirm: true }, anybody);
+    expect(await client.log("t").produce("x")).toMatchObject({ offset: 0 });
+    expect(stale.isConfirmed).toBeUndefined();
+    expect(await confirming).toMatchObject({ id: stale.id + 1, isConfirmed: true });
+  });
+});
