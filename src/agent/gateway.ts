@@ -139,7 +139,14 @@ function serveCluster(parts: ServingParts, standing?: Standing) {
   const peers = new GrpcPeerCalls({ clock, clusterId, credentials, options: { messageBytesMax } });
   const limits = { messageBytesMax, windowBytes: readerWindowBytes };
   const traceparent = (): string | undefined => (isTraced ? untraced : undefined);
-  const channels = new Channels({ clock, clusterId, credentials, limits, traceparent });
+  const channels = new Channels({
+    clock,
+    clusterId,
+    credentials,
+    limits,
+    traceparent,
+    isGateway: true,
+  });
   const ports = { channels, clock, budget: systemBudget, random: systemRandom };
   const onLeaderLost = ({ rpcAddr }: LeaderHint): void => void peers.leaveIfSilent(rpcAddr);
   const members: GatewayMembers = new GatewayMembers({

@@ -22,6 +22,8 @@ import { CallsStream } from "./shared-calls.js";
 import type { ServedMethod } from "./shared-calls.js";
 
 export interface OperationsParts {
+  /** Further methods that the shared stream carries. */
+  readonly shared?: readonly ServedMethod[];
   readonly gate: CallGate;
   readonly call: Call<Context>;
   readonly clock: Clock;
@@ -52,11 +54,11 @@ export function addOperations(server: Server, parts: OperationsParts): void {
 export function callsHandler(
   parts: OperationsParts,
 ): (call: ServerDuplexStream<Buffer, Buffer>) => void {
-  const { gate, clock } = parts;
-  const frequent = operationNames.filter((name) => operations[name].isFrequent);
-  const methods = new Map(
-    frequent.map((name) => [methodOf(bindings[name].path), served(name, parts)]),
-  );
+  const { gate, clock, shared = [] } = parts;
+  const frequent = operationNames
+    .filter((name) => operations[name].isFrequent ?? operations[name].isGatewayRead)
+    .map((name) => served(name, parts));
+  const methods = new Map([...frequent, ...shared].map((one) => [methodOf(one.path), one]));
   return gate.stream(
     async (call, context) => new CallsStream(call, context, { gate, clock, methods }).run(),
     () => "calls",

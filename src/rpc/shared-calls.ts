@@ -14,6 +14,7 @@ import { ProglogError } from "../common/errors.js";
 import { FewMap } from "../common/few.js";
 import { AnswerKind, ProduceError } from "../gen/log/v1/log.js";
 import type { Visit } from "../security/visit.js";
+import { freeBytesMax } from "../service/readers/reader-memory.js";
 import { decodeCalls, encodeAnswer, joined, noBytes, sharedMax } from "../wire/calls-codec.js";
 import type { AnswerItem, CallItem } from "../wire/calls-codec.js";
 import { serveDirectly } from "../wire/link/direct.js";
@@ -55,6 +56,11 @@ export class CallsStream {
   readonly #running = new FewMap<number, () => void>();
   /** The answers that aren't written yet, by id. */
   readonly #answers = new FewMap<number, AnswerItem>();
+  /**
+   * The controllers of the calls whose large answers aren't written yet. Such an answer counts
+   * towards the memory of readers until its signal aborts. Aborting every signal would be slow.
+   */
+  readonly #large = new FewMap<number, CallAbort>();
   #isWriting = false;
   /** Set when the stream starts no more calls. */
   #stopped: { readonly error?: unknown } | undefined;
@@ -80,6 +86,7 @@ export class CallsStream {
       signal.addEventListener("abort", () => this.#stop({ error: signal.reason }));
       call.once("cancelled", () => {
         for (const cancel of this.#running.values()) cancel();
+        for (const id of this.#large.keys()) this.#release(id);
         resolve();
       });
     });
@@ -105,7 +112,7 @@ export class CallsStream {
     const { id, request } = item;
     if (item.method === "") {
       this.#running.get(id)?.();
-      if (this.#answers.has(id)) this.#answer(id, AnswerKind.ABANDONED);
+      this.#dropAnswer(id);
       return;
     }
     if (this.#running.has(id) || this.#answers.has(id)) throw invalid(`The id ${id} is in use.`);
@@ -128,6 +135,7 @@ export class CallsStream {
       this.#running.delete(id);
       timer.cancel();
       visit.end();
+      if (body !== undefined && body.length > freeBytesMax) this.#large.set(id, controller);
       this.#answer(id, kind, body);
     };
     const fail = (error: unknown): void => {
@@ -136,6 +144,7 @@ export class CallsStream {
     };
     const cancel = (): void => {
       end(AnswerKind.ABANDONED);
+      if (this.#large.get(id) === controller) this.#dropAnswer(id);
       controller.abort(clientGone);
     };
     const timer = clock.setTimer(Math.min(item.timeoutMs || timeoutMsMax, timeoutMsMax), cancel);
@@ -164,6 +173,17 @@ export class CallsStream {
   #answer(id: number, kind: AnswerKind, body = noBytes): void {
     this.#answers.set(id, { id, kind, body });
     this.#writeSoon();
+  }
+
+  #dropAnswer(id: number): void {
+    if (this.#answers.has(id)) this.#answer(id, AnswerKind.ABANDONED);
+    this.#release(id);
+  }
+
+  #release(id: number): void {
+    const controller = this.#large.get(id);
+    this.#large.delete(id);
+    controller?.abort(clientGone);
   }
 
   /** The answers of one turn share a message. */
@@ -199,6 +219,7 @@ export class CallsStream {
       }
       items.push(encodeAnswer(answer));
       room -= body.length;
+      this.#release(id);
     }
     return joined(items);
   }

@@ -53,6 +53,8 @@ export interface ConnectionParts {
   readonly clusterId?: (() => string | null) | undefined;
   /** Changes when the credentials have a new token, although nodes still accept the old one. */
   readonly tokenEpoch?: () => number;
+  /** True if reads share the stream of frequent calls too. */
+  readonly isGateway?: boolean;
   readonly limits?: ChannelLimits & { readonly dialClock?: Clock };
   /**
    * Returns the `traceparent` of the calling code. Only `ask` sends it. For a stream, the caller of
@@ -84,8 +86,9 @@ export class NodeConnection {
     const connect = (): HeldChannel => holdChannel(target, parts.credentials(), limits);
     this.#calls = new ConnectionPool(connect, parts.clock);
     const clusterId = (): string | null => parts.clusterId?.() ?? null;
-    const { clock, tokenEpoch } = parts;
-    this.#shared = new SharedCalls({ clock, clusterId, tokenEpoch, open: () => this.#open() });
+    const { clock, tokenEpoch, isGateway } = parts;
+    const open = (): CallStream => this.#open();
+    this.#shared = new SharedCalls({ clock, clusterId, tokenEpoch, isGateway, open });
   }
 
   #open(): CallStream {
@@ -136,6 +139,21 @@ export class NodeConnection {
     };
     if (given.isCopy === true) return unary(terms);
     return this.#shared.call({ name, request, message }, terms, unary);
+  }
+
+  /** Like `ask`, for a read that a gateway sends on the shared stream. */
+  read<Request, Response>(
+    method: UnaryMethod<Request, Response>,
+    request: Request,
+    given: Omit<CallTerms, "kind">,
+  ): Promise<Response> {
+    const { path, requestSerialize, responseDeserialize: decode } = method;
+    const { timeoutMs, deadlineMs, signal, traceparent = this.#parts.traceparent?.() } = given;
+    const terms = { kind: "read", timeoutMs, deadlineMs, signal, traceparent } as const;
+    const message = requestSerialize(request);
+    return this.#shared.read({ path, message, decode }, terms, async (one) =>
+      this.ask({ path, requestSerialize: same, responseDeserialize: decode }, message, one),
+    );
   }
 
   /** Makes a unary call. @throws ProglogError; the signal's reason. */

@@ -21,7 +21,25 @@ interface Asked<N extends Name> {
   readonly message: Buffer;
 }
 
+/** A call of any unary method. */
+interface Encoded<Answer> {
+  readonly path: string;
+  readonly message: Buffer;
+  readonly decode: (wire: Buffer) => Answer;
+}
+
+interface Shareable<Answer> extends Encoded<Answer> {
+  /** True if the node may hold the call on purpose. */
+  readonly isPatient?: boolean;
+  /** Called if the stream hands the call back. */
+  readonly onDeclined?: () => void;
+}
+
+/** Makes the same call without the stream. */
+type Unary<Answer> = (terms: CallTerms) => Promise<Answer>;
+
 export interface SharedCallsParts {
+  readonly isGateway?: boolean | undefined;
   readonly clock: Clock;
   readonly open: () => CallStream;
   /** The cluster that a new stream names. */
@@ -56,34 +74,58 @@ export class SharedCalls {
   /**
    * Runs an operation on the stream, or with `unary`. @throws ProglogError; the signal's reason.
    */
-  async call<N extends Name>(
+  call<N extends Name>(
     { name, request, message }: Asked<N>,
     terms: CallTerms,
-    unary: (terms: CallTerms) => Promise<Out<N>>,
+    unary: Unary<Out<N>>,
   ): Promise<Out<N>> {
-    const isFrequent =
-      operations[name].isFrequent === true && subjectOf(name, request) === undefined;
-    if (!isFrequent || message.length > sharedMax.requestBytes) return unary(terms);
-    const { clock } = this.#parts;
+    const { isFrequent, isGatewayRead } = operations[name];
     const { path, decodeAnswer } = bindings[name];
+    const decode = (wire: Buffer): Out<N> => decodeAnswer(wire)();
+    if (isGatewayRead === true) return this.read({ path, message, decode }, terms, unary);
+    if (isFrequent !== true || subjectOf(name, request) !== undefined) return unary(terms);
+    const isPatient = waitMsOf(name, request) > 0;
+    return this.#share({ path, message, decode, isPatient }, terms, unary);
+  }
+
+  /**
+   * Like `call`, for the reads that only gateways share. A client may be behind a load balancer,
+   * where it relies on these reads to reach different nodes (ADR-0112).
+   */
+  read<T>({ path, message, decode }: Encoded<T>, terms: CallTerms, unary: Unary<T>): Promise<T> {
+    if (this.#parts.isGateway !== true || !this.#features.has("sharedReads")) return unary(terms);
+    // A node before 0.9.0 declines each of them, which also ends the stream.
+    const onDeclined = (): void => this.#features.refused("sharedReads");
+    return this.#share({ path, message, decode, onDeclined }, terms, unary);
+  }
+
+  async #share<T>(
+    { path, message, decode, isPatient = false, onDeclined }: Shareable<T>,
+    terms: CallTerms,
+    unary: Unary<T>,
+  ): Promise<T> {
+    if (message.length > sharedMax.requestBytes) return unary(terms);
+    const { clock } = this.#parts;
     const untilMs = clock.now() + terms.timeoutMs;
     terms.signal?.throwIfAborted();
     try {
-      const stream = this.#find(waitMsOf(name, request) > 0);
+      const stream = this.#find(isPatient);
       const wire = stream && (await stream.ask(methodOf(path), message, terms));
+      if (stream !== undefined && wire === undefined) onDeclined?.();
       const answer =
         wire === undefined
           ? await unary(
               stream ? { ...terms, timeoutMs: Math.max(1, untilMs - clock.now()) } : terms,
             )
-          : decodeAnswer(wire)();
+          : decode(wire);
       this.#answeredMs = clock.now();
       this.#stream?.noteOvertaken(untilMs - terms.timeoutMs);
       return answer;
     } catch (error) {
-      throw terms.isForwarded === true && error instanceof ProglogError
-        ? withoutRefusal(error)
-        : error;
+      if (!(error instanceof ProglogError)) throw error;
+      // This is the usual answer for a caller that polls the end of a log.
+      if (error.code === "offset-out-of-range") this.#answeredMs = clock.now();
+      throw terms.isForwarded === true ? withoutRefusal(error) : error;
     }
   }
 

@@ -94,8 +94,7 @@ class NodeChannel implements NodeCalls {
 
   async read(asked: ReadRequest, limits: CallLimits): Promise<LogRecord> {
     const request = readRequestToWire(asked);
-    const terms = { ...limits, kind: "read" } as const;
-    return recordIn(await this.#connection.ask(logMethods.consume, request, terms));
+    return recordIn(await this.#connection.read(logMethods.consume, request, limits));
   }
 
   readonly call: NodeCalls["call"] = (...asked) => this.#connection.call(...asked);

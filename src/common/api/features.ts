@@ -20,6 +20,8 @@ const pausesMs = {
   readKey: 10_000,
   /** The stream that frequent calls share. */
   sharedCalls: 10_000,
+  /** That stream carries a gateway's reads. */
+  sharedReads: 10_000,
   /** A worker finishes a job with its call for the next one. */
   doneWithTake: 60_000,
   /** The leader searches for a job's result. */

@@ -32,8 +32,9 @@ import {
 import { encodeConsumeResponse } from "../../wire/many-headers.js";
 import { consistencyFrom, offsetFrom, recordToWire } from "../../wire/records.js";
 import { addMethods } from "../operations.js";
-import { tolerant } from "../server/call-gate.js";
+import { requireDecoded, tolerant, tryDecode } from "../server/call-gate.js";
 import type { CallContext } from "../server/call-gate.js";
+import type { ServedMethod } from "../shared-calls.js";
 import { consumeBatches, consumeStream, kindOfBatches } from "./consume-streams.js";
 import type { ConsumeParts } from "./consume-streams.js";
 import {
@@ -50,15 +51,15 @@ import type { ProduceParts, ProduceStreamCall } from "./produce-stream.js";
 
 const identity = (wire: Buffer): Buffer => wire;
 
-/** The definition of `log.v1.Log` for the server. It leaves ProduceBatch's requests as bytes. */
+/** The definition of `log.v1.Log` for the server. Some handlers take their messages as bytes. */
 const serverDefinition: ServiceDefinition = {
   ...tolerant({
     ...logDefinition,
     produce: { ...logDefinition.produce, requestDeserialize: decodeProduceRequest },
     produceStream: { ...logDefinition.produceStream, requestDeserialize: decodeProduceRequest },
-    consume: { ...logDefinition.consume, responseSerialize: encodeConsumeResponse },
     consumeStream: { ...logDefinition.consumeStream, responseSerialize: encodeConsumeResponse },
   }),
+  consume: { ...logDefinition.consume, requestDeserialize: identity, responseSerialize: identity },
   produceBatch: {
     ...logDefinition.produceBatch,
     requestDeserialize: identity,
@@ -120,6 +121,17 @@ export async function consume(
   return { record: recordToWire(record) };
 }
 
+/** Consume, as a unary method and on the shared stream. */
+export function servedConsume(parts: LogServiceParts): ServedMethod {
+  const { path, requestDeserialize } = logDefinition.consume;
+  const handle: ServedMethod["handle"] = async (wire, context) => {
+    const request = requireDecoded(tryDecode(requestDeserialize, wire));
+    const log = recordsOf(parts, request, context.scope);
+    return encodeConsumeResponse(await consume(log, request, context, parts.readers));
+  };
+  return { path, handle };
+}
+
 /** Adds `log.v1.Log` to a server. */
 export function addLogService(server: Server, parts: LogServiceParts): void {
   const { cluster, clock, gate, options, readers: memory } = parts;
@@ -130,9 +142,7 @@ export function addLogService(server: Server, parts: LogServiceParts): void {
   const consumeParts: ConsumeParts = { recordsIn, clock, lane, tails, memory, readerBytesMax };
   addMethods(server, serverDefinition, {
     produce: gate.unary((request: ProduceRequest, context) => produce(parts, request, context)),
-    consume: gate.unary((request: ConsumeRequest, context) =>
-      consume(recordsOf(parts, request, context.scope), request, context, memory),
-    ),
+    consume: gate.unary(servedConsume(parts).handle),
     getServers: gate.unary(async (): Promise<GetServersResponse> => ({
       servers: serversFrom(await cluster.status()),
     })),

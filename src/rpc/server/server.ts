@@ -27,7 +27,7 @@ import type { Address } from "../../wire/addresses.js";
 import type { TlsFiles } from "../../wire/tls/tls-files.js";
 import { TlsListener } from "../../wire/tls/tls-listener.js";
 import { addClusterService } from "../cluster-service.js";
-import { addLogService } from "../log/log-service.js";
+import { addLogService, servedConsume } from "../log/log-service.js";
 import { addOperations } from "../operations.js";
 import { resolveRpcOptions } from "../options.js";
 import type { GivenRpcOptions, RpcOptions } from "../options.js";
@@ -105,8 +105,9 @@ export class RpcServer {
     });
     allowResets(this.#server);
     const readers = new ReaderMemory(clock, options.readerMemoryBytes);
-    addOperations(this.#server, { ...settings, readers, gate: this.#gate });
-    addLogService(this.#server, { ...settings, options, readers, gate: this.#gate });
+    const parts = { ...settings, options, readers, gate: this.#gate };
+    addOperations(this.#server, { ...parts, shared: [servedConsume(parts)] });
+    addLogService(this.#server, parts);
     addClusterService(this.#server, cluster, this.#gate, settings.backups);
     this.#health = new Health(this.#server, this.#gate, {
       clock,

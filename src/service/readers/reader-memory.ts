@@ -18,7 +18,8 @@ import type { Share } from "./share-pool.js";
 const copies = 3;
 /** What a stream reads at once. */
 const readBytes = 256 * 1024;
-const freeBytesMax = 16 * 1024;
+/** An answer of up to this size needs no share. */
+export const freeBytesMax = 16 * 1024;
 /** There is one place for this many bytes of the limit. */
 const placeBytes = 2 * 1024 * 1024;
 
