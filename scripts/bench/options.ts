@@ -45,19 +45,20 @@ Paired runs, in which two systems take turns in short slices:
   --against WHAT   compare with a commit, or with the built checkout in a directory ("." is this one)
   --clients NxM,…  N connections with M calls in flight each (default 200x1,20x10). It selects the
                    small calls: alone, or with --against, --peer etcd or --peer bullmq
-  --cloud          with --against: the latencies with slow syncs and long links
+  --cloud          with --against: the latencies with slow syncs and long links, or with
+                   --only rate, the rates of 256 appends in flight
   --set age        compare full tables with empty ones, watch a client's heap, and fail at a miss
   --scale N        with --set age: the share of the rows and calls (default 1)
   --only ROW,…     the small calls are append, last, commit, atomic, update and jobs. Others are
                    single, read, batch, offset, compressed, idempotent, schedule, cancel, delete,
-                   zones, regions, and with --set age, heap
+                   transaction, hot, http, zones, regions, rate, and with --set age, heap
   --rounds N       how often all processes are started (default 8; for age and profiles 1)
   --seconds N      the time of each side for each row and round (default 8, for age 3)
   --warm-calls N   calls before a row is measured (default 10000; expensive rows make fewer)
   --records N      records in the logs that are read by key or offset (default 160000)
   --plant N        plant a slowdown of N % in this build, to check the benchmark
   --idle N         N more workers or cursors wait beside the busy ones
-  --profiles DIR   write CPU profiles of the warm leader and client for each row
+  --profiles DIR   write CPU profiles of the warm leader, gateway and client for each row
 `;
 
 const sets = ["usual", "costs", "age"] as const;

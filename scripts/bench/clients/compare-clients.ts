@@ -7,7 +7,7 @@ import { resultOf, resultTables } from "../paired/figures.js";
 import type { Pair } from "../paired/slices.js";
 import { builtCheckout } from "./builds.js";
 import { fillLogs, measureRow } from "./measure-row.js";
-import { cloudNames, namesIn, rowNames, rowsOf, smallCalls } from "./rows.js";
+import { cloudNames, httpNames, namesIn, rateNames, rowNames, rowsOf, smallCalls } from "./rows.js";
 import { bullmq, etcd, proglog, withSides } from "./sides.js";
 import type { System } from "./sides.js";
 
@@ -30,9 +30,10 @@ function wantedNames({ peer, against, only, idle, isCloud, shapes }: BenchOption
     const usual = smallCalls.filter((name) => name !== "jobs");
     return choose(usual, [...usual, "offset", "compressed", "single"]);
   }
-  if (isCloud) return choose(cloudNames);
+  if (isCloud) return choose(cloudNames, [...cloudNames, ...rateNames]);
   if (idle !== undefined) return choose(["jobs", "commit"]);
-  return choose(shapes ? smallCalls : [...smallCalls, "single", "read", "batch"], rowNames);
+  const usual = [...smallCalls, "single", "read", "batch", ...httpNames];
+  return choose(shapes ? smallCalls : usual, rowNames);
 }
 
 function systemsOf({ peer, against }: BenchOptions): System[] {

@@ -15,17 +15,19 @@ export async function fillLogs(side: Side, rows: readonly Pick<Row, "call">[]): 
 }
 
 /** @param percent The slowdown to plant. */
-function runnerOf({ ask, clientPid, pids }: Side, percent: number): Runner {
+function runnerOf({ ask, clientPid, gatewayPid, pids }: Side, percent: number): Runner {
   const client = processorClock([clientPid]);
+  const gatewayPids = gatewayPid === undefined ? [] : [gatewayPid];
+  const gateway = processorClock(gatewayPids);
   const leader = processorClock([pids.leader]);
   const followers = processorClock(pids.followers);
   const runner: Runner = {
     run: async (calls, isWarmUp) => (await ask("run", { calls, isWarmUp })) as Timed,
     supply: async (calls) => ask("supply", { calls }),
-    lap: () => ({ client: client(), leader: leader(), followers: followers() }),
+    lap: () => ({ client: client(), gateway: gateway(), leader: leader(), followers: followers() }),
   };
   if (percent === 0) return runner;
-  const lap = processorClock([clientPid, pids.leader, ...pids.followers]);
+  const lap = processorClock([clientPid, ...gatewayPids, pids.leader, ...pids.followers]);
   const waste = async (microseconds: number) => ask("waste", { microseconds });
   return slowed(runner, { percent, lap, waste });
 }
@@ -36,6 +38,7 @@ function profiledPids(sides: readonly Side[], { name, shape }: Row): Record<stri
     const prefix = `${side.name}-${name}-${shape.clients}x${shape.depth}`;
     pids[`${prefix}-leader`] = side.pids.leader;
     pids[`${prefix}-client`] = side.clientPid;
+    if (side.gatewayPid !== undefined) pids[`${prefix}-gateway`] = side.gatewayPid;
   }
   return pids;
 }
@@ -52,8 +55,8 @@ export async function measureRow(
     round % 2 === 0 ? both : both.toReversed();
   await Promise.all(inOrder(sides).map(async ({ ask }) => ask("start", { row })));
   const runners = inOrder(sides.map((side, at) => runnerOf(side, at === 0 ? plant : 0)));
-  const { shape, perSecond = 0 } = row;
-  const callsMin = Math.max(shape.clients * shape.depth, Math.ceil((perSecond * sliceMs) / 1000));
+  const { shape, perSecond = 0, sliceCallsMin = shape.clients * shape.depth } = row;
+  const callsMin = Math.max(sliceCallsMin, Math.ceil((perSecond * sliceMs) / 1000));
   const calls = Math.ceil(warmCalls * (row.warmShare ?? 1));
   // A call that age makes a hundred times slower must not hold up the verdict.
   const msMax = set === "age" ? 5000 : Infinity;

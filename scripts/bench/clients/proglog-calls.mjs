@@ -3,18 +3,21 @@ import { rejects } from "node:assert/strict";
 import { connect as connectSocket } from "node:net";
 import { pathToFileURL } from "node:url";
 
+import { increment, startConsumer, startWorker } from "../cloud/calls.mjs";
 import { anyKey, below, inBatches, keyed, newName } from "./workload.mjs";
 import { recordsPerKey, settings, spareJobsPerCaller, times, value } from "./workload.mjs";
 
-const { checkout, servers, address, httpAddr, idle, records } = settings;
+const { checkout, servers, address, httpAddr, gatewayAddr, isCloud, idle, records } = settings;
 const { Client } = await import(checkout ? pathToFileURL(`${checkout}/dist/index.js`) : "proglog");
 const options = { servers, readTimeoutMs: 60_000, deliveryTimeoutMs: 60_000 };
 const connectLeader = () => Client.connect({ ...options, servers: [address], discovery: false });
-const connect = servers === undefined ? connectLeader : () => Client.connect(options);
+const connect = () => Client.connect(isCloud ? { servers } : options);
 const feedRecords = 2000;
 const readRecords = 20_000;
 /** As long as BullMQ's lock. */
 const leaseMs = 30_000;
+/** More than the calls in flight, so that transactions which use them in turn don't conflict. */
+const counterCount = 2000;
 const dayMs = 86_400_000;
 const idlePerClient = 10;
 /** The limit of a queue. Further idle workers wait at the queues of an empty log. */
@@ -30,6 +33,7 @@ const contents = {
     inBatches({ count: records, size: 20, atOnce: 64 }, keyed, (batch) =>
       client.produceAtomic([{ log, records: batch }]),
     ),
+  default: (log) => inBulk(log, feedRecords, () => value),
   bulk: (log) => inBulk(log, records, keyed),
   feed: (log) => inBulk(log, feedRecords, () => "x"),
   long: (log) => inBulk(log, readRecords, () => value),
@@ -45,6 +49,8 @@ const logsOf = {
   commit: ["feed"],
   atomic: ["a", "b"],
   offset: ["bulk"],
+  "http-get-node": ["default"],
+  "http-get-gateway": ["default"],
   read: ["long"],
   cancel: ["reminders"],
   mixed: ["small", "a", "b", "tiny", "reminders", "tasks"],
@@ -55,44 +61,53 @@ export async function fill(row) {
   const client = await connect();
   for (const name of (logsOf[row] ?? []).filter((one) => !filled.has(one))) {
     filled.add(name);
-    await client.createLog(name, { keys: keyedLogs.includes(name) });
+    if (name !== "default") await client.createLog(name, { keys: keyedLogs.includes(name) });
     await contents[name]?.(client.log(name), client);
   }
   await client.close();
 }
 
 /** A client of HTTP/1.1 that takes little of the processors. */
-function connectHttp() {
-  const [host, port] = httpAddr.split(":");
+function connectHttp(server) {
+  const [host, port] = server.split(":");
   const socket = connectSocket({ host, port, noDelay: true }).setEncoding("latin1");
   let text = "";
   let answered;
-  socket.on("end", () => socket.destroy(new Error("The node has closed a connection.")));
+  socket.on("end", () => socket.destroy(new Error("The server has closed a connection.")));
   socket.on("data", (chunk) => {
     text += chunk;
     const headBytes = text.indexOf("\r\n\r\n") + 4;
     if (headBytes < 4) return;
     if (text.length < headBytes + Number(/content-length: (\d+)/i.exec(text)[1])) return;
-    if (!text.startsWith("HTTP/1.1 200")) throw new Error(text);
+    if (!/^HTTP\/1.1 20[01]/.test(text)) throw new Error(text);
     text = "";
     answered();
   });
+  const send = (line, rest) =>
+    new Promise((resolve) => {
+      answered = resolve;
+      socket.write(`${line} HTTP/1.1\r\nhost: ${server}\r\n${rest}`);
+    });
+  const body = JSON.stringify({ message: value });
+  const content = `content-type: application/json\r\ncontent-length: ${body.length}\r\n\r\n${body}`;
   return {
-    get: (path) =>
-      new Promise((resolve) => {
-        answered = resolve;
-        socket.write(`GET ${path} HTTP/1.1\r\nhost: ${httpAddr}\r\n\r\n`);
-      }),
+    get: (path) => send(`GET ${path}`, "\r\n"),
+    post: (path) => send(`POST ${path}`, content),
     close: () => socket.destroy(),
   };
 }
 
+const httpRow = (server, call) => async (load) =>
+  load.repeat(await load.open(() => connectHttp(server), load.inFlight), call);
 /** Leaves out the newest quarter, which may be cached or not yet compressed. */
-async function readOffsets(load) {
-  load.repeat(await load.open(connectHttp, load.inFlight), (client) =>
-    client.get(`/logs/bulk/data?offset=${below(0.75 * records)}`),
-  );
-}
+const getOld = (client) => client.get(`/logs/bulk/data?offset=${below(0.75 * records)}`);
+const getData = (client) => client.get(`/Data?offset=${below(feedRecords)}`);
+const postData = (client) => client.post("/Data");
+
+const betweenClients = (start) => async (load) => {
+  const clients = await load.open(connect, 2);
+  load.repeat(await load.open(() => start(clients, value)), ({ call }) => call());
+};
 
 async function openIdle(load, make) {
   if (idle === undefined) return;
@@ -160,6 +175,7 @@ const calls = {
   read: (client) => readAll(client.log("long"), readRecords),
   history: (client) => client.log("small").stream(anyKey()).read(),
   update: (client) => client.log("small").stream(anyKey()).update(decide),
+  hot: (client) => increment(client, "hot"),
   async last(client) {
     const key = anyKey();
     const record = await client.log("small").stream(key).last();
@@ -183,7 +199,7 @@ const calls = {
 };
 
 function rowOf([name, call]) {
-  const open = ["read", "history", "update", "last"].includes(name) ? connectLeader : connect;
+  const open = !isCloud && ["read", "update", "last"].includes(name) ? connectLeader : connect;
   return [name, async (load) => load.repeat(await load.open(open), call)];
 }
 
@@ -229,7 +245,21 @@ async function mixed(load) {
 export const rows = {
   ...Object.fromEntries(Object.entries(calls).map(rowOf)),
   mixed,
-  offset: readOffsets,
+  offset: httpRow(httpAddr, getOld),
+  "http-get-node": httpRow(httpAddr, getData),
+  "http-get-gateway": httpRow(gatewayAddr, getData),
+  "http-post-node": httpRow(httpAddr, postData),
+  "http-post-gateway": httpRow(gatewayAddr, postData),
+  consumer: betweenClients(startConsumer),
+  result: betweenClients(startWorker),
+  async transaction(load) {
+    const call = (client) => increment(client, `${load.count % counterCount}`);
+    load.repeat(await load.open(connect), call);
+  },
+  async alternating(load) {
+    const call = (client) => (load.count % 2 === 0 ? calls.idempotent : calls.append)(client);
+    load.repeat(await load.open(connect), call);
+  },
   /** A backlog would leave no worker idle. So with idle workers, each job adds the next. */
   async jobs(load) {
     const [adder] = await load.open(connect, 1);

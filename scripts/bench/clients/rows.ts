@@ -1,4 +1,5 @@
 /** The rows of the paired benchmark. The files `*-calls.mjs` make their calls. */
+import { floorMsOf, floors, roundTripsMs } from "../cloud/floors.js";
 
 export interface Shape {
   readonly clients: number;
@@ -6,8 +7,8 @@ export interface Shape {
   readonly depth: number;
 }
 
-/** The kind of cluster that a row runs on. */
-export type Setup = "plain" | "compressed" | "zones" | "regions" | "single node";
+/** The kind of cluster that a row runs on. "gateway" is a single node with a gateway. */
+export type Setup = "plain" | "compressed" | "zones" | "regions" | "single node" | "gateway";
 
 export interface Row {
   /** For `--only`. */
@@ -20,21 +21,28 @@ export interface Row {
   readonly perSecond?: number;
   /** Expensive calls get only this share of `--warm-calls`. */
   readonly warmShare?: number;
+  /** The fewest calls in a slice. By default, those in flight. */
+  readonly sliceCallsMin?: number;
 }
 
 type Kind = Pick<Row, "name" | "title"> & Partial<Row>;
 
 const alone = { clients: 1, depth: 1 };
 
-const cloudKinds = (["zones", "regions"] as const).flatMap((setup) =>
+const cloudSetups = ["zones", "regions"] as const;
+
+const cloudKinds = cloudSetups.flatMap((setup) =>
   [
-    { call: "append", title: "appends", perSecond: 1000 },
-    { call: "append", title: "appends", perSecond: 50 },
-    { call: "history", title: "reads of a key", perSecond: 200 },
-    { call: "update", title: "`update(key)`", perSecond: 50 },
-  ].map(({ call, title, perSecond }) => ({
+    { call: "append", title: "appends", perSecond: 1000, floor: floors.append },
+    { call: "append", title: "appends", perSecond: 50, floor: floors.append },
+    { call: "history", title: "reads of a key", perSecond: 200, floor: floors.read },
+    { call: "update", title: "`update(key)`", perSecond: 50, floor: floors.update },
+    { call: "transaction", title: "transactions", perSecond: 50, floor: floors.update },
+    { call: "consumer", title: "`produce()` to a consumer", perSecond: 20, floor: floors.consumer },
+    { call: "result", title: "`add()` to `result()`", perSecond: 20, floor: floors.result },
+  ].map(({ call, title, perSecond, floor }) => ({
     name: `${setup}-${call}-${perSecond}`,
-    title: `${setup}: ${title}, ${perSecond} a second`,
+    title: `${setup}: ${title}, ${perSecond} a second (floor ${floorMsOf(floor, roundTripsMs[setup])} ms)`,
     call,
     setup,
     perSecond,
@@ -43,6 +51,28 @@ const cloudKinds = (["zones", "regions"] as const).flatMap((setup) =>
   })),
 );
 
+const rateKinds = cloudSetups.flatMap((setup) =>
+  Object.entries({
+    append: "256 appends in flight",
+    idempotent: "256 with `idempotencyKey`",
+    alternating: "256, every second with `idempotencyKey`",
+  }).map(([call, title]) => ({
+    name: `rate-${setup}-${call}`,
+    title: `${setup}: ${title}`,
+    call,
+    setup,
+    shape: { clients: 1, depth: 256 },
+  })),
+);
+
+// The reads come first, while their records are still in the node's cache.
+const httpKinds = [
+  { name: "http-get-node", title: "`GET /Data?offset=` at a node" },
+  { name: "http-get-gateway", title: "`GET /Data?offset=` through a gateway" },
+  { name: "http-post-node", title: "`POST /Data` at a node" },
+  { name: "http-post-gateway", title: "`POST /Data` through a gateway" },
+].map((kind): Kind => ({ ...kind, setup: "gateway", shape: { clients: 64, depth: 1 } }));
+
 const kinds: readonly Kind[] = [
   { name: "append", title: "an append" },
   { name: "idempotent", title: "an append with an idempotency key" },
@@ -50,6 +80,15 @@ const kinds: readonly Kind[] = [
   { name: "commit", title: "a cursor's commit" },
   { name: "atomic", title: "an atomic pair" },
   { name: "update", title: "`update(key)`" },
+  { name: "transaction", title: "transactions, one key each" },
+  {
+    name: "hot",
+    title: "transactions of 10 clients on a hot key",
+    shape: { clients: 10, depth: 1 },
+    // In a short slice, most of the time would be the backoff of the last callers.
+    sliceCallsMin: 200,
+    warmShare: 0.1,
+  },
   { name: "jobs", title: "jobs of 10 ms" },
   { name: "schedule", title: "add and remove a schedule", warmShare: 0.5 },
   { name: "offset", title: "a read at an offset" },
@@ -64,11 +103,15 @@ const kinds: readonly Kind[] = [
   },
   { name: "cancel", title: "add a delayed job, cancel it by key", shape: alone, warmShare: 0.1 },
   { name: "delete", title: "create, use and delete a log", shape: alone, warmShare: 0.01 },
+  ...httpKinds,
   ...cloudKinds,
+  ...rateKinds,
 ];
 
 export const rowNames = kinds.map(({ name }) => name);
 export const smallCalls = ["append", "last", "commit", "atomic", "update", "jobs"];
+export const httpNames = httpKinds.map(({ name }) => name);
+export const rateNames = rateKinds.map(({ name }) => name);
 export const cloudNames = cloudKinds.map(({ name }) => name);
 
 /** The names in `--only`. "zones" stands for all "zones-…". @throws Error if one isn't offered. */

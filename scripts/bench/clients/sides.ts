@@ -2,10 +2,12 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { join } from "node:path";
 
+import { GatewayProcess } from "../../../test/support/cluster/gateway-process.js";
 import { TestCluster } from "../../../test/support/cluster/harness.js";
 import type { NodeProcess } from "../../../test/support/cluster/harness.js";
 import { until } from "../../../test/support/cluster/poll.js";
-import { roundTripsMs, slowDiskVariables, withLinks } from "../cloud/systems.js";
+import { roundTripsMs } from "../cloud/floors.js";
+import { slowDiskVariables, withLinks } from "../cloud/systems.js";
 import type { Place } from "../cloud/systems.js";
 import { EtcdCluster } from "../etcd/cluster.js";
 import { Program } from "../loads/client-process.js";
@@ -13,7 +15,7 @@ import { usePeerPackages } from "../peers/packages.js";
 import type { ClusterPids } from "../points/measure.js";
 import { nodeFlags, pidsOf } from "../points/stage.js";
 import { withRedis } from "../queues/bullmq.js";
-import { patience, serversOf } from "../queues/queue-process.js";
+import { patience } from "../queues/queue-process.js";
 import { withProbe } from "./profiles.js";
 import type { Setup } from "./rows.js";
 
@@ -33,6 +35,7 @@ export interface Side {
   /** Only proglog has one. */
   readonly cluster?: TestCluster;
   readonly pids: ClusterPids;
+  readonly gatewayPid?: number | undefined;
   readonly clientPid: number;
   /** Gives clients-program.mjs a task. */
   readonly ask: (task: Task, terms?: object) => Promise<unknown>;
@@ -58,6 +61,7 @@ const flags = [
   "--election-timeout-ms=10000",
   "--request-timeout-ms=60000",
 ];
+const gatewayFlags = ["--log-level=warn", "--request-timeout-ms=60000"];
 
 export async function withSides(
   [first, ...rest]: readonly System[],
@@ -91,46 +95,64 @@ async function untilCompressed({ httpUrl }: NodeProcess): Promise<void> {
   await until("the compression", isDone, { ...patience, everyMs: 500 });
 }
 
-/** The first node forms the cluster, and leads it. */
+/** The first node forms the cluster, and leads it. @returns The advertised addresses. */
 async function startNodes(
   cluster: TestCluster,
   { setup, profiles, checkout }: Settings & { readonly checkout: string | undefined },
   via?: Place["via"],
-): Promise<void> {
+): Promise<string[]> {
   // The nodes get as many threads as in the image.
   const env = withProbe(profiles, { UV_THREADPOOL_SIZE: "16", ...(via && slowDiskVariables) });
   const first = setup === "compressed" ? ["--compress"] : [];
-  const all = setup === "single node" ? [first] : [first, ["--no-formation"], ["--no-formation"]];
+  const isSingle = setup === "single node" || setup === "gateway";
+  const all = isSingle ? [first] : [first, ["--no-formation"], ["--no-formation"]];
+  const servers: string[] = [];
   for (const more of all) {
     const node = await cluster.prepare([...flags, ...more], { launch: { checkout, env } });
-    node.start(via ? ["--advertise-rpc-addr", await via(node.rpcAddr)] : []);
+    const address = (await via?.(node.rpcAddr)) ?? node.rpcAddr;
+    servers.push(address);
+    node.start(["--advertise-rpc-addr", address]);
   }
   await until("all voters", async () => cluster.untilVoters(all.length), patience);
   if ((await cluster.leader()) !== cluster.node(0)) throw new Error("The first node doesn't lead.");
+  return servers;
 }
 
 /** @param checkout The build, if it isn't this one. */
 export function proglog(name: string, checkout?: string): System {
   const run = async (settings: Settings, use: Use, via?: Place["via"]): Promise<void> => {
     const cluster = new TestCluster({ within: settings.within });
+    let gateway: GatewayProcess | undefined;
     try {
-      await startNodes(cluster, { ...settings, checkout }, via);
+      const servers = await startNodes(cluster, { ...settings, checkout }, via);
+      if (settings.setup === "gateway") {
+        const launch = { checkout, env: withProbe(settings.profiles) };
+        gateway = await GatewayProcess.start(cluster.directory, servers, gatewayFlags, launch);
+        await gateway.untilReady();
+      }
       const leader = cluster.node(0);
       const side = {
         name,
         cluster,
         pids: await pidsOf(cluster),
+        gatewayPid: gateway?.pid,
         leaderPid: async () => (await cluster.leader()).pid,
         ...(settings.setup === "compressed" && { settle: async () => untilCompressed(leader) }),
       };
-      // Without `servers`, the clients know only the leader, and so stay off the long links.
-      const place = { address: leader.rpcAddr, httpAddr: leader.httpAddr, checkout };
-      const servers = via ? {} : serversOf(cluster);
-      await withProgram(side, { ...settings, ...place, ...servers, system: "proglog" }, use);
+      const place = {
+        checkout,
+        servers,
+        address: leader.rpcAddr,
+        httpAddr: leader.httpAddr,
+        gatewayAddr: gateway && new URL(gateway.httpUrl).host,
+        isCloud: via !== undefined,
+      };
+      await withProgram(side, { ...settings, ...place, system: "proglog" }, use);
     } catch (error) {
       process.stderr.write(`${cluster.logs()}\n`);
       throw error;
     } finally {
+      await gateway?.close();
       await cluster.close();
     }
   };

@@ -5,11 +5,12 @@ import { markdownTable } from "../markdown-table.js";
 import type { Column } from "../markdown-table.js";
 import type { BenchOptions } from "../options.js";
 import { warmUp } from "../points/rounds.js";
+import { floorMsOf, roundTripsMs, syncMs } from "./floors.js";
 import { arrivals, inFlight } from "./paces.js";
 import type { Result } from "./paces.js";
 import { cloudPoints, small } from "./points.js";
 import type { CloudPoint } from "./points.js";
-import { roundTripsMs, syncMs, withEtcd, withLinks, withProglog } from "./systems.js";
+import { withEtcd, withLinks, withProglog } from "./systems.js";
 
 interface Row extends Result {
   readonly name: string;
@@ -36,7 +37,7 @@ async function measureAt(roundTripMs: number, options: BenchOptions, say: Say): 
   const points = cloudPoints.filter(({ name }) => name.toLowerCase().includes(only));
   const rows: Row[] = [];
   const note = (system: string, { name, floor, bytes }: CloudPoint, result: Result): void => {
-    const floorMs = floor.syncs * syncMs + floor.roundTrips * roundTripMs;
+    const floorMs = floorMsOf(floor, roundTripMs);
     const perRoundTrip = (result.recordsPerSecond * roundTripMs) / 1000;
     const mebibytesPerRoundTrip = bytes && (bytes * perRoundTrip) / 2 ** 20;
     rows.push({ name, system, roundTripMs, floorMs, mebibytesPerRoundTrip, ...result });
@@ -72,7 +73,7 @@ export async function measureCloud(options: BenchOptions, say: Say): Promise<obj
   }
   const cloud: Row[] = [];
   for (const roundTripMs of Object.values(roundTripsMs)) {
-    say(`Syncs take ${syncMs} ms longer, and round trips between servers ${roundTripMs} ms.`);
+    say(`Syncs take ${syncMs} ms longer, and all round trips ${roundTripMs} ms.`);
     const rows = await measureAt(roundTripMs, options, say);
     say(["", ...markdownTable(columns, rows), ""].join("\n"));
     cloud.push(...rows);

@@ -60,13 +60,13 @@ export async function arrivals(perSecond: number, timing: Timing, call: Call): P
 export async function inFlight(
   count: number,
   timing: Timing,
-  call: Call,
+  call: (nth: number, caller: number) => Promise<unknown>,
   callsMax = Infinity,
 ): Promise<Result> {
   const watch = new Stopwatch(timing);
   let nth = 0;
-  const repeat = async (): Promise<void> => {
-    while (watch.isRunning && nth < callsMax) await watch.time(async () => call(nth++));
+  const repeat = async (_: unknown, caller: number): Promise<void> => {
+    while (watch.isRunning && nth < callsMax) await watch.time(async () => call(nth++, caller));
   };
   await Promise.all(Array.from({ length: count }, repeat));
   return watch.result();

@@ -4,6 +4,9 @@ import { randomBytes } from "node:crypto";
 import type { Client } from "../../../src/index.js";
 import { measureEtcd } from "../etcd/point.js";
 import type { Timing } from "../points/measure.js";
+import { increment, startConsumer, startWorker } from "./calls.mjs";
+import { floors } from "./floors.js";
+import type { Floor } from "./floors.js";
 import { arrivals, inFlight } from "./paces.js";
 import type { Result } from "./paces.js";
 import { pipelines } from "./pipelines.js";
@@ -11,7 +14,7 @@ import type { Etcd } from "./systems.js";
 
 export interface CloudPoint {
   readonly name: string;
-  readonly floor: { readonly syncs: number; readonly roundTrips: number };
+  readonly floor: Floor;
   /** The size of a record, if the point is about bytes. */
   readonly bytes?: number;
   readonly proglog: (client: Client, timing: Timing, connect: () => Client) => Promise<Result>;
@@ -22,18 +25,27 @@ export const small = randomBytes(128);
 const large = randomBytes(250_000);
 /** Stays within etcd's quota of 2 GiB. A warm-up could use up all of them, so there is none. */
 const largeCountMax = 4000;
-const commit = { syncs: 1, roundTrips: 1 };
+
+/** The rate is low, because the next append would tell the followers of a commit. */
+function betweenClients(start: typeof startConsumer): CloudPoint["proglog"] {
+  return async (client, timing, connect) => {
+    const { call, close } = await start([client, connect()], small);
+    const result = await arrivals(20, timing, call);
+    await close();
+    return result;
+  };
+}
 
 export const cloudPoints: readonly CloudPoint[] = [
   ...[50, 1000].map((rate): CloudPoint => ({
     name: `appends, ${rate} a second`,
-    floor: commit,
+    floor: floors.append,
     proglog: async (client, timing) => arrivals(rate, timing, async () => client.produce(small)),
     etcd: async ({ ask }, timing) => arrivals(rate, timing, async (nth) => ask(`${nth}`, small)),
   })),
   {
     name: "reads of a key, 200 a second",
-    floor: { syncs: 0, roundTrips: 1 },
+    floor: floors.read,
     async proglog(client, timing) {
       const key = client.log("read", { create: { keys: true } }).stream("0");
       await key.append(small);
@@ -43,7 +55,7 @@ export const cloudPoints: readonly CloudPoint[] = [
   },
   {
     name: "update(), 50 a second",
-    floor: { syncs: 1, roundTrips: 2 },
+    floor: floors.update,
     async proglog(client, timing) {
       const log = client.log("updated", { create: { keys: true } });
       await log.produce(small);
@@ -51,21 +63,39 @@ export const cloudPoints: readonly CloudPoint[] = [
     },
   },
   {
+    name: "transactions, 50 a second",
+    floor: floors.update,
+    async proglog(client, timing) {
+      await increment(client, "first");
+      return arrivals(50, timing, async (nth) => increment(client, `${nth}`));
+    },
+  },
+  {
+    name: "produce() to a consumer, 20 a second",
+    floor: floors.consumer,
+    proglog: betweenClients(startConsumer),
+  },
+  {
+    name: "add() to result(), 20 a second",
+    floor: floors.result,
+    proglog: betweenClients(startWorker),
+  },
+  {
     name: "256 appends in flight",
-    floor: commit,
+    floor: floors.append,
     proglog: async (client, timing) => inFlight(256, timing, async () => client.produce(small)),
     etcd: async ({ cluster }, timing) =>
       measureEtcd(cluster, { inFlight: 256, connections: 8 }, timing),
   },
   {
     name: "256 with idempotencyKey",
-    floor: commit,
+    floor: floors.append,
     proglog: async (client, timing) =>
       inFlight(256, timing, async (nth) => client.produce(small, { idempotencyKey: `${nth}` })),
   },
   {
     name: "256, every second with idempotencyKey",
-    floor: commit,
+    floor: floors.append,
     proglog: async (client, timing) =>
       inFlight(256, timing, async (nth) =>
         client.produce(small, nth % 2 === 0 ? { idempotencyKey: `mixed-${nth}` } : {}),
@@ -73,13 +103,13 @@ export const cloudPoints: readonly CloudPoint[] = [
   },
   {
     name: '256 with w: "all"',
-    floor: commit,
+    floor: floors.append,
     proglog: async (client, timing) =>
       inFlight(256, timing, async () => client.produce(small, { w: "all" })),
   },
   {
     name: "256 with ifUnchanged",
-    floor: commit,
+    floor: floors.append,
     async proglog(client, timing) {
       const log = client.log("guarded", { create: { keys: true } });
       await log.produce(small);
@@ -88,10 +118,26 @@ export const cloudPoints: readonly CloudPoint[] = [
       );
     },
   },
-  ...Object.entries(pipelines).map(([name, proglog]) => ({ name, floor: commit, proglog })),
+  {
+    name: "256 transactions, one key each",
+    floor: floors.update,
+    proglog: async (client, timing) =>
+      inFlight(256, timing, async (_, caller) => increment(client, `own-${caller}`)),
+  },
+  {
+    name: "transactions of 10 clients on a hot key",
+    floor: floors.update,
+    async proglog(_client, timing, connect) {
+      const clients: Client[] = [];
+      return inFlight(10, timing, async (_, caller) =>
+        increment((clients[caller] ??= connect()), "hot"),
+      );
+    },
+  },
+  ...Object.entries(pipelines).map(([name, proglog]) => ({ name, floor: floors.append, proglog })),
   {
     name: "64 appends of 250 kB in flight",
-    floor: commit,
+    floor: floors.append,
     bytes: large.length,
     async proglog(_, timing, connect) {
       // One client has only a few appends in flight.

@@ -1,4 +1,4 @@
-/** Three servers with slow syncs, and a long link between any two. The client is at the leader. */
+/** Three servers with slow syncs, and a long link from each to the others and to the client. */
 import { fork } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
@@ -11,9 +11,8 @@ import { Client } from "../../../src/index.js";
 import { channelOptions } from "../../../src/wire/held-channel.js";
 import { TestCluster } from "../../../test/support/cluster/harness.js";
 import { EtcdCluster } from "../etcd/cluster.js";
+import { syncMs } from "./floors.js";
 
-export const syncMs = 2;
-export const roundTripsMs = { zones: 2, regions: 40 };
 const slowDisk = new URL("../../../test/e2e/random-user/slow-disk.mjs", import.meta.url);
 export const slowDiskVariables = {
   NODE_OPTIONS: `--import=${slowDisk.href}`,
@@ -49,16 +48,18 @@ export async function withProglog(
   const cluster = new TestCluster({ within });
   const launch = { env: slowDiskVariables };
   const clients: Client[] = [];
+  const servers: string[] = [];
   try {
     for (let nth = 0; nth < 3; nth += 1) {
-      // The clients stay with the first leader, so a busy machine must not cause an election.
+      // A busy machine must not cause an election.
       const node = await cluster.prepare(["--election-timeout-ms", "5s"], { launch });
-      node.start(["--advertise-rpc-addr", await via(node.rpcAddr)]);
+      const address = await via(node.rpcAddr);
+      servers.push(address);
+      node.start(["--advertise-rpc-addr", address]);
     }
     await cluster.untilVoters(3);
-    const servers = [(await cluster.leader()).rpcAddr];
     await use(() => {
-      const client = new Client({ servers, discovery: false });
+      const client = new Client({ servers });
       clients.push(client);
       return client;
     });
@@ -69,7 +70,8 @@ export async function withProglog(
 }
 
 export interface Etcd {
-  readonly cluster: EtcdCluster;
+  /** Gives the address of the link to the leader. */
+  readonly cluster: Pick<EtcdCluster, "leader">;
   /** Puts a value, or reads the key if there is no value. */
   readonly ask: (key: string, value?: Buffer) => Promise<unknown>;
 }
@@ -82,7 +84,8 @@ export async function withEtcd(
   const delay = `--inject=fdatasync:delay_exit=${1000 * syncMs}`;
   const command = ["strace", "-Df", "--seccomp-bpf", "-o/dev/null", "--trace=fdatasync", delay];
   const cluster = await EtcdCluster.start(within, { via, command });
-  const { address } = await cluster.leader();
+  const leader = await cluster.leader();
+  const address = await via(leader.address);
   const client = new GrpcClient(address, credentials.createInsecure(), channelOptions());
   const same = (wire: Buffer): Buffer => wire;
   const call = promisify((method: string, request: Buffer, done: (error: unknown) => void) => {
@@ -94,7 +97,7 @@ export async function withEtcd(
     return call(value === undefined ? "Range" : "Put", Buffer.from(request.finish()));
   };
   try {
-    await use({ cluster, ask });
+    await use({ cluster: { leader: async () => ({ ...leader, address }) }, ask });
   } finally {
     client.close();
     await cluster.close();

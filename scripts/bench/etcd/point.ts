@@ -13,7 +13,7 @@ const connectionCounts = [1, 8, 64];
 
 /** Finds the number of connections that makes etcd fastest. */
 export async function findConnections(
-  etcd: EtcdCluster,
+  etcd: Pick<EtcdCluster, "leader">,
   inFlight: number,
   timing: Timing,
 ): Promise<number> {
@@ -25,7 +25,7 @@ export async function findConnections(
 }
 
 export async function measureEtcd(
-  etcd: EtcdCluster,
+  etcd: Pick<EtcdCluster, "leader">,
   { inFlight, connections }: { readonly inFlight: number; readonly connections: number },
   timing: Timing,
 ): Promise<EtcdMeasured> {

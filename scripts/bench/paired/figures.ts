@@ -28,7 +28,9 @@ function latency(share: number): Formula {
 
 const formulas = {
   microseconds: timeOf(...roles),
+  serversMicroseconds: timeOf("gateway", "leader", "followers"),
   clientMicroseconds: timeOf("client"),
+  gatewayMicroseconds: timeOf("gateway"),
   leaderMicroseconds: timeOf("leader"),
   followersMicroseconds: timeOf("followers"),
   waitingMicroseconds: perCall((slice) => slice.waitingMicroseconds),
@@ -84,10 +86,12 @@ export function resultTables(results: readonly Result[], names: readonly string[
     "",
     ...markdownTable([{ title, of: (result) => result.title, isText: true }, ...columns], results),
   ];
+  const present = roles.filter((role) => results.some((row) => row[`${role}Microseconds`].own > 0));
   return [
     ...table("µs of processor time per call", [
       ...compared("all", "microseconds", 3),
-      ...roles.flatMap((role) => compared(role, `${role}Microseconds`)),
+      ...compared("servers", "serversMicroseconds", 3),
+      ...present.flatMap((role) => compared(role, `${role}Microseconds`)),
       values("of all, while waiting", "waitingMicroseconds"),
     ]),
     ...table("speed", [

@@ -10,7 +10,7 @@ import { setTimeout as pause } from "node:timers/promises";
 
 import { sum } from "./statistics.js";
 
-export const roles = ["client", "leader", "followers"] as const;
+export const roles = ["client", "gateway", "leader", "followers"] as const;
 export type Role = (typeof roles)[number];
 type ByRole = Readonly<Record<Role, number>>;
 
@@ -89,7 +89,12 @@ interface Turn {
 }
 
 function byRole(of: (role: Role) => number): ByRole {
-  return { client: of("client"), leader: of("leader"), followers: of("followers") };
+  return {
+    client: of("client"),
+    gateway: of("gateway"),
+    leader: of("leader"),
+    followers: of("followers"),
+  };
 }
 
 /** @returns The milliseconds that have really passed. */

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync, readlinkSync } from "node:fs";
 import { join } from "node:path";
 
 import { Run } from "./harness.js";
-import type { Exit } from "./harness.js";
+import type { Exit, Launch } from "./harness.js";
 import { ask } from "./http-client.js";
 import { until } from "./poll.js";
 import { freePort } from "./ports.js";
@@ -25,12 +25,13 @@ export class GatewayProcess {
     directory: string,
     members: readonly string[],
     flags: readonly string[] = [],
+    launch: Launch = {},
   ): Promise<GatewayProcess> {
     const port = await freePort();
     const logPath = join(directory, `gateway-${port}.log`);
     const address = `127.0.0.1:${port}`;
     const options = ["--node-name", "gw", "--http-addr", address, "--join", members.join(",")];
-    const run = new Run(["gateway", ...options, ...flags], logPath);
+    const run = new Run(["gateway", ...options, ...flags], logPath, launch);
     const gateway = new GatewayProcess(run, `${httpScheme()}://${address}`, logPath);
     await until("the gateway to answer", async () => gateway.answers("/livez"));
     return gateway;

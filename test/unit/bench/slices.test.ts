@@ -19,7 +19,7 @@ function system({ now = 100, later = 0, callMs = 1, idle = 0 } = {}): Runner {
       laps = [(laps[0] ?? 0) + calls * now, calls * later];
       return { ms: calls * callMs, latenciesMs: [callMs] };
     },
-    lap: () => ({ client: 0, leader: laps.shift() ?? 0, followers: idle }),
+    lap: () => ({ client: 0, gateway: 0, leader: laps.shift() ?? 0, followers: idle }),
   };
 }
 
@@ -43,6 +43,20 @@ test("postponed work is charged to its own side, whichever goes first", async ()
 test("a waiting side pays only for the idle cost that the other side doesn't have", async () => {
   const { waitingMicroseconds } = await compare(system({ idle: 3500 }), system({ idle: 700 }));
   expect(waitingMicroseconds).toMatchObject({ own: 8, other: 0 });
+});
+
+test("the servers' time includes the gateway's, but not the client's", () => {
+  const slice = (gateway: number) => ({
+    calls: 1,
+    ms: 1,
+    latenciesMs: [],
+    waitingMicroseconds: 0,
+    microseconds: { client: 500, gateway, leader: 20, followers: 10 },
+  });
+  expect(resultOf("row", [[[slice(70), slice(370)]]])).toMatchObject({
+    microseconds: { own: 600, other: 900 },
+    serversMicroseconds: { own: 100, other: 400 },
+  });
 });
 
 test("a planted slowdown wastes a share of each slice's own time, after the warm-up", async () => {
