@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 
 import { subjects } from "../../../scripts/api-subjects.js";
 import { commandKeys, optionKeys } from "../../../src/agent/options/options.js";
+import { anchorOf } from "../tidy/links.js";
 import { read } from "../tidy/tree.js";
 import { membersIn } from "./tables.js";
 
@@ -39,4 +40,40 @@ test("a type's name links to the only section with that name", () => {
 
 test("no type has become `any` because the generator skips a module", () => {
   expect(all.match(/^- `[^`]*\bany\b[^`]*`/gm)).toBeNull();
+});
+
+test("each method is under a heading with its type and its name", () => {
+  const calls = all.split(/^## /m).flatMap((section) => {
+    const [owner = ""] = section.split("\n");
+    return section.split(/^### /m).flatMap((part) => {
+      const [heading] = part.split("\n");
+      const names = part.match(/(?<=^- `)(new )?[\w.[\]]+(?=(<[^`]*>)?\([^`]*\): )/gm) ?? [];
+      return names.map((name) => ({ owner, heading, name: name.replace(`${owner}.`, "") }));
+    });
+  });
+  const misplaced = calls.filter(({ owner, heading, name }) => {
+    if (name === owner) return heading !== owner;
+    return heading !== (name.startsWith("new ") ? `\`${name}()\`` : `${owner}: \`${name}()\``);
+  });
+  expect(calls.length).toBeGreaterThan(200);
+  expect(misplaced).toEqual([]);
+});
+
+test.for(subjects)("no two headings of $file have the same anchor", ({ file }) => {
+  const anchors = (pageOf(file).match(/(?<=^#+ ).+/gm) ?? []).map(anchorOf);
+  expect(anchors).toEqual([...new Set(anchors)]);
+});
+
+test.for([
+  "Client: `connect()`",
+  "Client: `transaction()`",
+  "ClientLog: `produce()`",
+  "ClientLog: `consume()`",
+  "KeyStream: `update()`",
+  "Queue: `add()`",
+  "Queue: `work()`",
+  "Queue: `result()`",
+])("%s has one example", (heading) => {
+  const text = all.split(/^#+ /m).find((part) => part.startsWith(`${heading}\n`));
+  expect(text?.match(/^```js$/gm)).toHaveLength(1);
 });

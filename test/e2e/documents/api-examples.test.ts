@@ -1,0 +1,61 @@
+/**
+ * Runs each example of the API reference against a new node, with the variables that the API index
+ * names. A comment after `console.log()` is the output that the call must print.
+ */
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+
+import { expect, onTestFinished, test } from "vitest";
+
+import { subjects } from "../../../scripts/api-subjects.js";
+import { HttpClient } from "../../../src/client/http.js";
+import { Client, json, startNode } from "../../../src/index.js";
+import type { EmbeddedNode } from "../../../src/index.js";
+import { TestCluster } from "../../../src/testing/index.js";
+import { read } from "../../repo/tidy/tree.js";
+import { runBlock } from "./blocks.js";
+
+const examples = subjects
+  .flatMap(({ file }) => read(`docs/reference/api/${file}`).split(/^#+ /m))
+  .flatMap((part) => {
+    const [heading] = part.split("\n");
+    return [...part.matchAll(/^```js\n([^]*?)^```$/gm)].map(([, code = ""]) => ({ heading, code }));
+  });
+
+/** Like `startNode`, but on free ports and in a temporary directory. */
+async function startTestNode(options: object = {}): Promise<EmbeddedNode> {
+  const dataDir = mkdtempSync(join(tmpdir(), "proglog-api-"));
+  const node = await startNode({
+    ...options,
+    dataDir,
+    httpAddr: "127.0.0.1:0",
+    rpcAddr: "127.0.0.1:0",
+  });
+  onTestFinished(async () => {
+    await node.close();
+    rmSync(dataDir, { recursive: true });
+  });
+  return node;
+}
+
+test.for(examples)("the example of $heading works", async ({ code }) => {
+  const { client, rpcAddr, httpAddr } = await startTestNode();
+  const log = client.log("orders", { create: { keys: true } });
+  await log.produce("placed", { key: "order-7" });
+  const queue = log.queue("packers", { create: true });
+  const printed: string[] = [];
+  const errors: unknown[] = [];
+  const console = {
+    log: (...values: unknown[]) => printed.push(values.map(String).join(" ")),
+    error: (error: unknown) => errors.push(error),
+  };
+  const imports = { Client, HttpClient, TestCluster, json, startNode: startTestNode };
+  const local = code.replaceAll("127.0.0.1:8400", rpcAddr).replaceAll("127.0.0.1:5000", httpAddr);
+
+  // The braces let an example declare its own `client`.
+  await runBlock(`{\n${local}}`, { ...imports, client, log, queue, console });
+
+  expect(errors).toEqual([]);
+  expect(printed).toEqual(expect.arrayContaining(code.match(/(?<=console\.log.+ \/\/ ).+/g) ?? []));
+});
