@@ -335,7 +335,7 @@ export class LogBase<
         limit.resume();
       }
     } finally {
-      open.abort(new Error("The loop has ended."));
+      open.abort(new Error("The consumer has stopped."));
       open.end();
     }
   }
@@ -395,7 +395,9 @@ export class LogBase<
     const { clock, readTimeoutMs } = this.#calls.parts;
     const timeoutMs = follow ? undefined : (options.timeoutMs ?? readTimeoutMs);
     return new WaitLimit(clock, timeoutMs, ({ message }) => {
-      this.#log.warn(`A loop that follows the log ${this.#log.name} has to wait. ${message}`);
+      this.#log.warn(
+        `A consumer of the log ${this.#log.name} is blocked, and keeps retrying. ${message}`,
+      );
     });
   }
 

@@ -303,8 +303,9 @@ export class LogLookup {
     if (use !== "loop" || count <= 1 || this.knowsOfPartitions || topicOf(name) !== name) return id;
     this.knowsOfPartitions = true;
     const message =
-      `The log ${name} is only partition 0 of a topic with ${count} partitions. Its loops, ` +
-      `tables and queues don't get the records of the others, such as the log ${name}~1.`;
+      `The log ${name} is only partition 0 of a topic with ${count} partitions. Its ` +
+      "consumers, tables and queues don't get the records of the others, such as the log " +
+      `${name}~1.`;
     this.warn(message);
     return id;
   }
@@ -350,7 +351,7 @@ export class LogLookup {
 
   #replaced(): ProglogError {
     const name = JSON.stringify(this.name);
-    const detail = `The log ${name} was deleted, and another one has its name.`;
+    const detail = `The log ${name} was deleted, and a new log now has its name.`;
     return new ProglogError("unknown-log", detail);
   }
 }

@@ -223,7 +223,7 @@ function checkName(name: unknown): void {
 function settingsOf(settings: LogSettings): LogSettings {
   const wrong = wrongSetting(settings);
   if (wrong === undefined) return pickSettings(settings);
-  const right = wrong.isSwitch ? "true or false" : "an integer from 0 up";
+  const right = wrong.isSwitch ? "true or false" : "a non-negative integer";
   throw invalid(`Option ${wrong.name} must be ${right}.`);
 }
 

@@ -136,7 +136,8 @@ export class Lookout {
     const { clock, ask } = this.#parts;
     if (clock.now() < lost.probeMs) return true;
     lost.probeMs = clock.now() + probes.timeoutMs + probes.pauseMs;
-    const timeoutError = (): Error => new ProglogError("unavailable", `${server} is silent.`);
+    const timeoutError = (): Error =>
+      new ProglogError("unavailable", `${server} isn't responding.`);
     lost.probe = new AbortController();
     const limit = { ...probes, clock, timeoutError, signal: lost.probe.signal };
     withTimeout(limit, async (signal) => ask(server, signal)).then(

@@ -177,18 +177,18 @@ export class TokenSource {
       .catch((cause: unknown) => {
         throw late.signal.aborted
           ? lateToken()
-          : new ProglogError("unavailable", "The function in the option token has failed.", {
+          : new ProglogError("unavailable", "The token function failed.", {
               cause,
             });
       })
       .finally(() => timer.cancel());
     if (isToken(token)) return token;
-    const detail = `The function in the option token must return ${form}.`;
+    const detail = `The token function must return ${form}.`;
     throw new ProglogError("unauthenticated", detail);
   }
 }
 
 /** The error for a call that was never sent, because it had no token. */
 export function lateToken(): ProglogError {
-  return new ProglogError("unavailable", "The function in the option token didn't answer in time.");
+  return new ProglogError("unavailable", "The token function timed out.");
 }

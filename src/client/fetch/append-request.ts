@@ -84,7 +84,7 @@ interface AppendRequest {
 function checkSize(request: AppendRequest): AppendRequest {
   const { body } = request.init;
   if (request.path.length > pathCharsMax) {
-    const detail = "With bytes as the value, the key, headers and conditions must fit in 16 KiB.";
+    const detail = "For a binary value, the key, headers and conditions must fit in 16 KiB.";
     throw new ProglogError("invalid-request", detail);
   }
   if ((typeof body === "string" ? body.length : body.size) <= requestCharsMax) return request;

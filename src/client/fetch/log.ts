@@ -153,7 +153,7 @@ export class HttpLog extends LogBase<
     const inputs = (): RecordInput[] => {
       refuseUnknownOptions(options, termNames);
       const isList: boolean = Array.isArray(records);
-      if (!isList) throw invalid("A batch must be a list of records.");
+      if (!isList) throw invalid("A batch must be an array of records.");
       count = records.length;
       return records.map(inputOf);
     };

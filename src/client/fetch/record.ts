@@ -221,7 +221,7 @@ export class HttpCursorRecord implements HttpConsumedRecord {
   static loopOf(record: object): AfterLoop {
     const loop = record instanceof HttpCursorRecord ? record.#loop : heldOf(record);
     if (loop !== undefined) return loop;
-    throw invalid("Option after must be a job, or a record from a loop with a cursor.");
+    throw invalid("Option after must be a job, or a record from a consumer with a cursor.");
   }
 
   /**

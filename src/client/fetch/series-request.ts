@@ -34,7 +34,7 @@ export async function askSeries(
   } catch (thrown) {
     // An answer that isn't JSON may be a node's answer that was cut off.
     if (thrown instanceof SyntaxError || !isKeptOut(thrown)) throw asError(thrown, "unknown");
-    throw new ProglogError("not-found", "A proxy doesn't pass this path on.", { cause: thrown });
+    throw new ProglogError("not-found", "A proxy doesn't forward this path.", { cause: thrown });
   }
 }
 

@@ -102,7 +102,7 @@ export class FetchTransport implements Transport {
       );
     } catch (thrown) {
       if (isOptional === true && isKeptOut(thrown)) {
-        throw new ProglogError("not-found", "A proxy doesn't pass this path on.", {
+        throw new ProglogError("not-found", "A proxy doesn't forward this path.", {
           cause: thrown,
         });
       }

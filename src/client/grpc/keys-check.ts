@@ -41,7 +41,7 @@ export class KeysCheck {
       );
     });
     if (!keeps) {
-      const detail = "The default log keeps no index by key. Its setting `keys` turns it on.";
+      const detail = "The default log has no key index. Set keys: true on the log first.";
       throw new ProglogError("keys-not-kept", detail);
     }
     this.#isPassed = true;

@@ -175,8 +175,8 @@ export class Servers {
     if (this.#hasWarned) return;
     this.#hasWarned = true;
     this.#parts.warn?.(
-      `${strangerWarning}: ${clusterId} at ${server}. Calls don't go there. ` +
-        "Behind a tunnel or a proxy, turn discovery off.",
+      `${strangerWarning}: ${clusterId} at ${server}. The client ignores that address. Behind ` +
+        "a tunnel or a proxy, turn discovery off.",
     );
   }
 

@@ -172,5 +172,7 @@ function isUnanswered({ code, cause }: ProglogError): boolean {
 /** A proxy that lists the methods of an earlier release counts as a server of that release. */
 function missingIfKeptOut(cause: unknown): never {
   if (!isKeptOut(cause)) throw cause;
-  throw new ProglogError("not-found", "The server or a proxy lacks this method.", { cause });
+  throw new ProglogError("not-found", "The server or a proxy doesn't support this method.", {
+    cause,
+  });
 }

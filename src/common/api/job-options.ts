@@ -75,7 +75,10 @@ export function uniqueOf(given: unknown): Unique {
   const isName = typeof queue === "string" && /^[\w.-]{1,249}$/.test(queue);
   if (isName && Object.keys(rest).length === 0 && (state === "unfinished" || state === "waiting"))
     return { queue, while: state };
-  throw invalid("unique", 'needs the name of a queue, and its while is "unfinished" or "waiting"');
+  throw invalid(
+    "unique",
+    'needs a queue name, and its "while" field must be "unfinished" or "waiting"',
+  );
 }
 
 /** Makes ids of the keys that must have no records. @throws ProglogError `invalid-request` */

@@ -43,10 +43,10 @@ export class EventLinks {
   conflictWith({ log, events }: Link): string | undefined {
     if (events == null) return undefined;
     if (this.#sources.has(events) || this.#sourcesByTarget.has(log))
-      return "The queues of a log of events can't have events";
+      return "A log that stores job events can't have queues with the events setting";
     for (const rival of this.#sourcesByTarget.get(events) ?? []) {
       if (rival !== log)
-        return `events names the log ${events}, which already serves the queues of ${rival}`;
+        return `events names the log ${events}, which already stores the job events of ${rival}`;
     }
     return undefined;
   }
@@ -74,10 +74,10 @@ export async function conflictsOf(
   const bonds = new EventLinks(setsEvents ? bondsOf(await stored.logs(), before) : []);
   const eventsConflict = async (queue: Queue, events: string): Promise<string | undefined> => {
     const [start, target] = [`events names the log ${events}`, await settingsOf(events)];
-    if (target === undefined) return `${start}, which neither exists nor is described`;
-    if (target.keys !== true) return `${start}, which needs keys`;
+    if (target === undefined) return `${start}, which doesn't exist and isn't in the description`;
+    if (target.keys !== true) return `${start}, which needs keys: true`;
     const lasting = bonds.conflictWith(queue);
-    const reason = "Once a log has events, that holds even if they are turned off";
+    const reason = "Once a log has stored job events, this applies even after they are turned off";
     return links.conflictWith(queue) ?? (lasting && `${lasting}. ${reason}`);
   };
   const conflicts = await fewAtOnce(queues, async (queue) => {
@@ -122,6 +122,9 @@ function bondsOf(logs: readonly LogDescription[], queues: readonly Queue[]): Lin
 }
 
 function logConflict({ only }: Queue, { compact, keys }: LogSettings = {}): string | undefined {
-  if (compact === true) return "A log with queues can't have compact, which would remove jobs";
-  return only === "newest" && keys !== true ? "With only: newest, its log needs keys" : undefined;
+  if (compact === true)
+    return "A log with queues can't have compact: true, because compaction would remove jobs";
+  return only === "newest" && keys !== true
+    ? 'A queue with only: "newest" needs keys: true on its log'
+    : undefined;
 }

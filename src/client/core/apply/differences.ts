@@ -67,7 +67,8 @@ export function queueDifference(
   // A queue that has only been looked at still takes `from`, so it's as dangerous as a new one.
   if (old !== undefined && old.provisional !== true) return differenceOf(before, settings);
   const hasRecords = log !== undefined && log.endOffset > log.startOffset;
-  const danger = "A new queue runs all old records as jobs. Set its from to latest or earliest.";
+  const danger =
+    'A new queue runs all old records as jobs. Choose from: "latest" or from: "earliest".';
   return differenceOf(before, wanted, hasRecords && from === undefined ? danger : undefined);
 }
 
@@ -123,7 +124,7 @@ export function refuseDangers(changes: readonly (Difference | SpecChange)[]): vo
   if (dangers.length === 0) return;
   const moreCount = dangers.splice(shownDangersMax).length;
   if (moreCount > 0) dangers.push(`A dry run shows ${moreCount} more.`);
-  const detail = `${dangers.join(" ")} If you mean that, apply with force.`;
+  const detail = `${dangers.join(" ")} If this is intended, apply with force.`;
   throw new ProglogError("unsafe-change", detail, { retryable: false });
 }
 

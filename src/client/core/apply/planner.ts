@@ -89,7 +89,7 @@ export class Planner {
     if (difference === undefined) return undefined;
     const [subject, change] = [{ log }, { log, ...difference }];
     if (topicOf(log) !== log) {
-      const remedy = old ? "Give its settings to" : "First use a Kafka client to create";
+      const remedy = old ? "Put these settings on" : "First use a Kafka client to create";
       throw invalid(`${placeOf(subject)} is a partition. ${remedy} the topic ${topicOf(log)}.`);
     }
     if (old === undefined)

@@ -59,7 +59,7 @@ export function readSpec(spec: unknown, prune = false): ReadonlyMap<string, Want
 /** Otherwise, a misspelt property in `{ schedules: settings.shedules }` would delete them all. */
 function refuseUndefined(log: object, place: string): void {
   const refuse = (field: string): never => {
-    const remedy = "If you mean that, leave it out.";
+    const remedy = "If this is intended, omit the field.";
     throw invalid(`${place}.${field} is undefined, so prune would delete it. ${remedy}`);
   };
   for (const kind of ["queues", "schedules"].filter((name) => name in log)) {
@@ -92,7 +92,7 @@ function readLog(given: unknown, place: string): WantedLog {
   const { queues, schedules, ...settings } = fieldsOf(given, place, known);
   const wrong = wrongSetting(settings);
   if (wrong !== undefined) {
-    const right = wrong.isSwitch ? "true or false" : "an integer from 0 up";
+    const right = wrong.isSwitch ? "true or false" : "a non-negative integer";
     throw invalid(`${place}.${wrong.name} must be ${right}.`);
   }
   return {
@@ -122,7 +122,8 @@ function readSchedule(given: unknown, place: string): WantedSchedule {
   ]);
   return checkAt(place, () => {
     headersOfRules(rest);
-    if (Array.isArray(rest["headers"])) throw invalid("headers must be names with values.");
+    if (Array.isArray(rest["headers"]))
+      throw invalid("headers must be an object with string values.");
     const headers = checkRecord({ ...rest, value: "" });
     return { ...rest, ...(headers && { headers }), ...messageOf({ value, encoding, json }) };
   });

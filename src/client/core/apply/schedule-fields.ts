@@ -35,10 +35,11 @@ export function messageOf({
   if (encoding !== undefined) {
     const base64 = /^(?:[a-z\d+/]{4})*(?:[a-z\d+/]{2}==|[a-z\d+/]{3}=)?$/i;
     if (encoding !== "base64" || typeof value !== "string" || !base64.test(value))
-      throw invalid('encoding must be "base64", with a value in base64.');
+      throw invalid('encoding must be "base64", and the value must be valid base64.');
     return { message: btoa(atob(value)), json: json === true };
   }
-  if (value === undefined && json !== undefined) throw invalid("json needs a value.");
+  if (value === undefined && json !== undefined)
+    throw invalid("json can only be set together with value.");
   if (value === undefined) return {};
   const isScalar = value === null || typeof value === "boolean" || Number.isFinite(value);
   const isQuoted = json === true && typeof value === "string";

@@ -84,7 +84,7 @@ export async function carryOut(steps: readonly Step[], supervisor?: Supervisor):
   if (made.length + unsure.length === 0 || !(cause instanceof ProglogError)) throw cause;
   const { code, message, retryable, fields } = cause;
   const state = made.length > 0 ? "Earlier changes were made" : "Changes may have been made";
-  const detail = `${message} ${state}. Apply again for the rest.`;
+  const detail = `${message} ${state}. Apply again to make the remaining changes.`;
   throw new ProglogError(code, detail, { outcome: "unknown", retryable, fields, cause });
 }
 

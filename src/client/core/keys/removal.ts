@@ -89,7 +89,7 @@ async function startPasses(log: LogLookup, limits: () => Deadline): Promise<[Pas
 async function poll(calls: Calls, request: CompactRequest, limits: Deadline): Promise<Compaction> {
   return calls.ask("compactLog", request, limits).catch((cause: unknown) => {
     if (!hasCode(cause, "outcome-unknown")) throw cause;
-    const detail = `If the compaction has begun, it goes on. ${cause.message}`;
+    const detail = `If the compaction has started, it keeps running. ${cause.message}`;
     throw new ProglogError("unavailable", detail, { outcome: null, cause });
   });
 }
@@ -107,7 +107,7 @@ function sumOf(passes: readonly [Pass, ...Pass[]]): Compaction {
 
 function lateError({ progress }: Compaction): ProglogError {
   const percent = Math.floor(progress * 100);
-  const detail = `The time is over. The compaction is at ${percent} %, and goes on.`;
+  const detail = `The call timed out. The compaction is at ${percent} %, and keeps running.`;
   return new ProglogError("unavailable", detail, { outcome: null });
 }
 

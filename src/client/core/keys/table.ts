@@ -236,7 +236,7 @@ export class Table<Row> {
     });
     if (this.#failure !== undefined) throw this.#failure.error;
     if (last < this.#next) return;
-    const why = this.#hasEnded ? "The table is closed" : "The time is over";
+    const why = this.#hasEnded ? "The table is closed" : "The call timed out";
     const detail = `${why}, and the table hasn't reached offset ${last}.`;
     throw errorIn(new ProglogError("unavailable", detail, { outcome: null }), this.#parts.context);
   }

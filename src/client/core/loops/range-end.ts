@@ -56,15 +56,15 @@ export class RangeEnd {
     const { name, calls } = log;
     const limits = { signal, deadlineMs: calls.parts.clock.now() + askMs };
     const effect =
-      "a loop with the option to may lack keys that have a later record. " +
-      "To get every key, leave that option out.";
+      'a consumer with the "to" option may miss keys that have a later record. To get every ' +
+      "key, omit that option.";
     try {
       const now = await calls.ask("findLog", { log: name }, limits);
       if (mayLackKeys(now, to)) log.warn(`The log ${name} is compacted, so ${effect}`);
     } catch (error) {
       // Release 0.1.0 has neither this call nor compaction.
       if (signal.aborted || hasCode(error, "not-found")) return;
-      log.warn(`No server has said whether the log ${name} is compacted. If it is, ${effect}`);
+      log.warn(`No server has reported whether the log ${name} is compacted. If it is, ${effect}`);
     }
   }
 }

@@ -119,7 +119,7 @@ export function checkTerms(options: AppendTerms<unknown>): void {
   if (options.idempotencyKey !== undefined) checkKeyed(options);
   // 1 isn't allowed: an answer before the commit wouldn't mean that the record stays in the log.
   if (w === "majority" || w === "all" || (Number.isInteger(w) && w >= 2 && w < 2 ** 32)) return;
-  throw invalid('Option w must be "majority", "all", or a number of members from 2 up.');
+  throw invalid('Option w must be "majority", "all", or a number of members (at least 2).');
 }
 
 /** @throws ProglogError `invalid-request` */
@@ -137,5 +137,8 @@ function checkKeyed({ idempotencyKey: key, after }: AppendTerms<unknown>): void 
     throw invalid(`Option idempotencyKey must be a string of ${form}.`);
   }
   // A repeat wouldn't move the cursor, or finish the job.
-  if (after !== undefined) throw invalid("An append with after needs no idempotencyKey.");
+  if (after !== undefined)
+    throw invalid(
+      `idempotencyKey can't be combined with "after", which already prevents duplicates.`,
+    );
 }

@@ -56,7 +56,7 @@ function isText(given: unknown): given is string {
 
 function keysOf({ key, keyPrefix }: KeyOptions, last?: number): KeyMatch | undefined {
   if (key !== undefined && keyPrefix !== undefined) {
-    throw invalid("Give either the option key or keyPrefix, not both.");
+    throw invalid("Options key and keyPrefix can't be combined.");
   }
   if (key !== undefined) return { key: checkKey(key), ...(last !== undefined && { last }) };
   return keyPrefix === undefined ? undefined : { keyPrefix: checkKey(keyPrefix) };
@@ -83,7 +83,7 @@ export function conditionsOf(given: unknown): readonly KeyCondition[] | undefine
   if (given === undefined) return undefined;
   // A promise or a Map has no entries, so the append would have no condition.
   if (typeof given !== "object" || given === null || Symbol.iterator in given || isPromise(given)) {
-    throw invalid("Option ifUnchanged must be an object of offsets by key.");
+    throw invalid("Option ifUnchanged must be an object that maps keys to offsets.");
   }
   const conditions = Object.entries(given) as [string, unknown][];
   if (conditions.length > keyConditionsMax) {

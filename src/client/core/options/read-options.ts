@@ -140,7 +140,7 @@ export function checkTimeout(options: object): void {
 export function checkBatches(options: BatchesOptions): void {
   checkConsume(options, [...consumeNames, "max", "waitMs"]);
   const { max = 1, waitMs = 0 } = options;
-  if (!isWithin(max, 1, Infinity)) throw invalid("Option max must be an integer from 1 up.");
+  if (!isWithin(max, 1, Infinity)) throw invalid("Option max must be a positive integer.");
   if (!isWithin(waitMs, 0, 2 ** 31 - 1))
     throw invalid("Option waitMs must be an integer from 0 to 2^31-1.");
 }
@@ -152,16 +152,18 @@ export function checkConsume(options: object, names: readonly string[] = consume
   const { from, start, follow, timeoutMs, cursor, limit = 1, leaseMs = 1000 } = given;
   if (cursor !== undefined) checkCursorName(cursor);
   if (cursor !== undefined && from !== undefined) {
-    throw invalid("A cursor says where the loop starts, so use the option start instead of from.");
+    throw invalid(
+      `"from" can't be combined with "cursor". Use "start" to set where a new cursor starts.`,
+    );
   }
   for (const [name, needed] of Object.entries(needs)) {
     const isMissing = given[name] !== undefined && (given[needed] ?? false) === false;
     if (isMissing) throw invalid(`Option ${name} needs the option ${needed}.`);
   }
   if (Boolean(follow) && timeoutMs !== undefined) {
-    throw invalid("A loop with follow has no timeoutMs; end it with a signal.");
+    throw invalid("timeoutMs can't be combined with follow. Use a signal to stop the consumer.");
   }
-  if (!isWithin(limit, 1, Infinity)) throw invalid("Option limit must be an integer from 1 up.");
+  if (!isWithin(limit, 1, Infinity)) throw invalid("Option limit must be a positive integer.");
   if (!isWithin(leaseMs, 1000, 30_000)) {
     throw invalid("Option leaseMs must be an integer from 1000 to 30 000.");
   }
@@ -174,7 +176,7 @@ export function checkConsume(options: object, names: readonly string[] = consume
   checkFrom("start", start);
   const { to = 0 } = given;
   if (!isWithin(to, 0, Infinity) && !(to instanceof Date && !Number.isNaN(to.getTime())))
-    throw invalid("Option to must be an offset or a Date.");
+    throw invalid('Option "to" must be an offset or a Date.');
 }
 
 function isWithin(given: unknown, least: number, most: number): boolean {

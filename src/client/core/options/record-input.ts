@@ -61,7 +61,7 @@ export function warnOfLoss(
   suspectCounts.set(log, count);
   if (count > searched.first && count % searched.thenOneIn !== 0) return;
   const loss = SuspectValue.lossOf(value);
-  if (loss !== undefined) log.warn(messageIn(`A value has ${loss}.`, log.context), "loss");
+  if (loss !== undefined) log.warn(messageIn(`A value contains ${loss}.`, log.context), "loss");
 }
 
 /**
@@ -134,7 +134,7 @@ function plainOf(given: object): Readonly<Record<string, unknown>> {
   try {
     return Object.fromEntries(given as Iterable<readonly [string, unknown]>);
   } catch (error) {
-    throw invalid("Headers must be names with values.", error);
+    throw invalid("Headers must be an object with string values.", error);
   }
 }
 

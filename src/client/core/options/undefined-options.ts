@@ -25,10 +25,10 @@ const effects = {
     key: allKeys,
     keyPrefix: allKeys,
     contains: "records with any value are read",
-    to: "the loop doesn't end at an offset or a time",
-    limit: "the loop reads any number of records",
-    cursor: "the loop doesn't continue where it has stopped",
-    exclusive: "other readers can use the cursor at the same time",
+    to: "the consumer doesn't stop at an offset or a time",
+    limit: "the consumer reads any number of records",
+    cursor: "the consumer doesn't resume where it left off",
+    exclusive: "other consumers can use the cursor at the same time",
   },
   table: { keyPrefix: allKeys },
   keys: { keyPrefix: allKeys },
@@ -39,7 +39,7 @@ const effects = {
   },
   log: { schema: "values aren't checked" },
   logs: { prefix: "all logs are listed" },
-  damage: { dryRun: "the records are really given up" },
+  damage: { dryRun: "the damaged records are really discarded" },
   prune: { dryRun: "unlisted queues and schedules are really deleted" },
 };
 
@@ -57,7 +57,7 @@ export function warnOfUndefined(
   const ofKind: Readonly<Record<string, string>> = effects[kind];
   for (const name in options) {
     if (Reflect.get(options, name) !== undefined || !Object.hasOwn(ofKind, name)) continue;
-    const remedy = "If you mean that, leave it out.";
+    const remedy = "If this is intended, omit the option.";
     const message = `Option ${name} is undefined, so ${ofKind[name]}. ${remedy}`;
     warnOnce(calls, messageIn(message, context), message);
   }

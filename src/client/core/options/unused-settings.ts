@@ -59,9 +59,9 @@ export class UnusedSettings {
     const differences = stored?.name === name ? differencesOf(wishes, stored) : [];
     if (differences.length === 0) return;
     this.#log.warn(
-      `The settings of the log ${name} differ from its option create: ${differences.join("; ")}. ` +
-        `Only a new log gets them. To change them, call createLog("${name}", settings), ` +
-        "or describe the log in client.apply().",
+      `The settings of the log ${name} differ from its create option: ` +
+        `${differences.join("; ")}. That option only applies to a new log. To change them, call ` +
+        `createLog("${name}", settings), or describe the log in client.apply().`,
     );
   }
 }

@@ -159,7 +159,9 @@ export class Attempts<Job extends AnyJob> {
         return Math.min(Math.ceil(ms), queueRanges.delayMs.maximum);
       // The error below is reported instead.
       if (ms instanceof Promise) ms.catch(() => undefined);
-      const detail = `Option backoff must return milliseconds from 0 up, not ${shownValue(ms)}.`;
+      const detail =
+        "Option backoff must return a non-negative number of milliseconds, " +
+        `not ${shownValue(ms)}.`;
       throw errorIn(invalid(detail), context);
     } catch (thrown) {
       onError(thrown, job);

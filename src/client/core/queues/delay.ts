@@ -85,7 +85,8 @@ export function withDelay<Item extends { readonly headers?: object | undefined }
     const [name, value] = runAt === undefined ? delayHeader(delayMs) : timeHeader(runAt, clock);
     added[name] = value;
   }
-  if (delayMs !== undefined && runAt !== undefined) throw invalid("Give either delayMs or runAt.");
+  if (delayMs !== undefined && runAt !== undefined)
+    throw invalid("Options delayMs and runAt can't be combined.");
   // The option replaces a delay in the headers.
   const isOld = (name: string): boolean => isDelayed && delayNames.includes(name);
   return records.map((record) => ({
@@ -107,7 +108,7 @@ function timeHeader(runAt: Date | number | string, clock: Clock): [string, strin
   const isTime = typeof time === "number" || "getTime" in Object(time);
   const atMs = isTime ? new Date(time ?? 0).getTime() : Number.NaN;
   if (!(atMs >= 0)) {
-    const forms = "a Date, milliseconds since 1970, or a text such as 2030-01-31T12:00:00Z";
+    const forms = "a Date, milliseconds since 1970, or a string such as 2030-01-31T12:00:00Z";
     throw invalid(`Option runAt must be ${forms}.`);
   }
   // The cluster's clock decides, and a queue makes a job dead that is too far ahead. This check

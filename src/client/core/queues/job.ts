@@ -57,7 +57,9 @@ export class RetryAfter extends Error {
   constructor(delayMs: number, options?: { readonly cause?: unknown }) {
     super("The handler has asked for a later attempt.", options);
     if (!Number.isFinite(delayMs) || delayMs > queueRanges.delayMs.maximum) {
-      throw invalid(`RetryAfter needs milliseconds, up to a year, not ${shownValue(delayMs)}.`);
+      throw invalid(
+        `RetryAfter needs a delay in milliseconds, up to a year, not ${shownValue(delayMs)}.`,
+      );
     }
     this.delayMs = Math.max(0, Math.ceil(delayMs));
   }
@@ -242,7 +244,7 @@ export class Held<Item extends AnyJob> {
     open.end();
     if (answer === "done") return;
     if (answer === "lost") this.outcome = undefined;
-    const why = cause instanceof Error ? cause.message : "No answer has confirmed it.";
+    const why = cause instanceof Error ? cause.message : "The cluster hasn't confirmed it.";
     const detail = `The job may or may not have been finished by this call. ${why}`;
     const error = answer === "lost" ? this.#whyEnded() : undefined;
     throw errorIn(error ?? new ProglogError("outcome-unknown", detail, { cause }), this.context);

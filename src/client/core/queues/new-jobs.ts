@@ -59,7 +59,7 @@ export function checkJob(log: JobLog, data: unknown, options: AddOptions): Check
   if (unique !== false && key === undefined) throw invalid("Option unique needs a key.");
   // A repeat could have other records, because other ids are taken by then.
   if (unique !== false && options.idempotencyKey !== undefined)
-    throw invalid("Give either unique or idempotencyKey.");
+    throw invalid("Options unique and idempotencyKey can't be combined.");
   const encoded = log.encode(data);
   const value = encoded instanceof Uint8Array ? Uint8Array.from(encoded) : encoded;
   const plain = { value, key, headers: checkRecord({ value, key, headers: options.headers }) };
@@ -76,12 +76,12 @@ export function checkJobs(
   shared: AddOptions,
 ): CheckedJob[] {
   const isList: boolean = Array.isArray(jobs);
-  if (!isList) throw invalid("A batch must be a list of jobs.");
+  if (!isList) throw invalid("A batch must be an array of jobs.");
   const ids = new Set<string>();
   let kind: CheckedJob["unique"] | undefined;
   return Array.from(jobs, (job, nth) => {
     try {
-      if (!("data" in Object(job))) throw invalid("A job needs a field data.");
+      if (!("data" in Object(job))) throw invalid('Each job needs a "data" field.');
       refuseUnknownOptions(job, ["data", ...jobNames]);
       const own = Object.entries(job).filter(([, value]) => value !== undefined);
       const delay = (job.delayMs ?? job.runAt) !== undefined && {

@@ -59,7 +59,7 @@ export class ProgressSender {
     while (this.#values.size > 0) {
       await this.#send().catch((error: unknown) => {
         if (signal.aborted || calls.isClosed || isPassing(error)) return;
-        warn("The progress of jobs is dropped. A node or gateway may run an older release.");
+        warn("Job progress isn't being recorded. A node or gateway may run an older release.");
       });
       await sleep(calls.parts.clock, times.pauseMs, signal);
       for (const held of this.#values.keys()) if (!all.has(held)) this.#values.delete(held);

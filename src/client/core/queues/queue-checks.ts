@@ -62,7 +62,7 @@ export function filterOf(filter: DeadFilter | undefined, argumentCount: number):
   }
   for (const name of ["key", "offsets", "error"] as const) {
     if (!(name in filter) || filter[name] !== undefined) continue;
-    throw invalid(`Option ${name} is undefined. To select jobs without it, leave it out.`);
+    throw invalid(`Option ${name} is undefined. Omit it if you don't want to filter jobs by it.`);
   }
   return filter;
 }

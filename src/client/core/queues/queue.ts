@@ -99,9 +99,9 @@ type State = JobSelection["state"];
 const thirdArgument =
   "add() ignores its third argument. Unlike in BullMQ, a job has no name: call add(data, options).";
 const createdByLook =
-  "A call that only inspects or manages a queue has created it, because it didn't exist. " +
-  "Retention by age won't delete its unfinished jobs, so delete the queue if you don't need it. " +
-  "Give queue() the option create: false, or create: true if you mean to create it.";
+  "The queue didn't exist, so a call that only inspects or manages it has created it. " +
+  "Retention by age won't delete its unfinished jobs, so delete the queue if you don't need " +
+  "it. Pass create: false to queue() to prevent this, or create: true to allow it.";
 const cancelStates = ["delayed", "waiting", "active", "any"] as const;
 /** For each log of a client: the names of the queues that were given the option `results`. */
 const queuesWithResults = new WeakMap<LogLookup, Set<string>>();
@@ -239,7 +239,9 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
     if (unused !== undefined) this.#log.warn(unused);
     const nth = jobs.findIndex((job) => !this.#isReady(job));
     if (nth < 0) return;
-    const error = invalid("Option priority needs a queue with the setting priorities. Call set().");
+    const error = invalid(
+      "Option priority needs a queue with priorities. Call set({ priorities: true }) first.",
+    );
     throw jobs.length === 1 ? error : inJob(error, nth);
   }
 
@@ -311,7 +313,10 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
   #tellDroppedValue(): void {
     if (queuesWithResults.get(this.#log)?.has(this.name) !== true) return;
     const worker = `A worker of the queue ${JSON.stringify(this.name)}`;
-    this.#warn(`${worker} drops its handler's values. Give its queue() the option results too.`);
+    this.#warn(
+      `${worker} drops its handler's return values. ` +
+        "Pass the results option to its queue() too.",
+    );
   }
 
   #tellUnusedPriority({ headers }: PlainRecord): void {
@@ -322,7 +327,9 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
       await this.#find(limits);
       if (this.#stored?.priorities === true) return;
       const queue = `The queue ${this.#title}`;
-      this.#log.warn(`${queue} ignores the priorities of its jobs. Its setting priorities is off.`);
+      this.#log.warn(
+        `${queue} ignores the priorities of its jobs. Set priorities: true on the queue.`,
+      );
     };
     // The worker's own calls report an outage.
     this.#log.calls.within({}, tell).catch(() => undefined);
@@ -372,8 +379,8 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
       if (other === undefined) return;
       this.#log.warn(
         `The new queue ${this.#title} starts at the first record, so it repeats the jobs that ` +
-          `the queue ${JSON.stringify(other.name)} has run. To leave them out, delete it, and ` +
-          `call queue() with from: "latest". If you mean it, pass from: "earliest".`,
+          `the queue ${JSON.stringify(other.name)} has run. To skip them, delete the new queue, ` +
+          'and call queue() with from: "latest". If this is intended, pass from: "earliest".',
       );
     };
     // No call fails or waits because of a warning.
@@ -452,7 +459,7 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
     const find = async (limits: Deadline): Promise<JobStatus | undefined> => {
       const { waitMs = 0 } = options;
       if (typeof waitMs !== "number" || !(waitMs >= 0)) {
-        throw invalid("Option waitMs must be a number from 0 up.");
+        throw invalid("Option waitMs must be a non-negative number.");
       }
       const place = await this.#place(limits);
       const wait = async (offset: number): Promise<JobStatus> =>
@@ -495,7 +502,8 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
     options: JobOptions = {},
   ): Promise<(Status & { readonly record?: Stored }) | undefined> {
     const results = this.#results;
-    if (results === undefined) throw invalid("Give queue() the option results first.");
+    if (results === undefined)
+      throw invalid("result() needs a results log. Pass the results option to queue().");
     refuseUnknownOptions(options, ["waitMs", "signal", "timeoutMs"]);
     const { waitMs: _, ...limits } = options;
     if (typeof which !== "object") checkOffset(which);
@@ -543,7 +551,7 @@ export class Queue<Item, Data = unknown, Result = unknown, Stored = unknown> {
         if (next === null) return all;
         from = next;
       } while (calls.parts.clock.now() < limits.deadlineMs);
-      const detail = "The search for the job's events needs a longer timeoutMs.";
+      const detail = "The search for the job's events timed out. Use a longer timeoutMs.";
       throw new ProglogError("unavailable", detail, { outcome: null });
     };
     return this.#log.run(options, [], list, this.#ofJob(offset));

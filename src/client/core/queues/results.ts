@@ -75,7 +75,7 @@ export class Results {
       // Unlike the log's description, a read is confirmed by the leader.
       for await (const _ of this.#log.consume(probe)) break;
     } catch (cause) {
-      const detail = `Option results needs the setting keys in the log ${lookup.name}.`;
+      const detail = `Option results needs the setting keys: true in the log ${lookup.name}.`;
       if (hasCode(cause, "keys-not-kept"))
         throw new ProglogError("keys-not-kept", detail, { cause });
       // A worker needn't have the right to read its results.
@@ -111,9 +111,10 @@ export class Results {
     const { lookup, records } = this.#log;
     const { job } = held;
     if (held.hasAppended || held.outcome === "done") {
-      const what = `A handler's value isn't stored in the log ${lookup.name}`;
+      const what = `A handler's return value isn't stored in the log ${lookup.name}`;
       lookup.warn(
-        `${what}, because its option after has already finished the job. Return nothing.`,
+        `${what}, because an append with "after" has already finished the job. ` +
+          "Return nothing from the handler.",
       );
       return;
     }
@@ -251,7 +252,7 @@ export class Results {
       if (next === null) return offset;
       from = next;
     } while (lookup.calls.parts.clock.now() < limits.deadlineMs);
-    const detail = `The search for the result in the log ${lookup.name} needs a longer timeoutMs.`;
+    const detail = `Finding the result in the log ${lookup.name} timed out. Raise timeoutMs.`;
     throw new ProglogError("unavailable", detail, { outcome: null });
   }
 }

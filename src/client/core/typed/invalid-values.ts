@@ -46,8 +46,10 @@ export interface TypedConsumeOptions<Item> extends InvalidOptions<Item> {
 }
 
 export function warnOfErasure(log: LogLookup): void {
-  const what = "A typed consumer has skipped an erasure, and unseenBy won't list its cursor.";
-  const remedy = "Give it the option onErased, and delete your copies of the key there.";
+  const what =
+    "A typed consumer has skipped an erasure, so your copies of the key may remain, " +
+    "and the erasure's unseenBy won't list this cursor.";
+  const remedy = "Pass an onErased callback that deletes those copies.";
   log.warn(messageIn(`${what} ${remedy}`, log.context));
 }
 

@@ -44,7 +44,7 @@ export class SchemaCheck {
     const changed = changeIn(sample) ?? (first === sample ? undefined : changeIn(first));
     if (changed !== undefined) {
       const what = changed.length === 0 ? "value" : changed.join(".");
-      const why = "The log stores the schema's input, so each read gets a new one.";
+      const why = "The log stores the schema's input, so each read generates a new value.";
       this.#warn("generated", `The schema returns a different ${what} each time. ${why}`);
     }
     const dropped = droppedIn(sample, changed === undefined);

@@ -98,7 +98,7 @@ export class TypedView<Input, Output, K extends Kinds> extends LogBase<
   ): Promise<K["batchReceipt"]> {
     try {
       const isList: boolean = Array.isArray(records);
-      if (!isList) throw invalid("A batch must be a list of records.");
+      if (!isList) throw invalid("A batch must be an array of records.");
       const inputs = records.map((record) => this.#inputOf(record));
       return this.#plain.produceBatch(inputs, options);
     } catch (error) {
@@ -112,7 +112,8 @@ export class TypedView<Input, Output, K extends Kinds> extends LogBase<
   }
 
   #inputOf(record: TypedInput<Input>): RecordInput {
-    if (!("data" in Object(record))) throw invalid("Each record of the batch needs a field data.");
+    if (!("data" in Object(record)))
+      throw invalid('Each record of the batch needs a "data" field.');
     // A record that was read can be appended again, although it has more fields.
     const isCopy = "timestampMs" in record;
     if (!isCopy) refuseUnknownOptions(record, ["data", "key", "headers"]);
@@ -196,7 +197,7 @@ function* typedGroups<Item extends Kinds["item"], Typed>(
 function withoutData<Item extends Keyed>(record: Item, context: Context): WithData<Item, never> {
   const { offset } = record;
   const get = (): never => {
-    const detail = `Offset ${offset} has no value: it is removed, or the tombstone of an erasure.`;
+    const detail = `Offset ${offset} has no value: it was removed, or is an erasure's tombstone.`;
     const error = new ProglogError("invalid-value", detail, { outcome: null, fields: { offset } });
     throw errorIn(error, context);
   };

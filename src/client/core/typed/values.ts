@@ -46,7 +46,7 @@ export class Values<Input, Output> {
   constructor(schema: StandardSchema<Input, Output> | undefined, context: Context = {}) {
     const { "~standard": standard } = Object(schema) as Partial<StandardSchema>;
     if (schema !== undefined && typeof standard?.validate !== "function") {
-      throw invalid("Option schema must be a Standard Schema, such as one of zod or valibot.");
+      throw invalid("Option schema must be a Standard Schema, such as a zod or valibot schema.");
     }
     this.#schema = schema;
     this.context = context;
@@ -92,7 +92,7 @@ export class Values<Input, Output> {
     const which = subjectAt(offset);
     const result = this.#attempt(
       () => standard.validate(value),
-      `${which} broke the schema.`,
+      `${which} made the schema throw an error.`,
       offset,
     );
     if ("then" in result) {

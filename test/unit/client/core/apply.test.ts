@@ -60,9 +60,9 @@ describe.each(clientKinds)("a client (%s)", (kind) => {
     [{ queues: { q: { from: 7 } } }, "logs.x.queues.q: from"],
     [{ queues: { q: { only: "newest" } } }, "needs keys"],
     [{ queues: { q: { events: true } } }, "logs.x.queues.q.events must be"],
-    [{ queues: { q: { events: "nowhere" } } }, "neither exists nor"],
+    [{ queues: { q: { events: "nowhere" } } }, "doesn't exist and isn't"],
     [{ queues: { q: { events: "default" } } }, "needs keys"],
-    [{ keys: true, queues: { q: { events: "x" } } }, "can't have events"],
+    [{ keys: true, queues: { q: { events: "x" } } }, "can't have queues with the events"],
     [{ compact: true, queues: { q: {} } }, "can't have compact"],
     [{ schedules: { s: { cron: "@daily" } } }, "needs a value"],
     [{ schedules: { s: { ...daily, cron: "61 * * * *" } } }, "logs.x.schedules.s: cron"],
@@ -165,7 +165,7 @@ describe.each(clientKinds)("a client (%s)", (kind) => {
     await client.apply({ logs: { [log]: { queues }, [events]: { keys: true } } });
     for (const handle of [client.log(events), client.log(events, { json: true })])
       expect(await apply({ queues: { q: { events: handle } } })).toEqual([]);
-    await expect(open("rival").apply({ queues })).rejects.toThrow("already serves");
+    await expect(open("rival").apply({ queues })).rejects.toThrow("already stores");
     expect(await apply({ queues: { q: { events: null } } })).toHaveLength(1);
     expect(await apply({ queues: { q: { events: null } } })).toEqual([]);
   });
@@ -184,7 +184,7 @@ describe.each(clientKinds)("a client (%s)", (kind) => {
       return JSON.parse(JSON.stringify(answer).replace(/,"eventsOf":\d+/g, "")) as unknown;
     });
     const move = { [log]: sendingTo(null), [next]: sendingTo(events) };
-    await expect(older.apply({ logs: move }, { dryRun: true })).rejects.toThrow("already serves");
+    await expect(older.apply({ logs: move }, { dryRun: true })).rejects.toThrow("already stores");
     await apply(sendingTo(null));
     for (const logs of [
       move,

@@ -76,7 +76,7 @@ describe.each(["Client", "HttpClient"])("%s", (kind) => {
     expect(await offsets(log.consume({ to: 4, follow: true, key: "a" }))).toEqual([0, 2]);
     for await (const record of log.consume({ to: 3, cursor: "c" })) await record.commit();
     expect(await offsets(log.consume({ cursor: "c" }))).toEqual([3]);
-    await expect(offsets(log.consume({ to: -1 }))).rejects.toThrow("Option to");
+    await expect(offsets(log.consume({ to: -1 }))).rejects.toThrow('Option "to"');
   });
 
   test("ends a loop before a time, and a typed loop before an invalid value", async () => {
@@ -97,7 +97,7 @@ describe.each(["Client", "HttpClient"])("%s", (kind) => {
     await table.waitFor((await log.produce("x", { key: "a2" })).offset);
     expect(table.size).toBe(2);
     await table.waitFor((await log.produce("x", { key: "b" })).offset);
-    await expect(table.waitFor(9, { timeoutMs: 20 })).rejects.toThrow("The time is over");
+    await expect(table.waitFor(9, { timeoutMs: 20 })).rejects.toThrow("The call timed out");
     const waiting = expect(table.waitFor(9)).rejects.toThrow("closed");
     await table.close();
     await waiting;

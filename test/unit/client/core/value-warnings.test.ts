@@ -42,10 +42,10 @@ test("each log warns once of a part that JSON loses", async () => {
     await log.produceBatch([{ data: value }, { data: [value] }]);
   }
   expect(warnings.map((text) => text.replace(/\. Context.*/, ""))).toEqual([
-    "A value has NaN at items.0.cents, which JSON stores as null",
-    "A value has a Map, which JSON stores as {}",
-    "A value has a Set at tags, which JSON stores as {}",
-    "A value has an invalid Date at 0, which JSON stores as null",
+    "A value contains NaN at items.0.cents, which JSON stores as null",
+    "A value contains a Map, which JSON stores as {}",
+    "A value contains a Set at tags, which JSON stores as {}",
+    "A value contains an invalid Date at 0, which JSON stores as null",
   ]);
 });
 
