@@ -60,7 +60,7 @@ Start with [Client](api/client.md#client), which connects to a cluster. Its \`lo
 
 These pages cover every export of \`proglog\`, \`proglog/http\` and \`proglog/testing\`. See the [guides](../README.md) for complete programs, and [errors](errors.md) for error codes. Names that end in \`Ms\` are in milliseconds.
 
-In the examples, \`client\` is a connected client, \`log\` is a log with \`keys: true\`, and \`queue\` is one of its queues.`;
+In the examples, \`client\` is a connected client, \`log\` is a log with \`keys: true\`, and \`queue\` is one of its queues. \`node\` is an embedded node, and \`cluster\` is a \`TestCluster\`.`;
 
 /** The up-to-date text of each page of the reference, by its path. */
 export function apiPages(): Map<string, string> {

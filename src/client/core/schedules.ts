@@ -22,7 +22,7 @@ import type { Deadline } from "./retries.js";
 /** Options of `schedule`. The key of the records is the schedule's name by default. */
 export interface ScheduleOptions extends CallOptions, JobRules, Omit<RecordInput, "value"> {}
 
-/** What a schedule of an untyped log can append. A plain object or an array is stored as JSON. */
+/** The value of a schedule in an untyped log. A plain object or an array is stored as JSON. */
 export type ScheduleValue = RecordValue | object;
 
 /** Other objects, such as a `Map` or a promise, would lose their content as JSON. */

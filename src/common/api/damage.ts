@@ -26,7 +26,7 @@ export interface LostRange {
   readonly to: number;
 }
 
-/** What the search for a log's lost records has found so far. */
+/** The results so far of a search for a log's lost records. */
 export interface DamageReport {
   /** The id of this search. */
   readonly run: string;

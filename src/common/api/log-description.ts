@@ -18,7 +18,7 @@ export function partitionOf(log: string): number {
   return Number(log.slice(topicOf(log).length + 1));
 }
 
-/** What a log keeps. For retention, 0 keeps everything. */
+/** The settings of a log. For retention, 0 keeps everything. */
 export interface LogSettings {
   /** Minimum bytes of records to keep. */
   readonly retentionBytes?: number | undefined;

@@ -1,12 +1,12 @@
 /**
- * Runs each example of the API reference against a new node, with the variables that the API index
- * names. A comment after `console.log()` is the output that the call must print.
+ * Runs each example of the API reference against a new node, with the variables that the examples
+ * assume. A comment after `console.log()` is the output that the call must print.
  */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
-import { expect, onTestFinished, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 
 import { subjects } from "../../../scripts/api-subjects.js";
 import { HttpClient } from "../../../src/client/http.js";
@@ -40,7 +40,10 @@ async function startTestNode(options: object = {}): Promise<EmbeddedNode> {
 }
 
 test.for(examples)("the example of $heading works", async ({ code }) => {
-  const { client, rpcAddr, httpAddr } = await startTestNode();
+  const node = await startTestNode();
+  const { client, rpcAddr, httpAddr } = node;
+  const cluster = /(?<!\.)\bcluster\./.test(code) ? await TestCluster.start() : undefined;
+  onTestFinished(async () => cluster?.close());
   const log = client.log("orders", { create: { keys: true } });
   await log.produce("placed", { key: "order-7" });
   const queue = log.queue("packers", { create: true });
@@ -51,10 +54,27 @@ test.for(examples)("the example of $heading works", async ({ code }) => {
     error: (error: unknown) => errors.push(error),
   };
   const imports = { Client, HttpClient, TestCluster, json, startNode: startTestNode };
+  const logs = { orders: log, users: log, bookings: log, ledger: log };
+  const program = {
+    ...logs,
+    emails: queue,
+    producer: log.producer(),
+    lines: ["a", "b"],
+    sendInvoice: vi.fn(),
+  };
   const local = code.replaceAll("127.0.0.1:8400", rpcAddr).replaceAll("127.0.0.1:5000", httpAddr);
 
   // The braces let an example declare its own `client`.
-  await runBlock(`{\n${local}}`, { ...imports, client, log, queue, console });
+  await runBlock(`{\n${local}}`, {
+    ...imports,
+    ...program,
+    client,
+    log,
+    queue,
+    node,
+    cluster,
+    console,
+  });
 
   expect(errors).toEqual([]);
   expect(printed).toEqual(expect.arrayContaining(code.match(/(?<=console\.log.+ \/\/ ).+/g) ?? []));

@@ -43,7 +43,7 @@ test("compact gives up after timeoutMs, and ends with its signal", async () => {
     cluster.node("n1").slowDisk({ ms: 100 });
     await expect(log.compact({ timeoutMs: 50 })).rejects.toMatchObject({
       code: "unavailable",
-      message: expect.stringContaining("goes on"),
+      message: expect.stringContaining("keeps running"),
     });
     const signal = cluster.timeoutSignal(10);
     await expect(log.compact({ signal })).rejects.toHaveProperty("name", "TimeoutError");
