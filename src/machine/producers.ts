@@ -150,7 +150,7 @@ export type Repeat =
   | { readonly type: "duplicate"; readonly original: Remembered }
   /**
    * A client was told that this append will never be applied. To make sure of that, a void append
-   * has used up its sequence.
+   * (one without records) has used up its sequence.
    */
   | { readonly type: "void" }
   /** Its producer has used later sequences. */
@@ -364,7 +364,11 @@ export class Producers {
     return this.#logsOf.get(id.slice(id.indexOf("/")))?.some(isDeleted) === true;
   }
 
-  /** @param restoredAt The position at which the cluster was last restored. */
+  /**
+   * Returns the state of a gapless producer.
+   *
+   * @param restoredAt The record position at which the cluster was last restored.
+   */
   standingOf(id: string, isDeleted: (log: number) => boolean, restoredAt?: number): Standing {
     const row = this.#gapless.rowOf(id);
     return {

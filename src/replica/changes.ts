@@ -110,6 +110,6 @@ export class Changes {
 
 function unknownChange(): ProglogError {
   const detail =
-    "The change is in the log, but its commit wasn't seen in time. It may still be made.";
+    "The change wasn't confirmed in time, but may still be applied. Check before you retry.";
   return new ProglogError("outcome-unknown", detail);
 }

@@ -26,7 +26,7 @@ export class DurableWaits {
   /** Resolves when the entry is durable; rejects if it never will be. */
   async until(index: number): Promise<void> {
     if (this.#isDurable(index)) return;
-    if (this.#isClosed) throw new Error("the node stops");
+    if (this.#isClosed) throw new Error("the node is stopping");
     await new Promise<void>((resolve, reject) => {
       this.#waits.push({ index, resolve, reject });
     });
@@ -59,7 +59,7 @@ export class DurableWaits {
   /** The Raft log takes no more entries. Entries that aren't durable now never will be. */
   close(): void {
     this.#isClosed = true;
-    for (const { reject } of this.#waits) reject(new Error("the node stops"));
+    for (const { reject } of this.#waits) reject(new Error("the node is stopping"));
     this.#waits = [];
   }
 }

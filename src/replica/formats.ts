@@ -59,7 +59,7 @@ export class Formats {
     try {
       await this.#raising;
     } catch (cause) {
-      const detail = "The cluster couldn't raise its disk format in time. Retry.";
+      const detail = "The cluster couldn't upgrade its disk format in time. Retry.";
       throw new ProglogError("unavailable", detail, { cause });
     }
   }
@@ -75,7 +75,10 @@ export class Formats {
     const refusal = this.#refusal(format);
     if (refusal !== undefined) throw refusal;
     if (format > formatFor.logs)
-      throw new ProglogError("unavailable", "The format isn't raised yet. Retry.");
+      throw new ProglogError(
+        "unavailable",
+        "The cluster hasn't upgraded its disk format yet. Retry.",
+      );
     this.#expect(format);
   }
 

@@ -32,14 +32,14 @@ import type {
 import type { Proposal, Refusal } from "../raft/index.js";
 import { cursorError, jobError, refusalError, stopping, unknownLog } from "./refusals.js";
 
-/** Where an append's records are. */
+/** The result of a successful append: where its records are in the log. */
 export interface Appended {
   readonly offset: number;
   readonly count: number;
   readonly timestampMs: number;
   /** True if the log already had this append, at this offset. */
   readonly isDuplicate?: true;
-  /** Only for an atomic append: where each part is, or undefined for one without records. */
+  /** For an atomic append: the result of each part, or undefined for a part without records. */
   readonly parts?: readonly (Appended | undefined)[];
 }
 
@@ -482,7 +482,7 @@ function partsOf(group: readonly Pending[]): Part[] {
 function unknownOutcome({ append }: Pending): ProglogError {
   return new ProglogError(
     "outcome-unknown",
-    "The record was appended, but its commit wasn't seen in time. It may still be applied.",
+    "The record was accepted, but its commit wasn't confirmed in time. It may still be applied.",
     { retryable: append.producer !== undefined },
   );
 }
@@ -529,8 +529,8 @@ export function dropAnswer({ parts }: AtomicAppend, drop: AtomicDrop): Appended 
   if (drop.type === "gone") return inPart(unknownLog("The log was deleted."), { part });
   if (drop.type === "partial") {
     const detail =
-      "Only some of the logs know this key or sequence. Either another append has used it, or " +
-      "this one was applied and is partly forgotten.";
+      "Only some of the logs remember this idempotency key or sequence. Either another append " +
+      "used it, or this append was applied and the other logs have since forgotten it.";
     return inPart(new ProglogError("sequence-reused", detail, { outcome: "unknown" }), { part });
   }
   const error = answerOf(present(parts[part], "a drop names a part"), drop);
@@ -546,10 +546,14 @@ export function repeatAnswer(repeat: Repeat): Appended | ProglogError {
       return { offset, count, timestampMs, isDuplicate: true };
     }
     case "out-of-sequence":
-      return new ProglogError("sequence-too-old", "The producer's next sequence is another one.", {
-        outcome: "not_applied",
-        fields: { nextSequence: repeat.nextSequence },
-      });
+      return new ProglogError(
+        "sequence-too-old",
+        "The append is out of order: it doesn't have the producer's next sequence.",
+        {
+          outcome: "not_applied",
+          fields: { nextSequence: repeat.nextSequence },
+        },
+      );
     case "void":
       return new ProglogError(
         "sequence-too-old",
@@ -557,8 +561,8 @@ export function repeatAnswer(repeat: Repeat): Appended | ProglogError {
       );
     case "too-old": {
       const rest = repeat.mayBeApplied
-        ? "The outcome of this one is no longer remembered."
-        : "This one was skipped, and can't be applied any more.";
+        ? "The cluster no longer remembers whether this sequence was applied."
+        : "This sequence was skipped, and can't be applied any more.";
       return new ProglogError(
         "sequence-too-old",
         `The producer has used later sequences. ${rest}`,
@@ -570,7 +574,7 @@ export function repeatAnswer(repeat: Repeat): Appended | ProglogError {
     case "forgotten":
       return new ProglogError(
         "sequence-too-old",
-        "The cluster may have forgotten this producer. An earlier try may have been applied.",
+        "The cluster may have forgotten this producer. An earlier attempt may have been applied.",
         { outcome: "unknown", fields: { position: repeat.position } },
       );
   }
@@ -580,7 +584,7 @@ function mismatch(append: Append, actualOffset: number): ProglogError {
   const expected = String(append.expectedOffset);
   return new ProglogError(
     "expected-offset-mismatch",
-    `The record would have got offset ${String(actualOffset)}, not ${expected}.`,
+    `The log's next offset is ${actualOffset}, but the append expected ${expected}.`,
     { fields: { actualOffset } },
   );
 }

@@ -27,7 +27,7 @@ export function cursorError({ row, fault }: CursorAnswer): ProglogError {
     const detail =
       holder === ""
         ? "Nobody holds the cursor now. Claim it again, or change it without an epoch."
-        : `${holder} holds the cursor now, so a change needs the epoch of the newest claim.`;
+        : `${holder} holds the cursor now. To change it, pass the epoch of the latest claim.`;
     return new ProglogError("cursor-taken", detail, { fields: { holder, offset } });
   }
   if (fault === "beyond-end") {
@@ -52,17 +52,17 @@ export function jobError(fault: JobFault): ProglogError {
 export function refusalError(reason: Refusal): ProglogError {
   switch (reason) {
     case "overloaded":
-      return new ProglogError("overloaded", "Too much is waiting to be committed. Retry.");
+      return new ProglogError("overloaded", "Too many writes are waiting to be committed. Retry.");
     case "transferring":
       return new ProglogError("no-leader", "Leadership is being handed over. Retry.");
     case "not-leader":
     case "leadership-lost":
-      return new ProglogError("no-leader", "This node doesn't lead any more. Retry.");
+      return new ProglogError("no-leader", "This node is no longer the leader. Retry.");
     case "unknown-member":
       return new ProglogError("unknown-member", "There is no member with this id.");
     case "transfer-unconfirmed": {
-      const detail = "The member was asked to take over and hasn't done so yet, but still may.";
-      return new ProglogError("outcome-unknown", `${detail} Check which node leads.`);
+      const detail = "The leadership transfer hasn't finished, but may still succeed.";
+      return new ProglogError("outcome-unknown", `${detail} Check which node is the leader.`);
     }
     case "already-member":
       return new ProglogError("unsafe-change", "The node is already a member.", {
@@ -86,18 +86,18 @@ const finalRefusals = new Set<Refusal>([
 
 const changeRefusals = {
   "address-taken": "Another member was recently active at this address. Retry.",
-  "change-pending": "Another change of the members isn't committed yet. Retry.",
+  "change-pending": "Another membership change isn't committed yet. Retry.",
   "no-commit-in-term": "The leader is new and hasn't committed anything yet. Retry.",
-  "already-voter": "That member already votes.",
-  "not-voter": "That member doesn't vote.",
+  "already-voter": "That member is already a voter.",
+  "not-voter": "That member isn't a voter.",
   "no-other-voter": "There is no other voter to hand leadership over to.",
-  "no-voter-left": "No voter would be left.",
+  "no-voter-left": "This change would leave the cluster without a voter.",
   "no-live-quorum":
-    "The voters that answer and store entries now wouldn't be a quorum after this change.",
+    "This change would leave too few healthy voters for a quorum. See proglog status --explain.",
   lagging: "The learner hasn't caught up yet. Retry.",
   "is-leader": "That member is already the leader.",
   "transfer-aborted": "The member didn't take over in time. The leader stays the same.",
-  superseded: "A later request named another member.",
+  superseded: "A later request to transfer leadership replaced this one.",
 } as const satisfies Partial<Record<Refusal, string>>;
 
 /** The answer of a node that has stopped serving (service/comparing). */

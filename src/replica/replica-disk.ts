@@ -58,7 +58,7 @@ export class ReplicaDisk {
     if (this.isLow) return new ProglogError("disk-full", `The leader's disk is full. ${remedy}`);
     const { fullVoters } = this;
     if (fullVoters.length === 0) return undefined;
-    const fact = `Too few voters have room. These disks are full: ${fullVoters.join(", ")}.`;
+    const fact = `Too few voters have free space. These disks are full: ${fullVoters.join(", ")}.`;
     return new ProglogError("disk-full", `${fact} ${remedy}`);
   }
 

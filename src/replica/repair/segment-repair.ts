@@ -155,7 +155,8 @@ export class SegmentRepair {
   async #repair({ id, isOutvoted }: Work): Promise<Readonly<Record<string, number>>> {
     const ref = this.#parts.logs.at(id.log).sealedSegment(id.baseOffset);
     const members = this.#parts.members();
-    if (ref === undefined && id.generation !== undefined) throw new Error("it is being written");
+    if (ref === undefined && id.generation !== undefined)
+      throw new Error("the segment is still being written");
     if (ref === undefined) return this.#rebuildActive(id, members);
     if (isOutvoted) return this.#adopt(ref, members);
     try {
@@ -235,7 +236,7 @@ export class SegmentRepair {
         throw new Error(`the records haven't reached ${[...lagging].join(", ")} yet`, { cause });
       }
     });
-    if (!isActive) throw new Error("the segment has just been completed");
+    if (!isActive) throw new Error("the segment was sealed during the repair");
     return Object.fromEntries(rebuilt?.bytesOf ?? []);
   }
 

@@ -140,7 +140,7 @@ export class IncomingSegments {
     const segment = begun ?? (await this.#restart(id));
     const ref = this.#refs.get(name);
     if (position !== segment.bytes || position + data.length > (ref?.bytes ?? 0)) {
-      throw new Error("a chunk of a snapshot does not follow the last");
+      throw new Error("a chunk of a snapshot arrived out of order");
     }
     await writeAll(await this.#fileOf(segment), position - (segment.own?.bytes ?? 0), data);
     segment.bytes += data.length;

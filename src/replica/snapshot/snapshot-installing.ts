@@ -185,7 +185,7 @@ export class SnapshotInstalling {
     const fetched = this.#fetched;
     this.#fetched = undefined;
     if (fetched?.index !== snapshot.index) {
-      throw new Error("the snapshot that the core takes is not the one that was fetched");
+      throw new Error("the snapshot to install is not the one that was fetched");
     }
     // The hard state is written even if it hasn't changed. When this write ends, all earlier
     // persists are durable too, which they must be before this persist's token is reported. Also,

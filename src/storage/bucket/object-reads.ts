@@ -129,7 +129,7 @@ export class ObjectReads implements RemoteSegments {
 
   #refuseCrowd(): void {
     if (this.#waitingCount < waitingMax) return;
-    throw new ProglogError("unavailable", "Too many reads wait for the bucket. Retry.");
+    throw new ProglogError("unavailable", "Too many reads are waiting for the bucket. Retry.");
   }
 
   /** @param position Counts from the start of the part. */
@@ -238,7 +238,7 @@ export class ObjectReads implements RemoteSegments {
 
   /** Clients get this text, so it doesn't repeat what the bucket has said. */
   #tooSlow(): ProglogError {
-    const why = this.#requests.isFailing ? "which fails" : "which doesn't answer in time";
+    const why = this.#requests.isFailing ? "which is failing" : "which didn't respond in time";
     return new ProglogError("unavailable", `These records are only in the bucket, ${why}. Retry.`);
   }
 }

@@ -21,7 +21,7 @@ type Applied = Pick<Checkpoint, "appliedIndex" | "appliedTerm">;
  */
 export function checkTerm(term: number, { appliedTerm }: Applied): void {
   if (term >= appliedTerm) return;
-  const what = `the hard state is lost: the checkpoint is of term ${String(appliedTerm)}`;
+  const what = `the hard state is lost: its term is older than the checkpoint's (${appliedTerm})`;
   throw new DamageError("raft", 0, what);
 }
 
@@ -37,7 +37,7 @@ export function checkTerm(term: number, { appliedTerm }: Applied): void {
  */
 export function checkCovered(coveredIndex: number, { appliedIndex }: Applied): void {
   if (coveredIndex <= appliedIndex) return;
-  const wanted = `the one that covers entry ${String(coveredIndex)} is lost`;
+  const wanted = `a newer checkpoint that covers entry ${String(coveredIndex)} is lost`;
   throw new DamageError("checkpoint", 0, `it ends at entry ${String(appliedIndex)}; ${wanted}`);
 }
 

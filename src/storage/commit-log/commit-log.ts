@@ -214,8 +214,8 @@ export class CommitLog {
   }
 
   /**
-   * Opens a named log without reading the disk. What a crash has left in its directory is removed
-   * before the first write.
+   * Opens a named log without reading the disk. Leftovers from a crash are removed before the first
+   * write.
    */
   static resume(parts: CommitLogParts, state: CommitLogState): CommitLog {
     const log = new CommitLog(parts);
@@ -316,8 +316,8 @@ export class CommitLog {
   }
 
   /**
-   * What a checkpoint would store now. The same object as last time if nothing has changed.
-   * Otherwise it lists all segments, so it must not be called for each append.
+   * Returns the log's state for a checkpoint. This is the same object as last time if nothing has
+   * changed. Otherwise it lists all segments, so it must not be called for each append.
    */
   state(): CommitLogState {
     this.#state ??= {
@@ -545,9 +545,9 @@ export class CommitLog {
   }
 
   /**
-   * Opens the file of a segment that already has records. The first time, this method cuts off what
-   * a crash left after the checkpoint, and deletes files that don't belong to the log. Damage is
-   * reported, and repaired while writing goes on.
+   * Opens the file of a segment that already has records. The first time, this method truncates the
+   * bytes that a crash left past the checkpoint, and deletes files that don't belong to the log.
+   * Damage is reported, and repaired while writing goes on.
    */
   async #openAgain(segment: Segment): Promise<void> {
     const { directory } = this.#options;

@@ -50,7 +50,7 @@ export type DamageListener = (segment: SegmentId, damage: DamageError) => void;
 
 /** Maximum number of named logs that keep their newest file open for the next write. */
 export const openLogsMax = 1000;
-/** How long a log must be unused before it rests. */
+/** How long a log must be unused before it rests, which closes its files and frees its memory. */
 const restMs = 60_000;
 
 export interface CommitLogsOptions extends CommitLogOptions {

@@ -170,7 +170,7 @@ export class CompressedFile implements SegmentBytes {
     const storedBytes = await this.#file.size();
     const end = plainBytes === 0 ? 0 : table.readUInt32BE(table.length - 4 - rowBytes);
     if (storedBytes >= end) return plainBytes;
-    throw new DamageError(this.#file.path, storedBytes, "the compressed file has lost its end");
+    throw new DamageError(this.#file.path, storedBytes, "the compressed file is truncated");
   }
 
   async read(position: number, bytes: number, isFresh = false): Promise<Buffer> {

@@ -90,8 +90,8 @@ export class SegmentRewrites {
     job.output.rewriteAs(ref, async () =>
       this.#until(job).catch((cause: unknown) => {
         const isFull = cause instanceof DiskError && cause.fault === "full";
-        const reason = isFull ? ": its disk is full" : "";
-        const detail = `This node can't write these records now${reason}.`;
+        const reason = isFull ? ", and its disk is full" : "";
+        const detail = `This node can't serve these records until it rewrites them${reason}.`;
         throw new ProglogError("unavailable", `${detail} Ask another node.`, { cause });
       }),
     );

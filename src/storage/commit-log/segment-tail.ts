@@ -45,7 +45,7 @@ export async function addTail(disk: Disk, tail: SegmentTail, held: SegmentRef): 
     }
     // The tail was never synced, so only this shows whether the disk has lost it.
     if (checksum !== ref.checksum)
-      throw new DiskError("io", "read", path, new Error("the file isn't what was written"));
+      throw new DiskError("io", "read", path, new Error("the file's checksum is wrong"));
     await segment.sync();
   } catch (error) {
     // The segment's file was lost during the transfer. It is repaired like any other lost file.

@@ -1,6 +1,6 @@
 /**
- * What the commit logs of a node share: limits on their memory and on their open files, and what
- * has to be synced for all of them.
+ * The resources that all commit logs of a node share: memory limits, the limit on open files, and
+ * the state of their parent directory.
  */
 import { PageCache } from "../page-cache.js";
 import { PieceBuilds } from "./pieces/piece-builds.js";

@@ -8,8 +8,8 @@
 import type { RecordBatch } from "../../common/record.js";
 
 /**
- * A batch with a hundred bytes of records takes several hundred bytes of memory, so a limit on the
- * records' bytes isn't enough.
+ * Maximum number of cached batches. A limit on bytes isn't enough, because a batch with a hundred
+ * bytes of records takes several hundred bytes of memory.
  */
 const batchesMax = 16_384;
 

@@ -7,7 +7,7 @@ import { ProglogError } from "../../common/errors.js";
 /** The error for an offset below the start of the log. */
 export function offsetTrimmed(offset: number, startOffset: number): ProglogError {
   const start = `The log starts at offset ${String(startOffset)}`;
-  const detail = `${start}; ${String(offset)} has been trimmed.`;
+  const detail = `${start}; offset ${offset} has been trimmed.`;
   return new ProglogError("offset-trimmed", detail, { fields: { startOffset } });
 }
 

@@ -114,7 +114,7 @@ async function inspectCheckpoint(disk: Disk, report: Report): Promise<Checkpoint
   if (loaded.bucket !== undefined) {
     const { address = "none yet" } = loaded.bucket;
     const count = allSegments(loaded).filter(isEvicted).length;
-    const more = "proglog bucket check reads the objects";
+    const more = "run proglog bucket check to verify them";
     report.say(`checkpoint: bucket ${address}, ${count} evicted segments; ${more}`);
   }
   if (loaded.configurationIndex > 0) {
@@ -216,7 +216,9 @@ async function inspectRaftLog(disk: Disk, report: Report): Promise<FoundLog | un
     report.say(`Raft log: configuration at index ${String(index)}: ${body.toString()}`);
   }
   if (tornBytes > 0) {
-    report.say("Raft log: a torn tail from a crash, which the next start zeroes");
+    report.say(
+      "Raft log: a torn tail (an incomplete write) from a crash; the next start discards it",
+    );
   }
   return found;
 }

@@ -219,7 +219,8 @@ export class KeyIndex {
       });
     } catch (cause) {
       if (!(cause instanceof DiskError) || cause.fault !== "full") throw cause;
-      const detail = "This node's disk is full, so it can't complete the log's index by key.";
+      const detail =
+        "This node's disk is full, so it can't update the log's key index. Free some disk space.";
       throw new ProglogError("unavailable", detail, { cause });
     } finally {
       this.#reaching.delete(reached);
@@ -672,7 +673,7 @@ export class KeyIndex {
 
   /** Stops all work. What is only in memory is read from the log again after the next start. */
   async close(): Promise<void> {
-    this.#closing.abort(new ProglogError("unavailable", "The index by key is closed."));
+    this.#closing.abort(new ProglogError("unavailable", "The key index is closed."));
     await this.#following?.catch(() => undefined);
     await this.#writing?.catch(() => undefined);
     await this.#purging;

@@ -62,7 +62,7 @@ const writeBytes = 1024 * 1024;
 const positionBytes = 6;
 
 export function damagedRun({ path }: Pick<DiskFile, "path">, position = 0): DamageError {
-  return new DamageError(path, position, "the index by key is damaged");
+  return new DamageError(path, position, "the key index is damaged");
 }
 
 /** @throws DamageError, DiskError */

@@ -44,7 +44,7 @@ import type { FrameHeader } from "../frame.js";
 export const raftFileHeaderBytes = 4096;
 const magic = "PLRAFT01";
 
-/** The name is `00000000000000000007.raft` for 7. */
+/** Returns a file's name, such as `00000000000000000007.raft` for sequence 7. */
 export function raftFileName(sequence: number): string {
   return `${String(sequence).padStart(20, "0")}.raft`;
 }
@@ -99,7 +99,7 @@ export function readRaftFileHeader(path: string, bytes: Buffer, sequence: number
     throw new DamageError(
       path,
       8,
-      `the file is ${raftFileName(header.sequence)} under another name`,
+      `the file was renamed: its header says ${raftFileName(header.sequence)}`,
     );
   }
   if (header.bytes !== bytes.length) {

@@ -64,7 +64,9 @@ export interface FoundLog {
   tooNew?: { readonly index: number; readonly error: NewerFormatError } | undefined;
 }
 
-/** What a checkpoint says about the files. Each file is named by its sequence. */
+/**
+ * Says which files are still needed, given the checkpoint. Files are identified by their sequence.
+ */
 export interface FileNeeds {
   /**
    * Files with a lower sequence may be damaged or missing. Everything in them is also in the
@@ -109,9 +111,9 @@ export async function salvageRaftLog(
 }
 
 /**
- * Makes what was found in the active file durable, before anything depends on it. It may be only in
- * the page cache. After a failed sync, the kernel may even have marked pages as clean although they
- * never reached the disk, so the data is written again (ATC'20; ADR-0004).
+ * Makes the recovered data in the active file durable, before anything depends on it. It may be
+ * only in the page cache. After a failed sync, the kernel may even have marked pages as clean
+ * although they never reached the disk, so the data is written again (ATC'20; ADR-0004).
  */
 export async function syncFound(active: DiskFile, { files, barrier }: FoundLog): Promise<void> {
   const last = await active.read(barrier, (files.at(-1)?.end ?? barrier) - barrier);
@@ -282,7 +284,7 @@ class Replay {
       case frameKinds.hardState: {
         const vote = frameBody(bytes, position, header).toString();
         if (header.term < this.#found.hardState.term) {
-          throw new DamageError(path, position, "the term falls");
+          throw new DamageError(path, position, "the Raft term goes backwards");
         }
         this.#found.hardState = { term: header.term, vote };
         return;

@@ -106,7 +106,7 @@ interface QueuedFrame {
   readonly done: (() => void) | undefined;
 }
 
-/** What was in the log when it was opened. */
+/** The opened log, and the state that was recovered from its files. */
 export type OpenedRaftLog = Pick<
   FoundLog,
   "hardState" | "configurations" | "timestampMs" | "tornBytes" | "coveredIndex" | "needless"

@@ -338,7 +338,7 @@ describe("the cluster", () => {
     await cluster.untilVoters(4);
     const again = JSON.parse((await run(0, ["members", "add", node.rpcAddr, "--json"])).out);
     expect(again).toMatchObject({ name: node.name });
-    expect((await run(1, ["members", "promote", node.name])).err).toContain("already votes");
+    expect((await run(1, ["members", "promote", node.name])).err).toContain("already a voter");
     await node.kill9();
     const { out, err } = await run(0, ["members", "remove", node.name]);
     expect(err).toMatch(new RegExp(`${again.id}\\) at \\S+ It joined at \\d{4}-`));

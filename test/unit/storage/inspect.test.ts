@@ -265,7 +265,7 @@ describe("an inspection", () => {
 
   test.each([
     ["are neither in the log nor in the checkpoint", { frames: entries(152, 153, 2) }],
-    ["the one that covers entry 151 is lost", { coveredIndex: 151, frames: [] }],
+    ["a newer checkpoint that covers entry 151 is lost", { coveredIndex: 151, frames: [] }],
   ])("finds a Raft log that is ahead of the checkpoint: %s", async (what, change) => {
     await stoppedNode();
     const { log } = await openLog(new NodeDisk(directory));

@@ -109,7 +109,7 @@ test("adding a member again says that nothing changed", async () => {
 });
 
 test.each([
-  ["members promote n2", "already votes"],
+  ["members promote n2", "already a voter"],
   ["transfer-leader LEADER", "already the leader"],
   ["cursors delete none", "unknown-cursor"],
 ])("%s fails, and says why", async (line, why) => {

@@ -84,7 +84,7 @@ test.each([
     await incoming.follow(checkpointWith(200));
     await incoming.take({ ...id, position: 0, data: whole.subarray(0, 100) });
     const chunk = { log: 0, baseOffset, position, data: whole.subarray(position, end) };
-    await expect(incoming.take(chunk)).rejects.toThrow("does not follow");
+    await expect(incoming.take(chunk)).rejects.toThrow("arrived out of order");
     expect(stored()).toEqual(whole.subarray(0, 100));
   },
 );

@@ -223,7 +223,7 @@ test("a start needs every file up to the newest, and each under its own name", a
   await disk.remove(pathOf(2));
   await expect(findRaftLog(disk, "raft")).rejects.toThrow(`${raftFileName(2)}, is missing`);
   await disk.rename(pathOf(3), pathOf(2));
-  await expect(findRaftLog(disk, "raft")).rejects.toThrow("another name");
+  await expect(findRaftLog(disk, "raft")).rejects.toThrow("was renamed");
 });
 
 test.each(["full", "io"] as const)(

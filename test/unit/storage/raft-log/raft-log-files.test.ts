@@ -393,7 +393,7 @@ describe("the start of a Raft log", () => {
   const at = (index: number): Buffer => ours(entry(index, 1).frame);
 
   test.each([
-    ["the term falls", [[hardState(2), hardState(1)]]],
+    ["the Raft term goes backwards", [[hardState(2), hardState(1)]]],
     ["entry 7 doesn't follow", [[hardState(1), at(5), at(7)]]],
     ["entry 4 doesn't follow", [[hardState(1), at(5), at(4)]]],
     ["doesn't start with a hard state", [[at(1)]]],
