@@ -103,7 +103,10 @@ export class Semaphore {
     if (this.tryTake(count)) return;
     signal?.throwIfAborted();
     if (this.#line.size >= this.#limits.waitingMax) {
-      throw new ProglogError("overloaded", "Too many requests wait for large answers; try again.");
+      throw new ProglogError(
+        "overloaded",
+        "Too many requests are waiting for large responses; try again.",
+      );
     }
     await new Promise<void>((resolve, reject) => {
       const leave = (): void => {

@@ -149,7 +149,9 @@ export class GatewayCluster implements ClusterService {
     const node = { id: "", name };
     const silence = `None of ${counted(count, "member")} answers this gateway.`;
     const detail = replacement ?? silence;
-    const action = "Check that nodes run, that the gateway can reach them, and what --join names.";
+    const action =
+      "Check that the nodes are running, that the gateway can reach them, and that --join has " +
+      "their addresses.";
     return Promise.resolve({
       clusterId,
       node,

@@ -170,7 +170,7 @@ export class GatewayMembers {
     const other = [...this.#refused.values()].find((clusterId) => clusterId !== null);
     if (ours === null || this.answeringCount > 0 || other === undefined) return undefined;
     const detail = `Cluster ${other} answers, but not cluster ${ours}, which this gateway serves`;
-    return `${detail}. Retry while the gateway changes over.`;
+    return `${detail}. Retry once the gateway has switched clusters.`;
   }
 
   get count(): number {

@@ -147,7 +147,10 @@ export class Exchange {
       }
       const { id, partitions } = found;
       if (hasId && wanted !== String(id)) {
-        throw unknownLog(`The log ${JSON.stringify(name)} has the id ${String(id)} now.`);
+        throw unknownLog(
+          `The log ${JSON.stringify(name)} has the id ${String(id)} now, so it isn't the log ` +
+            "that the request expects.",
+        );
       }
       this.#setLog(id);
       this.#partitions = partitions;
@@ -199,7 +202,8 @@ export class Exchange {
         call(name, request, { scope, signal, span, beforeCold }),
       );
     if (waitMsOf(name, request) === 0) return run(this.signal);
-    if (!waitingCalls.take(1)) throw new ProglogError("overloaded", "Too many requests wait.");
+    if (!waitingCalls.take(1))
+      throw new ProglogError("overloaded", "Too many requests are waiting. Retry later.");
     return this.patiently(run).finally(() => waitingCalls.giveBack(1));
   }
 
@@ -413,7 +417,7 @@ export class Exchange {
     if (!answerBytes.take(bytes)) {
       throw new ProglogError(
         "overloaded",
-        "Too many large answers wait for slow readers; try again.",
+        "Too many large responses are waiting for slow readers; try again.",
       );
     }
     const timer = clock.setTimer(options.stallTimeoutMs, () => {

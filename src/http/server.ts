@@ -374,7 +374,8 @@ export class HttpServer {
 }
 
 function crowded(): ProglogError {
-  const detail = "Too many requests on this connection wait for answers; read some answers first.";
+  const detail =
+    "Too many requests on this connection are waiting for responses. Read some responses first.";
   return new ProglogError("overloaded", detail);
 }
 

@@ -85,7 +85,8 @@ export class CallAudit {
 
 function checkSignIn({ refusal, isNarrowed }: Pass): void {
   if (refusal !== undefined) throw refusal;
-  if (isNarrowed) throw new ProglogError("unauthenticated", "The token is narrowed.");
+  if (isNarrowed)
+    throw new ProglogError("unauthenticated", "A narrowed token can't be used on the Kafka port.");
 }
 
 function resultOf(errorCode: number): string {

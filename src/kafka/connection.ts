@@ -173,11 +173,14 @@ export class Connection {
     if (!this.#wasKnown && nowMs - this.#openedMs > patienceMs.unknown && !this.#session.isKnown) {
       this.fail("unauthenticated", this.#session.refusal);
     } else if (receiving && (nowMs - receiving.sinceMs > stalled || isInTheWay(receiving))) {
-      this.fail("slow", "The client doesn't finish its request.");
+      this.fail("slow", "The client didn't finish sending its request in time.");
     } else if (this.#waiting !== undefined && isInTheWay(this.#waiting)) {
-      this.fail("overloaded", "A large request waits, and others need its memory.");
+      this.fail(
+        "overloaded",
+        "A large request is still waiting, and other requests need its memory.",
+      );
     } else if (this.#sending.length > 0 && nowMs - this.#sentMs > sendMs) {
-      this.fail("slow", "The client doesn't read its answers.");
+      this.fail("slow", "The client isn't reading its responses.");
     } else if (nowMs - this.#halfClosedMs > patienceMs.halfClosed) {
       this.destroy();
     } else if (this.#exchanges.length === 0 && nowMs - this.#activeMs > patienceMs.idle) {
@@ -279,7 +282,7 @@ export class Connection {
     const more = needed - exchange.sharedBytes;
     if (more <= 0) answerMemory.give(-more);
     if (more <= 0 || answerMemory.overdraw(more)) exchange.sharedBytes = needed;
-    else this.fail("overloaded", "Too many answers wait to be sent.");
+    else this.fail("overloaded", "Too many responses are waiting to be sent.");
     this.#unsentBytes += size;
     exchange.answer = answer;
     this.#flush();

@@ -106,12 +106,13 @@ export class Session {
     // Even the right `read` can join a group and commit its offsets.
     if (isNarrowed) {
       return this.#refuse(
-        "Kafka's port doesn't take a token with the claim proglog, or one for some keys.",
+        `The Kafka port doesn't accept a token that has the "proglog" claim or is ` +
+          "limited to some keys.",
       );
     }
     const who = JSON.stringify(signed ? [signed.claims["iss"], signed.subject] : name);
     if (who !== (this.#signedIn ??= who))
-      return this.#refuse("Another caller has signed in on this connection.");
+      return this.#refuse("This connection is already authenticated as a different user.");
     this.#admit();
     return "accepted";
   }

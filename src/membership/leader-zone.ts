@@ -78,7 +78,7 @@ export class LeaderZone {
     if (!replica.isLeader || zone === undefined || zone === "") return undefined;
     if (self.tags?.["zone"] === zone) return undefined;
     const hasTarget = replica.successors().some((id) => this.#isWanted(id));
-    const none = "no voter there keeps up, has room and agrees on --leader-zone";
+    const none = "no voter there is caught up, has free disk space and has the same --leader-zone";
     return { zone, obstacle: hasTarget ? this.#obstacle : none };
   }
 

@@ -378,7 +378,7 @@ export class OwnMembership {
   async #askUntilLeading(signal = this.#parts.signal): Promise<Joined> {
     const leading = new AbortController();
     const unlisten = this.#parts.replica.onChange(() => {
-      if (this.#parts.replica.isLeader) leading.abort(new LeadingError("This node leads."));
+      if (this.#parts.replica.isLeader) leading.abort(new LeadingError("This node is the leader."));
     });
     try {
       return await this.#ask(AbortSignal.any([signal, leading.signal, this.#leaving.signal]));

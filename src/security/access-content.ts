@@ -74,10 +74,10 @@ export function readContent(content: unknown): Content {
   if (content === undefined) return { enforce: false, entries: [], issuers: [] };
   const { tokens, issuers: listed = [], enforce = true, ...others } = fieldsOf(content);
   if (Object.keys(others).length > 0) {
-    throw invalid("has a key other than tokens, issuers and enforce");
+    throw invalid("has a top-level key other than tokens, issuers and enforce");
   }
-  if (!Array.isArray(tokens)) throw invalid("needs tokens, a list");
-  if (typeof enforce !== "boolean") throw invalid("needs true or false for enforce");
+  if (!Array.isArray(tokens)) throw invalid('needs a list under "tokens"');
+  if (typeof enforce !== "boolean") throw invalid('needs true or false for "enforce"');
   if (tokens.length > entryCountMax) throw invalid(`has more than ${entryCountMax} tokens`);
   if (!Array.isArray(listed) || listed.length > issuerCountMax) {
     throw invalid(`needs a list of at most ${issuerCountMax} items for issuers`);
@@ -111,26 +111,32 @@ function entryOf(entry: unknown, where: string, issuers: readonly IssuerEntry[])
   }
   checkName(name, where);
   const known = rights.find((one) => one === right);
-  if (known === undefined) throw invalid(`needs a right in ${where}, one of ${rights.join(", ")}`);
+  if (known === undefined)
+    throw invalid(`needs the field "right" in ${where}, set to one of ${rights.join(", ")}`);
   if (logs !== undefined && !isLogList(logs)) {
-    throw invalid(`needs a list of names for logs in ${where}. A name may end with a star`);
+    throw invalid(`needs a list of names for "logs" in ${where}. A name may end with a star`);
   }
   if (logs !== undefined && known === "node") {
-    throw invalid(`can't limit the right node to some logs in ${where}. Nodes need all of them`);
+    throw invalid(
+      `can't limit the "node" permission to some logs in ${where}. Nodes need all of them`,
+    );
   }
   if (keys !== undefined && known !== "read") {
-    throw invalid(`has keys in ${where}, which need the right read`);
+    throw invalid(`has "keys" in ${where}, but only the "read" permission can be limited to keys`);
   }
   const granted = { name, right: known, logs, keys: keysOf(keys, where) };
   if (issuer !== undefined || claims !== undefined || scope !== undefined) {
     if (token !== undefined || certificate !== undefined) {
-      throw invalid(`has an issuer, claims or a scope beside a token or a certificate in ${where}`);
+      throw invalid(
+        `can't combine "issuer", "claims" or "scope" with a token or a certificate in ${where}`,
+      );
     }
     const signer = issuers.find((one) => one.name === issuer);
     if (signer === undefined) throw invalid(`needs the name of one of its issuers in ${where}`);
-    if (known === "node") throw invalid(`can't give the right node to an issuer in ${where}`);
+    if (known === "node")
+      throw invalid(`can't give the "node" permission to an issuer in ${where}`);
     if (scope !== undefined && (!isText(scope) || /\s/.test(scope))) {
-      throw invalid(`needs one word for scope in ${where}`);
+      throw invalid(`needs one word for "scope" in ${where}`);
     }
     const wanted = claims === undefined && scope !== undefined ? {} : claimsOf(claims, where);
     return { ...granted, issuer: signer.name, claims: wanted, scope };
@@ -144,7 +150,10 @@ function entryOf(entry: unknown, where: string, issuers: readonly IssuerEntry[])
       throw invalid(`needs the DNS name or common name of a certificate in ${where}`);
     }
     if (known !== "node") return { ...granted, certificate };
-    throw invalid(`can't give the right node to the certificate in ${where}. Nodes have their own`);
+    throw invalid(
+      `can't give the "node" permission to the certificate in ${where}. Nodes have their ` +
+        "own certificates",
+    );
   }
   if (typeof token !== "string" || !tokenPattern.test(token)) {
     throw invalid(`needs a token in ${where}, of 16 to 512 letters, digits and . _ ~ + / -`);
@@ -155,7 +164,7 @@ function entryOf(entry: unknown, where: string, issuers: readonly IssuerEntry[])
 function keysOf(keys: unknown, where: string): readonly string[] | undefined {
   if (keys === undefined) return undefined;
   if (!Array.isArray(keys) || keys.length > keyCountMax || !keys.every(isText)) {
-    throw invalid(`needs a list of at most ${keyCountMax} texts in quotes for keys in ${where}`);
+    throw invalid(`needs a list of at most ${keyCountMax} quoted strings for "keys" in ${where}`);
   }
   const flaw = keys.map(flawOfPattern).find(isText);
   if (flaw !== undefined) throw invalid(`has a key in ${where} with ${flaw}`);
@@ -165,8 +174,8 @@ function keysOf(keys: unknown, where: string): readonly string[] | undefined {
 function claimsOf(claims: unknown, where: string, depth = 1): Fields {
   if (!isFields(claims)) {
     throw invalid(
-      `needs claims in ${where}, each with one text, number or boolean, or with nested claims. ` +
-        "With {}, the entry is for all tokens of the issuer",
+      `needs claims in ${where}, each with one string, number or boolean, or with nested claims. ` +
+        "Use {} to match all tokens of the issuer",
     );
   }
   const values = Object.values(claims);
@@ -200,8 +209,8 @@ function issuerOf(entry: unknown, where: string): IssuerEntry {
   checkName(name, where);
   if (!isText(issuer) || !isText(audience)) {
     throw invalid(
-      `needs issuer and audience in ${where}, which its tokens have as iss and aud. ` +
-        "Put a number in quotes",
+      `needs issuer and audience in ${where}, to match the iss and aud claims of its tokens. If ` +
+        "a value is a number, put it in quotes",
     );
   }
   // All tokens of an issuer have the same `iss`, so that would turn the check off.
@@ -219,7 +228,7 @@ function issuerOf(entry: unknown, where: string): IssuerEntry {
 
 function secretOf(secret: unknown, where: string): string {
   if (!isText(secret) || Buffer.byteLength(secret) < secretBytesMin) {
-    throw invalid(`needs a text of at least ${secretBytesMin} bytes for secret in ${where}`);
+    throw invalid(`needs a string of at least ${secretBytesMin} bytes for secret in ${where}`);
   }
   if (knowablePatterns.some((pattern) => pattern.test(secret))) {
     throw invalid(

@@ -51,10 +51,13 @@ export class Access {
   nextRules(content: unknown): Rules {
     const rules = new Rules(content ?? null, this.#rules);
     if (this.#rules.isEnforced && !rules.isEnforced) {
-      throw invalid("turns enforce off, which needs a restart");
+      throw invalid("sets enforce: false, which needs a restart");
     }
     if (!rules.requiresTls && rules.holderOf(this.nodeToken)?.right !== "node") {
-      throw invalid("lacks the token that this server shows to nodes. Only a restart changes it");
+      throw invalid(
+        "lacks the token that this server uses to authenticate to nodes. Changing that token " +
+          "needs a restart",
+      );
     }
     return rules;
   }

@@ -78,7 +78,7 @@ function checkWith(
         return { text: `must be signed with ${algorithms.join(" or ")}` };
       }
       if (error instanceof errors.JWKSMultipleMatchingKeys) {
-        return { text: "must name its key with kid, because its issuer has many" };
+        return { text: 'must name its key in the "kid" header, because its issuer has many keys' };
       }
       // The library's own message may quote the token.
       const text = "isn't signed with a key of its issuer";

@@ -128,7 +128,7 @@ export class Pass {
   /** For what shows or touches all logs. @throws ProglogError `permission-denied` */
   refuseNarrowed(): void {
     if (this.signed?.narrowing === undefined) return;
-    throw this.#denied("is narrowed by its claim proglog, so it can't be used here");
+    throw this.#denied(`is narrowed by its "proglog" claim, so it can't be used here`);
   }
 
   #denied(what: string): ProglogError {

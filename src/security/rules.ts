@@ -75,7 +75,10 @@ export class Rules {
       if (right === "node") this.nodeToken ??= token;
     }
     if (this.nodeToken === undefined && content !== undefined && !requiresTls) {
-      throw invalid("needs a token with the right node, which the nodes show each other");
+      throw invalid(
+        'needs a token with the "node" permission, which the nodes use to ' +
+          "authenticate to each other",
+      );
     }
   }
 
@@ -103,7 +106,7 @@ export class Rules {
   /** What is wrong with the connection of a caller, whatever it asks for. */
   refusalOf({ isSecure, fault }: Caller): ProglogError | undefined {
     if (this.requiresTls && !isSecure) {
-      const how = "Use https://, or give the client the authority of the cluster (tlsCa)";
+      const how = "Use https://, or give the client the cluster's CA certificate (tlsCa)";
       return new ProglogError("unauthenticated", `This port requires TLS. ${how}.`);
     }
     if (fault === undefined) return undefined;
@@ -158,7 +161,7 @@ export class Rules {
 
   #missing(token: string | undefined, { certificate }: Caller): string {
     if (!this.isEnforced) {
-      const what = "a certificate that the cluster's authority signed";
+      const what = "a certificate signed by the cluster's CA";
       return `This cluster requires ${what} (the options tlsCert and tlsKey).`;
     }
     if (token !== undefined) return "The token isn't in this node's access file.";

@@ -86,7 +86,9 @@ export class SignedTokens implements Verifier {
     const found = known?.isCurrent() === true ? known : this.#underway.get(id);
     if (found !== undefined) return found;
     if (this.#underway.size >= underwayMax) {
-      return Promise.reject(new ProglogError("overloaded", "Too many tokens wait to be checked."));
+      return Promise.reject(
+        new ProglogError("overloaded", "Too many tokens are waiting to be verified. Retry."),
+      );
     }
     const learning = this.#learn(token, id)
       .then((signed) => this.#remember(id, signed))
@@ -157,7 +159,7 @@ export class SignedTokens implements Verifier {
     const { iss, sub, exp, nbf = 0, proglog } = claims;
     const [startsMs, expiresMs] = [Number(nbf) * 1000, Number(exp) * 1000];
     if (![startsMs, expiresMs].every((ms) => Math.abs(ms) <= dateMsMax)) {
-      throw refused("has a claim exp or nbf that isn't a time in seconds");
+      throw refused(`has an "exp" or "nbf" claim that isn't a time in seconds`);
     }
     const subject = isText(sub) || typeof sub === "number" ? String(sub) : undefined;
     return {
@@ -200,23 +202,24 @@ function issuersFor(claims: Fields, all: readonly Issuer[]): readonly Issuer[] {
   const name = named[0]?.entry.audienceClaim;
   throw refused(
     name === undefined
-      ? "has no claim iss that names an issuer of this node's access file"
+      ? `has no "iss" claim that names an issuer of this node's access file`
       : `${claims[name] === undefined ? "lacks the" : "has a wrong"} claim ${name}`,
   );
 }
 
 /** A mistyped claim must never leave a token with all rights. @throws ProglogError */
 function narrowingOf(claim: unknown): Narrowing {
-  const malformed = (what: string): ProglogError => refused(`needs ${what} in its claim proglog`);
+  const malformed = (what: string): ProglogError => refused(`needs ${what} in its "proglog" claim`);
   if (!isFields(claim)) throw malformed("an object");
   const { right = "admin", logs, keys, ...others } = claim;
-  if (Object.keys(others).length > 0) throw malformed("only right, logs and keys");
+  if (Object.keys(others).length > 0)
+    throw malformed('to have only the fields "right", "logs" and "keys"');
   if (right !== "read" && right !== "write" && right !== "admin") {
-    throw malformed("read, write or admin for right");
+    throw malformed('read, write or admin for "right"');
   }
-  if (logs !== undefined && !isLogList(logs)) throw malformed("a list of names for logs");
+  if (logs !== undefined && !isLogList(logs)) throw malformed('a list of names for "logs"');
   if (keys === undefined) return { right, logs, keys };
-  if (!Array.isArray(keys) || !keys.every(isText)) throw malformed("a list of texts for keys");
+  if (!Array.isArray(keys) || !keys.every(isText)) throw malformed('a list of strings for "keys"');
   return { right: "read", logs, keys: keys.map(rangeOf) };
 }
 

@@ -34,7 +34,9 @@ interface Needs {
 }
 
 const openPass = new Pass([anyone]);
-const noPass = new Pass(new ProglogError("unauthenticated", "The caller isn't known yet."));
+const noPass = new Pass(
+  new ProglogError("unauthenticated", "The caller hasn't been authenticated yet."),
+);
 /** One owner of narrowed tokens may have a tenth of a server's streams, and of its waits. */
 const shareDivisor = 10;
 
@@ -250,5 +252,5 @@ function lossOf(
   const hasKeys = keepsKeys({ former: former.keys, next: next.keys });
   if (rights.every(isKept) && hasKeys && !isNewlyNarrowed) return undefined;
   // The call may still be allowed. Clients repeat it after this error, and so find out.
-  return new ProglogError("unavailable", "The caller's rights have changed. Call again.");
+  return new ProglogError("unavailable", "The caller's permissions have changed. Retry.");
 }

@@ -32,7 +32,10 @@ export function recordsOf(
 ): LogService {
   if (log === 0) {
     if (logName !== "" && logName !== defaultLogName) {
-      throw new ProglogError("invalid-request", "A log_name needs the log's number in log.");
+      throw new ProglogError(
+        "invalid-request",
+        `A request with "log_name" must also have the log's id in "log".`,
+      );
     }
     scope.check(defaultLogName);
     return sources.logs.records(0);
@@ -40,13 +43,14 @@ export function recordsOf(
   const known = sources.logNameOf(log);
   if (logName !== "") {
     scope.check(logName);
-    if (known !== undefined && known !== logName) throw unknownLog("Another log has this number.");
+    if (known !== undefined && known !== logName)
+      throw unknownLog("This id belongs to a log with a different name.");
   }
   if (!scope.isWhole) {
     // The caller's word isn't enough, because a leader of release 0.2.0 doesn't compare the name.
     if (known === undefined) throw unknownLog("This node doesn't know the log.");
     // The error has only the number, because the caller must not learn the names of other logs.
-    if (!scope.has(known)) throw scope.denied(`may not use the log with the number ${String(log)}`);
+    if (!scope.has(known)) throw scope.denied(`may not use the log with the id ${String(log)}`);
   }
   return sources.logs.records(log, logName === "" ? undefined : logName);
 }

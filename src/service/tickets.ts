@@ -132,7 +132,8 @@ export class Tickets {
   ): Promise<T> {
     const replica = this.#replica;
     if (this.#currentBook() !== book) throw refusalError("leadership-lost");
-    if (signal?.aborted === true) throw new ProglogError("unavailable", "The caller has gone.");
+    if (signal?.aborted === true)
+      throw new ProglogError("unavailable", "The caller has disconnected.");
     if (replica.appliedIndex < line.unsureIndex) {
       throw new ProglogError("unavailable", "An earlier change isn't committed yet. Retry.");
     }
@@ -224,6 +225,6 @@ function remember({ answers }: Book, key: string, answer: Promise<unknown>): voi
 }
 
 function outdated(): ProglogError {
-  const detail = "The ticket is used up, or a later change has overtaken this one.";
+  const detail = "The ticket has already been used, or a later change was applied first.";
   return new ProglogError("ticket-outdated", detail);
 }

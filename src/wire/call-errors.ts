@@ -94,7 +94,7 @@ export function fromServiceError(thrown: unknown, call: "read" | "write" = "writ
     return new ProglogError("record-too-large", details, { cause: thrown });
   }
   if (code === status.RESOURCE_EXHAUSTED && call === "read") {
-    const detail = "The node has ended the call, because others need its memory.";
+    const detail = "The node has ended the call, because other calls need its memory.";
     return new ProglogError("overloaded", detail, { outcome: null, cause: thrown });
   }
   const final = finalStatuses[code];
@@ -133,7 +133,7 @@ export function isRefusal(error: unknown): error is Refusal {
 export function withoutRefusal(error: ProglogError): ProglogError {
   // The field `log` names a log that the client may not use, which only the leader could know.
   if (!isRefusal(error) || "log" in error.fields) return error;
-  const remedy = "Use the same access file and authority on all nodes.";
+  const remedy = "Use the same access file and CA certificate on all nodes.";
   const detail = `Another node refuses this one. ${error.message} ${remedy}`;
   return new ProglogError("unavailable", detail, { cause: error });
 }

@@ -187,7 +187,7 @@ function certificateFault(code: string): string | undefined {
     case "UNABLE_TO_GET_ISSUER_CERT_LOCALLY":
     case "UNABLE_TO_VERIFY_LEAF_SIGNATURE":
     case "CERT_SIGNATURE_FAILURE":
-      return "isn't signed by an authority in tlsCa";
+      return "isn't signed by a CA in tlsCa";
     case "INVALID_PURPOSE":
       return "isn't meant for this use (extended key usage)";
     default:

@@ -191,7 +191,7 @@ function watchTransport(transport: Transport, clock: Clock, limits: ChannelLimit
 
 /** Connects to the address and disconnects again. Rejects if that fails or takes too long. */
 async function tryDial(address: Address, clock: Clock, held: HeldCredentials): Promise<void> {
-  if (held.isReleased) throw new Error("The channel is dropped.");
+  if (held.isReleased) throw new Error("The channel was closed.");
   await new Promise<void>((resolve, reject) => {
     const socket = connect(address);
     const timer = clock.setTimer(dialMsMax, () => {
@@ -205,7 +205,7 @@ async function tryDial(address: Address, clock: Clock, held: HeldCredentials): P
     socket.once("error", reject);
     socket.once("close", () => {
       timer.cancel();
-      reject(new Error("The channel is dropped."));
+      reject(new Error("The channel was closed."));
     });
   });
 }

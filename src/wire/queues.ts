@@ -262,7 +262,7 @@ export function selectionToWire<Request extends api.JobSelection>(
 export function selectionFromWire(wire: gen.ListJobsRequest): api.JobSelection {
   const { state, offsets, key, hasFailed, error } = present(wire.selection, "selection");
   if ((state === deadWithError) !== (error !== undefined)) {
-    const detail = `error and the state ${deadWithError} need each other.`;
+    const detail = `The field "error" and the state ${deadWithError} must be used together.`;
     throw new ProglogError("invalid-request", detail);
   }
   const plain = state === deadWithError ? "dead" : state;

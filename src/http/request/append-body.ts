@@ -183,7 +183,7 @@ function* encodeEach(
   limits: Limits,
 ): Steps<Buffer> {
   const added = jobHeadersOf(options);
-  const wrong = "The field each needs an object for each message, and replaces key and headers.";
+  const wrong = `The field "each" needs one object per message, and can't be combined with "key" or "headers".`;
   const isList = Array.isArray(each) && each.length === contents.length;
   if (!isList || key !== undefined || headers !== undefined) throw invalid(wrong, "each");
   const parts: Buffer[] = [];
@@ -207,7 +207,7 @@ function bytesOf({ value, json }: RecordContent, encoding: unknown): RecordConte
   const bytes = Buffer.from(text, "base64");
   if (encoding === "base64" && json !== true && bytes.toString("base64") === text)
     return { value: bytes };
-  throw invalid('An encoding must be "base64", and its message a string in base64.', "each");
+  throw invalid('The encoding must be "base64", and the message must be a base64 string.', "each");
 }
 
 /** Takes the whole body as one record, and its options from the query. */
@@ -280,7 +280,10 @@ function jsonMarksOf(given: unknown, count: number): readonly boolean[] {
   const marks: unknown = given === true ? Array<boolean>(count).fill(true) : given;
   const isList = Array.isArray(marks) && marks.length === count;
   if (isList && marks.every((mark) => typeof mark === "boolean")) return marks;
-  throw invalid("The field json must be true, false, or a list of these for each message.", "json");
+  throw invalid(
+    "The field json must be true, false, or an array with one boolean per message.",
+    "json",
+  );
 }
 
 /**
@@ -383,7 +386,7 @@ function cursorMoveOf(value: unknown): CursorMove | undefined {
     return { log, name, id, from, to, epoch };
   }
   throw invalid(
-    "The field cursor needs log, name, from and to, and from can't be above to.",
+    `The field cursor needs "log", "name", "from" and "to", and "from" can't be greater than "to".`,
     "cursor",
   );
 }
@@ -415,7 +418,7 @@ function keyConditionsOf(value: unknown): KeyCondition[] | undefined {
   if (value === undefined) return undefined;
   const name = "ifUnchanged";
   if (typeof value !== "object" || value === null || Array.isArray(value)) {
-    throw invalid("The field ifUnchanged must be an object of offsets by key.", name);
+    throw invalid("The field ifUnchanged must be an object that maps keys to offsets.", name);
   }
   const conditions = Object.entries(value) as [string, unknown][];
   if (conditions.length > keyConditionsMax) {

@@ -93,7 +93,7 @@ function producerOf(fields: ProducerFields): ProducerSequence | undefined {
   const producer = namedIn(fields);
   if (since === undefined) return producer;
   if (producer !== undefined) return { ...producer, since };
-  throw invalid(`The option since needs a producerId or the header ${headerName}.`, "producerId");
+  throw invalid(`The option "since" needs a producerId or the header ${headerName}.`, "producerId");
 }
 
 function namedIn(fields: ProducerFields): ProducerSequence | undefined {

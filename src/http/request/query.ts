@@ -85,7 +85,8 @@ export class Query {
   #keys(): KeyMatch | undefined {
     const [key, keyPrefix] = [this.#values.get("key"), this.#values.get("keyPrefix")];
     const last = this.integer("last", { minimum: 1, maximum: lastMax });
-    if (key === undefined && last !== undefined) throw invalid("last needs a key.", "last");
+    if (key === undefined && last !== undefined)
+      throw invalid('The parameter "last" needs a key.', "last");
     if (key === undefined) return keyPrefix === undefined ? undefined : { keyPrefix };
     if (keyPrefix === undefined) return last === undefined ? { key } : { key, last };
     throw invalid("Give either key or keyPrefix, not both.", "keyPrefix");
@@ -100,7 +101,7 @@ export class Query {
   to(): RangeStart | undefined {
     const text = this.#values.get("to");
     if (text === undefined) return undefined;
-    if (this.#values.has("last")) throw invalid("Give either to or last, not both.", "last");
+    if (this.#values.has("last")) throw invalid('Give either "to" or "last", not both.', "last");
     return parsePlace(text, "to");
   }
 }

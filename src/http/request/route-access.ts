@@ -83,6 +83,8 @@ function checkQueryToken(route: GuardedRoute, { queryTokens, host }: Exchange, p
   if (queryTokens.length === 0 || refusal !== undefined) return;
   const leftMs = (signed?.expiresMs ?? Infinity) - host.clock.wallNow();
   if (route.readsRecords === true && leftMs <= queryTokenMsMax) return;
-  const detail = "access_token only takes a JWT that expires within an hour, to read records.";
+  const detail =
+    "access_token must be a JWT that expires within an hour, and can only be used to read " +
+    "records. Otherwise, use the Authorization header.";
   throw new ProglogError("unauthenticated", detail);
 }

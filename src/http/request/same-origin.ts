@@ -20,6 +20,6 @@ export function refuseOtherOrigin({ request, host }: Exchange, detail: string): 
   if (origin !== undefined && host.options.allowedOrigins.includes(origin)) return;
   const originHost = /^https?:\/\/(.+)$/i.exec(origin ?? "")?.[1];
   if (originHost !== undefined && originHost.toLowerCase() === ownHost?.toLowerCase()) return;
-  const advice = "To allow it, name the page's origin in --allow-origin.";
+  const advice = "To allow it, add the page's origin to --allow-origin.";
   throw new ProglogError("permission-denied", `${detail} ${advice}`);
 }

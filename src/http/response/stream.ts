@@ -135,7 +135,7 @@ function planOf(exchange: Exchange, type: StreamType): StreamPlan {
   const isResumed = isEvents && typeof lastEventId === "string" && lastEventId !== "";
   const to = given.to();
   const follow = given.boolean("follow") ?? (isEvents && to === undefined);
-  if (follow && to !== undefined) throw invalid("Give either to or follow, not both.", "to");
+  if (follow && to !== undefined) throw invalid('Give either "to" or "follow", not both.', "to");
   const resumed = isResumed ? startAfter(lastEventId) : undefined;
   return {
     type,

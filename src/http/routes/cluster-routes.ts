@@ -186,7 +186,8 @@ export const clusterRoutes: readonly Route[] = [
  * somebody has already changed the member again.
  */
 function unseen(): ProglogError {
-  const detail = "The change was made, but this node doesn't see it now. Look at the members.";
+  const detail =
+    "The change was made, but this node can't see the result. Check it with proglog members.";
   return new ProglogError("outcome-unknown", detail);
 }
 

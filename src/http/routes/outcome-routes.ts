@@ -97,7 +97,8 @@ export const outcomeRoutes: readonly Route[] = [
 async function serveOutcome(exchange: Exchange): Promise<void> {
   refuseOtherOrigin(
     exchange,
-    "A page from another origin may not ask for an outcome, because asking can use up a sequence.",
+    "A page from another origin may not ask for an outcome, because asking can stop a pending " +
+      "append from being applied.",
   );
   const producer = await producerOfRequest(exchange);
   if (exchange.isHead) {
@@ -121,7 +122,8 @@ function refuseUnasked({ request }: Exchange): void {
   if (mode === "cors" && marks.every((name) => headers[name] === undefined)) return;
   throw new ProglogError(
     "permission-denied",
-    "A browser may have sent this GET by itself, and the answer can use up a sequence. Send POST.",
+    "A browser may have sent this GET automatically, and asking for an outcome can stop a " +
+      "pending append from being applied. Send POST instead.",
   );
 }
 
@@ -137,7 +139,9 @@ async function producerOfRequest(exchange: Exchange): Promise<ProducerSequence> 
   } finally {
     body?.release();
   }
-  throw invalid("Name the append by producerId and sequence, or by the header Idempotency-Key.");
+  throw invalid(
+    "Identify the append by producerId and sequence, or by the header Idempotency-Key.",
+  );
 }
 
 function fieldsOf({ query }: Exchange, body: Buffer): Readonly<Record<string, unknown>> {

@@ -11,7 +11,8 @@ import type { Query } from "../request/query.js";
 export async function rangeStart(exchange: Exchange, given: Query): Promise<RangeStart> {
   const name = given.text("cursor");
   if (name === undefined) return given.from();
-  if (given.text("from") !== undefined) throw invalid("Give either from or cursor.", "cursor");
+  if (given.text("from") !== undefined)
+    throw invalid('Give either "from" or "cursor", not both.', "cursor");
   const { logName: log, logId } = exchange;
   const { offset } = await exchange.call("findCursor", { log, name, logId });
   return { kind: "offset", offset };

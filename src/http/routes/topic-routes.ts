@@ -17,7 +17,10 @@ const nameParameter = query("name", "The group's name, if the path has - in its 
 
 function groupIn(segment: string, name: string | undefined): string {
   if (name === undefined || segment === "-") return name ?? segment;
-  throw invalid("With the parameter name, the path must have - for the group.", "name");
+  throw invalid(
+    `If the query parameter "name" is set, use "-" as the group's name in the path.`,
+    "name",
+  );
 }
 
 const listTopics = jsonRoute({

@@ -98,7 +98,10 @@ export function describeConfigsApi(parts: AdminParts): Api {
         ([at, { keys, ...resource }]) => {
           try {
             if (at >= describedMax)
-              throw new KafkaError("invalidRequest", "Ask for fewer resources.");
+              throw new KafkaError(
+                "invalidRequest",
+                "The request names too many resources. Ask for fewer.",
+              );
             const configs = settingsOf(parts, call, resource, isCurrent)
               .filter(({ name }) => keys.length === 0 || keys.includes(name))
               .map((setting) => ({
@@ -223,7 +226,9 @@ async function alter(
   replace: Replace,
 ): Promise<Resource & Failure> {
   if (type !== resourceTypes.topic) {
-    const errorMessage = "Only the settings of topics can be changed. A node has options instead.";
+    const errorMessage =
+      "Only the settings of topics can be changed. To configure a broker, change the " +
+      "node's options.";
     return { type, name, errorCode: codes.invalidRequest, errorMessage };
   }
   try {
@@ -255,7 +260,10 @@ async function change(
     const asked = { log, before: stampOf(topic), isTrial, ...settings };
     if ((await call("changeTopic", asked, { scope: everyLog })).isChanged) return;
   }
-  throw new KafkaError("requestTimedOut", "Others keep changing the topic's settings. Try again.");
+  throw new KafkaError(
+    "requestTimedOut",
+    "Other clients keep changing the topic's settings. Try again.",
+  );
 }
 
 /** @throws KafkaError */

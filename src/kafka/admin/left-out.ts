@@ -40,15 +40,18 @@ function refusal(code: CodeName, errorMessage: string): Failure {
 
 const noAcls = refusal(
   "securityDisabled",
-  "There are no ACLs. The nodes' access file gives rights.",
+  "ACLs aren't supported. Set permissions in the nodes' access file.",
 );
-const noQuotas = refusal("policyViolation", "There are no quotas.");
+const noQuotas = refusal("policyViolation", "Quotas aren't supported.");
 const noScram = refusal(
   "unsupportedSaslMechanism",
   "The only SASL mechanisms are PLAIN and OAUTHBEARER.",
 );
 const noUser = refusal("resourceNotFound", "No user has credentials for SCRAM.");
-const noMoves = refusal("invalidReplicaAssignment", "Every node has every partition.");
+const noMoves = refusal(
+  "invalidReplicaAssignment",
+  "Partitions can't be reassigned, because every node has every partition.",
+);
 const noElection = refusal(
   "electionNotNeeded",
   "One node leads all partitions. To move them, transfer the leadership.",

@@ -214,7 +214,7 @@ function describeClusterApi({ brokers }: AdminParts, look: Look): Api {
           endpoint === endpoints.controllers
             ? codes.mismatchedEndpointType
             : codes.unsupportedEndpointType,
-        errorMessage: "The cluster has only brokers.",
+        errorMessage: "The cluster has only brokers, and no separate controllers.",
       };
       const operations = clusterOperations(call, wantsOperations);
       return { ...view, ...noFailure, ...refusal, clusterId: view.clusterId ?? "", operations };

@@ -56,7 +56,7 @@ export async function catchUp({ services, clock }: AdminParts): Promise<boolean>
 /** @throws KafkaError if the caller lacks the right, or if no topic can have this name. */
 export function checkTopic(call: KafkaCall, right: Right, name: string): void {
   if (!call.may(right, name)) {
-    const detail = `The caller needs the right ${right} for this topic.`;
+    const detail = `The caller needs the "${right}" permission for this topic.`;
     throw new KafkaError("topicAuthorizationFailed", detail);
   }
   try {

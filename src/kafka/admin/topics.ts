@@ -110,9 +110,13 @@ async function create(
     configs: [],
   };
   const failure = await changeTopic(parts, call, { name, isTrial }, async () => {
-    if (partitions < 1) throw new KafkaError("invalidPartitions", "A topic needs a partition.");
+    if (partitions < 1)
+      throw new KafkaError("invalidPartitions", "A topic needs at least one partition.");
     if (asked.replicationFactor < 1 && asked.replicationFactor !== -1) {
-      throw new KafkaError("invalidReplicationFactor", "The factor must be positive, or -1.");
+      throw new KafkaError(
+        "invalidReplicationFactor",
+        "The replication factor must be positive, or -1.",
+      );
     }
     const settings = topicSettings(parts, configs);
     const request = { log: name, partitions, isTrial, ...settings };

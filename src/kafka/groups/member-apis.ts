@@ -33,7 +33,7 @@ const keyTypes = { group: 0, transaction: 1 };
 /** InitProducerId refuses a transaction. If we did it here, kafkajs would hide the reason. */
 function locate(brokers: Leadership, keyType: number): typeof nowhere & Failure {
   if (keyType !== keyTypes.group && keyType !== keyTypes.transaction) {
-    const errorMessage = "proglog has no share groups.";
+    const errorMessage = "proglog doesn't support share groups.";
     return { ...nowhere, errorCode: codes.invalidRequest, errorMessage };
   }
   const leader = brokers.leader();

@@ -49,6 +49,6 @@ export const consumerGroupHeartbeat = api({
   }),
   handle: () => ({
     errorCode: codes.unsupportedVersion,
-    errorMessage: "proglog has only the classic protocol for groups. Set group.protocol=classic.",
+    errorMessage: "proglog supports only the classic group protocol. Set group.protocol=classic.",
   }),
 });

@@ -109,7 +109,8 @@ export class SavedGroup {
     });
     const portions = portionsOf(changed, this.#parts.entryBytes);
     for (const portion of portions) {
-      if (this.#isClosed) throw new ProglogError("not-leader", "This node doesn't lead any more.");
+      if (this.#isClosed)
+        throw new ProglogError("not-leader", "This node is no longer the leader.");
       const members = portion.seats.map((seat) => rowOf(group, seat));
       // A leader that gets only the first entries must start a rebalance.
       const change = { ...row, isStable: isStable && portion === portions.at(-1), members };

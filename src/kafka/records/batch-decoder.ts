@@ -100,7 +100,7 @@ export async function decodeRecords(
   await lane.run(checkCrc(batch));
   const plain = await decompress(batch.subarray(batchAt.records), { codec, bytesMax, lane });
   if (count < 1 || count * kafkaRecordBytesMin > plain.length)
-    throw malformed("its count is wrong");
+    throw malformed("its record count is wrong");
   const firstMs = keepsTime ? Number(batch.readBigInt64BE(batchAt.firstTime)) : -Infinity;
   const sink = new Sink({ expected: plain.length + growthBytes * count, max: bytesMax });
   const times = { firstMs, fromMs, toMs, emptyMs: keepsTime ? nowMs : undefined };
@@ -132,7 +132,7 @@ function* convertAll(
     left -= converted;
     yield convertWork(converted, source.at - start);
   }
-  if (left !== 0) throw malformed("its count is wrong");
+  if (left !== 0) throw malformed("its record count is wrong");
 }
 
 /** Converts the records of one step. @returns Their count. */
@@ -189,11 +189,14 @@ function writeTime(sink: Sink, timeMs: number, { fromMs, toMs }: TimeRange): num
   if (timeMs < fromMs || timeMs > toMs) {
     throw new KafkaError(
       "invalidTimestamp",
-      "A record's time is further from now than the topic allows.",
+      "A record's timestamp is further from now than the topic allows.",
     );
   }
   if (timeMs > Number.MAX_SAFE_INTEGER) {
-    throw new KafkaError("invalidTimestamp", "A record's time must be in milliseconds since 1970.");
+    throw new KafkaError(
+      "invalidTimestamp",
+      "A record's timestamp must be in milliseconds since 1970.",
+    );
   }
   sink.room(recordTimeBytes);
   sink.int64At(sink.length, timeMs);

@@ -182,7 +182,7 @@ class ProduceCall {
     this.#checkRequest();
     this.#checkLeader();
     // A small request can hold thousands of batches that each decompress to the limit.
-    if (this.#isOver) throw notNow("The request's time is up.");
+    if (this.#isOver) throw notNow("The request timed out.");
     const log = logOf(this.#parts, this.#call, "write", partition);
     // Clients of release 0.1.0 read the default log, and would misread these records.
     if (log === 0) throw new KafkaError("invalidTopic");

@@ -50,9 +50,10 @@ export class TopicRules {
     if (this.#copies === undefined) return;
     const { brokers, services } = this.#parts;
     if (brokers.view().inSync.length < this.#copies) {
-      throw notNow("Fewer nodes work than the topic's min.insync.replicas asks for.");
+      throw notNow("Fewer nodes are in sync than the topic's min.insync.replicas requires.");
     }
-    if (services.replica.copies.isFull) throw notNow("Too many appends wait for their copies.");
+    if (services.replica.copies.isFull)
+      throw notNow("Too many appends are waiting for replication.");
   }
 
   /** Waits until enough members have a committed batch. @throws KafkaError */

@@ -61,10 +61,10 @@ export function decodeRequest<Api extends Tables>(
   const correlationId = header.int32();
   const clientId = header.take(Math.max(0, header.length(2))).toString();
   const api = apis.get(key);
-  if (api === undefined) throw new MalformedError(`The API ${key} isn't offered.`);
+  if (api === undefined) throw new MalformedError(`The API ${key} isn't supported.`);
   const isOffered = version >= api.versions[0] && version <= api.versions[1];
   if (!isOffered && key !== apiVersionsKey) {
-    throw new MalformedError(`Version ${version} of ${api.name} isn't offered.`);
+    throw new MalformedError(`Version ${version} of ${api.name} isn't supported.`);
   }
   const body = new Reader(bytes, layoutOf(api, isOffered ? version : 0), header.at);
   body.skipTags();

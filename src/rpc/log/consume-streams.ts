@@ -327,7 +327,10 @@ function matchFrom(request: ConsumeBatchesRequest): RecordMatch | undefined {
 /** @throws ProglogError `invalid-request` */
 function keysFrom({ key, keyPrefix, last }: ConsumeBatchesRequest): KeyMatch | undefined {
   if (last !== undefined && (key === undefined || last < 1 || last > lastMax)) {
-    throw new ProglogError("invalid-request", `last needs a key, and is from 1 to ${lastMax}.`);
+    throw new ProglogError(
+      "invalid-request",
+      `The field "last" needs a key, and must be from 1 to ${lastMax}.`,
+    );
   }
   if (key === undefined) return keyPrefix === undefined ? undefined : { keyPrefix };
   if (keyPrefix === undefined) return { key, ...(last === undefined ? {} : { last }) };

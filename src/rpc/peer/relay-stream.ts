@@ -136,7 +136,10 @@ export class RelayStream {
     }
     const count = countRecords(request.records, Number.MAX_SAFE_INTEGER, request.hasDetails);
     if (this.#count >= relayCountMax || this.#bytes + bytes > relayBytesMax) {
-      throw new ProglogError("overloaded", "Too many appends on this node wait for the leader.");
+      throw new ProglogError(
+        "overloaded",
+        "Too many appends on this node are waiting for the leader.",
+      );
     }
     this.#count += 1;
     this.#bytes += bytes;

@@ -200,7 +200,10 @@ export class CallGate {
     const isFull = this.#appendBytes + bytes > max;
     const isPatientFull = patient && this.#patientBytes > 0 && this.#patientBytes + bytes > max / 2;
     if (isFull || isPatientFull) {
-      throw new ProglogError("overloaded", "The node has too many bytes of appends under way.");
+      throw new ProglogError(
+        "overloaded",
+        "The node has too many bytes of appends in flight. Retry later.",
+      );
     }
     this.#appendBytes += bytes;
     if (patient) this.#patientBytes += bytes;
@@ -237,7 +240,7 @@ export class CallGate {
     try {
       checkCluster(call.metadata, this.#identify);
       if (this.#callsInFlight - this.#waiting.size > this.#options.callsInFlightMax) {
-        throw new ProglogError("overloaded", "The node has too many calls under way.");
+        throw new ProglogError("overloaded", "The node has too many calls in flight. Retry later.");
       }
       const response = await this.#inTurn(() => handle(context), context.signal);
       const turn = this.#lane?.take(callWork);
@@ -261,7 +264,10 @@ export class CallGate {
   async patiently<T>({ controller: stop, visit }: CallContext, wait: () => Promise<T>): Promise<T> {
     this.#closing.signal.throwIfAborted();
     if (this.#waiting.size >= this.#options.waitingCallsMax) {
-      throw new ProglogError("overloaded", "The node has too many calls that wait.");
+      throw new ProglogError(
+        "overloaded",
+        "The node has too many calls that are waiting. Retry later.",
+      );
     }
     const refusal =
       visit.revoked ?? visit.takeShare("waiting calls", this.#options.waitingCallsMax);
@@ -327,7 +333,10 @@ export class CallGate {
     }
     // No operator needs to hear of this, because the caller makes unary calls instead.
     if (this.#callStreams >= connectionsMax)
-      return new ProglogError("overloaded", "The node has too many streams of calls.");
+      return new ProglogError(
+        "overloaded",
+        "The node has too many streams that carry shared calls. Retry later.",
+      );
     const refusal = visit.takeShare("streams of calls", connectionsMax);
     if (refusal === undefined) this.#callStreams += 1;
     return refusal;

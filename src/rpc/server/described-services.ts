@@ -72,7 +72,7 @@ function answerTo(question: ServerReflectionRequest["messageRequest"]): Answer {
     case "allExtensionNumbersOfType":
       return failure(status.NOT_FOUND, "There are no extensions.");
     case undefined:
-      return failure(status.INVALID_ARGUMENT, "The request asks nothing.");
+      return failure(status.INVALID_ARGUMENT, "The reflection request is empty.");
   }
 }
 

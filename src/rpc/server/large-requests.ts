@@ -41,7 +41,7 @@ export class LargeRequests {
       bytes += part.length;
       if (bytes >= largeBytesMin && !this.#makeRoom()) {
         discardMessages(call);
-        const detail = "The node has too many bytes of requests under way.";
+        const detail = "The node has too many bytes of requests in flight. Retry later.";
         call.sendStatus(statusFrom(new ProglogError("overloaded", detail)));
         return [];
       }

@@ -106,7 +106,7 @@ export async function takeBase(parts: BasesParts): Promise<void> {
     assert(base.index > indexBefore, "each try to write a base has an index of its own");
     // A copy of this cluster may have got to the same index in the same term.
     if (await parts.access.hasAny(baseName(base, 0), parts.signal)) {
-      throw new Error(`another history has written ${baseName(base, 0)}`);
+      throw new Error(`a copy of this cluster has written ${baseName(base, 0)}`);
     }
     parts.notes.startBase(base);
     const bytes = await writeBase(parts, base, checkpoint);
@@ -131,7 +131,7 @@ async function writeBase(parts: BasesParts, base: BaseRow, state: Checkpoint): P
     if (replica.disk.isLow && replica.logs.hasTrimmed) {
       throw new ProglogError(
         "disk-full",
-        "The disk is too full to keep deleted records for a base.",
+        "The disk is too full to keep deleted records while a base backup is taken.",
       );
     }
     await put(partCount, waiting.splice(0));

@@ -35,7 +35,7 @@ export interface JournalParts extends TermParts {
   readonly leading: AbortSignal;
 }
 
-const forkText = "The bucket has entries of a copy of this cluster.";
+const forkText = "The bucket has entries written by a copy of this cluster.";
 const readBytes = 1024 * 1024;
 /** A leader that is behind puts this many times `journalBytes` into an object. */
 const catchUpFactor = 4;

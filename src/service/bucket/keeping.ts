@@ -78,7 +78,8 @@ export class Keeping {
       const detail =
         other.keepMs === undefined
           ? `${other.name} is down, lacks --bucket, or runs a release before 0.5.0.`
-          : `${other.name} has another --backup-keep-ms than the leader. Give all voters the same.`;
+          : `${other.name} and the leader have different values of --backup-keep-ms. Use the ` +
+            "same value on every voter.";
       throw new ProglogError("unsafe-change", detail, { retryable: false });
     }
     await notes.update(() => ({ keepMs: ownKeepMs, lowering: null }));

@@ -197,8 +197,8 @@ export class BucketLeaderWork {
     if (listed.index < index || (this.isReady && baseIndex < index)) return false;
     if (this.isReady && foreignIndex < baseIndex) return true;
     throw refusal(
-      "A new base doesn't help, because another cluster with this id has written later entries " +
-        "to the bucket. proglog status --explain says what to do.",
+      "A new base backup won't help, because another cluster with this id has written later " +
+        "entries to the bucket. proglog status --explain says what to do.",
     );
   }
 
@@ -209,7 +209,7 @@ export class BucketLeaderWork {
     if (this.#parts.notes.now.strangers?.isForeign === true) throw refusal(notDeletedText);
     if (heldBy === undefined) return true;
     throw refusal(
-      `The older backup stays, because it may have the last copy of ${heldBy}, which is lost. ` +
+      `The older backup was kept, because it may have the last copy of ${heldBy}, which is lost. ` +
         "Save those records with proglog restore --local. See proglog status --explain.",
     );
   }

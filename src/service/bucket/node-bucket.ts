@@ -119,7 +119,7 @@ export class NodeBucket {
       const work = new BucketLeaderWork({ ...this.#parts, ...own, ...ofTerm });
       this.#led = { term, work, ending };
       leading.addEventListener("abort", () => {
-        ending.abort(new ProglogError("unavailable", "The node no longer leads. Retry."));
+        ending.abort(new ProglogError("unavailable", "The node is no longer the leader. Retry."));
         access.endTerm();
       });
       if (stopping.aborted) ending.abort(stopping.reason);
@@ -192,7 +192,8 @@ export class NodeBucket {
     }
     if (this.#told === "differs") {
       const detail =
-        "These records are only in the cluster's bucket, and this node has another one.";
+        "These records are only in the cluster's bucket, but this node uses a different bucket. " +
+        "Check its --bucket.";
       throw new ProglogError("unavailable", detail);
     }
     // A node that lags may name an object that has rightly been deleted.

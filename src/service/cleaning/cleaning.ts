@@ -148,7 +148,7 @@ export class Cleaning {
     const isOff = (): boolean => !replica.state.cleaning.settingsOf(log).compact;
     if (isOff()) throw notCompacted();
     const end = await compactor.endOf(log).catch((cause: unknown) => {
-      throw new ProglogError("unavailable", "The leader can't read the log now.", { cause });
+      throw new ProglogError("unavailable", "The leader can't read the log now. Retry.", { cause });
     });
     const offset = Math.min(request.offset ?? end, end);
     const isDone = (): boolean => compactor.isDone(log, offset);
@@ -280,7 +280,7 @@ function lackOfRoom(
   const partitions = new Set([log, ...logTable.partitionsOf(logTable.firstPartitionOf(log))]);
   const count = [...partitions].reduce((sum, one) => sum + cleaning.unfinishedOf(one).length, 0);
   if (count + addedCount <= 2 * unfinishedMax - allCount) return undefined;
-  const detail = `The log has ${count} erasures that aren't done, and no room for more.`;
+  const detail = `The log has ${count} unfinished erasures, and can't accept more.`;
   return new ProglogError("overloaded", `${detail} Retry later.`);
 }
 
@@ -294,12 +294,12 @@ function checkNumbers(offsets: Readonly<Record<string, number | undefined>>, wai
 }
 
 function notCompacted(): ProglogError {
-  const detail = "The log isn't compacted. Its setting `compact` turns that on.";
+  const detail = "The log isn't compacted. Set compact: true on the log first.";
   return new ProglogError("unsafe-change", detail, { retryable: false });
 }
 
 function inPart(cause: unknown): never {
-  const detail = "The erasure may have begun in only some partitions. Repeat the call.";
+  const detail = "The erasure may have started in only some partitions. Repeat the call.";
   throw new ProglogError("outcome-unknown", `${ProglogError.from(cause).message} ${detail}`, {
     cause,
   });

@@ -312,7 +312,7 @@ export class Eraser {
       for (let from = logs.boundsOf(log).startOffset; from < to;) {
         const offset = await index.firstFrom(rawKey, from);
         if (index.to < end || offset === undefined) {
-          throw new ProglogError("unavailable", "The log's index by key is being built.");
+          throw new ProglogError("unavailable", "The log's key index is still being built.");
         }
         if (offset >= to) break;
         const { endOffset = 0 } = segmentWith(logs.stateOf(log).segments, offset) ?? {};

@@ -39,11 +39,13 @@ export interface ErasingFacts {
 function obstaclesIn(replica: Replica): string[] {
   const notes = replica.state.bucket.state?.notes;
   const { names = [] } = notes?.strangers ?? {};
-  const others = names.map((name) => `the removal of ${name}, which a copy may have written`);
+  const others = names.map(
+    (name) => `the removal of ${name}, which a copy of this cluster may have written`,
+  );
   const lost = lostButInBackup(replica, notes);
   if (lost === undefined) return others;
   const why = "because the backup may have its last copy (see restore --local)";
-  return [...others, `the repair of the lost ${lost} or logs accept-damage, ${why}`];
+  return [...others, `the repair of the lost ${lost} (or proglog logs accept-damage), ${why}`];
 }
 
 /** The step that an erasure needs for its next state, and since when that is due. */
@@ -77,7 +79,10 @@ function nextStep(
   }
   const what = `the removal of ${state === "pending" ? "the key's records" : "the tombstone"}`;
   const error = eraser.errorOf(row.log);
-  return { waitsFor: [error === undefined ? what : `${what}, which fails: ${error}`], sinceMs };
+  return {
+    waitsFor: [error === undefined ? what : `${what}, which is failing: ${error}`],
+    sinceMs,
+  };
 }
 
 /** The other logs in which an erasure of this log's key begins too. */

@@ -272,7 +272,9 @@ export class Rewriter {
     const { replica, signal } = this.#parts;
     return this.#writing.run(signal, async () => {
       if (!(await replica.disk.makeRoomFor(change.result.bytes))) {
-        const detail = "The leader's disk has no room for a new segment, or too few voters' have.";
+        const detail =
+          "There isn't enough disk space for a new segment on the leader, or on a majority " +
+          "of the voters.";
         throw new ProglogError("disk-full", detail);
       }
       const isApplied = await this.change(change);

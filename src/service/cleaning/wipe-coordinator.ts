@@ -36,7 +36,7 @@ const obstacleTexts: Readonly<Record<string, string>> = {
   backup: "it is sending a backup",
   snapshot: "it is transferring a snapshot",
   bucket: "its Raft log has entries that the bucket still lacks",
-  fault: "its wipe fails",
+  fault: "its wipe is failing",
 };
 
 export class WipeCoordinator {

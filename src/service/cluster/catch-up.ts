@@ -129,7 +129,8 @@ export class CatchUp {
   async beforeList(): Promise<void> {
     await this.beforeLookup();
     if (this.#hasLeader || this.lagMs < Infinity) return;
-    const detail = "This node needs a leader to catch up after its start. Ask another, or retry.";
+    const detail =
+      "This node has just started, and needs a leader to catch up. Try another node, or retry.";
     throw new ProglogError("cannot-confirm", detail, { retryAfterMs: 1000 });
   }
 

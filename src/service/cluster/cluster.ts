@@ -401,7 +401,7 @@ export class Cluster implements ClusterService, ClusterChanges {
       return await this.#parts.peers.identify(rpcAddr);
     } catch (error) {
       const { code, message } = ProglogError.from(error);
-      const remedy = "Give it the access file and the authority of this cluster.";
+      const remedy = "Give it this cluster's access file and CA certificate.";
       const detail =
         code === "unauthenticated"
           ? `The node at ${rpcAddr} refuses the leader. ${message} ${remedy}`
@@ -467,8 +467,8 @@ export class Cluster implements ClusterService, ClusterChanges {
   #refuseForgetful(id: string | undefined): void {
     if (!this.#hasForgotten(id)) return;
     const detail =
-      "That member lacks entries that it had confirmed. Stop it, remove it, and start it with an " +
-      "empty data directory and --join.";
+      "That member lacks entries that it had acknowledged. Stop it, remove it, and start it with " +
+      "an empty data directory and --join.";
     throw new ProglogError("unsafe-change", detail, { retryable: false });
   }
 
@@ -499,7 +499,7 @@ export class Cluster implements ClusterService, ClusterChanges {
     try {
       await this.#settle();
     } catch (cause) {
-      const detail = "The member is being removed. Ask again.";
+      const detail = "The member is being removed. Retry.";
       const retryAfterMs = changeRetryMs;
       throw new ProglogError("unavailable", detail, { outcome: "unknown", retryAfterMs, cause });
     }
@@ -531,7 +531,8 @@ export class Cluster implements ClusterService, ClusterChanges {
     const heirs = stayers.filter((stayer) => !isStandby(stayer));
     const [heir] = heirs.sort((one, other) => lagOf(one) - lagOf(other));
     if (heir === undefined) {
-      const detail = "Only learners that were demoted by hand would stay, so no member leaves.";
+      const detail =
+        "The member can't leave, because only learners that were demoted by hand would remain.";
       throw new ProglogError("unsafe-change", detail, { retryable: false });
     }
     this.#keeping ??= this.#configure({ type: "promote", id: heir.id }).finally(() => {
@@ -542,7 +543,7 @@ export class Cluster implements ClusterService, ClusterChanges {
 }
 
 function membersChanging(): ProglogError {
-  const detail = "The members are being changed. Ask again.";
+  const detail = "Another membership change is in progress. Retry.";
   return new ProglogError("unavailable", detail, { retryAfterMs: changeRetryMs });
 }
 

@@ -38,7 +38,7 @@ export class FormerMembers {
     const callers = joined(recent.map(([caller]) => caller).sort());
     const detail = `Nodes from before the recovery are still running: ${callers}.`;
     const action =
-      "They may take writes that this cluster never sees. Stop them, and start them with empty " +
+      "They may accept writes that this cluster never sees. Stop them, and start them with empty " +
       "directories and --join. If the recovery was a mistake, stop this cluster instead.";
     return [{ code: "former-cluster-running", severity: "error", member, detail, action }];
   }

@@ -132,7 +132,7 @@ function refusalReason(request: VoteRequest, { status, lastTerm }: VoterState): 
     const ours = `index ${String(lastIndex)} of term ${String(lastTerm)}`;
     return `its log ends at ${theirs}, the voter's at ${ours}`;
   }
-  if (leaderId !== null) return `the voter hears a leader, ${leaderId}`;
+  if (leaderId !== null) return `the voter is in contact with a leader, ${leaderId}`;
   if (!request.preVote && vote !== null && vote !== request.from) {
     return `the voter has voted for ${vote} in term ${String(term)}`;
   }

@@ -194,7 +194,7 @@ export class Cursors implements CursorsService {
     if ((leaseMs ?? 0) > (row.leaseMs ?? Infinity)) {
       throw new ProglogError(
         "invalid-request",
-        "A renewal can't have a longer lease than its claim.",
+        "A renewal can't have a longer lease than the original claim.",
       );
     }
     this.#noteHeard(row, leaseMs ?? row.leaseMs);

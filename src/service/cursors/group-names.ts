@@ -17,7 +17,10 @@ export function isGroupName(group: string): boolean {
 /** @throws ProglogError `invalid-request` */
 export function checkGroupName(group: string): void {
   if (isGroupName(group)) return;
-  throw new ProglogError("invalid-request", `A group's name has 1 to ${groupBytesMax} bytes.`);
+  throw new ProglogError(
+    "invalid-request",
+    `A group's name must have 1 to ${groupBytesMax} bytes.`,
+  );
 }
 
 /** The name of a group's cursors. */

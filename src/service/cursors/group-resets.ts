@@ -52,7 +52,8 @@ export class GroupResets {
     }
     const checkAgain = (): void => {
       if (!replica.isLeader || replica.term !== term) throw refusalError("not-leader");
-      if (signal?.aborted === true) throw new ProglogError("unavailable", "The caller has gone.");
+      if (signal?.aborted === true)
+        throw new ProglogError("unavailable", "The caller has disconnected.");
       if (this.#check(request).join() === ids.join()) return;
       throw new ProglogError("unavailable", "The topic has just changed. Retry.");
     };
@@ -76,7 +77,8 @@ export class GroupResets {
     const ids = topics.get(topic)?.partitions;
     if (ids === undefined) throw unknownTopic(topic);
     if (offsets.members.attendances().of(name) !== undefined) {
-      const remedy = "Stop them first. One that was killed counts until its session ends.";
+      const remedy =
+        "Stop them first. A killed consumer remains a member until its session times out.";
       const detail = `The group ${JSON.stringify(name)} has members. ${remedy}`;
       throw new ProglogError("cursor-taken", detail);
     }
@@ -84,7 +86,7 @@ export class GroupResets {
     const stored = ids.flatMap((_, partition) => find(partitionName(topic, partition)) ?? []);
     const claimed = stored.find(({ isClaimed }) => isClaimed);
     if (claimed !== undefined) {
-      const detail = `A reader has claimed the group's cursor in ${claimed.log}. Stop it first.`;
+      const detail = `A consumer has claimed the group's cursor in ${claimed.log}. Stop it first.`;
       throw new ProglogError("cursor-taken", detail);
     }
     if (offsets.hasRoomFor(ids.length - stored.length)) return ids;

@@ -42,8 +42,8 @@ const failuresMax = 4;
 /** Stores keep objects in blocks of about this size, and may fail only the damaged ones. */
 const objectReadBytes = 1024 * 1024;
 const wrongStore =
-  "The leader's store shows no sign that it ever had this object. " +
-  "Check --bucket-endpoint on every node.";
+  "The leader's object store shows no sign that it ever had this object. Check --bucket-endpoint " +
+  "on every node.";
 
 export class Copies {
   /** Why a copy couldn't be read, by its name. */

@@ -101,7 +101,7 @@ export class Damage {
 
 function interrupted(): ProglogError {
   const detail =
-    "The search for lost records was interrupted, perhaps by an election. Start it again. " +
-    "The log event records-given-up names what it has given up.";
+    "The search for lost records was interrupted, perhaps by an election. Start it again. The " +
+    "log event records-given-up lists the records given up so far.";
   return new ProglogError("unsafe-change", detail, { retryable: false, outcome: null });
 }

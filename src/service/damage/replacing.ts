@@ -41,7 +41,10 @@ export async function replaceWith(parts: ReplacingParts, remains: Remains): Prom
     );
   }
   if ((replica.disk.freeBytes ?? Infinity) < 2 * ref.bytes) {
-    throw new ProglogError("disk-full", "The leader's disk has no room for a new segment.");
+    throw new ProglogError(
+      "disk-full",
+      "The leader doesn't have enough disk space for a new segment. Free some space.",
+    );
   }
   if (isBetter) await replaceFile(replica, remains);
   return gaps.length === 0 || propose((await plan(replica, remains)).change);

@@ -147,7 +147,7 @@ export class DamageSearch {
     if (this.order.force && !this.order.dryRun) return [`${which} were readable: ${offsets}.`];
     const name = this.#parts.replica.state.logTable.nameOf(ref.log) ?? "";
     return [
-      `${which} can still be read one by one: ${offsets}. --force gives them up with their ` +
+      `${which} can still be read one by one: ${offsets}. --force discards them with their ` +
         `batch, so first save them with GET /logs/${name}/data?offset=N. Try each member.`,
     ];
   }

@@ -24,12 +24,14 @@ export function explainAccess(member: NamedMember, facts: AccessFacts | undefine
     member,
     detail:
       `${member.name} can't read the keys of the issuer ${name}: ${failure}. ` +
-      (hasKeys ? "It goes on with the keys that it has." : "It accepts none of its tokens."),
-    action: "Check the provider, and jwks in the access file. The server keeps trying.",
+      (hasKeys
+        ? "It continues with the keys that it already has."
+        : "It rejects all tokens from that issuer."),
+    action: 'Check the identity provider, and "jwks" in the access file. The server keeps trying.',
   }));
   if (facts?.problem === undefined) return findings;
-  const detail = `${member.name} keeps its previous permissions for callers. ${facts.problem}`;
-  const action = "Correct the file that --access-file names, before the server's next start.";
+  const detail = `${member.name} is still using its previous access file. ${facts.problem}`;
+  const action = "Fix the file in --access-file before the server restarts.";
   return [
     { code: "access-not-replaced", severity: "warning", member, detail, action },
     ...findings,

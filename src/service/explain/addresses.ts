@@ -62,7 +62,8 @@ function shared({ current }: MemberAddress, all: readonly MemberAddress[]): Find
         `${name} and ${other.current.name} both have the address ${rpcAddr}, but only one node ` +
         "can be there.",
       action:
-        "Remove the member that is gone, by its id. A new node at its address is another member.",
+        "Remove the member that is gone, by its id. A new node at its address counts as a " +
+        "different member.",
     },
   ];
 }
@@ -99,8 +100,8 @@ function moved({ listed, current }: MemberAddress, selfId: string): Finding[] {
       severity: "info",
       member: { id, name },
       detail:
-        `The configuration has ${name} at ${listed.rpcAddr}, but it was heard at ` +
-        `${current.rpcAddr} since. Nodes dial it there.`,
+        `The configuration has ${name} at ${listed.rpcAddr}, but it has since announced ` +
+        `${current.rpcAddr}. Nodes connect to the new address.`,
       action: "Nothing to do: while there is a leader, it corrects the configuration.",
     },
   ];

@@ -11,9 +11,9 @@ const hourMs = 60 * 60_000;
 
 /** What to do about the objects of another history. */
 export const copyAdvice =
-  "If this cluster is a copy, stop it, or run proglog-node recover. Only if it's the " +
-  "original: stop any copy, and delete the objects that bucket-object-foreign names in the " +
-  "leader's log. The leader checks again within an hour, or when you run proglog bucket base.";
+  "If this cluster is a copy, stop it, or run proglog-node recover. Only if it's the original: " +
+  "stop any copy, and delete the objects listed in the leader's bucket-object-foreign log " +
+  "events. The leader checks again within an hour, or when you run proglog bucket base.";
 
 /** Says what a restore would lack, and what the leader won't delete. */
 export function explainChecks(checks: CheckFacts): Finding[] {
@@ -23,7 +23,7 @@ export function explainChecks(checks: CheckFacts): Finding[] {
     ...explainLeap(checks),
     ...(checks.keep === undefined ? [] : explainKeep(checks.keep)),
     ...warning("bucket-other-clusters", checks.neighbors, (id) => [
-      `The bucket also has ${listed(checks.neighbors, "cluster")}. No erasure reaches those ` +
+      `The bucket also has ${listed(checks.neighbors, "cluster")}. Erasures don't apply to those ` +
         "objects, so after a restore or a recovery, they may still have erased values.",
       "See proglog bucket list. If such a cluster no longer runs, and you don't need its backup, " +
         `run proglog bucket forget ${id}.`,
@@ -35,13 +35,13 @@ function explainDamage({ isBroken, gapBeforeMs }: CheckFacts): Finding[] {
   const action = "Run proglog bucket check, and find out what deletes or damages objects.";
   if (isBroken) {
     const detail =
-      "The backup lacks an intact object, so the newest changes may not be restorable until the " +
-      "leader has taken a new base.";
+      "An object of the backup is missing or damaged, so the newest changes may not be " +
+      "restorable until the leader has taken a new base backup.";
     return [{ code: "backup-damaged", severity: "error", member: null, detail, action }];
   }
   return warning("backup-has-gap", gapBeforeMs === undefined ? [] : [gapBeforeMs], (atMs) => [
-    `Some times before ${new Date(atMs).toISOString()} may not be restorable, after an outage or ` +
-      "a lost object. A new base covers all later times.",
+    `Some points in time before ${new Date(atMs).toISOString()} may not be restorable, because ` +
+      "of an outage or a lost object. A new base backup covers all later times.",
     `${action} The finding ends when that part of the backup expires.`,
   ]);
 }
@@ -57,9 +57,9 @@ function explainStrangers({ strangers }: CheckFacts): Finding[] {
       member: null,
       detail: isForeign
         ? `Another cluster with this id has written ${objects}. One of the two runs on copied ` +
-          "directories. Nothing is deleted, erasures wait, and a restore may fail."
+          "directories. Nothing is deleted, erasures are blocked, and a restore may fail."
         : `The cluster can't prove that it wrote ${objects}. It doesn't need them, but keeps ` +
-          "them, and erasures wait.",
+          "them, which blocks erasures.",
       action: copyAdvice,
     },
   ];
@@ -69,8 +69,8 @@ function explainLeap({ heldFromMs }: CheckFacts): Finding[] {
   if (heldFromMs === undefined) return [];
   const detail =
     `The backup still goes back to ${new Date(heldFromMs).toISOString()}, beyond ` +
-    "--backup-keep-ms. A long time without a base may be a leap of the clock, so it doesn't " +
-    "count in full. Erasures wait for that backup.";
+    "--backup-keep-ms. A long gap between base backups could be a clock jump, so only part of it " +
+    "counts toward expiry. Erasures wait until that backup expires.";
   const action = "It expires later by itself. If the clocks are right, run proglog bucket expire.";
   return [{ code: "backup-expiry-held", severity: "info", member: null, detail, action }];
 }
@@ -88,7 +88,7 @@ function explainKeep({ keepMs, voters, lowering }: KeepFacts): Finding[] {
     ...warning("backup-keep-lowered", lowering ? [lowering] : [], ({ keepMs: ms, leftMs }) => [
       `--backup-keep-ms was lowered to ${longTimeText(ms)}. ${kept}, ` +
         (leftMs === Infinity
-          ? "because such a short time may lack its unit."
+          ? "because such a low value may be missing its unit."
           : `and deletes the rest in ${longTimeText(leftMs)}.`),
       "If that is a mistake, restart the nodes with the right value, such as 30d. To apply it " +
         "now, run proglog bucket expire.",

@@ -71,13 +71,13 @@ const faultTexts: Readonly<Record<BucketFault, readonly [what: string, action: s
   refused: [
     "refuses requests",
     "Check the address, the region, the credentials and the node's clock. The credentials need " +
-      "the rights to read, write, list and delete.",
+      "permission to read, write, list and delete.",
   ],
   full: [
     "is full",
-    "Raise its quota. Or lower --backup-keep-ms on all nodes, and run proglog bucket expire. " +
-      "The newest base still keeps deleted records. Only 0 frees those, but it deletes the whole " +
-      "backup, so run proglog backup --all first.",
+    "Raise its quota. Or lower --backup-keep-ms on all nodes, and run proglog bucket expire. The " +
+      "newest base backup still holds deleted records. Only --backup-keep-ms 0 frees that space, " +
+      "but it deletes the whole backup, so run proglog backup --all first.",
   ],
   "not-found": ["lacks an object", "Run proglog bucket check, and find out what deletes objects."],
 };
@@ -88,7 +88,7 @@ function explainFailure({ failure, address = "", member, isLeader }: Self): Find
   const [what, action] = faultTexts[fault];
   const isLasting = fault !== "unavailable" || forMs >= passingMsMax;
   const effect = isLeader
-    ? "Appends go on, but the backup and offloading wait, so the disks may fill up."
+    ? "Appends continue, but the backup and offloading are paused, so the disks may fill up."
     : "The node may be unable to read offloaded records.";
   return [
     {
@@ -96,7 +96,7 @@ function explainFailure({ failure, address = "", member, isLeader }: Self): Find
       severity: isLeader && isLasting ? "error" : "warning",
       member,
       detail:
-        `The bucket ${address} ${what}: requests of ${member.name} have failed for ` +
+        `The bucket ${address} ${what}: requests from ${member.name} have failed for ` +
         `${timeText(forMs)}. ${effect} The last error: ${message}`,
       action: `${action} The node keeps trying, and catches up by itself.`,
     },
@@ -116,15 +116,15 @@ function explainAddress({ address, clusterAddress, failure, member, isLeader }: 
           `${member.name} has --bucket, but the cluster doesn't use a bucket yet. ` +
           "Nothing is backed up.",
         action:
-          "If it lasts, give every node the same --bucket, and upgrade or remove each member " +
-          "that is down or runs a release before 0.4.0.",
+          "If this persists, give every node the same --bucket, and upgrade or remove each " +
+          "member that is down or runs a release before 0.4.0.",
       },
     ];
   }
   const own = address === undefined ? "no --bucket" : `--bucket ${address}`;
   const effect = isLeader
     ? "It is the leader, so nothing is backed up or offloaded."
-    : "It can't read offloaded records, and would back up nothing as the leader.";
+    : "It can't read offloaded records, and backups would stop if it became the leader.";
   return [
     {
       code: "bucket-differs",
@@ -174,13 +174,13 @@ function explainObjects({ isForked, missingCount, isCopying, checks }: BucketFac
         `The bucket lacks an intact copy of ${counted(missingCount, "offloaded segment")}. ` +
         `Those records can't be read: ${listed(checks?.lost ?? [], "object")}.` +
         (checks?.hasLastCopy === true
-          ? " The backup may still have them, so it doesn't expire, and erasures wait."
+          ? " The backup may still have them, so it doesn't expire, and erasures are blocked."
           : ""),
       action:
         "Put the objects back, such as from a versioned bucket. The leader checks again within " +
-        "an hour. Turn off any rule of the bucket that expires objects, and check " +
-        "--bucket-endpoint on every node. If a member has kept the files, " +
-        `the leader uploads them again. ${lossAdvice}`,
+        "an hour. Turn off any lifecycle rule that expires objects, and check --bucket-endpoint " +
+        "on every node. If a member has kept the files, the leader uploads them again. " +
+        `${lossAdvice}`,
     });
   }
   if (isCopying) {
@@ -188,7 +188,7 @@ function explainObjects({ isForked, missingCount, isCopying, checks }: BucketFac
       code: "bucket-copying",
       severity: "info",
       member: null,
-      detail: "After the recovery, the leader still copies the objects of the old cluster.",
+      detail: "After the recovery, the leader is still copying the objects of the old cluster.",
       action: "Wait. Until it's done, don't run proglog bucket forget, or start the old cluster.",
     });
   }
@@ -205,8 +205,9 @@ function explainWork({ error, failure, backupLagMs = 0, intervalMs }: BucketFact
     ...warning("backup-behind", isBehind ? [backupLagMs] : [], (lagMs) => [
       `The backup is ${timeText(lagMs)} behind. A restore wouldn't bring back newer changes.`,
       (failure ?? error) === undefined
-        ? "The bucket is slower than the writes, or a first base is being taken. If the backup " +
-          "doesn't catch up, check the leader's network, and raise --bucket-bytes-per-second."
+        ? "The bucket is slower than the writes, or the first base backup is being taken. If the " +
+          "backup doesn't catch up, check the leader's network, and raise " +
+          "--bucket-bytes-per-second."
         : "See the other findings about the bucket.",
     ]),
   ];
@@ -217,7 +218,7 @@ function explainLimits(facts: BucketFacts, limited: readonly LimitedLog[]): Find
     (facts.address ?? facts.clusterAddress) !== undefined || facts.hasEvicted === true;
   const names = limited.filter((one) => !hasBucket || one.isCompacted).map(({ log }) => log);
   const [why, remedy] = hasBucket
-    ? ["compacted logs are never offloaded", "Turn compact off"]
+    ? ["compacted logs are never offloaded", "Set compact: false"]
     : ["there is no bucket", "Start the nodes with --bucket"];
   const place =
     facts.hasEvicted === true

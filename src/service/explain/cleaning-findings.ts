@@ -42,10 +42,10 @@ export function explainCleaning({ compacted, erasing }: CleaningFacts): Finding[
       ];
     }),
     ...warning("erasure-stuck", stuck, ({ log, stuckMs, waitsFor }) => [
-      `An erasure has been held up for ${timeText(stuckMs)} in ${namesOf(stuck)}.` +
+      `An erasure has been blocked for ${timeText(stuckMs)} in ${namesOf(stuck)}.` +
         (waitsFor.length === 0 ? "" : ` In ${log}, it waits for ${waitsFor.join("; ")}.`),
-      "Start or remove a member that is down, delete a damaged/ directory, or let a backup end. " +
-        `To see each erasure, run proglog erasures --log ${log}`,
+      "Start or remove a member that is down, delete a damaged/ directory, or let a running " +
+        `backup finish. To see each erasure, run proglog erasures --log ${log}`,
     ]),
     ...explainLimits(erasing),
   ];
@@ -56,13 +56,13 @@ function explainLimits(erasing: CleaningFacts["erasing"]): Finding[] {
   const gathering = erasing.filter(({ isGathering }) => isGathering === true);
   return [
     ...warning("erasures-refused", full, ({ log }) => [
-      `New erasures are refused in ${namesOf(full)}, because too many aren't done.`,
+      `New erasures are refused in ${namesOf(full)}, because too many are unfinished.`,
       `Retry when some are done. To see what they wait for, run proglog erasures --log ${log}`,
     ]),
     ...warning("erasures-gathered", gathering, () => [
-      `Erasures are gathered in ${namesOf(gathering)}, because recent ones have rewritten half ` +
-        "of the log. One rewrite then serves them all.",
-      "Nothing. They start within a minute.",
+      `Erasures are being batched in ${namesOf(gathering)}, because recent ones have rewritten ` +
+        "half of the log. A single rewrite will handle them all.",
+      "Nothing to do: they start within a minute.",
     ]).map((finding): Finding => ({ ...finding, severity: "info" })),
   ];
 }

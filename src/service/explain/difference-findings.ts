@@ -45,7 +45,9 @@ function explainState(difference: Difference): Finding[] {
     );
   }
   const why = verdict === "no-majority" ? "No side has a majority" : "Their releases differ";
-  return [finding(null, `${why}, so nobody is stopped, and answers depend on the node.`)];
+  return [
+    finding(null, `${why}, so no member is stopped, and results depend on which node you ask.`),
+  ];
 }
 
 function explainSegment(
@@ -58,7 +60,7 @@ function explainSegment(
     severity: hasEnded ? "warning" : "error",
     member,
     detail: hasEnded
-      ? `${what} differed from that of ${joined(others)}. They no longer differ in it.`
+      ? `${what} differed from that of ${joined(others)}. The copies no longer differ.`
       : `${what} is intact, but differs from that of ${joined(others)}.`,
     action: `This is a bug, or memory is failing. Report it, and see ${page}.`,
   };

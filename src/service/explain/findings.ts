@@ -181,7 +181,7 @@ function explainIndexes({ unindexed = [], status: { node: member } }: ExplainFac
   if (most === undefined) return [];
   const more = unindexed.length > 1 ? `, and of ${counted(unindexed.length - 1, "other log")}` : "";
   const detail =
-    `${member.name} is still building the index by key of the log ${most.log}, which lacks ` +
+    `${member.name} is still building the key index of the log ${most.log}, which lacks ` +
     `${counted(most.lag, "record")}${more}.`;
   const action =
     "Wait, and read by key from other nodes meanwhile. If the number doesn't fall, " +
@@ -223,8 +223,8 @@ function explainSelf(facts: ExplainFacts): Finding[] {
       member,
       detail: `${member.name} has ${counted(damagedCount, "damaged segment")}.`,
       action:
-        "The node repairs them from other members. If it can't, segment-not-repaired in " +
-        "its log says why. If this happens again and again, its disk is failing. " +
+        "The node repairs them from other members. If it can't, segment-not-repaired in its log " +
+        "says why. If this happens repeatedly, its disk is failing. " +
         lossAdvice,
     });
   }
@@ -236,8 +236,8 @@ function explainCatchUp({ status, obstacle, catchUpCount = 0 }: ExplainFacts): F
   if (obstacle !== undefined) {
     const detail = `${member.name} is stuck: ${obstacle}.`;
     const action =
-      "Give it more room. Or stop it, remove it, and start it with an empty directory and " +
-      "--join. Don't stop another voter meanwhile.";
+      "Free some disk space. Or stop the node, remove it, and start it with an empty directory " +
+      "and --join. Don't stop another voter meanwhile.";
     return [{ code: "member-stuck", severity: "error", member, detail, action }];
   }
   const behind = Math.max(catchUpCount, status.commitIndex - status.appliedIndex);
@@ -311,7 +311,8 @@ function explainLeadership({ status, raft }: ExplainFacts): Finding[] {
         severity: "warning",
         member: status.node,
         detail: `${status.node.name} leads, but hasn't committed an entry of its term yet.`,
-        action: "Wait. If it lasts, the finding commit-stalled says which voters don't answer.",
+        action:
+          "Wait. If this persists, the finding commit-stalled says which voters don't answer.",
       },
     ];
   }
@@ -346,8 +347,8 @@ function explainLeadership({ status, raft }: ExplainFacts): Finding[] {
         `${String(live.length)} of ${counted(voters.length, "voter")} are in contact: ` +
         "an election is under way.",
       action:
-        "Wait a second or two. If it lasts, look at the refused votes and their reasons, for " +
-        "disks that hang, and for members that reach each other in one direction only.",
+        "Wait a second or two. If this persists, check why votes were refused, and look for " +
+        "hanging disks and for members that reach each other in one direction only.",
     },
   ];
 }
@@ -357,7 +358,9 @@ function explainCommit({ raft, status, commits, timeouts }: ExplainFacts): Findi
   const { waitMs, slowLeaderCount } = commits;
   const isTimingOut = waitMs > timeouts.requestTimeoutMs;
   if (!isTimingOut && waitMs <= timeouts.electionTimeoutMs) return [];
-  const tried = ` Before this one, ${counted(slowLeaderCount, "leader")} left for slow commits.`;
+  const tried =
+    ` Before this leader, ${counted(slowLeaderCount, "leader")} stepped down because ` +
+    "of slow commits.";
   const { voters } = raft.configuration;
   const matchOf = (id: string): number =>
     id === raft.id
@@ -379,7 +382,7 @@ function explainCommit({ raft, status, commits, timeouts }: ExplainFacts): Findi
         `${held === 1 ? "does" : "do"}. It's missing on ${who}.` +
         (slowLeaderCount > 0 ? tried : ""),
       action:
-        "Look at the findings about these voters. Writes go on once a majority has the entry.",
+        "Look at the findings about these voters. Writes continue once a majority has the entry.",
     },
   ];
 }
@@ -411,8 +414,8 @@ function explainMember(facts: ExplainFacts, member: MemberStatus): Finding[] {
       member: named,
       detail: `${name}, a ${kind} at ${member.rpcAddr}, is silent: ${status.node.name} ${heard}.`,
       action:
-        "Start it, or repair the network to it. If it runs, look for peer-refused in the log of " +
-        `${status.node.name}. ${removal}`,
+        "Start it, or repair the network to it. If it's running, look for peer-refused in the " +
+        `log of ${status.node.name}. ${removal}`,
     });
   }
   if (!isLeader || id === status.node.id) return findings;
@@ -424,8 +427,9 @@ function explainMember(facts: ExplainFacts, member: MemberStatus): Finding[] {
       severity: "error",
       member: named,
       detail:
-        `${name} lacks entries that it had confirmed: its data directory is an old copy, or its ` +
-        "disk lost writes. The leader sends it nothing more. It may also have forgotten a vote.",
+        `${name} lacks entries that it had acknowledged: its data directory is an old copy, or ` +
+        "its disk lost writes. The leader sends it nothing more. It may also have forgotten a " +
+        "vote.",
       action:
         `Stop it, remove it (proglog members remove ${id}), and start it with an empty directory ` +
         "and --join.",
@@ -440,7 +444,8 @@ function explainMember(facts: ExplainFacts, member: MemberStatus): Finding[] {
       severity: "info",
       member: named,
       detail: `${name} is ${countedEntries(lag)} behind and ${how}.`,
-      action: "Wait. If it doesn't get closer, its disk or its network is slower than the writes.",
+      action:
+        "Wait. If it doesn't catch up, its disk or its network is too slow for the write rate.",
     });
   }
   if (!member.voter) findings.push(explainLearner(facts, member));
@@ -506,7 +511,8 @@ function explainVoters(facts: ExplainFacts): Finding[] {
     const state = forgetful.length > 0 ? "store new entries" : "are in contact";
     const remedy =
       forgetful.length > 0
-        ? `Replace ${joined(forgetful)} as member-forgot says, before you stop another voter.`
+        ? `Replace ${joined(forgetful)} as the finding member-forgot describes, before you stop ` +
+          "another voter."
         : "Start the silent voters, replace them, or add members.";
     findings.push({
       code: "no-spare-voter",
@@ -518,7 +524,8 @@ function explainVoters(facts: ExplainFacts): Finding[] {
       action:
         live < voters.length
           ? remedy
-          : "Add a member, or promote a learner. With three voters, one may stop.",
+          : "Add a member, or promote a learner. With three voters, the cluster survives " +
+            "the loss of one.",
     });
   }
   if (voters.length % 2 === 0) {
@@ -555,8 +562,9 @@ function ifStopped(facts: ExplainFacts, { id, name }: MemberStatus): IfStopped {
     // A new leader doesn't know what the voter had confirmed, and counts on it again.
     const who = joined(forgetful.map((voter) => voter.name));
     const detail =
-      `Writes would stop until an election that depends on the outdated disk of ${who}, which ` +
-      `can lose acknowledged records. Replace ${who} first, as member-forgot says.`;
+      "Writes would stop until an election. That election would depend on the outdated disk of " +
+      `${who}, and could lose acknowledged records. Replace ${who} first, as the finding ` +
+      "member-forgot describes.";
     return { member, writes: "stop", detail };
   }
   const needsSnapshot = (voter: MemberStatus): boolean =>
@@ -574,6 +582,6 @@ function ifStopped(facts: ExplainFacts, { id, name }: MemberStatus): IfStopped {
     const detail = "Another voter would take over. Writes would pause for about a second.";
     return { member, writes: "pause", detail };
   }
-  const detail = `Writes would go on. After that, ${counted(spare, "more voter")} could stop.`;
+  const detail = `Writes would continue. After that, ${counted(spare, "more voter")} could stop.`;
   return { member, writes: "go-on", detail };
 }

@@ -8,11 +8,12 @@ import type { Finding } from "./types.js";
 const checkDisk = "Check its disk, and what else uses it.";
 const reasons: Readonly<Record<string, readonly [why: string, action: string]>> = {
   "disk-full": ["it has too little free space", "Free some space there."],
-  "writes-stuck": ["its writes wait for the disk", checkDisk],
-  "reads-stuck": ["its reads wait for the disk", checkDisk],
+  "writes-stuck": ["its writes are waiting for the disk", checkDisk],
+  "reads-stuck": ["its reads are waiting for the disk", checkDisk],
   "applying-stuck": [
-    "it's behind with applying committed entries",
-    `This passes after a start or a large compaction. If it lasts: ${checkDisk.toLowerCase()}`,
+    "it's behind in applying committed entries",
+    "This is normal for a while after a start or a large compaction. If it persists, " +
+      `${checkDisk.toLowerCase()}`,
   ],
 };
 
@@ -24,8 +25,11 @@ export function explainFitness({
   fitness = "fit",
 }: MemberStatus): Finding[] {
   if (fitness === "fit" || !voter) return [];
-  const [why, action] = reasons[fitness] ?? ["it has some trouble", "Look at its other findings."];
-  const outlook = role === "leader" ? " It leads until a majority of fit voters replaces it." : "";
+  const [why, action] = reasons[fitness] ?? ["it reports a problem", "Look at its other findings."];
+  const outlook =
+    role === "leader"
+      ? " It remains the leader until a majority of healthy voters replaces it."
+      : "";
   return [
     {
       code: "member-unfit",

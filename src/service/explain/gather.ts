@@ -396,10 +396,10 @@ function unreachable({ member: { id, name, rpcAddr } }: Answer): Finding {
     code: "member-unreachable",
     severity: "warning",
     member: { id, name },
-    detail: `${name} at ${rpcAddr} didn't answer this question.`,
+    detail: `${name} at ${rpcAddr} didn't answer the status request.`,
     action:
-      "If it lasts, check whether it runs, whether the node that you asked can reach it, and " +
-      "whether both have the same access file.",
+      "If this persists, check whether it's running, whether the node that you asked can reach " +
+      "it, and whether both have the same access file.",
   };
 }
 

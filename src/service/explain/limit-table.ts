@@ -58,10 +58,13 @@ export const limitTable: Readonly<Record<string, Row>> = {
     what: "queues",
     users: () => [
       ...byLog(replica, replica.state.queues.all()),
-      ...byQueue(replica, "Most records behind, without a worker", ({ workers, log, jobs }) =>
-        workers.size === 0 && replica.logs.has(log)
-          ? replica.logs.boundsOf(log).endOffset - jobs.floor
-          : 0,
+      ...byQueue(
+        replica,
+        "Queues with the largest backlog and no worker",
+        ({ workers, log, jobs }) =>
+          workers.size === 0 && replica.logs.has(log)
+            ? replica.logs.boundsOf(log).endOffset - jobs.floor
+            : 0,
       ),
     ],
     action: "Delete unused queues with proglog queues delete NAME --log LOG.",
@@ -76,7 +79,7 @@ export const limitTable: Readonly<Record<string, Row>> = {
   "parked-jobs": ({ replica, limits }) => ({
     used: replica.state.queues.parkedCount,
     max: (limits?.queues ?? queueLimits).parkedMax,
-    what: "jobs that are delayed, dead or behind a retry",
+    what: "jobs that are delayed, dead or blocked by a retry",
     users: () => byQueue(replica, "Queues with the most", ({ jobs }) => jobs.parkedCount),
     action:
       "Fix what makes jobs fail. Drop dead jobs with proglog queues drop NAME --log LOG --all, " +
@@ -94,9 +97,9 @@ export const limitTable: Readonly<Record<string, Row>> = {
   "progress-bytes": ({ replica, progressBytes }) => ({
     used: progressBytes,
     max: progressBytesMax,
-    what: "bytes for the progress of jobs",
+    what: "bytes for job progress",
     users: () => byQueue(replica, "Queues with the most workers", ({ workers }) => workers.size),
-    action: "Let handlers report smaller values, or run fewer jobs at once.",
+    action: "Report smaller progress values, or run fewer jobs at once.",
   }),
   schedules: ({ replica }) => ({
     used: replica.state.schedules.size,
@@ -115,7 +118,7 @@ export const limitTable: Readonly<Record<string, Row>> = {
   erasures: ({ replica }) => ({
     used: replica.state.cleaning.unfinishedCount,
     max: unfinishedMax,
-    what: "erasures that aren't done",
+    what: "unfinished erasures",
     users() {
       const { cleaning } = replica.state;
       const logs = cleaning.erasedLogs().map((log) => ({ log }));

@@ -33,8 +33,8 @@ export function explainLoad({ busyShare, keys }: LoadFacts, leader: NamedMember)
         `The event loop of the leader ${leader.name} was busy for ` +
         `${Math.round(busyShare * 100)} % of the last ${timeText(loadWindowMs)}, so requests wait.`,
       action:
-        "Append in batches, move readers to other nodes, or give the leader a faster core of " +
-        "its own. If that isn't enough, divide the logs among several clusters.",
+        "Append in batches, move readers to other nodes, or give the leader a faster, dedicated " +
+        "CPU core. If that isn't enough, divide the logs among several clusters.",
     });
   }
   if (keys.hasForgotten && keys.oldestAgeMs < keyAgeMsMin) {
@@ -44,13 +44,14 @@ export function explainLoad({ busyShare, keys }: LoadFacts, leader: NamedMember)
       member: null,
       detail:
         `Idempotency keys are forgotten after ${timeText(keys.oldestAgeMs)}, because the cluster ` +
-        `remembers only the newest ${keys.count}. A later repeat is appended again.`,
+        `remembers only the newest ${keys.count}. A retry after that time appends a duplicate.`,
       action:
         (keys.countMax < keyCountMax
-          ? `Upgrade all nodes and raise the disk format to 8, for ${keyCountMax} keys. `
+          ? "Upgrade all nodes and raise the disk format to 8, which remembers " +
+            `${keyCountMax} keys. `
           : "") +
-        "Let the busiest programs use one key for each batch, or a producer with an id. To " +
-        "append something only once, permanently, use ifUnchanged.",
+        "In the busiest programs, use one key for each batch, or a producer with an id. To " +
+        "prevent duplicates permanently, use ifUnchanged.",
     });
   }
   return findings;

@@ -26,8 +26,9 @@ export function explainOptions({ members, awaited }: OptionFacts): Finding[] {
       severity: "warning",
       member,
       detail:
-        `The options of retention delete nothing from the log default, because ${member.name} ` +
-        "hasn't been in contact since the leader started, and might keep more.",
+        "The retention options aren't deleting anything from the default log, because " +
+        `${member.name} hasn't been in contact since the leader started, and might have a longer ` +
+        "retention.",
       action: `Start ${member.name}, or remove it. ${deleteNow}`,
     })),
   ];
@@ -56,7 +57,7 @@ function explainFlag(members: OptionFacts["members"], flag: string): Finding[] {
       if (!flag.startsWith("retention-")) return { ...about, severity: "info", detail, action };
       return {
         ...about,
-        detail: `${detail} The voter that keeps the most counts.`,
+        detail: `${detail} The cluster uses the value of the voter that keeps the most records.`,
         action: `${action} ${deleteNow}`,
       };
     });

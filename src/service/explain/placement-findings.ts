@@ -36,7 +36,7 @@ function explainDisk(facts: PlacementFacts, member: NamedMember, isLeader: boole
   if (agoMs > rememberedMs) return [];
   const isStill = agoMs < stillMs;
   const what = isStill
-    ? "hangs, or is too slow for what the cluster appends"
+    ? "hangs, or is too slow for the cluster's write rate"
     : `hung or was too slow until ${timeText(agoMs)} ago`;
   const transfer =
     "If another voter doesn't have this finding, let it lead: proglog transfer-leader NAME. ";
@@ -61,8 +61,8 @@ function explainFailure({ failure }: PlacementFacts, member: NamedMember): Findi
       severity: "info",
       member,
       detail:
-        `${member.name} has lost the lead, with the cause ${failure.cause}. --leader-zone passes ` +
-        `it over for another ${timeText(failure.leftMs)}.`,
+        `${member.name} has lost leadership, with the cause ${failure.cause}. --leader-zone ` +
+        `won't choose it for another ${timeText(failure.leftMs)}.`,
       action: "If it happens again, check the node's disk, and its links to the other members.",
     },
   ];
@@ -71,7 +71,8 @@ function explainFailure({ failure }: PlacementFacts, member: NamedMember): Findi
 function explainZone({ outside }: PlacementFacts, member: NamedMember): Finding[] {
   if (outside === undefined) return [];
   const { zone, obstacle } = outside;
-  const why = obstacle ?? "it hands over once the voters have been steady for a while";
+  const why =
+    obstacle ?? "it will transfer leadership once the voters have been stable for a while";
   return [
     {
       code: "leader-outside-zone",
@@ -79,7 +80,7 @@ function explainZone({ outside }: PlacementFacts, member: NamedMember): Finding[
       member,
       detail: `The leader ${member.name} isn't in the zone ${zone}: ${why}.`,
       action:
-        `If it lasts, check that a healthy voter has --tag zone=${zone}, and that all nodes ` +
+        `If this persists, check that a healthy voter has --tag zone=${zone}, and that all nodes ` +
         "have the same --leader-zone.",
     },
   ];

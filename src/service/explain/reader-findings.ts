@@ -38,15 +38,15 @@ export function explainStalled(troubles: readonly QueueTrouble[]): Finding[] {
   return warning("queue-stalled", stalled, () => [
     "The cluster has reached its limit of delayed and dead jobs, so newer jobs wait in " +
       `${namesOf(stalled)}. Nothing is lost.`,
-    "See who has them with proglog queues, and drop some with proglog queues drop.",
+    "See which queues have them with proglog queues, and drop some with proglog queues drop.",
   ]);
 }
 
 function explainCrowded({ troubles }: ReaderFacts): Finding[] {
   const crowded = troubles.filter(({ isCrowded }) => isCrowded);
   return warning("queue-crowded", crowded, () => [
-    `Millions of jobs have passed older ones in ${namesOf(crowded)}. To limit the memory for ` +
-      "that, at least every second start goes to the oldest job, whatever its priority.",
+    `Millions of jobs have overtaken older ones in ${namesOf(crowded)}. To limit memory use, the ` +
+      "oldest job now starts at least every other time, whatever its priority.",
     "Add workers, or cancel the old jobs.",
   ]);
 }
@@ -58,14 +58,14 @@ function explainProcesses({ troubles }: ReaderFacts): Finding[] {
     .slice(0, namedMax)
     .map(
       ({ process, isRunning, offset, log, name, heldMs }) =>
-        `${JSON.stringify(process)} (${isRunning ? "runs" : "is emptied for"} job ${offset} of ` +
+        `${JSON.stringify(process)} (${isRunning ? "running" : "draining for"} job ${offset} of ` +
         `${log}/${name}, for ${timeText(heldMs)} so far)`,
     );
   if (held.length > namedMax) texts.push(`${held.length - namedMax} more`);
   return warning("process-held", held, () => [
     "A job whose lease has expired runs its last attempt alone. So no other job starts in the " +
       `${held.length === 1 ? "process" : "processes"} ${joined(texts)}.`,
-    "Each such job holds a process for at most ten minutes. To go on sooner, start another " +
+    "Each such job holds a process for at most ten minutes. To continue sooner, start another " +
       "process, or cancel the job.",
   ]);
 }
@@ -78,12 +78,14 @@ function explainWaiting({ queues, areJobsCounted }: ReaderFacts): Finding[] {
   const paused = worstFirst(concerns.paused, "waiting");
   return [
     ...warning("no-workers", unserved, () => [
-      `No worker takes the ${total(unserved, "waiting", "waiting job")} of ${namesOf(unserved)}.`,
+      `No worker is processing the ${total(unserved, "waiting", "waiting job")} of ` +
+        `${namesOf(unserved)}.`,
       "Start a worker. Delete queues that nobody uses.",
     ]),
     ...warning("jobs-wait", slow, (first) => [
       `Jobs have waited for up to ${timeText(first.oldestMs)} in ${namesOf(slow)}.`,
-      `Run more workers, or look for retries that hold up keys: ${command("delayed", first)}`,
+      "Run more workers, or look for retries that block other jobs with the same key: " +
+        `${command("delayed", first)}`,
     ]),
     ...warning("queue-limited", limited, (first) => [
       `The limit activeMax or startsMax has held jobs back for up to ${timeText(first.oldestMs)} ` +
@@ -96,14 +98,15 @@ function explainWaiting({ queues, areJobsCounted }: ReaderFacts): Finding[] {
     ]),
     ...warning("jobs-not-counted", areJobsCounted ? [] : queues, () => [
       "The leader couldn't count the waiting jobs in time.",
-      "Run proglog queues, which waits longer. If this lasts, the leader or its disk is too busy.",
+      "Run proglog queues, which waits longer. If this persists, the leader or its " +
+        "disk is too busy.",
     ]),
   ];
 }
 
 function explainPartial({ partialQueues: partial }: ReaderFacts): Finding[] {
   return warning("queue-on-partition", partial, ({ log }) => [
-    `Only the first of a topic's partitions gives jobs to ${namesOf(partial)}.`,
+    `Only the first partition of the topic supplies jobs to ${namesOf(partial)}.`,
     "Run a queue of the same name on each partition, or use a topic with one partition. To see " +
       `the partitions, run proglog topics show ${log}`,
   ]);
@@ -127,7 +130,7 @@ function explainFailed({ queues, troubles }: ReaderFacts): Finding[] {
     ...warning("jobs-skipped", skipping, () => [
       `Retention has deleted ${total(skipping, "skipped", "unfinished job")} of ` +
         `${namesOf(skipping)}.`,
-      "Let the log keep more bytes, or run more workers. Delete queues that nobody uses.",
+      "Raise the log's retentionBytes, or run more workers. Delete queues that nobody uses.",
     ]).map((finding): Finding => ({ ...finding, severity })),
   ];
 }
@@ -139,11 +142,14 @@ function explainEvents({ troubles }: ReaderFacts): Finding[] {
   );
   return [
     ...warning("events-lost", faulty, (first) => [
-      `Jobs go on without events in ${namesOf(faulty)}. For ${first.name}, ${first.eventsFault}.`,
-      `Create that log with keys, or name another one: ${command("set", first)} --events LOG`,
+      `Job events aren't being recorded in ${namesOf(faulty)}. For ${first.name}, ` +
+        `${first.eventsFault}.`,
+      "Create that log with keys: true, or choose another one: " +
+        `${command("set", first)} --events LOG`,
     ]),
     ...warning("events-lost", full, () => [
-      `Disks were full, so ${total(full, "count", "attempt")} of ${namesOf(full)} got no event.`,
+      `Disks were full, so no event was recorded for ${total(full, "count", "attempt")} of ` +
+        `${namesOf(full)}.`,
       "Free some space. Until then, pause the queues whose events you need.",
     ]).map((finding): Finding => ({ ...finding, severity: "info" })),
   ];
@@ -181,12 +187,12 @@ function explainCursors({ readers }: ReaderFacts): Finding[] {
       `Retention has deleted ${total(overtaken, "deleted", "record")} that ` +
         `${readerNames(overtaken)} hadn't reached.`,
       log === undefined
-        ? "Start the group, or move it with proglog groups reset. Let the topic keep more."
+        ? "Start the group, or move it with proglog groups reset. Increase the topic's retention."
         : "Move such a cursor to the start of its log with proglog cursors set, or delete it. " +
-          "Let the log keep more.",
+          "Increase the log's retention.",
     ]),
     ...warning("reader-behind", behind, ({ log, lag }) => [
-      `Up to ${counted(lag, "record")} wait for ${readerNames(behind)}.`,
+      `Up to ${counted(lag, "record")} are waiting for ${readerNames(behind)}.`,
       log === undefined
         ? "Run proglog groups to see whether each group has members, and whether its lag falls."
         : "Run proglog cursors --all to see whether each one moves. Delete cursors that nobody " +

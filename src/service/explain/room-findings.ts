@@ -41,8 +41,8 @@ export function explainRoom(
       severity: "error",
       member: null,
       detail:
-        "Writes are refused with disk-full, because too few voters in contact have room. " +
-        `Nearly full: ${joined(fullVoters)}.`,
+        "Writes are refused with disk-full, because too few reachable voters have free disk " +
+        `space. Nearly full: ${joined(fullVoters)}.`,
       action: `Another leader wouldn't help. Start any voter that is down. ${makeRoom}`,
     });
   }

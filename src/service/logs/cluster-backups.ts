@@ -106,7 +106,12 @@ export class ClusterBackups {
     if (replica.disk.isLow && replica.logs.hasTrimmed) throw tooFull();
     const stalled = new AbortController();
     const timer = clock.setTimer(stallMsMax, () => {
-      stalled.abort(new ProglogError("unavailable", "The backup wasn't read for five minutes."));
+      stalled.abort(
+        new ProglogError(
+          "unavailable",
+          "The client didn't read from the backup stream for five minutes.",
+        ),
+      );
     });
     try {
       await unlessAborted(sink(piece), stalled.signal);
@@ -118,7 +123,9 @@ export class ClusterBackups {
 
 function damaged({ file, what }: DamageError): ProglogError {
   const fact = `The segment ${file} is damaged: ${what}.`;
-  const rest = "A backup then has all other records. Until then, back up other logs with --log.";
+  const rest =
+    "After that, a backup will include all other records. Until then, back up other " +
+    "logs with --log.";
   return new ProglogError("data-damaged", `${fact} ${lossAdvice} ${rest}`);
 }
 
@@ -160,7 +167,8 @@ function inFormat3(checkpoint: Checkpoint): Checkpoint {
     activeMax + startsMax > 0 || only === "newest";
   if (state.schedules.length > 0 || state.queues.some(isNewer)) {
     const detail =
-      "The cluster has schedules or settings of queues that this command doesn't know.";
+      "The cluster has schedules or queue settings that this version of the command " +
+      "doesn't support.";
     throw new ProglogError("unsafe-change", `${detail} Upgrade the command.`, { retryable: false });
   }
   const settings = [
@@ -172,7 +180,8 @@ function inFormat3(checkpoint: Checkpoint): Checkpoint {
     settings.some((one) => one?.compact === true) ||
     generationOf(allSegments(checkpoint)) > 0;
   if (hasRemovals) {
-    const detail = "The cluster has compaction or erasures, which this command doesn't know.";
+    const detail =
+      "The cluster has compaction or erasures, which this version of the command doesn't support.";
     throw new ProglogError("unsafe-change", `${detail} Upgrade the command.`, { retryable: false });
   }
   return { ...state, groups: [], groupMembers: [] };

@@ -176,7 +176,10 @@ export class ReplicatedLogs implements LogsService, LogChanges {
     const found = this.describe(name);
     if (found === undefined) throw unknownLog(`There is no log ${JSON.stringify(name)}.`);
     if (found.id === (id ?? found.id)) return found;
-    throw unknownLog(`The log ${JSON.stringify(name)} has the id ${String(found.id)} now.`);
+    throw unknownLog(
+      `The log ${JSON.stringify(name)} has the id ${String(found.id)} now, so it isn't the log ` +
+        "that the request expects.",
+    );
   }
 
   async put(name: string, settings: LogSettings, ifNew = false): Promise<PutLog> {
@@ -217,7 +220,7 @@ export class ReplicatedLogs implements LogsService, LogChanges {
     const partitions = new Set(logTable.partitionsOf(log));
     const queue = queues.all().find((one) => partitions.has(one.log));
     if (queue === undefined) return;
-    const detail = `Compaction would remove jobs of the queue ${queue.name}. Delete it first.`;
+    const detail = `Compaction would remove jobs of the queue ${queue.name}. Delete the queue first.`;
     throw new ProglogError("unsafe-change", detail, { retryable: false, outcome });
   }
 
@@ -229,8 +232,8 @@ export class ReplicatedLogs implements LogsService, LogChanges {
       own === log ? only === "newest" : events === name,
     );
     if (user === undefined) return;
-    const remedy = user.log === log ? "Change its setting only to all" : "Turn its events off";
-    const detail = `Queue ${user.name} needs keys. ${remedy}, or delete it.`;
+    const remedy = user.log === log ? 'Change its "only" setting to "all"' : "Turn its events off";
+    const detail = `Queue ${user.name} needs this log's key index. ${remedy}, or delete the queue.`;
     throw new ProglogError("unsafe-change", detail, { retryable: false });
   }
 
@@ -285,7 +288,8 @@ export class ReplicatedLogs implements LogsService, LogChanges {
     while (count() > 0 && (this.#creating.has(name) || !fits())) {
       if (this.#creating.size === 0) {
         if (this.#creatingCount > 0) {
-          const detail = "Logs that are still being created may fill the cluster. Retry.";
+          const detail =
+            "Logs that are still being created may bring the cluster to its limit of logs. Retry.";
           throw new ProglogError("overloaded", detail);
         }
         const full = `The cluster would exceed its limit of ${String(logsMax)} named logs.`;
@@ -356,7 +360,10 @@ export class ReplicatedLogs implements LogsService, LogChanges {
 
 function onlyWithTopic(name: string): ProglogError {
   const what = `A name with ~ stands for a partition of the topic ${JSON.stringify(topicOf(name))}`;
-  return new ProglogError("invalid-request", `${what}. Create, change or delete that instead.`);
+  return new ProglogError(
+    "invalid-request",
+    `${what}. Create, change or delete the topic instead.`,
+  );
 }
 
 /** The settings as the description of a log or a topic has them. */
@@ -374,7 +381,7 @@ export function describedSettings(from: StoredLogSettings): Pick<LogDescription,
 export function checkName(whole: string, what = "log"): void {
   const name = what === "log" ? topicOf(whole) : whole;
   if (namePattern.test(name) && name !== "." && name !== "..") return;
-  const detail = `A ${what}'s name has 1 to 249 characters: letters, digits, dots, hyphens and _.`;
+  const detail = `A ${what}'s name must have 1 to 249 characters: letters, digits, dots, hyphens and _.`;
   throw new ProglogError("invalid-request", `${detail} It can't be "." or "..".`);
 }
 

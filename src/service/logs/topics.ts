@@ -322,7 +322,7 @@ async function nothing(): Promise<void> {
 }
 
 function readOnly(): ProglogError {
-  return new ProglogError("invalid-request", "The log default can't be changed as a topic.");
+  return new ProglogError("invalid-request", "The default log can't be changed as a topic.");
 }
 
 function checkCount(partitions: number, current: number): void {
@@ -335,6 +335,6 @@ function checked(settings: TopicSettings): TopicSettings {
   const { config } = settings;
   checkSettings(settings);
   if (Buffer.byteLength(JSON.stringify(config)) <= configBytesMax) return settings;
-  const detail = `The settings of a topic may have ${String(configBytesMax)} bytes.`;
+  const detail = `The settings of a topic may have at most ${String(configBytesMax)} bytes.`;
   throw new ProglogError("invalid-request", detail);
 }

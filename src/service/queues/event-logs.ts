@@ -10,10 +10,13 @@ import type { MachineState } from "../../machine/state-machine.js";
 
 const faults: Readonly<Record<EventsFault, readonly [ErrorCode, string]>> = {
   "unknown-log": ["unknown-log", "doesn't exist"],
-  "own-log": ["invalid-request", "is the queue's own, so each event would be a job"],
-  "no-keys": ["keys-not-kept", "lacks the setting keys"],
-  taken: ["invalid-request", "serves the queues of another log"],
-  chained: ["invalid-request", "would form a chain: the queues of a log of events can't have any"],
+  "own-log": ["invalid-request", "is the queue's own log, so each event would be a job"],
+  "no-keys": ["keys-not-kept", "needs the setting keys: true"],
+  taken: ["invalid-request", "is already used by the queues of another log"],
+  chained: [
+    "invalid-request",
+    "would form a chain: queues on an event log can't record events themselves",
+  ],
 };
 
 /** Says what is wrong with a log of events, as the rest of a sentence. */

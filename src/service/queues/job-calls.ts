@@ -135,6 +135,6 @@ function endOf({ queue, parts: { replica } }: Dispatcher): number {
 
 /** The error of a call that has already changed something. */
 export function afterChange(cause: unknown): ProglogError {
-  const detail = `A part of the change was made. ${ProglogError.from(cause).message}`;
+  const detail = `The change was only partly applied. ${ProglogError.from(cause).message}`;
   return new ProglogError("outcome-unknown", detail, { cause });
 }

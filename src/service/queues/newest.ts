@@ -125,6 +125,6 @@ export class Newest {
 export async function lastOffsetOf(index: KeyIndex, rawKey: string): Promise<number> {
   if (index.lastOffset(rawKey) === undefined) await index.learnLast(rawKey);
   const last = index.lastOffset(rawKey);
-  if (last === undefined) throw new ProglogError("unavailable", "The index by key is incomplete.");
+  if (last === undefined) throw new ProglogError("unavailable", "The key index is incomplete.");
   return last ?? -1;
 }

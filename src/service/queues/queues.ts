@@ -243,7 +243,8 @@ export class Queues {
 
   #refuseCompacted(log: number): void {
     if (this.#parts.replica.state.logTable.settingsOf(log)?.compact !== true) return;
-    const detail = "The log is compacted, which would remove jobs. Turn its setting compact off.";
+    const detail =
+      "The log is compacted, which would remove jobs. Set compact: false on the log first.";
     throw new ProglogError("unsafe-change", detail, { retryable: false });
   }
 
@@ -463,11 +464,13 @@ export class Queues {
     const { queue } = dispatcher;
     const { events: log } = queue.settings;
     if (typeof log !== "string") {
-      const detail = `The queue ${queue.name} keeps no history. Its setting events turns that on.`;
+      const detail =
+        `The queue ${queue.name} keeps no history. Set its ` +
+        '"events" setting to the name of a log.';
       throw new ProglogError("invalid-request", detail);
     }
     if (!mayRead(log)) {
-      const detail = `A history needs read on the log ${log}.`;
+      const detail = `Reading a job's history needs the "read" permission on the log ${log}.`;
       throw new ProglogError("permission-denied", detail, { fields: { log } });
     }
     // A job with an invalid delay gets its event when the queue has read it.
@@ -612,7 +615,7 @@ export class Queues {
 function offsetOf(from: number | "earliest", endOffset: number): number {
   if (from === "earliest") return 0;
   if (from <= endOffset) return from;
-  throw new ProglogError("invalid-request", "from is beyond the end of the log.");
+  throw new ProglogError("invalid-request", 'The "from" offset is beyond the end of the log.');
 }
 
 function tooMany(): ProglogError {

@@ -71,5 +71,5 @@ export class SharePool {
 }
 
 function overloaded(): ProglogError {
-  return new ProglogError("overloaded", "Other readers use all the memory for reads. Retry.");
+  return new ProglogError("overloaded", "Other readers are using all the memory for reads. Retry.");
 }

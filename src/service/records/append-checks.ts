@@ -53,7 +53,9 @@ export function checkTerms(request: Terms): void {
 function checkMove({ from, to, epoch = 0 }: CursorMove): void {
   const isEpoch = Number.isInteger(epoch) && epoch >= 0 && epoch < 2 ** 32;
   if (isOffset(from) && isOffset(to) && from <= to && isEpoch) return;
-  throw invalid("A cursor moves from an offset to one that isn't below it, with a valid epoch.");
+  throw invalid(
+    `A cursor move needs valid offsets and a valid epoch, and "to" can't be less than "from".`,
+  );
 }
 
 /** Why the applied entries rule out an append to this log. They may be outdated. */
@@ -66,7 +68,10 @@ export function logRefusalOf(
   if (ifUnchanged === undefined) return undefined;
   // Events don't pass the guard of keys, so one could come between the check and the append.
   if (replica.state.logTable.sourceOf(log.id) !== undefined)
-    return invalid("The log has the events of queues, so no append can depend on its keys.");
+    return invalid(
+      "The log stores the events of queues, so appends to it can't have conditions on keys, such " +
+        "as ifUnchanged.",
+    );
   return keepsKeys(replica, log.id) ? undefined : keysNotKept();
 }
 

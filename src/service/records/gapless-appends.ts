@@ -237,6 +237,7 @@ function joined(parts: readonly Appended[]): Appended {
 }
 
 function notCompared(): ProglogError {
-  const detail = "The sequence is used, and its append is no longer remembered.";
+  const detail =
+    "This sequence was already used, and the cluster no longer remembers for which append.";
   return new ProglogError("outcome-unknown", detail);
 }

@@ -407,7 +407,7 @@ export function requireKeys(replica: Replica, log: number): void {
 }
 
 export function keysNotKept(): ProglogError {
-  const detail = "The log keeps no index by key. Its setting `keys` turns it on.";
+  const detail = "The log keeps no index by key. Set keys: true on the log first.";
   return new ProglogError("keys-not-kept", detail);
 }
 
@@ -428,7 +428,7 @@ export function checkConditions(conditions: readonly KeyCondition[]): void {
   }
   const ids = conditions.filter(({ unique }) => unique);
   if (ids.some((id) => id.lastOffset !== null || id.unique?.queue !== ids[0]?.unique?.queue)) {
-    const detail = "Conditions with unique must name the same queue, and can't have an offset.";
+    const detail = `Conditions with "unique" must name the same queue, and can't have an offset.`;
     throw new ProglogError("invalid-request", detail);
   }
   for (const { key, lastOffset } of conditions) {

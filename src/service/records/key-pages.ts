@@ -93,7 +93,8 @@ export async function fillPage<Next extends string | number>(
       }
       if (page.canEnd && isLate()) return page.end();
       if (clock.now() < giveUpMs) continue;
-      const detail = "Records were removed from the log during each try to read the page. Retry.";
+      const detail =
+        "Records were removed from the log during every attempt to read the page. Retry.";
       throw new ProglogError("unavailable", detail);
     }
   }

@@ -11,7 +11,7 @@ import { waitFor } from "../waiting.js";
 /** The error of a request that can't wait any longer for an index. */
 export function stillIndexing(indexedOffset: number, endOffset: number): ProglogError {
   const progress = `it has reached offset ${indexedOffset} of ${endOffset}`;
-  const detail = `This node is still building the log's index by key: ${progress}. Retry later.`;
+  const detail = `This node is still building the log's key index: ${progress}. Retry later.`;
   return new ProglogError("unavailable", detail);
 }
 

@@ -53,10 +53,7 @@ export async function decidedOutcome(
   const isUnused = producer.sequence === Number.MAX_SAFE_INTEGER && producer.id.startsWith("p/~");
   const isCertain = isUnused || replica.state.settlementOf(producer, log) !== "uncertain";
   if (isCertain && !isUnused && replica.mayForgetUnapplied) {
-    throw new ProglogError(
-      "overloaded",
-      "Too many appends are waiting to be committed. Ask again.",
-    );
+    throw new ProglogError("overloaded", "Too many appends are waiting to be committed. Retry.");
   }
   const result = await proposeVoid(replica, isCertain ? { producer, log } : { log }, timeoutMs);
   if (!(result instanceof ProglogError)) {
@@ -82,7 +79,7 @@ export async function proposeVoid(
 
 /** The error if the void append wasn't committed in time. */
 function undecidedError(cause: unknown): ProglogError {
-  const detail = "The leader couldn't find out in time what became of the append. Ask again.";
+  const detail = "The leader couldn't determine the outcome of the append in time. Ask again.";
   return new ProglogError("cannot-confirm", detail, { cause });
 }
 

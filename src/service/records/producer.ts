@@ -49,7 +49,10 @@ export function gaplessProducer(
   firstSequence: number,
 ): ProducerSequence {
   if (epoch < 0 || firstSequence < 0) {
-    throw new ProglogError("invalid-request", "A producer's epoch and sequence start at 0.");
+    throw new ProglogError(
+      "invalid-request",
+      "A producer's epoch and sequence must be integers of at least 0.",
+    );
   }
   const sequence = epoch * epochSequences + firstSequence;
   checkSequence(sequence);
@@ -111,7 +114,10 @@ export function producerFrom(
 ): ProducerSequence | undefined {
   if (idempotencyKey !== undefined) {
     if (producerId === undefined) return { since, ...keyedProducer(idempotencyKey) };
-    throw new ProglogError("invalid-request", "Give either producer_id or idempotency_key.");
+    throw new ProglogError(
+      "invalid-request",
+      "Give either producer_id or idempotency_key, not both.",
+    );
   }
   if (producerId === undefined && sequence === undefined) return undefined;
   if (producerId === undefined) {

@@ -12,7 +12,7 @@ import type { ReadOptions } from "../api.js";
 const patienceMs = 5000;
 
 function tooManyWait(): ProglogError {
-  return new ProglogError("unavailable", "Too many reads wait for the bucket. Retry.");
+  return new ProglogError("unavailable", "Too many reads are waiting for the bucket. Retry.");
 }
 
 export class ColdPlaces {

@@ -39,9 +39,9 @@ export async function checkRepeated(
   const { id, sequence } = producer;
   const isKey = id.startsWith(keyPrefix);
   const name = isKey
-    ? `the key ${JSON.stringify(id.slice(keyPrefix.length))}`
+    ? `the idempotency key ${JSON.stringify(id.slice(keyPrefix.length))}`
     : `sequence ${String(sequence)} of this producer`;
-  const detail = `Another message with ${name} is at offset ${String(offset)}.`;
+  const detail = `A different append with ${name} is already at offset ${String(offset)}.`;
   const remedy = `Use another ${isKey ? "key" : "sequence"}.`;
   throw new ProglogError("sequence-reused", `${detail} ${remedy}`, { fields: { offset } });
 }

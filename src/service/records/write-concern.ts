@@ -36,7 +36,8 @@ export function checkConcern(request: AppendRequest): void {
     throw new ProglogError("invalid-request", detail);
   }
   if (writeConcern < 1) throw unsatisfiable("A write concern must be at least 1.");
-  if (writeConcern > copiesMax) throw unsatisfiable("No cluster has this many members.");
+  if (writeConcern > copiesMax)
+    throw unsatisfiable("The write concern asks for more members than a cluster can have.");
   if (writeConcern !== 1) return;
   const condition =
     (expectedOffset !== undefined && "expectedOffset") ||
@@ -45,7 +46,10 @@ export function checkConcern(request: AppendRequest): void {
     (ifUnchanged !== undefined && "ifUnchanged");
   if (condition === false) return;
   const what = `A write concern of 1 can't be combined with ${condition}`;
-  throw new ProglogError("invalid-request", `${what}: the answer comes before the commit.`);
+  throw new ProglogError(
+    "invalid-request",
+    `${what}, because such an append is acknowledged before it's committed.`,
+  );
 }
 
 /** True if the write concern asks for more copies than this node knows members. */
@@ -82,7 +86,7 @@ export function copiesOf(
     if (writeConcern <= majority) return "majority";
   }
   if (replica.copies.isFull) {
-    throw new ProglogError("overloaded", "Too many appends are waiting for their copies. Retry.");
+    throw new ProglogError("overloaded", "Too many appends are waiting for replication. Retry.");
   }
   return writeConcern;
 }

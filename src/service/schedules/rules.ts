@@ -58,7 +58,7 @@ export class Rules {
     } catch (cause) {
       throw invalid(`cron is invalid. ${(cause as Error).message.replace(/^Cron\w+: /, "")}`);
     }
-    if (nextMs === neverMs) throw invalid("cron names a day that never comes.");
+    if (nextMs === neverMs) throw invalid("cron matches a date that never occurs.");
     return rule;
   }
 

@@ -145,14 +145,14 @@ function requireNode({ chain, path }: Contents, { ca, cert = "" }: TlsSources): 
     throw invalid(`${name} ${what}. ${remedy}`);
   }
   if (path !== undefined) return;
-  const authority = isPemText(ca) ? "the authority" : `an authority in ${ca}`;
+  const authority = isPemText(ca) ? "the CA" : `a CA in ${ca}`;
   throw invalid(`${name} isn't signed by ${authority}, so other nodes would refuse it.`);
 }
 
 async function requireAccepted(contents: Contents, { cert = "" }: TlsSources): Promise<void> {
   const fault = await refusalOf(contents);
   if (fault === undefined) return;
-  const what = `${nameOf("certificate", cert)}, or an authority that signs it, ${fault}`;
+  const what = `${nameOf("certificate", cert)}, or a CA in its chain, ${fault}`;
   const needs = "must be valid now, for both server and client authentication";
   throw invalid(`${what}. Other nodes would refuse it. The whole chain ${needs}.`);
 }
@@ -232,7 +232,9 @@ function readBlocks(what: string, source: string): PemBlock[] {
   const isText = isPemText(source);
   const blocks = pemBlocks(isText ? source : readFile(what, source));
   if (blocks !== undefined) return blocks;
-  const remedy = isText ? " In an env file, put it in quotes, or write its line ends as \\n." : "";
+  const remedy = isText
+    ? " In an env file, put it in quotes, or write its line breaks as \\n."
+    : "";
   throw invalid(`${nameOf(what, source)} is cut off: an END line is missing.${remedy}`);
 }
 

@@ -97,7 +97,7 @@ describe("config", () => {
     const config = await proglogNode(["config", ...flags]);
     expect(config.code).toBe(1);
     expect(config.stdout).toContain("flag --access-file");
-    expect(config.stderr).toContain("needs a right in entry 1");
+    expect(config.stderr).toContain('needs the field "right" in entry 1');
     for (const words of [
       ["--data-dir", join(directory, "data")],
       ["gateway", "--join", "127.0.0.1:1"],

@@ -57,7 +57,7 @@ test.each([
 
 test("the log says why a connection was closed", async () => {
   await until("the event", async () => {
-    expect(cluster.node(0).log(Infinity)).toMatch(/"malformed".*The API 24 isn't offered/);
+    expect(cluster.node(0).log(Infinity)).toMatch(/"malformed".*The API 24 isn't supported/);
     return true;
   });
 });

@@ -99,7 +99,7 @@ test("callers without TLS, without proof or with a bad certificate learn nothing
   const cases: [Partial<KafkaConfig>, string][] = [
     [{ ...withToken(tokenOf("admin")), ssl: false }, "This port requires TLS."],
     [{ ssl: { ca: authority.ca } }, "The caller needs a known certificate"],
-    [{ ssl: { ...stranger, ca: authority.ca } }, "isn't signed by an authority"],
+    [{ ssl: { ...stranger, ca: authority.ca } }, "isn't signed by a CA"],
     [{ ssl: await authority.client("orders.example", { isExpired: true }) }, "has expired"],
   ];
   for (const [config, reason] of cases) {

@@ -57,13 +57,13 @@ test("new content counts once two reads agree, so half a file never does", async
 });
 
 test.each([
-  ["needs tokens", ""],
+  ['needs a list under "tokens"', ""],
   ["doesn't exist", undefined],
   ["neither valid JSON nor YAML", `tokens: [{ token: ${added.token}`],
   ["unknown tag", `tokens: [{ name: a, right: admin, token: !ENV ${added.token} }]`],
   ["See line 2", "tokens:\n- name: a"],
-  ["turns enforce off", { tokens, enforce: false }],
-  ["lacks the token that this server shows", { tokens: [{ ...added, right: "node" }] }],
+  ["sets enforce: false", { tokens, enforce: false }],
+  ["lacks the token that this server uses", { tokens: [{ ...added, right: "node" }] }],
 ])("a bad file changes no right, and is reported once: %s", async (why, content) => {
   const { save, scopeOf, told, findings } = world();
   await save(content, 5);

@@ -165,7 +165,7 @@ test("a node that can't prove that it belongs to the cluster can't join, and log
     "without TLS": [undefined, /TLS/],
     "of another authority": [
       await other.node(),
-      /the certificate of .+ isn't signed by an authority/,
+      /the certificate of .+ isn't signed by a CA/,
     ],
     "that trusts us too": [stolen, /caller.*tlsCa/],
   };
@@ -208,7 +208,7 @@ test("an operator who adds a node without the right certificate is told why it c
 test("a node doesn't start with certificates that the others would refuse", async () => {
   await expect(start("wrong", await authority.client())).rejects.toThrow(/DNS name node\.proglog/);
   const foreign = { ...(await other.node()), ca: authority.ca };
-  await expect(start("wrong", foreign)).rejects.toThrow(/isn't signed by the authority/);
+  await expect(start("wrong", foreign)).rejects.toThrow(/isn't signed by the CA/);
   const expired = await authority.node({ isExpired: true });
   await expect(start("wrong", expired)).rejects.toThrow(/has expired/);
   const argv = { join: servers().join(), "http-addr": "127.0.0.1:0" };

@@ -489,7 +489,7 @@ test("names both clusters if only another one answers, and doesn't read from it"
     await failureOf(log.produce(append)),
     await failureOf(call("removeMember", { id: "id-1" }, anybody)),
   ];
-  const both = /another.*c0ffee00.*changes over/;
+  const both = /another.*c0ffee00.*switched clusters/;
   for (const { code, message } of failures) {
     expect(code).toBe("unavailable");
     expect(message).toMatch(both);

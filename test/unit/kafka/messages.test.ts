@@ -68,7 +68,7 @@ test("unknown tagged fields and bytes after the end are skipped", () => {
 });
 
 test.each([
-  ["an API that isn't offered", "0018 0000 00000001 ffff", "The API 24 isn't offered."],
+  ["an API that isn't offered", "0018 0000 00000001 ffff", "The API 24 isn't supported."],
   ["a version that isn't offered", "0003 000d 00000001 ffff 00", "Version 13 of Metadata"],
   ["a list longer than any request", "0003 0001 00000001 ffff 7fffffff", "more than 40000 items"],
   ["a negative length", "0003 0001 00000001 ffff fffffffe", "negative"],

@@ -31,7 +31,7 @@ test("stays, and says why, if the options differ", async () => {
   await cluster.advance(40_000);
   expect(leader()).toBe("n1 in term 2");
   expect((await findings()).sort()).toEqual([
-    expect.stringMatching(/^leader-outside-zone: .* agrees/),
+    expect.stringMatching(/^leader-outside-zone: .* has the same --leader-zone/),
     optionsDiffer,
     optionsDiffer,
   ]);

@@ -32,7 +32,7 @@ test("a leader whose reads hang is replaced, and its status says why", async () 
   expect(members.map(({ fitness }) => fitness)).toEqual(["reads-stuck", "fit", "fit"]);
   const { findings } = await client.cluster.explain();
   expect(findings.filter(({ code }) => code === "member-unfit")).toMatchObject([
-    { detail: "n1 isn't fit to lead, because its reads wait for the disk." },
+    { detail: "n1 isn't fit to lead, because its reads are waiting for the disk." },
   ]);
   const { body } = await new Metrics(() => readingOf(coreOf(leader), undefined, undefined)).text();
   expect(body).toContain('proglog_raft_is_unfit{reason="reads-stuck"} 1');

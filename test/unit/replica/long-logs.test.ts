@@ -250,7 +250,7 @@ test("an index that is being built shows, and calls that wait for it say so", as
       detail: expect.stringMatching(/log orders, which lacks 110.?000 records/),
     },
   ]);
-  const why = /still building the log's index by key: it has reached offset 0 of 110000/;
+  const why = /still building the log's key index: it has reached offset 0 of 110000/;
   await expect(log.stream("a").last()).rejects.toThrow(why);
   await expect(log.produce("x", { key: "b", ifUnchanged: { b: null } })).rejects.toThrow(why);
   stuck.mockRestore();

@@ -262,36 +262,36 @@ describe("an access file", () => {
   });
 
   test.each([
-    [null, "needs tokens"],
-    [[], "needs tokens"],
-    [{ tokens: {} }, "needs tokens"],
-    [{ tokens: [] }, "needs a token with the right node"],
-    [{ tokens: [node], users: [] }, "has a key other than tokens"],
-    [{ tokens: [node], enforce: "no" }, "needs true or false for enforce"],
+    [null, 'needs a list under "tokens"'],
+    [[], 'needs a list under "tokens"'],
+    [{ tokens: {} }, 'needs a list under "tokens"'],
+    [{ tokens: [] }, 'needs a token with the "node" permission'],
+    [{ tokens: [node], users: [] }, "has a top-level key other than tokens"],
+    [{ tokens: [node], enforce: "no" }, 'needs true or false for "enforce"'],
     [other({ certificate: "a.example" }), "has both a token and a certificate in entry 2"],
     [other({ token: undefined, certificate: "" }), "needs the DNS name or common name"],
     [
       other({ token: undefined, certificate: "a.example", right: "node" }),
-      "can't give the right node to the certificate in entry 2",
+      `can't give the "node" permission to the certificate in entry 2`,
     ],
     [{ tokens: [node, node] }, "has the name of entry 2 twice"],
     [other({ token: node.token }), "has the token of entry 2 twice"],
     [other({ token: "short" }), "needs a token in entry 2, of 16"],
     [other({ token: 1234567890123456 }), "needs a token in entry 2, of 16"],
     [other({ token: "spaces are not in tokens" }), "needs a token in entry 2"],
-    [other({ right: "root" }), "needs a right in entry 2, one of read, write, admin, node"],
+    [other({ right: "root" }), 'needs the field "right" in entry 2, set to one of read, write, admin, node'],
     [other({ name: "" }), "needs a name in entry 2"],
     [
       other({ until: "tomorrow" }),
       "has a field other than name, right, token, certificate, issuer, claims, scope, logs and keys in entry 2",
     ],
-    [{ tokens: [{ ...node, logs: ["a"] }] }, "can't limit the right node to some logs in entry 1"],
+    [{ tokens: [{ ...node, logs: ["a"] }] }, `can't limit the "node" permission to some logs in entry 1`],
     [{ tokens: [node, "token"] }, "needs a name in entry 2"],
     // A token in the wrong place, because a colon is missing or two fields are swapped.
-    [{ tokens: [node], [node.token]: "node" }, "has a key other"],
+    [{ tokens: [node], [node.token]: "node" }, "has a top-level key other"],
     [other({ [`token ${node.token}`]: null }), "has a field other"],
     [other({ name: node.token, token: "a" }), "needs a token in entry 2"],
-    [other({ name: node.token, right: "" }), "needs a right in entry 2"],
+    [other({ name: node.token, right: "" }), 'needs the field "right" in entry 2'],
     [
       {
         tokens: [

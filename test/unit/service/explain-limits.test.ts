@@ -70,7 +70,7 @@ test("each limit counts its use, and names its users", async () => {
   expect(Object.fromEntries(said)).toEqual({
     logs: like(/^2 .*orders/),
     cursors: like(/^2 .*orders \(2\).*longest: orders\/retired \(\d+ s\) and orders\/recent/),
-    queues: like(/^2 .*without a worker: default\/forgotten \(1\)\.$/),
+    queues: like(/^2 .*and no worker: default\/forgotten \(1\)\.$/),
     "queue-workers": like(/^1 .*: orders\/packers \(1\)/),
     "parked-jobs": like(/^1 .*: orders\/packers \(1\)/),
     "job-pages": like(/^1 .*: orders\/packers \(1\)/),

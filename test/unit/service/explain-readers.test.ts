@@ -57,7 +57,7 @@ test("names a queue with dead jobs, without workers, paused, or with jobs that w
 
   await log.produceBatch(["a", "b", "c"]);
   expect(await explain()).toEqual({
-    "no-workers": "No worker takes the 3 waiting jobs of the queue mails/senders.",
+    "no-workers": "No worker is processing the 3 waiting jobs of the queue mails/senders.",
   });
   await queue.pause();
   expect(Object.keys(await explain())).toEqual(["queue-paused"]);
@@ -131,7 +131,7 @@ test("counts a cursor's deleted records apart from its lag", async () => {
   await log.produceBatch(Array<string>(150).fill("x"));
   expect(await log.setCursor("billing", 10)).not.toHaveProperty("deleted");
   expect(await explain()).toEqual({
-    "reader-behind": "Up to 140 records wait for the cursor mails/billing.",
+    "reader-behind": "Up to 140 records are waiting for the cursor mails/billing.",
   });
 
   const { core, process: clock } = cluster.leader()?.life ?? expect.unreachable();

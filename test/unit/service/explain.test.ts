@@ -237,8 +237,8 @@ describe("refused votes", () => {
     [{ ...voter, term: 6 }, 4, /asks for term 5, the voter is in term 6/],
     [{ ...voter, lastIndex: 8 }, 4, /ends at index 7 of term 4, the voter's at index 8 of term 4/],
     [voter, 5, /the voter's at index 7 of term 5/],
-    [{ ...voter, leaderId: "c" }, 4, /hears a leader, c/],
-    [{ ...voter, lastIndex: 8, leaderId: "c" }, 3, /hears a leader, c/],
+    [{ ...voter, leaderId: "c" }, 4, /is in contact with a leader, c/],
+    [{ ...voter, lastIndex: 8, leaderId: "c" }, 3, /is in contact with a leader, c/],
     [{ ...voter, vote: "c" }, 4, /has voted for c in term 5/],
   ])("are noted with the voter's reason", (status, lastTerm, reason) => {
     expect(reasonWith(status, lastTerm)).toMatch(reason);

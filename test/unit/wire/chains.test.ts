@@ -108,12 +108,12 @@ test("an intermediate authority admits what it has signed, and nothing else unde
   };
   expect(await seen(ours)).toBe("app: x");
   expect(await seen(ours, ours, root)).toBe("app: x");
-  expect(await seen(theirs, theirs, root)).toMatch(/^isn't signed by an authority/);
-  expect(await seen(root, root, ours)).toMatch(/^isn't signed by an authority/);
+  expect(await seen(theirs, theirs, root)).toMatch(/^isn't signed by a CA/);
+  expect(await seen(root, root, ours)).toMatch(/^isn't signed by a CA/);
 
   const stranger = partsOf([root], await leafLink(nodeDnsName, { by: theirs }), theirs, root);
   const other = await startPort(nodeFiles(stranger));
-  await expect(dialTls(other.number, server)).rejects.toThrow("isn't signed by an authority");
+  await expect(dialTls(other.number, server)).rejects.toThrow("isn't signed by a CA");
 });
 
 describe("a node's certificate can be used until", () => {

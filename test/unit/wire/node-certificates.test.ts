@@ -68,7 +68,7 @@ test("an authority with only the name of the right one isn't enough", async () =
   expect(refusalOf(signed)).toBeUndefined();
   const stranger = makeKey();
   const impostor = await signedBy(stranger, { name: authorityName(key), key: stranger });
-  expect(refusalOf({ ...signed, ca: impostor })).toMatch(/isn't signed by the authority/);
+  expect(refusalOf({ ...signed, ca: impostor })).toMatch(/isn't signed by the CA/);
 });
 
 test("the certificate of an intermediate authority must follow the node's", async () => {
@@ -77,5 +77,5 @@ test("the certificate of an intermediate authority must follow the node's", asyn
   const intermediate = await signedBy(root.key, { name: authorityName(key), key });
   const signed = await signedNode(key, root.ca);
   expect(refusalOf({ ...signed, cert: signed.cert + intermediate })).toBeUndefined();
-  expect(refusalOf(signed)).toMatch(/isn't signed by the authority/);
+  expect(refusalOf(signed)).toMatch(/isn't signed by the CA/);
 });

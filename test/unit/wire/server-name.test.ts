@@ -19,7 +19,7 @@ test.each([
   ["log.example.com", true, "reached:log.example.com"],
   ["other.example.com", true, "isn't for the host other.example.com"],
   [undefined, true, "lacks the DNS name node.proglog"],
-  ["log.example.com", false, "isn't signed by an authority"],
+  ["log.example.com", false, "isn't signed by a CA"],
 ])("a call for the host %s (tlsCa: %s) ends with %s", async (tlsServerName, hasCa, text) => {
   const { ca, cert, key } = await (await TestAuthority.make()).node({ names: ["log.example.com"] });
   const server = createSecureServer({ cert, key }, ({ authority, stream }) => {

@@ -100,7 +100,7 @@ test("a certificate signed by an intermediate authority needs that authority's c
   expect(await callerSeen(server, new TlsFiles(whole, systemClock))).toBe("orders.example: hello");
   const alone = { ...signed, ca: authority.ca };
   expect(await callerSeen(server, new TlsFiles(alone, systemClock))).toMatch(
-    /^isn't signed by an authority/,
+    /^isn't signed by a CA/,
   );
 });
 
@@ -207,7 +207,7 @@ describe("files that can't be used are refused with the reason:", () => {
   test("for a node, a certificate that the other nodes would refuse", () => {
     expect(refusal(client)).toBe("");
     expect(refusal(client, true)).toMatch(/doesn't have the DNS name node\.proglog/);
-    expect(refusal({ ...node, ca: other.ca }, true)).toMatch(/isn't signed by the authority/);
+    expect(refusal({ ...node, ca: other.ca }, true)).toMatch(/isn't signed by the CA/);
     expect(refusal({ ...node, ca: other.ca + authority.ca }, true)).toBe("");
   });
 });
@@ -261,7 +261,7 @@ describe("replaced files", () => {
     const files = new TlsFiles(own() === undefined ? { ca: paths.ca } : paths, clock);
     const replaced = new TlsFiles({ ...(await other.node()), ca: authority.ca }, systemClock);
     const { number } = await startPort(replaced);
-    await expect(dialTls(number, files)).rejects.toThrow("isn't signed by an authority");
+    await expect(dialTls(number, files)).rejects.toThrow("isn't signed by a CA");
     savedIn(directory, { ca: authority.ca + other.ca });
     await clock.advance(1000);
     expect(await say(await dialTls(number, files), "x")).toMatch(/: x$/);
@@ -273,7 +273,7 @@ describe("replaced files", () => {
     const foreign = await other.client("foreign.example");
     const visitor = new TlsFiles({ ...foreign, ca: authority.ca }, systemClock);
     const seen = async (): Promise<string> => say(await dialTls(number, visitor), "x");
-    expect(await seen()).toMatch(/^isn't signed by an authority/);
+    expect(await seen()).toMatch(/^isn't signed by a CA/);
     savedIn(directory, { ca: authority.ca + other.ca });
     await clock.advance(1000);
     expect(await seen()).toBe("foreign.example: x");

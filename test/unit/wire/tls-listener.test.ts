@@ -85,7 +85,7 @@ test("a caller with a wrong certificate is passed on with the reason", async () 
   const foreign = await (await TestAuthority.make()).client();
   const expired = await authority.client("late.example", { isExpired: true });
   const reasons = [
-    [foreign, "isn't signed by an authority in tlsCa"],
+    [foreign, "isn't signed by a CA in tlsCa"],
     [expired, "has expired"],
   ] as const;
   for (const [parts, reason] of reasons) {
@@ -121,7 +121,7 @@ test("new connections use the replaced files, and open ones go on", async () => 
   await clock.advance(1000);
   const newcomer = new TlsFiles(await other.client("new.example"), systemClock);
   expect(await say(await dialTls(number, newcomer), "a")).toBe("new.example: a");
-  await expect(dialTls(number, client)).rejects.toThrow(/isn't signed by an authority/);
+  await expect(dialTls(number, client)).rejects.toThrow(/isn't signed by a CA/);
   expect(await say(before, "b")).toBe("orders.example: b");
 });
 

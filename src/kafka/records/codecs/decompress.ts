@@ -40,7 +40,10 @@ export async function decompress(input: Buffer, terms: Decompression): Promise<B
   if (codec === codecs.gzip) return ungzip(input, terms);
   const decode = decoders.get(codec);
   if (decode === undefined) {
-    throw new KafkaError("unsupportedCompressionType", `The codec ${codec} is unknown.`);
+    throw new KafkaError(
+      "unsupportedCompressionType",
+      `The compression codec ${codec} is unknown.`,
+    );
   }
   const sink = new Sink({ expected: 4 * input.length, max: bytesMax });
   await lane.run(decode(new Source(input), sink));

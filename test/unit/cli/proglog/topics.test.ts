@@ -102,7 +102,7 @@ test.each(["click stats", "a~20b", "a/b", "..", "größe 🐈", "-x", "a\u001b[2
     ]);
     expect((await run("groups")).printed).not.toContain("\u001b");
     expect(await findings()).toEqual([
-      `reader-behind: Up to 180 records wait for the group ${JSON.stringify(name)}.`,
+      `reader-behind: Up to 180 records are waiting for the group ${JSON.stringify(name)}.`,
     ]);
     expect(await json("cursors", "--all")).toMatchObject(
       partitions.map((log) => ({ log, group: name })),

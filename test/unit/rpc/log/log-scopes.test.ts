@@ -183,7 +183,7 @@ test("an error about a log that was named by its number doesn't reveal its name"
   const { client } = await start();
   const request = { ...produceRequest("a"), log: 2 };
   const error = await failureOf(ask((answer) => client.produce(request, answer)));
-  expect(error.details).toContain("number 2");
+  expect(error.details).toContain("id 2");
   expect(error.details).not.toContain("bills");
   expect(await codeOfBatch(client, { log: 9 })).toBe("unknown-log");
 });

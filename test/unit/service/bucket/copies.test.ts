@@ -73,7 +73,7 @@ async function faultyKeys({ time, calls, clusterId }: Source): Promise<string[]>
 }
 
 async function followTheManual(source: Source, firstEvent = 0): Promise<void> {
-  await expect(runTask(source, "base")).rejects.toThrow("A new base doesn't help");
+  await expect(runTask(source, "base")).rejects.toThrow("A new base backup won't help");
   for (const { event, fields } of source.events.slice(firstEvent)) {
     const { object = "" } = fields as { object?: string };
     if (event === "bucket-object-foreign") source.store.lose(`${source.clusterId}/${object}`);

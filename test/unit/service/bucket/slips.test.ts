@@ -69,7 +69,7 @@ test("a lower --backup-keep-ms applies only some time after all voters have it",
   await cluster.advance(10_000);
   await source.fill(2);
   expect(await codesOf(source)).toEqual(["backup-keep-differs"]);
-  await expect(runTask(source, "expire")).rejects.toThrow("another --backup-keep-ms");
+  await expect(runTask(source, "expire")).rejects.toThrow("different values of --backup-keep-ms");
   for (const { name } of cluster.nodes) lowered.add(name);
   await restart(source);
   expect(await codesOf(source)).toEqual(["backup-keep-lowered"]);

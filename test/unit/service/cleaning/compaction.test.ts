@@ -188,7 +188,7 @@ test("a read that a pass overtakes goes on to the records that have replaced the
 test("compaction and queues exclude each other, even if both are asked for at once", async () => {
   const world = await start({});
   const queue = { log: "users", name: "jobs", settings: {} };
-  await expect(world.compact()).rejects.toThrow(/setting `compact`/);
+  await expect(world.compact()).rejects.toThrow(/Set compact: true/);
   const ends = await Promise.allSettled([
     world.set({ compact: true }),
     world.call("putQueue", queue),

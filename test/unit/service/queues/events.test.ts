@@ -168,7 +168,7 @@ test("a log serves the queues of one other log", async () => {
       .log("events")
       .stream("a")
       .update(() => "x"),
-  ).rejects.toThrow("depend on its keys");
+  ).rejects.toThrow("conditions on keys");
   const racing = await Promise.allSettled([set("other", "free"), set("default", "free")]);
   expect(racing.map(({ status }) => status).sort()).toEqual(["fulfilled", "rejected"]);
 });

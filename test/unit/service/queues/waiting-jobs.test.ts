@@ -36,7 +36,7 @@ test("a job that runs alone holds its process until it waits, and a finding says
   const world = await startWithSuspects();
   expect(await world.take()).toEqual(["0/2"]);
   expect(await world.takeChild()).toEqual([]);
-  expect(await world.held()).toContain('"a" (runs job 0 of mails/senders');
+  expect(await world.held()).toContain('"a" (running job 0 of mails/senders');
   await world.wait();
   expect([await world.takeChild(), await world.takeChild()]).toEqual([["0/1"], ["1/1"]]);
   expect(await world.held()).toBeUndefined();
@@ -58,7 +58,7 @@ test("a suspect starts once all jobs of the process wait, and then holds it", as
   await world.take("child@a", { ...children, max: 2 });
   await world.wait();
   expect(await world.take()).toEqual([]);
-  expect(await world.held()).toContain('"a" (is emptied for job 0 of mails/senders');
+  expect(await world.held()).toContain('"a" (draining for job 0 of mails/senders');
   await world.wait();
   await world.wait();
   expect(await world.take()).toEqual(["0/2"]);

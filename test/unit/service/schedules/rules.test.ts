@@ -85,7 +85,7 @@ test.each([
   [{ cron: "*/0 * * * *" }, "cron"],
   [{ cron: "@reboot" }, "cron"],
   [{ cron: "2030-01-01T00:00:00" }, "cron"],
-  [{ cron: "0 0 30 2 *" }, "cron names a day that never comes"],
+  [{ cron: "0 0 30 2 *" }, "cron matches a date that never occurs"],
   [{ cron: "0 6 * * *", timeZone: "Europe/Berlim" }, "timeZone"],
   [{ cron: "0 6 * * *", timeZone: "" }, "timeZone"],
 ])("%j is refused", (rule, words) => {

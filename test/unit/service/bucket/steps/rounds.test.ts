@@ -132,7 +132,7 @@ test("an operator's base is done once it's written, beyond every foreign entry",
   store.faults.set("*", "full");
   clock.advance(limits.sweepMs);
   await expect(round()).rejects.toThrow("full");
-  await expect(node.task({ action: "base", index })).rejects.toThrow("doesn't help");
+  await expect(node.task({ action: "base", index })).rejects.toThrow("won't help");
 });
 
 test.each([

@@ -234,7 +234,7 @@ describe("a base", () => {
 
   test("isn't made of an older checkpoint, or over that of a copy", async () => {
     const { parts, replica } = await startTerm({ objects: [baseName({ index: 101, term: 3 }, 0)] });
-    await expect(takeBase(parts)).rejects.toThrow("another history");
+    await expect(takeBase(parts)).rejects.toThrow("a copy of this cluster");
     replica.checkpoint = async () => ({ ...emptyCheckpoint, appliedIndex: 101 });
     await expect(takeBase(parts)).rejects.toThrow("no checkpoint");
   });
