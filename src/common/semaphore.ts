@@ -1,11 +1,10 @@
 /**
- * A number of places, and a line of callers that wait for them. A place can stand for a piece of
- * work, or for a byte. Unlike a `Budget`, which refuses what exceeds its limit, it lets callers
- * wait.
+ * A weighted FIFO semaphore. Its permits are called places, and each stands for a piece of work or
+ * for a byte. Unlike a `Budget`, which refuses what exceeds its limit, it lets callers wait.
  *
  * Invariants:
- * - Callers get their places in the order in which they came, as soon as enough are free.
- * - A caller that needs more places than there are gets them when no place is taken.
+ * - Callers get their places in the order of their arrival, as soon as enough are free.
+ * - A caller that needs more than `placesMax` gets its places when no place is taken.
  * - A caller whose wait fails holds nothing.
  */
 import { onAbort } from "./abort.js";
@@ -53,7 +52,7 @@ export class Semaphore {
   }
 
   /**
-   * Does some work in one place. If a place is free, the work starts before this call returns.
+   * Runs `work` while holding one place. If one is free, the work starts before this call returns.
    *
    * @param signal Aborts when nobody needs the work any more. Such work never starts.
    * @throws As `take`, and what the work throws.
@@ -120,7 +119,7 @@ export class Semaphore {
       };
       const fail = (error: Error): void => {
         leave();
-        // Those behind it may need fewer places.
+        // The waiters behind this one may need fewer places, and fit now.
         this.#serve();
         reject(error);
       };

@@ -31,7 +31,7 @@ export type MetricsSource = () => Promise<{
  */
 export interface HttpServices extends Guard {
   readonly logs: LogsService;
-  /** Runs the operations. */
+  /** Runs an operation of common/api/operations.ts by its name. */
   readonly call: Call<Context>;
   readonly cluster: ClusterService;
   readonly clock: Clock;
@@ -40,7 +40,7 @@ export interface HttpServices extends Guard {
   readonly logger: Logger;
   /** Without it, requests aren't traced. */
   readonly tracer?: Tracer | undefined;
-  /** Hears of streams beyond the limit. Without it, they are only logged. */
+  /** Tracks streams that were refused at the limit. Without it, refusals are only logged. */
   readonly streamRefusals?: StreamRefusals;
   /** Without it, /metrics answers with `not-found`. */
   readonly metrics?: MetricsSource;
@@ -66,11 +66,11 @@ export function createHost(services: HttpServices, options: HttpOptions, isClosi
     isClosing,
     /** Divides the event loop's time between exchanges that write many records, or large ones. */
     lane: services.budget.lane("http-reads"),
-    /** The same for appends with large bodies, so that readers don't delay them. */
+    /** Like `lane`, for appends with large bodies. It's separate so that reads don't delay them. */
     appendLane: services.budget.lane("http-appends"),
-    /** The same for starting and answering requests, of which thousands may come at once. */
+    /** Like `lane`, for dispatching and answering requests. Thousands may arrive at once. */
     callLane: services.budget.lane("http-calls"),
-    /** Bytes of large answers that wait for their readers. */
+    /** Bytes of large responses that clients haven't read yet. */
     answerBytes: new Budget(options.answerBytesInFlightMax),
     /** Bytes of request bodies in memory. */
     bodyBytes: new Budget(bytesMax),
@@ -86,15 +86,20 @@ export function createHost(services: HttpServices, options: HttpOptions, isClosi
      * that they don't delay the other reads.
      */
     confirmedPages: new Semaphore(reads),
-    /** Limits the pages of searches, which take long, and must not delay other pages. */
+    /** Limits searches separately, because they are slow and must not delay other reads. */
     searches: new Semaphore(reads),
-    /** Reads leave the three limits above for this one before they wait for the bucket. */
+    /**
+     * Limits reads from the bucket. Before a read waits for the bucket, it moves here from one of
+     * the three semaphores above.
+     */
     coldReads: new ColdPlaces(services.clock, reads),
-    /** Operations that wait on purpose. They leave half of the connections to other requests. */
+    /** Limits long polls to half of the connections, so that other requests still get through. */
     waitingCalls: new Budget(Math.ceil(options.connectionsMax / 2)),
     readerMemory: new ReaderMemory(services.clock, options.readerMemoryBytes),
     tails: new Tails(services.clock, services.budget.lane("reads")),
-    /** Followers leave an eighth of the connections to other requests. */
+    /**
+     * Limits streams. Those that follow a log leave an eighth of the connections to other requests.
+     */
     streamPlaces: new StreamPlaces(
       services.streamRefusals ?? new StreamRefusals(services.clock, services.logger),
       Math.ceil((options.connectionsMax * 7) / 8),

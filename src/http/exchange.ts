@@ -32,7 +32,7 @@ export class ClientGoneError extends Error {
   override readonly name = "ClientGoneError";
 }
 
-/** Thousands of clients may go at once, and a new error for each would be slow. */
+/** A shared instance. Thousands of clients may disconnect at once, and creating errors is slow. */
 export const clientGone = new ClientGoneError();
 
 /** The error for streams and for waiting requests when the node stops. */
@@ -63,11 +63,11 @@ export class Exchange {
   readonly host: ExchangeHost;
   readonly path: string;
   readonly visit: Visit;
-  /** The values of `access_token`. Neither `target` nor `query` has them. */
+  /** The values of the `access_token` parameter, which is removed from `target` and `query`. */
   readonly queryTokens: readonly string[];
-  /** The path and query as they came. */
+  /** The path and query, not yet decoded. */
   readonly target: string;
-  /** The query as it came, but without the question mark and without the log's `id` parameter. */
+  /** The raw query string, without the question mark and without the log's `id` parameter. */
   query: string;
   /** The log that the request is about. */
   log: LogService;
@@ -84,7 +84,7 @@ export class Exchange {
    */
   #wanted: { readonly name: string; readonly id: string | undefined } | undefined;
   #logId: number | undefined;
-  /** Only if the log is one of several partitions of a topic: how many the topic has. */
+  /** The topic's partition count. It's set only if the log is one of several partitions. */
   #partitions: number | undefined;
   /** The name of a log that doesn't exist, but that the append may create. */
   #missing: { readonly name: string; readonly error: ProglogError } | undefined;
@@ -124,7 +124,8 @@ export class Exchange {
   /**
    * Finds the log that the request is about. Can be called again after an error.
    *
-   * @param isAppend True: the log may be missing until `requireLog` is called.
+   * @param isAppend If true, a missing log isn't an error yet. `requireLog` later creates it or
+   *   throws.
    * @throws ProglogError `unknown-log`, `cannot-confirm`.
    */
   async findLog(isAppend = false): Promise<void> {
@@ -164,11 +165,11 @@ export class Exchange {
   /**
    * Makes sure that the log of an append exists.
    *
-   * @param mayCreate True: a missing log is created, which needs the right `admin`.
+   * @param mayCreate If true, a missing log is created, which needs the `admin` permission.
    * @throws ProglogError `unknown-log`, `permission-denied`, and those of `putLog`.
    */
   async requireLog(mayCreate: boolean): Promise<void> {
-    // The body may have taken long to arrive.
+    // The caller may have lost its permission while the body was arriving.
     if (this.visit.revoked !== undefined) throw this.visit.revoked;
     if (this.#missing === undefined) return;
     const { name, error } = this.#missing;
@@ -218,9 +219,9 @@ export class Exchange {
   }
 
   /**
-   * Checks that the caller has this right, and hasn't lost it while its body arrived.
+   * Checks that the caller has this permission, and didn't lose it while the body was arriving.
    *
-   * @returns The logs for which the caller has the right.
+   * @returns The logs for which the caller has the permission.
    * @throws ProglogError `unauthenticated`, `permission-denied`.
    */
   scopeOf(needed: Right): LogScope {
@@ -249,10 +250,10 @@ export class Exchange {
   }
 
   /**
-   * Waits for a result that may take a long time.
+   * Waits for a result that may take a long time, as in a long poll.
    *
    * @param wait Must end soon after its signal aborts, with any result. The signal aborts when the
-   *   client goes away or loses its right, or the node stops.
+   *   client disconnects or loses its permission, or the node stops.
    */
   async patiently<T>(wait: (signal: AbortSignal) => Promise<T>): Promise<T> {
     const { signal, visit, host } = this;
@@ -286,8 +287,8 @@ export class Exchange {
   }
 
   /**
-   * Marks the exchange as over. The HTTP server calls this, because a pipelined answer whose turn
-   * hasn't come emits no event when its connection closes.
+   * Marks the exchange as finished. The HTTP server has to call this, because a pipelined response
+   * that is still queued behind others emits no event when its connection closes.
    *
    * @param turn The listeners are called once this resolves. By default, they are called at once.
    */
@@ -313,8 +314,8 @@ export class Exchange {
   }
 
   /**
-   * True if the client already has the answer with this tag. Tags are compared weakly (RFC 9110
-   * §13.1.2).
+   * True if If-None-Match shows that the client already has the response with this ETag. The
+   * comparison is weak (RFC 9110 §13.1.2).
    */
   isHeld(tag: string): boolean {
     const held = this.request.headers["if-none-match"];
@@ -337,8 +338,8 @@ export class Exchange {
   }
 
   /**
-   * Answers with JSON text. A long answer to a read may be compressed, unless it has a tag, which
-   * stands for its plain bytes.
+   * Sends a JSON response. A long response to a read may be compressed, unless it has an ETag,
+   * because the ETag identifies the uncompressed bytes.
    *
    * @throws the errors of `send`.
    */
@@ -367,9 +368,9 @@ export class Exchange {
   }
 
   /**
-   * Answers.
+   * Sends a complete response.
    *
-   * @throws ProglogError `overloaded` if too many large answers wait for their readers.
+   * @throws ProglogError `overloaded` if too many large responses are waiting for slow clients.
    */
   send(status: number, headers: OutgoingHttpHeaders, body: string | Buffer): void {
     const bytes = typeof body === "string" ? Buffer.byteLength(body) : body.length;
@@ -386,7 +387,11 @@ export class Exchange {
     return bytes > largeAnswerBytes && !this.isHead;
   }
 
-  /** Makes room for an answer. @returns False if nobody waits for it any more. */
+  /**
+   * Reserves memory for the response, if it's large.
+   *
+   * @returns False if the client has disconnected.
+   */
   #begin(bytes: number): boolean {
     assert(!this.response.headersSent, "an exchange is answered once");
     if (this.#isClosed) return false;
@@ -437,8 +442,9 @@ export class Exchange {
   }
 
   /**
-   * True for a chunked body, which must never be redirected. Its stream is used up, so some clients
-   * would send the leader an empty body, and that is a valid record.
+   * True if the request has a chunked body. Such a request must never be redirected: the client has
+   * consumed its stream, so some clients would send the leader an empty body, which is a valid
+   * record.
    */
   get isStreamed(): boolean {
     return this.request.headers["transfer-encoding"] !== undefined;

@@ -42,7 +42,7 @@ export interface BoundAddress {
 /** An open connection. */
 interface Connection {
   readonly caller: Caller;
-  /** Its exchanges that aren't over. */
+  /** The requests on this connection that are still in progress. */
   readonly exchanges: Set<Exchange>;
   /** When its last request ended, by the monotonic clock. */
   quietSinceMs: number;
@@ -55,8 +55,8 @@ const headerBytesMax = 16 * 1024;
  */
 const pipelinedMax = 1024;
 /**
- * Every connection may wait this long for its next request. After that, it's closed if the server
- * needs room for other connections.
+ * A connection may always stay idle for this long. After that, it's closed if the server reaches
+ * its connection limit.
  */
 const quietMsMin = 10_000;
 
@@ -90,7 +90,10 @@ export class HttpServer {
     return this.#host.streams.size;
   }
 
-  /** Serves another cluster from now on. Requests under way keep the old one, and streams end. */
+  /**
+   * Switches to another cluster. Requests in progress still use the old one, and open streams are
+   * ended.
+   */
   switchTo(services: Pick<HttpServices, "logs" | "call" | "cluster">): void {
     const former = this.#host;
     this.#host = createHost({ ...former, ...services }, former.options, former.isClosing);
@@ -117,7 +120,7 @@ export class HttpServer {
     server.maxConnections = options.connectionsMax;
     server.on("drop", (dropped?: DropArgument) => {
       this.#port.noteFull(dropped ?? {}, options.connectionsMax);
-      this.#makeRoom();
+      this.#closeIdle();
     });
     // Finds clients that have stopped reading, even if the answers are small. Each successful write
     // renews this timeout.
@@ -135,10 +138,11 @@ export class HttpServer {
       const exchanges = new Set<Exchange>();
       const caller = this.#port.callerOf(socket);
       this.#connections.set(socket, { caller, exchanges, quietSinceMs: this.#host.clock.now() });
-      if (this.#connections.size >= options.connectionsMax) this.#makeRoom();
+      if (this.#connections.size >= options.connectionsMax) this.#closeIdle();
       socket.once("close", () => {
         this.#connections.delete(socket);
-        // Thousands of connections may close at once, and each has a stream or a wait to end.
+        // Thousands of connections may close at once, each with a stream or a long poll to end. So
+        // the cleanup is spread over several turns of the event loop.
         for (const exchange of exchanges) exchange.markClosed(this.#host.callLane.take(callWork));
       });
     });
@@ -157,8 +161,10 @@ export class HttpServer {
     return server;
   }
 
-  /** Closes connections that have waited for a request for too long, to make room for others. */
-  #makeRoom(): void {
+  /**
+   * Closes connections that have been idle for over `quietMsMin`, so that new ones can be accepted.
+   */
+  #closeIdle(): void {
     for (const [socket, connection] of this.#connections) {
       const isIdle = connection.exchanges.size === 0;
       if (isIdle && this.#quietMs(connection) > quietMsMin) socket.destroy();
@@ -170,7 +176,7 @@ export class HttpServer {
     return this.#host.clock.now() - quietSinceMs;
   }
 
-  /** Serves a connection that hasn't come through a port, such as one of the simulator. */
+  /** Serves a connection that didn't come from the listening socket, such as a simulated one. */
   accept(connection: Duplex): void {
     this.#server.emit("connection", connection);
   }
@@ -244,7 +250,7 @@ export class HttpServer {
 
   #handle(request: IncomingMessage, response: ServerResponse, expectsContinue: boolean): void {
     const connection = this.#connections.get(request.socket);
-    // The client has gone.
+    // The client has already disconnected.
     if (connection === undefined) return;
     const { caller, exchanges } = connection;
     const exchange = new Exchange(this.#host, { request, response, expectsContinue, caller });
@@ -266,7 +272,10 @@ export class HttpServer {
     });
   }
 
-  /** Passes a request to its route, in a later turn if this one is full. The order is kept. */
+  /**
+   * Passes a request to its route. If this turn of the event loop has used up its work budget, the
+   * request waits for a later turn. Requests are dispatched in the order of their arrival.
+   */
   #dispatch(exchange: Exchange): Promise<void> {
     const later = async (): Promise<void> => {
       if (!exchange.isClosed && !exchange.request.destroyed) await this.#routes.dispatch(exchange);
@@ -322,7 +331,8 @@ export class HttpServer {
 
   /**
    * Replaces a redirect with `no-leader` if the leader's address is unknown, or is this node's own
-   * address. The same goes for a streamed body, if the leader has changed while it was relayed.
+   * address. It also does so for a chunked request, which must never be redirected (see
+   * `isStreamed`). That case arises if the leader changes while the request is being relayed.
    */
   #redirectable(error: ProglogError, exchange: Exchange): ProglogError {
     if (error.code !== "not-leader") return error;

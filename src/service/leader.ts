@@ -54,10 +54,11 @@ export function missingText(voters: readonly Pick<LeaderHint, "name" | "rpcAddr"
 }
 
 /**
- * A leader may have been replaced without knowing it. Call this before the leader grants or refuses
- * a change without an entry. Afterwards, its state has everything that was acknowledged before.
+ * Confirms that this node still leads, because a leader may have been replaced without knowing it.
+ * Call this before granting or refusing a change without proposing an entry. Afterwards, the node's
+ * state has everything that was acknowledged before the call.
  *
- * @param confirming The confirmation of a read.
+ * @param confirming The confirmation of a linearizable read, which the caller has started.
  * @throws ProglogError `unavailable`, `no-leader`. The requested change wasn't made.
  */
 export async function confirmLead(replica: Replica, confirming: Promise<void>): Promise<void> {
@@ -74,8 +75,9 @@ export function notApplied(cause: unknown): never {
 }
 
 /**
- * Calls back once a proposal with this answer or error can no longer take effect in this term.
- * After an unknown outcome, that is when all that the log has now is applied, or the term is over.
+ * Calls `settle` once a proposal with this result can no longer take effect in this term. If the
+ * outcome is known, that is immediately. Otherwise, it's when the Raft log's current last entry is
+ * applied, or the term ends.
  */
 export function whenSettled(replica: Replica, result: unknown, settle: () => void): void {
   if (!(result instanceof ProglogError) || result.outcome !== "unknown") {
@@ -90,7 +92,10 @@ export function whenSettled(replica: Replica, result: unknown, settle: () => voi
   });
 }
 
-/** Returns a change's answer, and calls `free` when it no longer needs a place below a limit. */
+/**
+ * Returns a change's result, and calls `free` once the change is settled (see `whenSettled`). Until
+ * then, the caller counts the change against a limit.
+ */
 export async function holdingPlace<T>(
   replica: Replica,
   change: Promise<T>,
@@ -107,7 +112,7 @@ export function notLeaderError(leader: LeaderHint): ProglogError {
   });
 }
 
-/** Kafka's leader epoch. Unlike the term, it also rises over a restore. */
+/** Kafka's leader epoch. Unlike the Raft term, it keeps increasing across a restore. */
 export function leaderEpochOf({ state, term }: Replica): number {
   return (state.restored?.leaderEpoch ?? 0) + term;
 }

@@ -59,7 +59,7 @@ export interface ParsedAppend {
   readonly hasJobOptions: boolean;
 }
 
-/** Notes what the parts of a request have used. */
+/** Records whether any part of a multi-part request uses job options. */
 export interface Used {
   hasJobOptions: boolean;
 }
@@ -102,10 +102,13 @@ type Envelope = Pick<NewContent, "key" | "headers">;
 const eachNames: ReadonlySet<string> = new Set(["key", "headers", "encoding"]);
 const [quote, backslash, openBrace] = [0x22, 0x5c, 0x7b];
 const nothing = Buffer.alloc(0);
-/** Work below this, in the units of `WorkBudget`, isn't worth a step of its own. */
+/** The parser yields only after at least this much work, in the units of `WorkBudget`. */
 const stepWorkMin = 50;
 
-/** The options that decide whether an append is applied, and when it is answered. */
+/**
+ * An append's terms: the options that decide whether it's applied, and when it's answered. They are
+ * unrelated to Raft's terms.
+ */
 type Terms = Pick<AppendRequest, keyof Conditions | "producer" | "timeoutMs" | "writeConcern">;
 
 /** True for application/json and its relatives, such as application/cloudevents+json. */
@@ -134,7 +137,11 @@ export function* parseJsonAppend(
   };
 }
 
-/** Reads a JSON object as `AppendFields` does. @throws ProglogError `invalid-request` */
+/**
+ * Parses a JSON object into the form of `AppendFields.fields`.
+ *
+ * @throws ProglogError `invalid-request`
+ */
 export function* fieldsIn(
   bytes: Buffer,
   names: ReadonlySet<string>,
@@ -147,7 +154,7 @@ export function* fieldsIn(
   return fields;
 }
 
-/** Encodes the messages among the fields. Throws the same as `parseJsonAppend`. */
+/** Encodes the field `message` or `messages` as records. Throws the same as `parseJsonAppend`. */
 export function* recordsIn(
   fields: Readonly<Record<string, unknown>>,
   bodyBytes: number,
@@ -270,9 +277,10 @@ function queryConditions(query: Query, idempotencyKey: string | undefined): Term
 }
 
 /**
- * Reads the field `json`, which says for all messages, or for each one, whether a string is stored
- * as JSON. The result is empty if no string is.
+ * Reads the field `json`, which says whether string messages are stored as JSON. It's either one
+ * boolean for all messages, or an array with one for each.
  *
+ * @returns A flag for each message, or an empty array if the field is missing or false.
  * @throws ProglogError `invalid-request`
  */
 function jsonMarksOf(given: unknown, count: number): readonly boolean[] {
@@ -312,13 +320,15 @@ function batchOf(messages: unknown, limits: Limits): readonly Buffer[] {
 
 type Added = Readonly<Record<string, string>> | undefined;
 
-/** The headers for the options of jobs. @throws ProglogError `invalid-request` */
+/** Converts job options to record headers. @throws ProglogError `invalid-request` */
 function jobHeadersOf(fields: Readonly<Record<string, unknown>>): Added {
   const delay = delayOf(fields["delayMs"], fields["runAt"]);
   return hasRules(fields) ? { ...delay, ...headersOfRules(fields) } : delay;
 }
 
-/** The header that delays the records as jobs. @throws ProglogError `invalid-request` */
+/**
+ * Converts a job's `delayMs` or `runAt` to a record header. @throws ProglogError `invalid-request`
+ */
 function delayOf(delayMs: unknown, runAt: unknown): Added {
   if (runAt === undefined) {
     const ms = integerField("delayMs", delayMs, queueRanges.delayMs);
@@ -349,7 +359,7 @@ function jsonEnvelope(fields: Readonly<Record<string, unknown>>, added: Added): 
   return key === undefined ? { headers } : { key, headers };
 }
 
-/** Reads the terms among the fields. @throws ProglogError `invalid-request` */
+/** Reads the append's `Terms` from a JSON body. @throws ProglogError `invalid-request` */
 export function jsonConditions(
   fields: Readonly<Record<string, unknown>>,
   idempotencyKey: string | undefined,
@@ -401,7 +411,10 @@ function jobOf(value: unknown): JobFinish | undefined {
   throw invalid("The field job needs the strings log, queue and lease.", "job");
 }
 
-/** With `unique` and without `ifUnchanged`, the key of a single message is its id. */
+/**
+ * Builds the key conditions from `ifUnchanged` and `unique`. If a single message has `unique` but
+ * no `ifUnchanged`, its key is the job id that must be unique.
+ */
 function allConditionsOf(fields: Readonly<Record<string, unknown>>): Conditions["ifUnchanged"] {
   const { ifUnchanged, unique, key, messages } = fields;
   const isId = unique !== undefined && isText(key) && messages === undefined;
@@ -409,8 +422,8 @@ function allConditionsOf(fields: Readonly<Record<string, unknown>>): Conditions[
 }
 
 /**
- * Reads the conditions about keys from an object with an offset, or null, for each key. A client
- * can use any text as a key, even `__proto__`.
+ * Reads `ifUnchanged`, which maps each key to an offset or null. A client can use any string as a
+ * key, even `__proto__`.
  *
  * @throws ProglogError `invalid-request`
  */

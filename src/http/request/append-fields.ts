@@ -1,6 +1,7 @@
 /**
- * Reads the fields of an append's JSON body. Messages stay text, so that they are stored as they
- * were written. No other field nests deeper than one list or object, so nothing deeper is built.
+ * Reads the fields of an append's JSON body. Messages are kept as JSON text, so that they are
+ * stored as the client wrote them. Every other field is at most one array or object deep, so deeper
+ * values are never built.
  */
 import { headerCountMax } from "../../common/record.js";
 import { parseJson } from "../../common/text/parse-json.js";
@@ -11,12 +12,14 @@ const textLists: ReadonlySet<string> = new Set(["messages", "each", "parts"]);
 
 export class AppendFields implements JsonVisitor {
   /**
-   * As from JSON.parse, but `message` and the items of `textLists` are Buffers with their
-   * JSON text, and an object of `headers` is a Map. A list or an object is cut off once it has too
-   * many items.
+   * The fields as JSON.parse would return them, with three differences:
+   *
+   * - `message`, and each item of the fields in `textLists`, is a Buffer with its JSON text.
+   * - If `headers` is an object, it becomes a Map.
+   * - An array or object is truncated as soon as it has one item too many.
    */
   readonly fields: Record<string, unknown> = {};
-  /** The first name that isn't known. */
+  /** The name of the first unknown field. */
   unknown: string | undefined;
   readonly #known: ReadonlySet<string>;
   readonly #countMax: number;
@@ -52,7 +55,10 @@ export class AppendFields implements JsonVisitor {
     }
   }
 
-  /** A known name that is written without escapes. Comparing is faster than decoding. */
+  /**
+   * Finds the known field name that equals these bytes, which is faster than decoding them. A name
+   * that is written with escapes doesn't match.
+   */
   #knownName(json: Buffer, start: number, end: number): string | undefined {
     for (const name of this.#known) {
       if (name.length !== end - start - 2) continue;

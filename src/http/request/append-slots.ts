@@ -1,8 +1,8 @@
 /**
- * Limits how many appends wait for their answers at once.
+ * Limits the number of appends in flight. Each holds a slot until it's answered.
  *
- * Appends that wait for more copies than a commit needs may wait for a long time. These patient
- * appends have slots of their own, so that they don't take the slots of other appends.
+ * An append is "patient" if its write concern may need more copies than a commit does. It may wait
+ * for a long time, so patient appends have separate slots, and can't starve other appends.
  */
 import { ProglogError } from "../../common/errors.js";
 import { isPatient } from "../../service/api.js";
@@ -28,7 +28,8 @@ export class AppendSlots {
   take({ records, writeConcern }: AppendRequest): () => void {
     const patient = isPatient(writeConcern);
     const slots = patient ? this.#patient : this.#quick;
-    // The log releases the records at the commit, but a patient append holds them until its answer.
+    // Other appends release their records at the commit. A patient append holds them until it's
+    // answered, so its bytes need their own limit.
     const bytes = patient ? records.length : 0;
     if (!slots.take(1)) throw overloaded();
     if (!this.#patientBytes.take(bytes)) {

@@ -1,7 +1,8 @@
 /**
  * Checks that the caller of a request may use its route.
  *
- * Invariant: a right with `keys` counts only for routes that read records or are named here.
+ * Invariant: a permission that is limited to some keys applies only to routes that read records,
+ * and to those in `openToKeys`.
  */
 import { ProglogError } from "../../common/errors.js";
 import { defaultLogName } from "../../machine/log-table.js";
@@ -14,29 +15,43 @@ import { invalid } from "./json-body.js";
 /** The fields of a route that say who may use it. */
 export interface GuardedRoute {
   readonly operationId: string;
-  /** The right that a caller needs if the nodes have an access file or require TLS. */
+  /** The permission that a caller needs if the nodes have an access file or require TLS. */
   readonly needs: Right | "nothing";
   /**
-   * The log that the caller must be allowed to use: the default one, the one in the path, or one
-   * that is given in the body. The operation checks the last kind.
+   * The log that the caller must be allowed to use: the default log, the one named in the path, or
+   * one given in the body. For "given", the operation does the check itself.
    */
   readonly log?: "default" | "named" | "given";
   /** True if the route is for probes. It then answers without TLS, even if TLS is required. */
   readonly isProbe?: true;
-  /** True if it takes `access_token`, and checks a token's keys itself (own-keys.ts). */
+  /**
+   * True if the route accepts `access_token`, and itself enforces a token's limit to some keys
+   * (own-keys.ts).
+   */
   readonly readsRecords?: true;
 }
 
-/** Their answers may name any log, or tell the cluster's history. */
+/**
+ * Operations that refuse tokens narrowed by a `proglog` claim, because their responses may name any
+ * log, or reveal the cluster's history.
+ */
 const aboutAllLogs: readonly string[] = ["metrics", "explainCluster", "membershipEvents"];
-/** A client needs a log's id before it reads. */
+/**
+ * Operations that a token limited to some keys may also use. A client needs a log's id before it
+ * can read.
+ */
 const openToKeys: readonly string[] = ["showLog"];
-/** Addresses end up in the logs of proxies. An hour, and the tolerance for clocks. */
+/**
+ * The longest remaining lifetime of a token in the query string: an hour, plus a tolerance for
+ * clock skew. It's short because URLs end up in the logs of proxies.
+ */
 const queryTokenMsMax = 3_630_000;
 
 /**
+ * Authenticates the caller, and checks its permission for the route.
+ *
  * @param parameter The first parameter of the path.
- * @returns A promise, if the check takes time.
+ * @returns A promise, if the check can't finish synchronously.
  * @throws ProglogError `unauthenticated`, `permission-denied`.
  */
 export function checkAccess(

@@ -1,7 +1,8 @@
 /**
  * POST /Data, which appends, and POST /appends, which appends to several logs at once.
  *
- * An append takes a slot only when its body has arrived, so that slow senders don't occupy slots.
+ * The number of appends in flight is limited (append-slots.ts). An append takes its slot only when
+ * its body has arrived, so that slow senders don't occupy slots.
  */
 import { ProglogError } from "../../common/errors.js";
 import { finish } from "../../common/work-budget.js";
@@ -181,15 +182,18 @@ async function serveAtomic(exchange: Exchange): Promise<void> {
     throw withAdvice(error, isRepeatable);
   } finally {
     release?.();
-    // The body counts until now, because nothing else limits the bytes that a relay holds.
+    // The body stays in the memory budget until now, because nothing else limits the bytes that are
+    // held while the append is relayed to the leader.
     body.release();
   }
 }
 
 /**
- * True if a redirect to the leader may lead the caller nowhere, or to another cluster. That holds
- * for a web page, for `HttpClient`, which names its cluster, and for anybody behind a proxy. Also
- * true if the caller may be unable to send its body again.
+ * True if a follower must relay the append to the leader instead of redirecting the caller.
+ *
+ * For some callers, the leader's address may be unreachable, or may belong to another cluster: web
+ * pages, `HttpClient` (which sends its cluster's id), and callers behind a proxy. And a caller with
+ * a chunked body may be unable to send that body again.
  */
 function needsRelay({ request: { headers }, isStreamed }: Exchange): boolean {
   const namesCluster = "x-proglog-cluster-id" in headers;
@@ -223,9 +227,12 @@ async function serveAppend(
   }
 }
 
-/** A body up to this size is parsed in one step. */
+/** A body up to this size is parsed without yielding to the event loop. */
 const smallBodyBytes = 16 * 1024;
-/** For each connection, the last body that isn't parsed yet. Pipelined appends wait for it. */
+/**
+ * For each connection, the latest parse that is still running. Pipelined appends wait for it, so
+ * that they keep their order.
+ */
 const parsing = new WeakMap<object, Promise<unknown>>();
 
 async function inLine<Result>(connection: object, work: Promise<Result>): Promise<Result> {
@@ -283,12 +290,15 @@ function withAdvice(thrown: unknown, isRepeatable: boolean): unknown {
   return new ProglogError(thrown.code, `${message} ${advice}`, options);
 }
 
-/** The appends of an entry share their time, and writing it as text is slow. */
+/**
+ * Caches the last formatted timestamp. Formatting is slow, and all appends of a Raft entry have the
+ * same timestamp.
+ */
 let latest = { timestampMs: NaN, timestamp: "" };
 
 /**
- * Answers with the place of the records. If an earlier attempt has appended them, the status is 200
- * and not 201, because this request has created nothing.
+ * Answers with the records' offset and timestamp. If an earlier attempt has appended them, the
+ * status is 200 and not 201, because this request has created nothing.
  */
 function answerAppend(exchange: Exchange, { isBatch }: ParsedAppend, answer: AppendAnswer): void {
   if (!isCommitted(answer)) {

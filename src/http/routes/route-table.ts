@@ -22,7 +22,7 @@ export type Handler = (exchange: Exchange, ...parameters: string[]) => Promise<v
 /** One method of one path: who may use it, what serves it, and its description for OpenAPI. */
 export interface Route extends GuardedRoute {
   readonly method: Method;
-  /** As OpenAPI writes it. Segments may be parameters: `/logs/{name}/data`. */
+  /** The path in OpenAPI's notation. Segments may be parameters: `/logs/{name}/data`. */
   readonly path: string;
   /** True if a request may start a trace. Otherwise, it only continues the caller's trace. */
   readonly startsTraces?: true;
@@ -40,7 +40,7 @@ export interface Route extends GuardedRoute {
   readonly problems?: readonly ErrorCode[];
 }
 
-/** An answer, without the headers that every answer has. */
+/** The OpenAPI description of a response, without the headers that all responses share. */
 export interface Answer {
   readonly description: string;
   readonly content?: object;
@@ -126,7 +126,8 @@ function routeOf(methods: RoutesByMethod, exchange: Exchange): Route {
 }
 
 function decodeSegment(segment: string): string {
-  // The longest name is that of a group's cursor, with three characters for each of 249 bytes.
+  // The longest valid name is that of a Kafka group's cursor. The group's name has up to 249 bytes,
+  // and each byte may be escaped as three characters.
   if (segment.length > 750) throw notFound();
   if (!segment.includes("%")) return segment;
   try {

@@ -1,6 +1,8 @@
 /**
- * The checks that plain and atomic appends share: of the request itself, and against the entries
- * that the leader has applied.
+ * The checks that plain and atomic appends share. Some validate the request itself, and others
+ * compare it with the leader's applied state.
+ *
+ * A "step" is a change that commits together with the append: it moves a cursor, or finishes a job.
  */
 import type { Conditions } from "../../common/api/append-terms.js";
 import { ProglogError } from "../../common/errors.js";
@@ -58,7 +60,7 @@ function checkMove({ from, to, epoch = 0 }: CursorMove): void {
   );
 }
 
-/** Why the applied entries rule out an append to this log. They may be outdated. */
+/** The error for an append to this log according to the applied state, which may be stale. */
 export function logRefusalOf(
   replica: Replica,
   log: LogHandle,
@@ -66,7 +68,8 @@ export function logRefusalOf(
 ): ProglogError | undefined {
   if (log.isGone) return unknownLog("The log was deleted, or never existed.");
   if (ifUnchanged === undefined) return undefined;
-  // Events don't pass the guard of keys, so one could come between the check and the append.
+  // Job events are appended without passing the `KeyGuard`, so an event could change a key between
+  // the check and the append.
   if (replica.state.logTable.sourceOf(log.id) !== undefined)
     return invalid(
       "The log stores the events of queues, so appends to it can't have conditions on keys, such " +
@@ -75,7 +78,7 @@ export function logRefusalOf(
   return keepsKeys(replica, log.id) ? undefined : keysNotKept();
 }
 
-/** The same for the job or the cursor of an append. */
+/** Like `logRefusalOf`, for the job that the append finishes or the cursor that it moves. */
 export function stepRefusalOf(
   parts: ReplicatedLogParts,
   terms: Conditions,
@@ -86,7 +89,9 @@ export function stepRefusalOf(
   return isUnknown ? cursorError({ row: undefined, fault: "unknown" }) : undefined;
 }
 
-/** undefined if the append has no job. */
+/**
+ * The step that finishes the append's job, or why it can't be finished; undefined without a job.
+ */
 export function jobStepOf(
   { jobs }: ReplicatedLogParts,
   { job }: Conditions,
@@ -94,7 +99,10 @@ export function jobStepOf(
   return job && (jobs?.().stepOf(job) ?? jobError("unknown-queue"));
 }
 
-/** A read that must come before `jobStepOf`, if there is one. */
+/**
+ * Returns a read to run before `jobStepOf`, if one is needed. The event of a job that an earlier
+ * leader leased needs the job's record.
+ */
 export function jobReadOf(
   { jobs }: ReplicatedLogParts,
   { job }: Conditions,
@@ -102,7 +110,10 @@ export function jobReadOf(
   return job && jobs?.().readFor(job);
 }
 
-/** undefined if the append has no cursor, or this node doesn't know it. */
+/**
+ * The step that moves the append's cursor; undefined if there is none, or this node doesn't know
+ * the cursor.
+ */
 export function cursorStepOf(
   { replica }: ReplicatedLogParts,
   { cursor }: Conditions,

@@ -3,16 +3,16 @@
  *
  * A used sequence doesn't prove that a batch is a retry. kafkajs gives the sequence of a failed
  * batch to other records, and sarama cuts its retries into new batches. So a batch is compared with
- * what the log has under its sequences. Equal records aren't appended again. Other records are
- * appended aside: under a producer of their own, whose id names their sequence and their digest.
+ * what the log has under its sequences. Equal records aren't appended again. Different records are
+ * appended "aside": under a synthetic producer, whose id contains their sequence and their digest.
  *
- * Such a producer has lost count, so from format 4 on it may also leave gaps. Otherwise,
- * @platformatic/kafka could never write again after it has had several sends under way.
+ * A producer that reuses a sequence has "lost count". From format 4 on, it may also leave gaps.
+ * Otherwise, @platformatic/kafka could never write again after it has had several sends in flight.
  *
  * A producer whose id comes from another cluster may start with any sequence (ADR-0111).
  *
  * Invariant: a receipt means that every record of the batch has been in the log. Records that can't
- * be compared count as other records, so they may be stored twice, but are never lost.
+ * be compared count as different, so they may be stored twice, but are never lost.
  */
 import { ProglogError } from "../../common/errors.js";
 import { formatFor } from "../../common/formats.js";
@@ -44,7 +44,7 @@ export interface GaplessBatch {
 
 /** A batch that has been compared with the log. */
 export interface Compared {
-  /** Where its first records already are. */
+  /** The offsets of the batch's leading records that are already in the log. */
   readonly held: readonly Appended[];
   /** The records that are left, if any. */
   readonly rest: GaplessBatch | undefined;
@@ -126,9 +126,9 @@ export class GaplessAppends {
   }
 
   /**
-   * Appends the rest of a batch, and proposes it before it returns.
+   * Appends the rest of a batch. The proposal is made before this method returns its promise.
    *
-   * @returns The batch's place. Its offset is -1 if other records lie between its own.
+   * @returns The batch's receipt. Its offset is -1 if its records aren't contiguous in the log.
    * @throws ProglogError, which `gaplessFault` may explain.
    */
   async append({ held, rest }: Compared, span?: Span): Promise<Appended> {
@@ -166,7 +166,8 @@ export class GaplessAppends {
       if (stored !== undefined) await this.#mark(batch);
       return this.#appendAside(start, digest);
     }
-    // A later batch may have overtaken this one. Before a full list, it may be a late retry.
+    // A later batch may have overtaken this one. But if the list of remembered appends is full, a
+    // batch that precedes all of them may be a late retry instead.
     const laterAt = appends.findIndex((one) => into(one) < 0);
     const later = appends[laterAt];
     if (later === undefined || into(later) === -Infinity) return undefined;
@@ -195,7 +196,8 @@ export class GaplessAppends {
   }
 
   /**
-   * This may read the bucket. A guess would either lose the records or store them twice.
+   * The digest of records in the log. This reads the bucket if necessary, because a wrong guess
+   * would either lose the records or store them twice.
    *
    * @returns Undefined if any of the records is trimmed or removed.
    */
@@ -221,7 +223,7 @@ function markOf({ id }: ProducerSequence): ProducerSequence {
   return { id: `${id}-reuses`, sequence: 0 };
 }
 
-/** The records of a batch from one ordinal to just before another. */
+/** The records of a batch from position `from` up to, but not including, `to`. */
 function partOf(batch: GaplessBatch, from: number, to: number): GaplessBatch {
   const { id, sequence } = batch.producer;
   const { records, count } = cutOut({ ...batch, offset: 0, timestampMs: 0 }, from, to) ?? batch;

@@ -1,25 +1,28 @@
 /**
- * Decides, on the leader, whether the keys of an append are unchanged.
+ * Checks an append's key conditions (`ifUnchanged` and `unique`) on the leader.
  *
  * The leader decides when it proposes the append, and the decision stays true. Even if leadership
  * is lost, the append's entry can only be committed after exactly the entries that come before it
  * in this leader's log.
  *
  * So the leader proposes an append with conditions only when it knows the last record of each key
- * in the conditions, and no other append with one of these keys is under way. So that the leader
- * knows what is under way, every append to a log with an index by key passes through this guard.
- * Appends from before the log had an index, or from an earlier leader, must be applied first.
+ * in the conditions, and no other append with one of these keys is in flight. To track what is in
+ * flight, every append to a log with a key index passes through this guard. Appends from before the
+ * log had an index, or from an earlier leader, must be applied first.
  *
- * An atomic append is proposed only if the keys of all its logs are decided without a wait between.
+ * An atomic append is proposed only after one synchronous pass has checked all of its logs.
  *
- * A key whose newest record is the tombstone of an erasure, or has been removed, counts as one
- * without records. The index doesn't know that, so the leader reads the record before it refuses.
+ * A record is "void" if it has been removed, or is the tombstone of an erasure. A key whose newest
+ * record is void counts as having no records. The index doesn't know which records are void, so the
+ * leader reads the record before it refuses an append.
  *
- * With `unique`, so does a key whose newest job has ended. Each decision asks the queue again.
+ * With `unique`, a key also counts as having no records if its newest job has ended. Each check
+ * asks the queue again.
  *
- * A refusal has no entry. So before the leader refuses an append, it confirms that it still leads,
- * and checks that the append isn't a repeat. It also waits for an earlier try that is under way: a
- * trim, a rewrite or a setting just before that try's entry changes the answer only for this one.
+ * A refusal doesn't go through Raft. So before the leader refuses an append, it confirms that it
+ * still leads, and checks that the append isn't a repeat. It also waits for any earlier attempt
+ * that is in flight. A trim, a rewrite or a change of settings just before that attempt's entry
+ * could otherwise make the retry fail, although the earlier attempt succeeds.
  */
 import { lossAdvice } from "../../common/api/damage.js";
 import { keyConditionsMax } from "../../common/api/keys.js";
@@ -57,7 +60,7 @@ interface GuardedPart {
 export interface JobIds {
   /** @param own The job that the append finishes. */
   isTaken(offset: number, unique: Unique, own: JobStep | undefined): boolean;
-  /** Those of the records that will never run, although the queue hasn't noticed yet. */
+  /** Returns the offsets whose jobs will never run, although the queue hasn't noticed that yet. */
   voidsAmong(offsets: readonly number[]): Promise<readonly number[]>;
 }
 
@@ -67,9 +70,9 @@ export interface GuardedAppend {
   readonly parts: readonly GuardedPart[];
   readonly producer?: ProducerSequence | undefined;
   readonly job?: JobStep | undefined;
-  /** The answer if the applied entries show that the append isn't new. */
+  /** Returns the earlier result, if the applied entries show that the append is a repeat. */
   readonly repeat: () => Appended | ProglogError | undefined;
-  /** Adds to an error which part has caused it. */
+  /** Marks an error with the part that caused it. */
   readonly blame?: (error: unknown, part: number) => unknown;
   /** Monotonic milliseconds. */
   readonly deadline: number;
@@ -83,7 +86,7 @@ interface Check {
   readonly conditions: readonly (KeyCondition & { readonly rawKey: string })[];
   /** The queue of the conditions with `unique`. */
   readonly queue: string | undefined;
-  /** Offsets that the index has named, but at which there is no record of the key. */
+  /** Offsets that the index returned, but whose records turned out to be void. */
   readonly voids: Set<number>;
   /** Set once it's certain that a condition isn't met. */
   refusal?: ProglogError;
@@ -103,7 +106,7 @@ export class KeyGuard {
   readonly #clock: Clock;
   readonly #lane: Lane;
   readonly #queues: Queues | undefined;
-  /** For appends that were proposed in `#term`. */
+  /** The keys of the in-flight appends that were proposed in `#term`. */
   #underway: UnderwayKeys;
   /**
    * The settings of each tracked log, by the log's number. A log is tracked if `#underway` has all
@@ -168,7 +171,10 @@ export class KeyGuard {
     propose(this.#follow(append, tryName, done));
   }
 
-  /** Notes whether the record that a refusal names counts. Another try may pass meanwhile. */
+  /**
+   * Checks whether the records behind a refusal are void, and stores the result in `check`. It
+   * doesn't throw the refusal, because another attempt of the append may be proposed meanwhile.
+   */
   async #verify(refusal: ProglogError, check: Check): Promise<void> {
     const last = refusal.fields["lastOffset"];
     const taken = takenIn(refusal)?.map(({ offset }) => offset);
@@ -197,7 +203,8 @@ export class KeyGuard {
     const record = decodeRecord(batch.records, 0);
     if (erasesKey(record)) return true;
     if (!isErasure(record) || record.key === undefined) return false;
-    // Clients of 0.4.0 take a copy of a tombstone for an erasure. That's right if it hides nothing.
+    // Clients of 0.4.0 treat a copy of an erasure's tombstone as an erasure. That is correct if the
+    // key has no earlier records.
     const { startOffset } = logs.boundsOf(log);
     return (await keys.find(log)?.firstFrom(rawKeyOf(record.key), startOffset)) === offset;
   }
@@ -249,7 +256,7 @@ export class KeyGuard {
         if (ids?.isTaken(actual, unique, job) === true) taken.push({ key, offset: actual });
       } else if (actual !== lastOffset) return keyChanged(key, actual);
     }
-    // All at once, because each decision looks at every condition again.
+    // Look up all unknown keys together, because each new decision rechecks every condition.
     if (unknown.length > 0) return learnAll(index, unknown);
     if (taken[0] !== undefined) return idsTaken(taken[0], taken);
     return table.blockerOf(
@@ -263,7 +270,7 @@ export class KeyGuard {
     { log }: Check,
     { deadline, signal }: GuardedAppend,
   ): Promise<void> {
-    // The append may have run out of time, so that nobody waits for the work.
+    // Avoid an unhandled rejection: if the append has timed out, nothing awaits this promise.
     if (typeof blocker !== "function") blocker.catch(() => undefined);
     if (deadline <= this.#clock.now() || signal?.aborted === true) {
       const { keys, logs } = this.#replica;
@@ -273,7 +280,7 @@ export class KeyGuard {
       const detail = "The append's keys couldn't be checked in time. It wasn't applied. Retry.";
       throw new ProglogError("unavailable", detail);
     }
-    // A tiny fraction of a millisecond could pass without moving the clock.
+    // Wait at least a microsecond, because a shorter timeout might not advance the clock.
     const leftMs = (): number => Math.max(0.001, deadline - this.#clock.now());
     const limits = () => ({ timeoutMs: Math.min(leftMs(), lookMs), signal });
     if (typeof blocker === "function") {
@@ -299,7 +306,7 @@ export class KeyGuard {
     return tracking;
   }
 
-  /** Lets the logs of an append share the commit that starts their tracking. */
+  /** Starts tracking all logs of an append together, so that they share one commit. */
   #trackAll(checks: readonly Check[]): void {
     // After a failure, the next decision about the log tries again.
     for (const { log } of checks) this.#untilTracked(log)?.catch(() => undefined);
@@ -338,7 +345,7 @@ export class KeyGuard {
       for (const end of ends) end();
     };
     return (result, times) => {
-      // In a new term, `#underway` starts empty.
+      // The wait also ends with the term. That is safe, because each term has a new `#underway`.
       whenSettled(this.#replica, result, settle);
       done(result, times);
     };
@@ -369,7 +376,10 @@ function checksOf({ log, ifUnchanged = [] }: GuardedPart, part: number): Check[]
   return conditions.length === 0 ? [] : [{ part, log, conditions, queue, voids: new Set() }];
 }
 
-/** What all tries of an append with conditions have in common. */
+/**
+ * A name that is the same for all attempts of an append; undefined if the append has no conditions
+ * or no producer.
+ */
 function tryNameOf({ producer }: GuardedAppend, [first]: readonly Check[]): string | undefined {
   return first && producer && `${first.log}/${producer.sequence}/${producer.id}`;
 }

@@ -1,8 +1,11 @@
 /**
- * The appends to a log. The leader checks and proposes them. Another node relays them, or names the
- * leader.
+ * Handles the appends to one log. The leader validates each append and proposes it to Raft. A
+ * follower relays it to the leader, or answers `not-leader` with the leader's address.
  *
- * Invariant: a leader confirms that it still leads before it refuses an append without an entry.
+ * A "repeat" is an append whose producer and sequence the log has already seen, such as a retry.
+ *
+ * Invariant: before a leader refuses an append because of its own state, without proposing an
+ * entry, it confirms that it's still the leader. A deposed leader's state may be stale.
  */
 import { ProglogError } from "../../common/errors.js";
 import { formatFor } from "../../common/formats.js";
@@ -69,17 +72,17 @@ export class LogAppends {
     request.span?.set(appendAttributes(this.#log.name, count));
     if (this.#needsNewerFormat(request)) await this.#replica.formats.raise();
     if (!this.#replica.isLeader) {
-      return this.#produceElsewhere({ ...request, log, logName: this.#log.meantName }, options);
+      return this.#relayOrRedirect({ ...request, log, logName: this.#log.meantName }, options);
     }
     this.#checkFormat(request);
     const { records, ifUnchanged, producer } = request;
     const { signal } = options;
     const timeoutMs = this.#timeoutMs(request);
     const startMs = this.#parts.clock.now();
-    // A repeat gets the answer of its first try, whatever has changed since.
+    // A repeat gets the result of its first attempt, whatever has changed since.
     let repeat = this.#repeatOf(request);
-    if (repeat === undefined && this.#isDoubtful(request)) {
-      await this.#settle(request, options);
+    if (repeat === undefined && this.#needsFreshState(request)) {
+      await this.#refreshState(request, options);
       repeat = this.#repeatOf(request);
       const refusal = repeat === undefined ? this.#refusalOf(request) : undefined;
       if (refusal !== undefined) throw refusal;
@@ -120,7 +123,8 @@ export class LogAppends {
       const propose = (whenDone: AppendDone): void => {
         this.#replica.propose(append, timeoutMs, whenDone, onDurable);
       };
-      // The setting may have changed since the check above. The guard then refuses the conditions.
+      // An append with conditions always goes to the key guard. If the log's `keys` setting was
+      // turned off since the check above, the guard refuses it.
       if (ifUnchanged === undefined && !keepsKeys(this.#replica, log)) {
         propose(done);
         return;
@@ -138,46 +142,55 @@ export class LogAppends {
     if (producer?.isChained === true) this.#replica.formats.require(formatFor.chainedAppends);
   }
 
-  /** An older server on the way drops the question, so the producer never chains through one. */
+  /**
+   * Adds `canChain` to the receipt if the producer asked whether it may chain its appends
+   * (ADR-0097), and the disk format allows it. An older server that relays the append drops
+   * `isChained`, so a producer never chains through such a server.
+   */
   #receiptOf({ producer }: AppendRequest, result: Appended): AppendReceipt {
     const canChain = this.#replica.formats.applied >= formatFor.chainedAppends;
     return canChain && producer?.isChained !== undefined ? { canChain, ...result } : result;
   }
 
-  /** An import can bring details to a cluster that no Kafka client has used. */
+  /**
+   * True if the leader must raise the disk format for records with Kafka's details
+   * (common/record.ts). An import can bring such records to a cluster that no Kafka client has
+   * used.
+   */
   #needsNewerFormat({ hasDetails }: AppendRequest): boolean {
     const { formats, isLeader } = this.#replica;
     return hasDetails === true && isLeader && formats.applied < formatFor.details;
   }
 
-  /** The answer to an append that isn't new, as far as the applied entries show. */
+  /** The result for a repeat; undefined if the applied entries don't show that it is one. */
   #repeatOf({ producer }: AppendRequest): Appended | ProglogError | undefined {
     if (producer === undefined || this.#log.isOther) return undefined;
     const repeat = this.#replica.state.repeatOf(producer, this.#log.id);
     return repeat === undefined ? undefined : repeatAnswer(repeat);
   }
 
-  #isDoubtful(request: AppendRequest): boolean {
+  #needsFreshState(request: AppendRequest): boolean {
     if (jobReadOf(this.#parts, request) !== undefined) return true;
     return this.#refusalOf(request) !== undefined || exceedsMembers(this.#replica, request);
   }
 
-  /** Why the applied entries rule out this append. They may be outdated. */
+  /** The error for this append according to the applied state, which may be stale. */
   #refusalOf(request: AppendRequest): ProglogError | undefined {
     return logRefusalOf(this.#replica, this.#log, request) ?? stepRefusalOf(this.#parts, request);
   }
 
   /**
-   * Brings this leader up to date before it refuses an append without an entry.
+   * Confirms leadership and brings the applied state up to date, so that the leader can safely
+   * refuse the append without proposing it.
    *
    * @throws ProglogError whose outcome is `not_applied`.
    */
-  async #settle(request: AppendRequest, { signal }: ProduceOptions): Promise<void> {
+  async #refreshState(request: AppendRequest, { signal }: ProduceOptions): Promise<void> {
     const replica = this.#replica;
     await confirmLead(replica, this.#log.confirm(signal));
     await jobReadOf(this.#parts, request)?.();
-    // A first try may have passed the checks, and still wait for its commit. That can't save it if
-    // its log is gone.
+    // An earlier attempt of this append may have passed the checks, and not be committed yet. Wait
+    // for it, unless the log is gone, in which case that attempt fails too.
     if (request.producer === undefined || this.#log.isGone) return;
     await awaitEarlier(replica, this.#log, this.#timeoutMs(request));
   }
@@ -197,7 +210,7 @@ export class LogAppends {
     return timeoutOf(request, this.#parts.options);
   }
 
-  async #produceElsewhere(
+  async #relayOrRedirect(
     request: AppendRequest,
     { relay = false, signal }: ProduceOptions,
   ): Promise<AppendAnswer> {
@@ -229,7 +242,7 @@ export class LogAppends {
   }
 }
 
-/** What is proposed for a request, once its log, cursor and job are known. */
+/** Builds the append to propose, once the request's log, cursor and job have been looked up. */
 function appendOf(
   { records: given, hasDetails, expectedOffset, producer, schedule, erases }: AppendRequest,
   { log, count, cursor, job }: Pick<Append, "log" | "count" | "cursor" | "job">,

@@ -1,6 +1,8 @@
 /**
- * The log that a caller means, as this node knows it. Appends and reads share this. The log may be
- * too new for this node, or deleted, so the handle asks the leader before it denies one.
+ * A reference to the log that a request is for, shared by appends and reads.
+ *
+ * If this node doesn't know the log, the log may have been deleted, or this node may not have
+ * applied its creation yet. So the handle checks with the leader before it reports `unknown-log`.
  */
 import type { JobFinish } from "../../common/api/queues.js";
 import type { Clock } from "../../common/clock.js";
@@ -50,9 +52,9 @@ export interface ReplicatedLogParts {
 }
 
 export class LogHandle {
-  /** The number of the log. */
+  /** The log's id, which is 0 for the default log. */
   readonly id: number;
-  /** The name by which the caller knows the log, if the caller has said so. */
+  /** The name that the caller expects this log to have, if it sent one. */
   readonly meantName: string | undefined;
   readonly #parts: ReplicatedLogParts;
   readonly #replica: Replica;
@@ -73,13 +75,17 @@ export class LogHandle {
     return this.records.endOffset;
   }
 
-  /** True if the log was deleted, or isn't here yet. */
+  /** True if the log was deleted, or this node doesn't have it yet. */
   get isGone(): boolean {
-    // A snapshot brings a log's records before its name, by which the caller's rights are checked.
+    // Installing a snapshot adds a log's records before its name. Permissions are checked by name,
+    // so the log counts as missing until it has one.
     return !this.#replica.logs.has(this.id) || this.name === undefined || this.isOther;
   }
 
-  /** True if the caller has the number from another cluster, in which it meant another log. */
+  /**
+   * True if the log doesn't have the expected name. The caller then got the id from another
+   * cluster, where it belonged to a different log.
+   */
   get isOther(): boolean {
     return this.meantName !== undefined && this.meantName !== (this.name ?? this.meantName);
   }
@@ -109,7 +115,12 @@ export class LogHandle {
     throw unknownLog("The log was deleted, or never existed.");
   }
 
-  /** Call this before a table is used to judge records. @throws ProglogError `cannot-confirm` */
+  /**
+   * Call this before using a table of the state machine to interpret records. While a snapshot is
+   * being installed, the tables lag behind the records.
+   *
+   * @throws ProglogError `cannot-confirm`
+   */
   requireTables(): void {
     if (!this.#replica.areTablesBehind) return;
     throw new ProglogError("cannot-confirm", "This node is installing a snapshot. Retry.");

@@ -48,8 +48,8 @@ export async function decidedOutcome(
   }
   const known = knownOutcome(replica, producer, log);
   if (known !== undefined) return known;
-  // A client never appends with the last sequence of a random id. It asks about that one to shut
-  // out all of the id's appends (ADR-0096).
+  // A client with a random producer id never appends with the highest sequence. It asks for the
+  // outcome of that sequence to fence all appends of the id (ADR-0096).
   const isUnused = producer.sequence === Number.MAX_SAFE_INTEGER && producer.id.startsWith("p/~");
   const isCertain = isUnused || replica.state.settlementOf(producer, log) !== "uncertain";
   if (isCertain && !isUnused && replica.mayForgetUnapplied) {

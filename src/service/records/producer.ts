@@ -39,7 +39,8 @@ export function keyedProducer(key: string): ProducerSequence {
 }
 
 /**
- * An idempotent producer of Kafka. The cluster must have format 3.
+ * An idempotent Kafka producer. It's called "gapless" because its sequences must be consecutive.
+ * The cluster must have disk format 3.
  *
  * @throws ProglogError invalid-request
  */
@@ -92,7 +93,10 @@ export function relayedProducer(id: string, sequence: number): ProducerSequence 
   return { id, sequence };
 }
 
-/** The fields of a request that identify its producer. A request has both or neither. */
+/**
+ * The fields of a request that identify its producer. `producerId` and `sequence` must be given
+ * together.
+ */
 interface ProducerFields {
   readonly producerId?: string | undefined;
   readonly sequence?: number | undefined;

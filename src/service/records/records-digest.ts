@@ -14,7 +14,7 @@ const sliceCount = 4096;
 const digestBytes = 6;
 /** The digest isn't a secret, so any fixed key will do. */
 const [key, nonce] = [Buffer.from("proglog's digest"), Buffer.alloc(12)];
-/** Most slices fit this. It's only used within one step. */
+/** A reusable buffer that is large enough for most slices. It's never held across a `yield`. */
 let scratch: Buffer | undefined;
 const scratchBytes = 512 * 1024;
 
@@ -34,12 +34,15 @@ export function* digestOf(batches: readonly RecordBatch[]): Steps<number> {
   return mac.getAuthTag().readUIntBE(0, digestBytes);
 }
 
-/** The records as they would be encoded without their producer's times, until the next call. */
+/**
+ * Encodes the records without their producer's timestamps. The result is valid only until the next
+ * call.
+ */
 function withoutTimes(records: Buffer): Buffer {
   scratch ??= Buffer.allocUnsafeSlow(scratchBytes);
   const copy = records.length <= scratchBytes ? scratch : Buffer.allocUnsafe(records.length);
   const view = new DataView(copy.buffer, copy.byteOffset, records.copy(copy));
-  // The bytes before `from` have moved to their place, which ends at `to`.
+  // The copy is compacted in place. The bytes before `from` are done, and now end at `to`.
   let [from, to] = [0, 0];
   for (let at = 0, end; at < records.length; at = end) {
     end = at + 4 + view.getUint32(at);

@@ -47,8 +47,9 @@ export async function checkRepeated(
 }
 
 /**
- * The order of headers doesn't count, because some languages shuffle a map for each request. Empty
- * headers count as none, because some forms of a request can't tell them apart.
+ * True if two batches have the same content. The order of headers is ignored, because some
+ * languages shuffle a map for each request. Empty headers equal missing headers, because some
+ * request formats can't tell them apart.
  */
 function areAlike({ known, records }: Record<"known" | "records", Buffer>, count: number): boolean {
   if (known.equals(records)) return true;

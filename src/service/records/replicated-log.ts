@@ -20,7 +20,7 @@ import { LogReads } from "./log-reads.js";
 export class ReplicatedLog extends LogReads implements LogService {
   readonly #appends: LogAppends;
 
-  /** @param name The name by which the caller knows the log, if the caller has said so. */
+  /** @param name The name that the caller expects this log to have, if it sent one. */
   constructor(parts: ReplicatedLogParts, log = 0, name?: string) {
     const handle = new LogHandle(parts, log, name);
     super(parts, handle);

@@ -1,7 +1,8 @@
 /**
- * The keys of the appends that a leader has proposed, and that may still be applied.
+ * The keys of the appends that a leader has proposed, and that may still be applied. An append is
+ * "settled" once it's certain whether it was applied.
  *
- * Reading the keys of a large append takes long. So they are read only if a condition needs them,
+ * Decoding the keys of a large append is slow. So they are decoded only if a condition needs them,
  * and then in steps. Invariant: an append is either in `#byKey` or in `#large` until it's settled.
  */
 import { assert } from "../../common/assert.js";
@@ -11,7 +12,7 @@ import { countStoredRecords, eachKey, slicesOf } from "../../common/record.js";
 /** Something to wait for: a function that subscribes a listener, or a promise. */
 export type Blocker = ((listener: () => void) => () => void) | Promise<unknown>;
 
-/** The keys of an append are read at once if it has at most this size, and there is room. */
+/** An append up to this size has its keys decoded immediately, unless `#byKey` is full. */
 const smallBytesMax = 16 * 1024;
 const byKeyMax = 8192;
 const sliceCount = 4096;
@@ -27,13 +28,16 @@ interface Underway {
 
 export class UnderwayKeys {
   readonly #lane: Lane;
-  /** By log and key. */
+  /** The small appends, by log and key. */
   readonly #byKey = new Map<string, Set<Underway>>();
-  /** The other appends, with their keys once these are read. One huge Set would grow slowly. */
+  /**
+   * The other appends, with their keys once these are decoded. The keys are split over several
+   * Sets, because growing one huge Set is slow.
+   */
   readonly #large = new Map<Underway, readonly Set<string>[] | undefined>();
-  /** By log. */
+  /** The running calls of `#readAll`, by log. */
   readonly #reading = new Map<number, Promise<void>>();
-  /** The appends with conditions, by the name that all their tries have. */
+  /** The appends with conditions, by the name that all attempts of an append share. */
   readonly #tries = new Map<string, Pick<Underway, "listeners">>();
 
   constructor(lane: Lane) {
@@ -61,7 +65,10 @@ export class UnderwayKeys {
     };
   }
 
-  /** Like `add`, for the try itself. Its records needn't have the keys of its conditions. */
+  /**
+   * Like `add`, but registers an attempt by its name. A retry can't find the attempt by key,
+   * because its records needn't have the keys that its conditions check.
+   */
   addTry(name: string): () => void {
     assert(!this.#tries.has(name), "one try of an append is under way at a time");
     const listeners = new Set<() => void>();
@@ -100,7 +107,7 @@ export class UnderwayKeys {
     return reading;
   }
 
-  /** Also reads the appends that are added meanwhile. */
+  /** Decodes the keys of a log's appends in `#large`, including those that are added meanwhile. */
   *#readAll(log: number): Steps<void> {
     for (const [append, known] of this.#large) {
       if (append.log !== log || known !== undefined) continue;

@@ -52,7 +52,7 @@ export function checkConcern(request: AppendRequest): void {
   );
 }
 
-/** True if the write concern asks for more copies than this node knows members. */
+/** True if the write concern exceeds the number of members in this node's configuration. */
 export function exceedsMembers(replica: Replica, { writeConcern }: AppendRequest): boolean {
   if (typeof writeConcern !== "number") return false;
   const { voters, learners } = replica.status().configuration;
