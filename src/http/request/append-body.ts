@@ -190,7 +190,9 @@ function* encodeEach(
   limits: Limits,
 ): Steps<Buffer> {
   const added = jobHeadersOf(options);
-  const wrong = `The field "each" needs one object per message, and can't be combined with "key" or "headers".`;
+  const wrong =
+    'The field "each" needs one object per message, ' +
+    `and can't be combined with "key" or "headers".`;
   const isList = Array.isArray(each) && each.length === contents.length;
   if (!isList || key !== undefined || headers !== undefined) throw invalid(wrong, "each");
   const parts: Buffer[] = [];

@@ -180,7 +180,7 @@ function explainObjects({ isForked, missingCount, isCopying, checks }: BucketFac
         "Put the objects back, such as from a versioned bucket. The leader checks again within " +
         "an hour. Turn off any lifecycle rule that expires objects, and check --bucket-endpoint " +
         "on every node. If a member has kept the files, the leader uploads them again. " +
-        `${lossAdvice}`,
+        lossAdvice,
     });
   }
   if (isCopying) {

@@ -13,7 +13,7 @@ const reasons: Readonly<Record<string, readonly [why: string, action: string]>> 
   "applying-stuck": [
     "it's behind in applying committed entries",
     "This is normal for a while after a start or a large compaction. If it persists, " +
-      `${checkDisk.toLowerCase()}`,
+      checkDisk.toLowerCase(),
   ],
 };
 

@@ -85,7 +85,7 @@ function explainWaiting({ queues, areJobsCounted }: ReaderFacts): Finding[] {
     ...warning("jobs-wait", slow, (first) => [
       `Jobs have waited for up to ${timeText(first.oldestMs)} in ${namesOf(slow)}.`,
       "Run more workers, or look for retries that block other jobs with the same key: " +
-        `${command("delayed", first)}`,
+        command("delayed", first),
     ]),
     ...warning("queue-limited", limited, (first) => [
       `The limit activeMax or startsMax has held jobs back for up to ${timeText(first.oldestMs)} ` +

@@ -220,7 +220,7 @@ export class ReplicatedLogs implements LogsService, LogChanges {
     const partitions = new Set(logTable.partitionsOf(log));
     const queue = queues.all().find((one) => partitions.has(one.log));
     if (queue === undefined) return;
-    const detail = `Compaction would remove jobs of the queue ${queue.name}. Delete the queue first.`;
+    const detail = `Compaction would remove jobs of the queue ${queue.name}. Delete that queue.`;
     throw new ProglogError("unsafe-change", detail, { retryable: false, outcome });
   }
 
@@ -381,7 +381,7 @@ export function describedSettings(from: StoredLogSettings): Pick<LogDescription,
 export function checkName(whole: string, what = "log"): void {
   const name = what === "log" ? topicOf(whole) : whole;
   if (namePattern.test(name) && name !== "." && name !== "..") return;
-  const detail = `A ${what}'s name must have 1 to 249 characters: letters, digits, dots, hyphens and _.`;
+  const detail = `A ${what}'s name must have 1 to 249 letters, digits, dots, hyphens or _.`;
   throw new ProglogError("invalid-request", `${detail} It can't be "." or "..".`);
 }
 

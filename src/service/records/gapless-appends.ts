@@ -240,6 +240,6 @@ function joined(parts: readonly Appended[]): Appended {
 
 function notCompared(): ProglogError {
   const detail =
-    "This sequence was already used, and the cluster no longer remembers for which append.";
+    "This sequence was already used by an append that the cluster no longer remembers.";
   return new ProglogError("outcome-unknown", detail);
 }

@@ -123,8 +123,7 @@ export class LogAppends {
       const propose = (whenDone: AppendDone): void => {
         this.#replica.propose(append, timeoutMs, whenDone, onDurable);
       };
-      // An append with conditions always goes to the key guard. If the log's `keys` setting was
-      // turned off since the check above, the guard refuses it.
+      // If `keys` was turned off since the check above, the key guard refuses any conditions.
       if (ifUnchanged === undefined && !keepsKeys(this.#replica, log)) {
         propose(done);
         return;

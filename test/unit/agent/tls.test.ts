@@ -163,10 +163,7 @@ test("a node that can't prove that it belongs to the cluster can't join, and log
   const stolen = { ...(await other.node()), ca: authority.ca + other.ca };
   const strangers: Record<string, [TlsParts | undefined, RegExp]> = {
     "without TLS": [undefined, /TLS/],
-    "of another authority": [
-      await other.node(),
-      /the certificate of .+ isn't signed by a CA/,
-    ],
+    "of another authority": [await other.node(), /the certificate of .+ isn't signed by a CA/],
     "that trusts us too": [stolen, /caller.*tlsCa/],
   };
   const attempts = Object.entries(strangers).map(async ([name, [parts, reason]]) => {

@@ -279,13 +279,19 @@ describe("an access file", () => {
     [other({ token: "short" }), "needs a token in entry 2, of 16"],
     [other({ token: 1234567890123456 }), "needs a token in entry 2, of 16"],
     [other({ token: "spaces are not in tokens" }), "needs a token in entry 2"],
-    [other({ right: "root" }), 'needs the field "right" in entry 2, set to one of read, write, admin, node'],
+    [
+      other({ right: "root" }),
+      'needs the field "right" in entry 2, set to one of read, write, admin, node',
+    ],
     [other({ name: "" }), "needs a name in entry 2"],
     [
       other({ until: "tomorrow" }),
       "has a field other than name, right, token, certificate, issuer, claims, scope, logs and keys in entry 2",
     ],
-    [{ tokens: [{ ...node, logs: ["a"] }] }, `can't limit the "node" permission to some logs in entry 1`],
+    [
+      { tokens: [{ ...node, logs: ["a"] }] },
+      `can't limit the "node" permission to some logs in entry 1`,
+    ],
     [{ tokens: [node, "token"] }, "needs a name in entry 2"],
     // A token in the wrong place, because a colon is missing or two fields are swapped.
     [{ tokens: [node], [node.token]: "node" }, "has a top-level key other"],
