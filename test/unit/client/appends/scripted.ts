@@ -5,97 +5,150 @@ import { openDesk } from "../fetch/http-desk.js";
 import { HandNodes } from "../grpc/hand-nodes.js";
 import type { HandClock } from "../hand-clock.js";
 
-/** For the client, a lost request and a lost answer look the same. */
-export type Reply = ProglogError | "lost" | "applied" | "silence";
+/** For the client, a lost request and a lost answer look the same. Over gRPC, so does a 502. */
+type Failure = ProglogError | "lost" | "bad gateway";
+/** After "silence", the test can answer the try later. */
+export type Reply = Failure | { readonly appliedBut: Failure } | "applied" | "silence";
 
-export interface Scripted {
-  readonly client: Client;
-  readonly clock: HandClock;
-  /** The kind and the `since` of each try so far. */
-  readonly tries: { readonly kind: string; readonly since: unknown }[];
-  /** What the servers say of themselves. */
-  readonly cluster: { position: number };
+interface Try {
+  readonly kind: string;
+  readonly since: unknown;
+  /** Only plain appends have this and the following fields. */
+  readonly producer?: { readonly id: unknown; readonly sequence: unknown };
+  readonly values?: readonly unknown[];
+  /** All that must be the same in a retry. */
+  readonly content?: string;
+  readonly isAborted?: () => boolean;
 }
+
+type Signal = AbortSignal | null | undefined;
 
 const applied = { offset: 0, count: 1, timestampMs: 1, duplicate: false };
 
-/** The last reply is given again and again. */
-function nextOf(replies: readonly Reply[], { length }: Scripted["tries"]): Reply {
-  return replies[length - 1] ?? replies.at(-1) ?? "silence";
+/** Calls `start`, and waits for it to resolve, or for the signal. */
+async function abortable<T>(signal: Signal, start: (resolve: (value: T) => void) => void) {
+  return new Promise<T>((resolve, reject) => {
+    signal?.addEventListener("abort", () => reject(signal.reason as Error));
+    start(resolve);
+  });
 }
 
-async function untilAbort(signal: AbortSignal | null | undefined): Promise<never> {
-  return new Promise((_, reject) =>
-    signal?.addEventListener("abort", () => reject(signal.reason as Error)),
-  );
-}
-
-function overGrpc(replies: readonly Reply[]): Scripted {
-  const nodes = new HandNodes();
-  const tries: Scripted["tries"] = [];
-  const cluster = { position: 5 };
-  const answer = async (kind: string, since: unknown, signal?: AbortSignal): Promise<void> => {
-    tries.push({ kind, since });
-    const reply = nextOf(replies, tries);
-    if (reply === "silence") await untilAbort(signal);
-    if (reply === "lost") throw new ProglogError("unavailable", "Lost.", { outcome: "unknown" });
-    if (reply instanceof ProglogError) throw reply;
+/** The servers, apart from their transport. The last reply is given again and again. */
+function serversOf(replies: readonly Reply[]) {
+  const tries: (Try & { readonly answer: (reply: Exclude<Reply, "silence">) => void })[] = [];
+  /** The values of the applied plain appends. Each sequence of a producer is applied once. */
+  const log: unknown[] = [];
+  const offsets = new Map<string, number>();
+  /** The questions about an outcome. They get the answer "never", unless they are held. */
+  const questions: { producer: unknown; signal: Signal; answer: (type: string) => void }[] = [];
+  const cluster = { position: 5, holdsQuestions: false };
+  const append = async (sent: Try, signal?: Signal): Promise<number | Failure> => {
+    const reply = await abortable<Exclude<Reply, "silence">>(signal, (answer) => {
+      const listed = replies[tries.length] ?? replies.at(-1) ?? "silence";
+      tries.push({ ...sent, answer });
+      if (listed !== "silence") answer(listed);
+    });
+    if (reply === "lost" || reply === "bad gateway" || reply instanceof ProglogError) return reply;
+    const name = JSON.stringify(sent.producer);
+    const offset = offsets.get(name) ?? log.length;
+    if (!offsets.has(name)) log.push(...(sent.values ?? []));
+    offsets.set(name, offset);
+    return reply === "applied" ? offset : reply.appliedBut;
   };
-  nodes.onAppend = (stream, { since }) =>
-    void answer("plain", since).then(
-      async () => stream.apply(0),
-      async (error: unknown) =>
-        replies.includes(error as Reply)
-          ? stream.refuse(ProglogError.from(error))
-          : stream.end("broken"),
+  const outcome = async (producer: unknown, signal: Signal) =>
+    abortable<string>(signal, (answer) => {
+      questions.push({ producer, signal, answer });
+      if (!cluster.holdsQuestions) answer("never");
+    });
+  return { append, outcome, state: { tries, log, questions, cluster } };
+}
+
+export type Scripted = ReturnType<typeof serversOf>["state"] & {
+  readonly client: Client;
+  readonly clock: HandClock;
+};
+
+interface Options {
+  readonly deliveryTimeoutMs?: number;
+}
+
+function overGrpc(replies: readonly Reply[], options: Options = {}): Scripted {
+  const nodes = new HandNodes();
+  const { append, outcome, state } = serversOf(replies);
+  const call = async (sent: Try, signal: Signal): Promise<void> => {
+    const end = await append(sent, signal);
+    if (end instanceof ProglogError) throw end;
+    if (typeof end === "string")
+      throw new ProglogError("unavailable", "Lost.", { outcome: "unknown" });
+  };
+  nodes.onAppend = (stream, request) => {
+    const { id, count, since, producerId, sequence } = request;
+    const at = stream.requests.findIndex((one) => one.id === id);
+    const sent = { since, producer: { id: producerId, sequence }, values: stream.texts[at] ?? [] };
+    const isAborted = () => stream.isCancelled;
+    void append({ ...sent, kind: "plain", content: JSON.stringify(sent), isAborted }).then(
+      async (end) => {
+        if (typeof end === "number") return stream.apply(end, { id, count });
+        return end instanceof ProglogError ? stream.refuse(end, at) : stream.end("broken");
+      },
     );
+  };
   nodes.calls = () => ({
-    status: async () => ({ ...nodes.status(), ...cluster }),
+    status: async () => ({ ...nodes.status(), position: state.cluster.position }),
     findLog: async () => ({ keys: true }) as never,
-    outcome: async () => ({ type: "never" }),
+    outcome: async ({ producer }, limits) =>
+      ({ ...applied, type: await outcome(producer, limits?.signal) }) as never,
     produceSeries: async ({ appends }, limits) => {
-      await answer("series", appends[0]?.since, limits?.signal);
+      await call({ kind: "series", since: appends[0]?.since }, limits?.signal);
       return appends.map(() => ({ outcome: "applied", ...applied }));
     },
     produceAtomics: async ({ calls }, limits) => {
-      await answer("atomic", calls[0]?.since, limits?.signal);
+      await call({ kind: "atomic", since: calls[0]?.since }, limits?.signal);
       return calls.map(() => ({ results: [], ...applied }));
     },
   });
-  return { client: nodes.client(), clock: nodes.clock, tries, cluster };
+  return { ...state, client: nodes.client(options), clock: nodes.clock };
 }
 
-function overHttp(replies: readonly Reply[]): Scripted {
-  const tries: Scripted["tries"] = [];
-  const cluster = { position: 5 };
+function responseOf(failure: Failure): Response {
+  if (failure === "lost") throw new TypeError("fetch failed");
+  if (failure === "bad gateway") return new Response("<html>", { status: 502 });
+  const { code, outcome, retryable, fields, http: status } = failure;
+  return Response.json({ code, outcome, retryable, ...fields }, { status });
+}
+
+function overHttp(replies: readonly Reply[], options: Options = {}): Scripted {
+  const { append, outcome, state } = serversOf(replies);
   const kinds: Readonly<Record<string, string>> = {
     Data: "plain",
     series: "series",
     appends: "atomic",
+    outcome: "outcome",
   };
   const { client, clock } = openDesk({
-    async fetch(input, init) {
-      const headers = { "x-proglog-cluster-id": "c", "x-proglog-position": `${cluster.position}` };
-      const kind =
-        kinds[
-          new URL(input instanceof Request ? input.url : input).pathname.split("/").at(-1) ?? ""
-        ];
-      if (kind === undefined) return Response.json({ outcome: "never", members: [] }, { headers });
-      const { since, parts } = JSON.parse(init?.body as string) as {
-        since?: number;
-        parts?: { since?: number }[];
-      };
-      tries.push({ kind, since: since ?? parts?.[0]?.since });
-      const reply = nextOf(replies, tries);
-      if (reply === "silence") return untilAbort(init?.signal);
-      if (reply === "lost") throw new TypeError("fetch failed");
+    ...options,
+    async fetch(input, { body, signal } = {}) {
+      const { position } = state.cluster;
+      const headers = { "x-proglog-cluster-id": "c", "x-proglog-position": `${position}` };
+      const { pathname } = new URL(input instanceof Request ? input.url : input);
+      const kind = kinds[pathname.split("/").at(-1) ?? ""];
+      if (kind === undefined) return Response.json({ members: [] }, { headers });
+      const content = body as string;
+      const { since, parts, producerId, sequence, message, messages } = JSON.parse(content);
+      const producer = { id: producerId, sequence };
+      if (kind === "outcome") {
+        return Response.json({ outcome: await outcome(producer, signal) }, { headers });
+      }
+      const values = messages ?? [message];
+      const isAborted = () => signal?.aborted === true;
+      const plain = kind === "plain" && { producer, values, content, isAborted };
+      const end = await append({ kind, since: since ?? parts?.[0]?.since, ...plain }, signal);
+      if (typeof end !== "number") return responseOf(end);
       const results = parts?.map(() => ({ outcome: "applied", ...applied }));
-      if (reply === "applied") return Response.json({ results, ...applied }, { headers });
-      const { code, outcome, retryable, fields, http: status } = reply;
-      return Response.json({ code, outcome, retryable, ...fields }, { status });
+      return Response.json({ results, ...applied, offset: end, count: values.length }, { headers });
     },
   });
-  return { client: client as unknown as Client, clock, tries, cluster };
+  return { ...state, client: client as unknown as Client, clock };
 }
 
 export const scripted = { Client: overGrpc, HttpClient: overHttp };

@@ -1,4 +1,4 @@
-/** Appends over HTTP: their order, tries, deadlines and outcomes. */
+/** Appends over HTTP. ../appends/both-clients.test.ts has the common rules. */
 import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
@@ -6,133 +6,21 @@ import type { AddressInfo } from "node:net";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 
 import { HttpClient, json } from "../../../../src/client/http.js";
-import type {
-  HttpClientOptions,
-  HttpProduceOptions,
-  HttpValue,
-} from "../../../../src/client/http.js";
-import type { ErrorCode, Outcome, ProglogError } from "../../../../src/common/errors.js";
+import type { HttpProduceOptions, HttpValue } from "../../../../src/client/http.js";
 import { decodeRecord } from "../../../../src/common/record.js";
 import type { AppendRequest } from "../../../../src/service/api.js";
 import { startGateway } from "../../http/harness.js";
 import { MemoryLog } from "../../http/memory-services.js";
+import { scripted } from "../appends/scripted.js";
 import { failureOf } from "../grpc/fake-cluster.js";
 import { HandClock, turns } from "../hand-clock.js";
 import { abstaining, FakeWeb } from "./fake-web.js";
 import { linesOf, openDesk, shown, timestampMs, watch, watchLoop } from "./http-desk.js";
 import type { Asked } from "./http-desk.js";
-import { Writing, refusal, sceneOf } from "./scene.js";
-
-/** What a server does with a request. */
-type Answer = (
-  apply: () => Promise<Response>,
-  signal: AbortSignal | null | undefined,
-) => Promise<Response>;
-
-const hang: Answer = async (_, signal) =>
-  new Promise<never>((_resolve, reject) => {
-    signal?.addEventListener("abort", () => reject(signal.reason as Error));
-  });
-
-const loseAnswer: Answer = async (apply) => {
-  await apply();
-  throw new TypeError("the connection broke");
-};
-
-function refuse(code: ErrorCode, outcome: Outcome = "not_applied"): Answer {
-  return async () =>
-    Response.json({ code, detail: "", outcome, retryable: false }, { status: 400 });
-}
-
-/** A client whose first requests get these answers. Later ones are applied. */
-function start(answers: readonly Answer[], options: Partial<HttpClientOptions> = {}) {
-  const web = new FakeWeb(1);
-  const clock = new HandClock();
-  const left = [...answers];
-  const client = new HttpClient({
-    servers: web.servers.map(({ url }) => url),
-    clock,
-    fetch: abstaining(async (input, init) => {
-      const apply = async (): Promise<Response> => web.fetch(input, init);
-      const answer = left.shift();
-      return answer === undefined ? apply() : answer(apply, init?.signal);
-    }),
-    ...options,
-  });
-  onTestFinished(() => client.close());
-  return { web, clock, client };
-}
-
-test.each([
-  ["write-concern-timeout", "applied", "write-concern-timeout", "applied"],
-  ["cursor-moved", "not_applied", "cursor-moved", "unknown"],
-  ["expected-offset-mismatch", "not_applied", "outcome-unknown", "unknown"],
-  ["record-too-large", "not_applied", "outcome-unknown", "unknown"],
-] as const)(
-  "if a lost append gets the answer %s (%s) in its next try, it fails with %s (%s)",
-  async (code, told, reported, outcome) => {
-    const { clock, client } = start([loseAnswer, refuse(code, told)]);
-    const failure = failureOf(client.produce("x"));
-    await clock.advance(2000);
-    expect(await failure).toMatchObject({ code: reported, outcome });
-  },
-);
-
-test.each([
-  ["never", undefined, "key-changed", "not_applied"],
-  ["unknown", undefined, "outcome-unknown", "unknown"],
-  ["never", "a-key", "outcome-unknown", "unknown"],
-] as const)(
-  "a lost try that could meet a condition of null later is ruled out (%s, key %s)",
-  async (told, idempotencyKey, code, outcome) => {
-    const decide: Answer = async () => Promise.resolve(Response.json({ outcome: told }));
-    const { clock, client } = start([loseAnswer, refuse("key-changed", "not_applied"), decide]);
-    const options = { key: "k", ifUnchanged: { k: null }, idempotencyKey };
-    const failure = failureOf(client.produce("x", options));
-    await clock.advance(2000);
-    expect(await failure).toMatchObject({ code, outcome });
-  },
-);
-
-test.each(["its time is over", "its caller leaves"])(
-  "the question about a lost try ends with the call when %s",
-  async (cause) => {
-    let question: AbortSignal | null | undefined;
-    const ignore: Answer = async (apply, signal) => hang(apply, (question = signal));
-    const { clock, client } = start([loseAnswer, refuse("key-changed"), ignore]);
-    const leaving = new AbortController();
-    const timeoutMs = cause === "its time is over" ? 500 : 60_000;
-    const options = { key: "k", ifUnchanged: { k: null }, timeoutMs, signal: leaving.signal };
-    const ends: unknown[] = [];
-    void failureOf(client.produce("x", options)).then((error) => ends.push(error));
-    await clock.advance(499);
-    expect([ends, question?.aborted]).toEqual([[], false]);
-    if (cause === "its caller leaves") leaving.abort();
-    await clock.advance(1);
-    expect([ends, question?.aborted]).toMatchObject([[{ outcome: "unknown" }], true]);
-  },
-);
-
-test("appends that may be in the log aren't sent again one by one after a refusal", async () => {
-  const { web, clock, client } = start([loseAnswer, refuse("invalid-request")]);
-  const failures = ["a", "b"].map(async (value) => failureOf(client.produce(value)));
-  await clock.advance(20_000);
-  expect(web.log).toEqual(["a", "b"]);
-  for (const failure of failures) expect((await failure).outcome).toBe("unknown");
-});
-
-test("appends that are sent again one by one still end at their deadline", async () => {
-  const { clock, client } = start([refuse("record-too-large"), hang]);
-  const [first, second] = ["a", "b"].map(async (value) =>
-    failureOf(client.produce(value, { timeoutMs: 5000 })),
-  );
-  await clock.advance(6000);
-  expect(await first).toMatchObject({ code: "outcome-unknown" });
-  expect(await second).toMatchObject({ code: "unavailable", outcome: "not_applied" });
-});
+import { Writing, sceneOf } from "./scene.js";
 
 test("an append doesn't wait for a request whose callers have all left or timed out", async () => {
-  const { web, clock, client } = start([hang]);
+  const { log, clock, client } = scripted.HttpClient(["silence", "applied"]);
   const leaving = new AbortController();
   const { signal } = leaving;
   const left = failureOf(client.produce("left", { signal, timeoutMs: 60_000 }));
@@ -143,21 +31,21 @@ test("an append doesn't wait for a request whose callers have all left or timed 
   await clock.advance(1000);
   for (const failure of [left, late]) expect((await failure).outcome).toBe("unknown");
   await next;
-  expect(web.log).toEqual(["next"]);
+  expect(log).toEqual(["next"]);
 });
 
 test.each([
   ["nothing answers", async () => Promise.reject(new TypeError("fetch failed"))],
   ["a proxy answers", async () => Promise.resolve(new Response("<html>", { status: 502 }))],
 ] as const)("an append to a named log wasn't applied if %s", async (_, fetch) => {
-  const { clock, client } = start([], { fetch: abstaining(fetch) });
+  const { clock, client } = sceneOf(1, { fetch: abstaining(fetch) });
   const failure = failureOf(client.log("orders").produce("x", { timeoutMs: 1000 }));
   await clock.advance(2000);
   expect(await failure).toMatchObject({ code: "unavailable", outcome: "not_applied" });
 });
 
 test("a request has at most 256 KiB of text, unless a single record is larger", async () => {
-  const { web, client } = start([]);
+  const { web, client } = sceneOf(1);
   const sizes = [200_000, 200_000, 10, 300_000, 10];
   await Promise.all(sizes.map(async (size) => client.produce("x".repeat(size))));
   expect(web.log.map(({ length }) => length)).toEqual(sizes);
@@ -221,20 +109,6 @@ test.each<readonly [string, readonly HttpValue[], readonly number[]]>([
   }
 });
 
-test.each([
-  ["invalid-request", 3],
-  ["record-too-large", 3],
-  ["permission-denied", 1],
-] as const)("two appends that are always refused with %s take %i requests", async (code, count) => {
-  const { client, clock, next, requests } = openDesk();
-  const calls = ["a", "b"].map((value) => watch(client.produce(value)));
-  for (let nth = 0; nth < count; nth += 1) await (await next()).refuse(code);
-  await clock.advance(5000);
-  const error = { code, outcome: "not_applied" };
-  expect(calls).toMatchObject([{ error }, { error }]);
-  expect(new Set(requests.map(({ body }) => body["sequence"])).size).toBe(count);
-});
-
 test("a waiting append that is given up or times out frees its place, and causes no request", async () => {
   const { client, clock, next, requests } = openDesk({ appendsWaitingMax: 2 });
   watch(client.produce("sent"));
@@ -249,25 +123,6 @@ test("a waiting append that is given up or times out frees its place, and causes
   await (await next()).accept(1);
   expect(requests.map(valuesOf)).toEqual([["sent"], ["a", "b"]]);
 });
-
-test.each([
-  ["was refused", { code: "no-leader", outcome: "not_applied" }, ["kept"], 7],
-  ["broke off", { code: "outcome-unknown", outcome: "unknown" }, ["late", "kept"], 8],
-])(
-  "an append that times out in the pause after a try that %s reports what is known",
-  async (how, error, values, offset) => {
-    const { client, next } = openDesk();
-    const late = watch(client.produce("late", { timeoutMs: 20 }));
-    const kept = watch(client.produce("kept"));
-    const first = await next();
-    await (how === "was refused" ? first.refuse("no-leader") : first.breakOff());
-    const second = await next(50);
-    expect(late.error).toMatchObject(error);
-    expect(valuesOf(second)).toEqual(values);
-    await second.accept(7);
-    expect(kept.value).toMatchObject({ offset });
-  },
-);
 
 test("an append that ends while its log is looked up is not applied, and is never sent", async () => {
   const { client, clock, next } = openDesk();
@@ -317,16 +172,6 @@ test("at most three appends with conditions are under way, and they don't delay 
   expect(requests[4]?.body).toMatchObject({ message: "d", ifUnchanged: { k: 1 } });
 });
 
-test.each<HttpProduceOptions>([{ w: 1 }, { w: Number.NaN }, { timeoutMs: 0 }, { key: 7 as never }])(
-  "an append with %o is refused without a request",
-  async (options) => {
-    const { client, requests } = openDesk();
-    const call = watch(client.produce("x", options));
-    await turns();
-    expect([call.error, requests]).toMatchObject([{ code: "invalid-request" }, []]);
-  },
-);
-
 function traceOf(digit: number): string {
   return `00-${String(digit).repeat(32)}-${"1".repeat(16)}-01`;
 }
@@ -361,50 +206,6 @@ test("the token and the trace are added to the headers of every kind of request"
     added,
     { ...added, accept: "application/x-ndjson" },
   ]);
-});
-
-/** Appends to servers that never answer. Each call's error is set when the call ends. */
-function hungCalls() {
-  const web = new FakeWeb(1);
-  for (const server of web.servers) server.life = "hung";
-  const clock = new HandClock();
-  const servers = web.servers.map(({ url }) => url);
-  const client = new HttpClient({ servers, fetch: web.fetch, clock });
-  onTestFinished(() => client.close());
-  const errors: Record<string, ProglogError> = {};
-  const append = (name: string, timeoutMs: number): void => {
-    client.produce(name, { timeoutMs }).catch((error: unknown) => {
-      errors[name] = error as ProglogError;
-    });
-  };
-  return { clock, errors, append };
-}
-
-test("calls of one request end in the order of their deadlines", async () => {
-  const { clock, errors, append } = hungCalls();
-  append("second", 30_000);
-  append("first", 1000);
-  append("last", 60_000);
-  await turns();
-  await clock.advance(999);
-  expect(errors).toEqual({});
-  await clock.advance(1);
-  expect(Object.keys(errors)).toEqual(["first"]);
-  expect(errors["first"]).toMatchObject({ code: "outcome-unknown", outcome: "unknown" });
-  await clock.advance(29_000);
-  expect(Object.keys(errors)).toEqual(["first", "second"]);
-  await clock.advance(40_000);
-  expect(Object.keys(errors)).toEqual(["first", "second", "last"]);
-});
-
-test("a call that waits behind a request that hangs ends unsent at its deadline", async () => {
-  const { clock, errors, append } = hungCalls();
-  append("sent", 30_000);
-  await turns();
-  append("waiting", 1000);
-  await clock.advance(1000);
-  expect(Object.keys(errors)).toEqual(["waiting"]);
-  expect(errors["waiting"]).toMatchObject({ code: "unavailable", outcome: "not_applied" });
 });
 
 const forgotten = { outcome: "unknown", position: 900 };
@@ -709,74 +510,6 @@ describe("an append", () => {
     expect(web.log).toEqual(["x"]);
   });
 
-  test.each([
-    ["the connection broke", () => Promise.reject(new TypeError("terminated"))],
-    ["a proxy failed", async () => Promise.resolve(new Response("<html>", { status: 502 }))],
-  ])(
-    "ends with an unknown outcome if %s in one try, whatever later tries return",
-    async (_what, answer) => {
-      const web = new FakeWeb(1);
-      const clock = new HandClock();
-      const bodies: string[] = [];
-      const client = new HttpClient({
-        servers: web.servers.map(({ url }) => url),
-        clock,
-        deliveryTimeoutMs: 5000,
-        fetch: abstaining(async (input, init) => {
-          bodies.push(init?.body as string);
-          if (bodies.length > 1) return refusal();
-          await web.fetch(input, init);
-          return answer();
-        }),
-      });
-      onTestFinished(() => client.close());
-      const stop = new AbortController();
-      const given = new Writing(client, "given up", { signal: stop.signal });
-      const late = new Writing(client, "late");
-      await clock.advance(1000);
-      expect(bodies.length).toBeGreaterThan(1);
-      stop.abort();
-      await clock.advance(5000);
-      expect([given.error?.outcome, late.error?.outcome]).toEqual(["unknown", "unknown"]);
-      expect(new Set(bodies).size).toBe(1);
-      expect(web.log).toEqual(["given up", "late"]);
-    },
-  );
-
-  test("keeps its place in the order if another append in its request is refused", async () => {
-    const web = new FakeWeb(1);
-    const client = new HttpClient({
-      servers: web.servers.map(({ url }) => url),
-      fetch: abstaining(async (input, init) => {
-        await turns();
-        if (!(init?.body as string).includes("large")) return web.fetch(input, init);
-        const problem = { code: "record-too-large", outcome: "not_applied", retryable: false };
-        return Response.json(problem, { status: 413 });
-      }),
-    });
-    onTestFinished(() => client.close());
-    const early = ["a", "large", "b"].map((value) => new Writing(client, value));
-    await turns();
-    await client.produce("c");
-    expect(web.log).toEqual(["a", "b", "c"]);
-    expect(early.map(({ error }) => error?.code)).toEqual([
-      undefined,
-      "record-too-large",
-      undefined,
-    ]);
-  });
-
-  test("ends with an unknown outcome if the client is closed before its answer", async () => {
-    const { client, servers } = sceneOf(1);
-    servers[0].life = "hung";
-    const sent = new Writing(client, "sent");
-    await turns();
-    const waiting = new Writing(client, "waiting");
-    void client.close();
-    await turns();
-    expect([sent.error?.outcome, waiting.error?.outcome]).toEqual(["unknown", "not_applied"]);
-  });
-
   test("is refused if too many others wait", async () => {
     const { web, clock, client, servers } = sceneOf(1, { appendsWaitingMax: 2 });
     servers[0].life = "hung";
@@ -793,82 +526,18 @@ describe("an append", () => {
     expect(web.log).toEqual(["under way", "a", "b"]);
   });
 
-  test("is sent again if a node answers that it doesn't know the outcome", async () => {
-    const web = new FakeWeb(1);
-    const clock = new HandClock();
-    let tries = 0;
-    const client = new HttpClient({
-      servers: web.servers.map(({ url }) => url),
-      clock,
-      fetch: abstaining(async (input, init) => {
-        const answer = await web.fetch(input, init);
-        tries += 1;
-        if (tries > 1) return answer;
-        const problem = { code: "outcome-unknown", outcome: "unknown", retryable: false };
-        return Response.json(problem, { status: 504 });
-      }),
-    });
-    onTestFinished(() => client.close());
-    const writing = new Writing(client, "x");
-    await clock.advance(2000);
-    expect(writing.receipt).toMatchObject({ offset: 0 });
-    expect([web.log, tries]).toEqual([["x"], 2]);
-  });
-
   test("keeps its headers if the caller changes their object later", async () => {
-    const web = new FakeWeb(1);
-    const bodies: string[] = [];
-    const client = new HttpClient({
-      servers: web.servers.map(({ url }) => url),
-      fetch: abstaining(async (input, init) => {
-        bodies.push(init?.body as string);
-        return web.fetch(input, init);
-      }),
-    });
-    onTestFinished(() => client.close());
+    const { client, tries } = scripted.HttpClient(["applied"]);
     const headers = { nth: "1" };
     const first = client.produce("a", { headers });
     headers.nth = "2";
     await Promise.all([first, client.produce("b", { headers })]);
-    const sent = bodies.map((body) => (JSON.parse(body) as { each: unknown }).each);
+    const sent = tries.map(({ content = "" }) => (JSON.parse(content) as { each: unknown }).each);
     expect(sent).toEqual([[{ headers: { nth: "1" } }, { headers: { nth: "2" } }]]);
-  });
-
-  test("shares a request with others if `w` is majority, the default", async () => {
-    const { web, client, servers } = sceneOf(1);
-    const all = ["a", "b", "c"].map((value) => new Writing(client, value, { w: "majority" }));
-    await turns();
-    const receipts = all.map(({ receipt }) => receipt);
-    expect(receipts).toMatchObject([{ offset: 0 }, { offset: 1 }, { offset: 2 }]);
-    expect([web.log, servers[0].requests.length]).toEqual([["a", "b", "c"], 1]);
   });
 });
 
 describe("an append that its caller gives up", () => {
-  test("before it is sent ends with not_applied, and is never sent", async () => {
-    const { web, client, servers } = sceneOf();
-    const aborted = AbortSignal.abort(new Error("too late"));
-    await expect(client.produce("x", { signal: aborted })).rejects.toMatchObject({
-      code: "unavailable",
-      outcome: "not_applied",
-      cause: new Error("too late"),
-    });
-    servers[0].life = "hung";
-    const first = new Writing(client, "first");
-    await turns();
-    const stop = new AbortController();
-    const waiting = new Writing(client, "waiting", { signal: stop.signal });
-    const next = new Writing(client, "next");
-    stop.abort();
-    await turns();
-    expect(waiting.error).toMatchObject({ code: "unavailable", outcome: "not_applied" });
-    expect(first.error).toBeUndefined();
-    void client.close();
-    await turns();
-    expect(next.error).toMatchObject({ outcome: "not_applied" });
-    expect(web.log).toEqual([]);
-  });
-
   test("while it is under way ends with an unknown outcome, and its request is aborted", async () => {
     const { web, clock, client, servers } = sceneOf(1);
     servers[0].life = "hung";
@@ -888,7 +557,7 @@ describe("an append that its caller gives up", () => {
     expect([web.log, clock.timerCount]).toEqual([["next"], 0]);
   });
 
-  test("doesn't abort a request that others share", async () => {
+  test("stays in a shared request that moves on from a hung server", async () => {
     const { web, clock, client, servers } = sceneOf();
     servers[0].life = "hung";
     const stops = [new AbortController(), new AbortController()];
@@ -902,62 +571,6 @@ describe("an append that its caller gives up", () => {
     await clock.advance(13_000);
     expect(kept.receipt).toMatchObject({ offset: 2 });
     expect(web.log).toEqual(["given 0", "given 1", "kept"]);
-  });
-
-  test("between refused tries ends with not_applied, and is left out of the next try", async () => {
-    const { web, clock, client: _, servers } = sceneOf();
-    let refusals = 0;
-    const client = new HttpClient({
-      servers: [servers[0].url],
-      clock,
-      fetch: abstaining(async (input, init) => {
-        if (refusals > 0) return web.fetch(input, init);
-        refusals += 1;
-        const problem = { code: "no-leader", detail: "", outcome: "not_applied", retryable: true };
-        return Response.json(problem, { status: 503 });
-      }),
-    });
-    onTestFinished(() => client.close());
-    const stop = new AbortController();
-    const given = new Writing(client, "given", { signal: stop.signal });
-    const kept = new Writing(client, "kept");
-    await turns();
-    stop.abort();
-    await turns();
-    expect([refusals, given.error?.outcome]).toEqual([1, "not_applied"]);
-    await clock.advance(2000);
-    expect(kept.receipt).toMatchObject({ offset: 0 });
-    expect(web.log).toEqual(["kept"]);
-  });
-
-  test("is never appended after it ended with not_applied, even if others of its request are retried", async () => {
-    const web = new FakeWeb(1);
-    const clock = new HandClock();
-    const bodies: string[] = [];
-    const client = new HttpClient({
-      servers: web.servers.map(({ url }) => url),
-      clock,
-      fetch: abstaining(async (input, init) => {
-        bodies.push(init?.body as string);
-        if (bodies.length === 1) return refusal();
-        const answer = await web.fetch(input, init);
-        // The client doesn't know whether the second try was applied.
-        if (bodies.length === 2) throw new TypeError("the connection broke");
-        return answer;
-      }),
-    });
-    onTestFinished(() => client.close());
-    const stop = new AbortController();
-    const before = new Writing(client, "before");
-    const given = new Writing(client, "given up", { signal: stop.signal });
-    const after = new Writing(client, "after");
-    await turns();
-    stop.abort();
-    await clock.advance(10_000);
-    expect(given.error).toMatchObject({ outcome: "not_applied" });
-    expect(web.log).toEqual(["before", "after"]);
-    expect(bodies[2]).toBe(bodies[1]);
-    expect([before.receipt, after.receipt]).toMatchObject([{ offset: 0 }, { offset: 1 }]);
   });
 
   test("leaves no listener on its signal", async () => {

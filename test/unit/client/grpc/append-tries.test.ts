@@ -1,7 +1,6 @@
-/** The tries of an append: what is sent when, and what its callers hear. */
+/** The tries of an append over gRPC. ../appends/both-clients.test.ts has the common rules. */
 import { describe, expect, test } from "vitest";
 
-import type { Out } from "../../../../src/common/api/operations.js";
 import { refusal } from "./fake-cluster.js";
 import { turns } from "../hand-clock.js";
 import { AppendStream, HandNodes, leaderIs, watch } from "./hand-nodes.js";
@@ -177,43 +176,6 @@ describe("a stream of appends", () => {
 });
 
 describe("a refused append", () => {
-  test("is split if one of its records is invalid, and calls that leave meanwhile aren't sent", async () => {
-    const nodes = new HandNodes();
-    const client = nodes.client();
-    const leaving = new AbortController();
-    const calls = [
-      watch(client.produce("invalid")),
-      watch(client.produce("left", { signal: leaving.signal })),
-      watch(client.produce("kept")),
-    ];
-    await turns();
-    await nodes.appends.refuse(refusal("invalid-request"));
-    leaving.abort();
-    await nodes.appends.refuse(refusal("invalid-request"));
-    await nodes.appends.apply(0);
-    expect(nodes.appends.texts.slice(1)).toEqual([["invalid"], ["kept"]]);
-    expect(calls).toMatchObject([
-      { end: { code: "invalid-request" } },
-      { end: { outcome: "not_applied" } },
-      { end: { offset: 0 } },
-    ]);
-  });
-
-  test.each(["record-too-large", "invalid-request", "permission-denied"] as const)(
-    "isn't sent again after a lost try and %s, and is unknown",
-    async (code) => {
-      const nodes = new HandNodes();
-      const client = nodes.client();
-      const calls = ["a", "b"].map((text) => watch(client.produce(text)));
-      await turns();
-      await nodes.appends.end("broken");
-      await nodes.appends.refuse(refusal(code, { fields: { key: "k" } }));
-      for (const { end } of calls)
-        expect(end).toMatchObject({ outcome: "unknown", cause: { code }, fields: { key: "k" } });
-      expect(nodes.appends.texts).toEqual([["a", "b"]]);
-    },
-  );
-
   test("is known not to be applied once the log has said that its sequence is too old", async () => {
     const nodes = new HandNodes();
     const call = watch(nodes.client().produce("a", { timeoutMs: 100 }));
@@ -279,42 +241,9 @@ describe("a refused append", () => {
     await nodes.clock.advance(100);
     expect(nodes.appends.address).not.toBe("a:1");
   });
-
-  test.each(["applied", "refused"])(
-    "isn't the reason for a later timeout once it was %s",
-    async (how) => {
-      const nodes = new HandNodes();
-      const client = nodes.client();
-      watch(client.produce("a"));
-      await turns();
-      await nodes.appends.refuse(refusal("disk-full"));
-      await nodes.clock.advance(1000);
-      if (how === "applied") await nodes.appends.apply(0);
-      else await nodes.appends.refuse(refusal("expected-offset-mismatch"));
-      watch(client.produce("sent"));
-      await turns();
-      const waiting = watch(client.produce("waiting", { timeoutMs: 50 }));
-      await nodes.clock.advance(50);
-      expect(waiting.end).toMatchObject({ code: "unavailable", outcome: "not_applied" });
-    },
-  );
 });
 
 describe("the receipts of an append", () => {
-  test("give each of its calls the place of that call's records", async () => {
-    const nodes = new HandNodes();
-    const client = nodes.client();
-    const batches = [["a", "b", "c"], ["d"], ["e", "f"]];
-    const calls = batches.map((batch) => watch(client.produceBatch(batch)));
-    await turns();
-    await nodes.appends.apply(10);
-    expect(calls.map(({ end }) => end)).toMatchObject([
-      { offset: 10, count: 3 },
-      { offset: 13, count: 1 },
-      { offset: 14, count: 2 },
-    ]);
-  });
-
   test("describe an original with another count only for a producer with an id", async () => {
     const nodes = new HandNodes();
     const client = nodes.client();
@@ -330,19 +259,6 @@ describe("the receipts of an append", () => {
 });
 
 describe("the time of an append", () => {
-  test("ends for each call at its own deadline, in whatever order the deadlines were set", async () => {
-    const nodes = new HandNodes();
-    const client = nodes.client();
-    const limitsMs = [300, 100, 400, 200];
-    const calls = limitsMs.map((timeoutMs) => watch(client.produce("a", { timeoutMs })));
-    for (const nowMs of [100, 200, 300, 400]) {
-      await nodes.clock.advance(99);
-      expect(calls.map(({ end }) => end === "open")).toEqual(limitsMs.map((ms) => ms >= nowMs));
-      await nodes.clock.advance(1);
-      expect(calls.map(({ end }) => end === "open")).toEqual(limitsMs.map((ms) => ms > nowMs));
-    }
-  });
-
   test.each([
     ["the latest deadline of its calls", [100, 900, 200], undefined, 900],
     ["`requestTimeoutMs`, if the calls have more time", [20_000], undefined, 5000],
@@ -547,63 +463,4 @@ test("closing the client ends a wait for room without another turn of the event 
   await client.close();
   await turns();
   expect(ready.end).toBeUndefined();
-});
-
-describe("a lost try that could meet a condition of null later", () => {
-  /** Loses a try and refuses the next one. The test answers the question about the outcome. */
-  async function refuseSecondTry(options: object = {}) {
-    const nodes = new HandNodes();
-    const questions: { producer: unknown; answer: (outcome: Out<"outcome">) => void }[] = [];
-    nodes.calls = () => ({
-      // Only `keys` matters to these tests, so the cast leaves out the other fields.
-      findLog: async () => Promise.resolve({ keys: true } as never),
-      outcome: async ({ producer }) =>
-        new Promise((answer) => void questions.push({ producer, answer })),
-    });
-    const client = nodes.client();
-    const call = watch(client.produce("a", { key: "k", ifUnchanged: { k: null }, ...options }));
-    await turns();
-    await nodes.appends.end("broken");
-    await nodes.appends.refuse(refusal("key-changed"));
-    return { nodes, client, call, questions };
-  }
-
-  test.each([
-    [{ type: "never" }, "not_applied"],
-    [{ type: "unknown" }, "unknown"],
-    [{ type: "applied", offset: 0, count: 1, timestampMs: 0 }, "unknown"],
-  ] as const)("is asked about, and the answer %j makes the outcome %s", async (answer, outcome) => {
-    const { nodes, call, questions } = await refuseSecondTry();
-    const { producerId: id, sequence } = nodes.appends.requests[0] ?? {};
-    expect(questions).toMatchObject([{ producer: { id, sequence } }]);
-    expect(call.end).toBe("open");
-    questions[0]?.answer(answer);
-    await turns();
-    const code = outcome === "unknown" ? "outcome-unknown" : "key-changed";
-    expect(call.end).toMatchObject({ code, outcome });
-  });
-
-  test("doesn't use up an idempotency key, so its outcome is unknown", async () => {
-    const { call, questions } = await refuseSecondTry({ idempotencyKey: "once" });
-    expect(questions).toEqual([]);
-    expect(call.end).toMatchObject({
-      code: "outcome-unknown",
-      outcome: "unknown",
-      cause: { code: "key-changed" },
-    });
-  });
-
-  test("ends in the call's time if the question gets no answer", async () => {
-    const { nodes, call } = await refuseSecondTry({ timeoutMs: 1000 });
-    await nodes.clock.advance(1000);
-    expect(call.end).toMatchObject({ outcome: "unknown" });
-  });
-
-  test("ends when its caller leaves during the question", async () => {
-    const leaving = new AbortController();
-    const { call } = await refuseSecondTry({ signal: leaving.signal });
-    leaving.abort();
-    await turns();
-    expect(call.end).toMatchObject({ outcome: "unknown" });
-  });
 });

@@ -76,22 +76,6 @@ describe("produce", () => {
     expect(cluster.values()).toEqual(["before"]);
   });
 
-  test("collects records while an append is under way, and keeps their order", async () => {
-    const cluster = await FakeCluster.start(1);
-    const client = clientOf(cluster);
-    cluster.hold();
-    const first = client.produce("first");
-    await until("the first append", () => cluster.node(0).requests.length === 1);
-    const rest = produceMany(client, 1000);
-    await new Promise((resolve) => setImmediate(resolve));
-    expect(cluster.node(0).requests).toHaveLength(1);
-    cluster.release();
-    await first;
-    const values = await rest;
-    expect(cluster.values()).toEqual(["first", ...values]);
-    expect(cluster.node(0).requests).toHaveLength(2);
-  });
-
   test("keeps each append within its limits of records and bytes", async () => {
     const cluster = await FakeCluster.start(1);
     const client = clientOf(cluster, { batchBytesMax: 1000, batchRecordsMax: 7 });
@@ -149,18 +133,6 @@ describe("produce", () => {
       fields: { offset: 0, acks: 2 },
     });
     expect(cluster.node(0).requests).toMatchObject([{ allCopies: true }]);
-  });
-
-  test("fails only for the record that is too large for the nodes, not for others of its batch", async () => {
-    const cluster = await FakeCluster.start(1);
-    cluster.recordBytesMax = 100;
-    const client = clientOf(cluster);
-    const good = produceMany(client, 3, "a");
-    const large = failureOf(client.produce("x".repeat(200)));
-    const more = produceMany(client, 3, "b");
-    expect(await large).toMatchObject({ code: "record-too-large", outcome: "not_applied" });
-    const values = [...(await good), ...(await more)];
-    expect(cluster.values()).toEqual(values);
   });
 
   test("refuses invalid records and options at once", async () => {
@@ -225,15 +197,6 @@ test("refuses a batch if a record has an unknown field", async () => {
 });
 
 describe("a call with `w`", () => {
-  test("shares appends with others if `w` is majority, the default", async () => {
-    const cluster = await FakeCluster.start(1);
-    const client = clientOf(cluster);
-    const values = Array.from({ length: 50 }, (_, nth) => `${nth}`);
-    await Promise.all(values.map(async (value) => client.produce(value, { w: "majority" })));
-    expect(cluster.node(0).requests).toHaveLength(1);
-    expect(cluster.values()).toEqual(values);
-  });
-
   test("doesn't delay other calls, with `w` or without", async () => {
     const cluster = await FakeCluster.start(1);
     const client = clientOf(cluster);
@@ -383,23 +346,6 @@ describe("exactly once", () => {
     expect(node.requests).toHaveLength(2);
   });
 
-  test("an append that may be in the log is sent again unchanged, even if a caller gave up", async () => {
-    const cluster = await FakeCluster.start(1);
-    const client = clientOf(cluster);
-    await client.produce("first");
-    const node = cluster.node(0);
-    node.faults.push("keep-answer");
-    const controller = new AbortController();
-    const left = failureOf(client.produce("left", { signal: controller.signal }));
-    const other = client.produce("other");
-    await until("both are applied", () => cluster.endOffset === 3);
-    controller.abort();
-    expect((await left).outcome).toBe("unknown");
-    node.breakStreams();
-    expect(await other).toMatchObject({ offset: 2 });
-    expect(cluster.values()).toEqual(["first", "left", "other"]);
-  });
-
   test.each([
     ["outcome-unknown", "unknown"],
     ["no-leader", "not_applied"],
@@ -440,21 +386,6 @@ describe("exactly once", () => {
     expect(own.map((request) => Number(request.sequence))).toEqual([0, 1, 0, 2, 3, 4]);
   });
 
-  test("an append that its caller has given up isn't sent again", async () => {
-    const cluster = await FakeCluster.start(1);
-    const client = clientOf(cluster);
-    await client.produce("warm");
-    cluster.node(0).faults.push(refusal("overloaded", { retryAfterMs: 2000 }));
-    const controller = new AbortController();
-    const given = failureOf(client.produce("given up", { signal: controller.signal }));
-    await until("the append", () => cluster.node(0).requests.length === 2);
-    await client.status();
-    controller.abort();
-    expect(await given).toMatchObject({ code: "unavailable", outcome: "not_applied" });
-    await client.produce("next");
-    expect(cluster.values()).toEqual(["warm", "next"]);
-  });
-
   test("an append that is sent again without a caller who left isn't overtaken by later ones", async () => {
     const cluster = await FakeCluster.start(1);
     const client = clientOf(cluster, { appendsInFlightMax: 2 });
@@ -470,20 +401,6 @@ describe("exactly once", () => {
     expect((await given).outcome).toBe("not_applied");
     await Promise.all([kept, client.produce("later")]);
     expect(cluster.values()).toEqual(["first", "kept", "later"]);
-  });
-
-  test("an append stays unknown once a node has said so, even if later tries are refused", async () => {
-    const cluster = await FakeCluster.start(1);
-    const client = clientOf(cluster);
-    const { faults, requests } = cluster.node(0);
-    faults.push(refusal("outcome-unknown"));
-    for (let nth = 0; nth < 1000; nth += 1) faults.push(refusal("overloaded"));
-    const leaving = new AbortController();
-    const given = failureOf(client.produce("a", { signal: leaving.signal }));
-    await until("the next try", () => requests.length === 2);
-    await client.status();
-    leaving.abort();
-    expect((await given).outcome).toBe("unknown");
   });
 
   test("if a retry is refused for its expected offset, the outcome covers the first try too", async () => {
@@ -862,41 +779,6 @@ describe("a call", () => {
     expect(error).toMatchObject({ code: "no-quorum", outcome: "not_applied", retryable: true });
   });
 
-  test("ends when its signal aborts, and reports the outcome", async () => {
-    const cluster = await FakeCluster.start(1);
-    const client = clientOf(cluster);
-    const early = await failureOf(client.produce("a", { signal: AbortSignal.abort("why") }));
-    expect(early).toMatchObject({ outcome: "not_applied", cause: "why" });
-    cluster.hold();
-    const controller = new AbortController();
-    const sent = failureOf(client.produce("b", { signal: controller.signal }));
-    const other = client.produce("c");
-    await until("the append", () => cluster.node(0).requests.length === 1);
-    controller.abort("enough");
-    expect(await sent).toMatchObject({ code: "outcome-unknown", cause: "enough" });
-    cluster.release();
-    expect(await other).toMatchObject({ offset: 1 });
-  });
-
-  test("can share a signal with many others without a warning from Node.js", async () => {
-    const cluster = await FakeCluster.start(1);
-    const client = clientOf(cluster);
-    const leaving = new AbortController();
-    const { signal } = leaving;
-    const warnings: Error[] = [];
-    const warn = (warning: Error): number => warnings.push(warning);
-    process.on("warning", warn);
-    onTestFinished(() => void process.off("warning", warn));
-    cluster.hold();
-    const calls = Array.from({ length: 30 }, async () =>
-      failureOf(client.produce("a", { signal })),
-    );
-    await until("the append", () => cluster.node(0).requests.length === 1);
-    leaving.abort();
-    for (const error of await Promise.all(calls)) expect(error.code).toBe("outcome-unknown");
-    expect(warnings).toEqual([]);
-  });
-
   test("can wait for room with a shared signal without a warning from Node.js", async () => {
     const cluster = await FakeCluster.start(1);
     const client = clientOf(cluster, { bufferedBytesMax: 100 });
@@ -917,25 +799,6 @@ describe("a call", () => {
     expect(warnings).toEqual([]);
     cluster.release();
     await full;
-  });
-
-  test("ends at once with an error that no retry would change", async () => {
-    const cluster = await FakeCluster.start(1);
-    cluster.node(0).faults.push(refusal("permission-denied"));
-    const client = clientOf(cluster);
-    expect(await failureOf(client.produce("a"))).toMatchObject({
-      code: "permission-denied",
-      outcome: "not_applied",
-    });
-  });
-
-  test("has ended when a later flush() resolves", async () => {
-    const cluster = await FakeCluster.start(1);
-    const client = clientOf(cluster);
-    await client.flush();
-    void produceMany(client, 100);
-    await client.flush();
-    expect(cluster.values()).toHaveLength(100);
   });
 });
 
