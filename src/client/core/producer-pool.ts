@@ -24,7 +24,7 @@ export function copiesMs(leftMs: number): number {
 export class IdleProducers<Producer> {
   readonly #make: () => Producer;
   readonly #countMax: number;
-  /** The number of calls under way on each producer. */
+  /** The number of unsettled calls of each producer. */
   readonly #calls = new Map<Producer, number>();
 
   /**

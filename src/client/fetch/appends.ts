@@ -1,8 +1,9 @@
 /**
- * Carries a producer's batches over HTTP, one request at a time, and chooses the servers and the
- * pauses between tries. core/appends/batches.ts decides what is sent.
+ * Sends a producer's batches over HTTP, one request at a time. It chooses the servers, and backs
+ * off between tries. core/appends/batches.ts decides what is sent.
  *
- * Invariant: once all calls have settled, no timer or request is left but that of a series.
+ * Invariant: once all calls have settled, no timer or request remains, except for a series that is
+ * still in flight.
  */
 import { withOptionalFields } from "../../common/api/release-probes.js";
 import { onAbort } from "../../common/abort.js";
@@ -42,7 +43,7 @@ export type HttpBatchOptions = AppendTerms<HttpCursorRecord>;
 
 /** Options of `produce`. */
 export interface HttpProduceOptions extends HttpBatchOptions {
-  /** Stored with the record. Several records may have the same key. */
+  /** The record's key, such as a user id. Several records may have the same key. */
   readonly key?: string | undefined;
   /** Names and values that are stored with the record. */
   readonly headers?: Readonly<Record<string, string>> | undefined;
@@ -50,18 +51,18 @@ export interface HttpProduceOptions extends HttpBatchOptions {
 
 /** Where a record was appended. */
 export interface HttpReceipt {
-  /** The record's place in the log. */
+  /** The record's offset in the log. */
   readonly offset: number;
   /** When the leader accepted the record, in milliseconds since 1970. */
   readonly timestampMs: number;
   /**
-   * Only with an `idempotencyKey`: true if the log already had an append with this key. That append
-   * may be an earlier try of the same call.
+   * True if the log already had an append with the same `idempotencyKey`. That append may be an
+   * earlier try of this call. `produce` sets this field only if you pass an `idempotencyKey`.
    */
   readonly duplicate?: boolean;
 }
 
-/** Where the records of a batch are. `offset` is that of the first record. */
+/** The result of `produceBatch`. Its `offset` is the offset of the first record. */
 export interface HttpBatchReceipt extends Required<HttpReceipt> {
   /** Number of records. */
   readonly count: number;
@@ -78,15 +79,16 @@ export interface HttpAppendsParts {
   readonly deliveryTimeoutMs: number;
   /** Counts the appends in all queues of the client. */
   readonly buffer: SharedBuffer;
-  /** Counts them too, for `ready()`. */
+  /** Counts the client's unsettled appends, for `ready()`. */
   readonly workload: Workload;
 }
 
 const backoff = { baseMs: 50, maxMs: 1000 };
 const tryMsMax = 12_000;
-/** An upload gets a millisecond for this many characters before it counts as overdue. */
+/** The assumed upload speed, which decides when a large request counts as overdue. */
 const charsPerMs = 1000;
-const thinCharsPerMs = 16;
+/** The upload speed of a slow connection, which the timeout of a retry allows for. */
+const slowCharsPerMs = 16;
 const limits = {
   batchRecordsMax: 1000,
   batchBytesMax: 256 * 1024,
@@ -99,10 +101,10 @@ export class HttpAppends implements AppendTransport {
   readonly #queue: AppendQueue<HttpCall>;
   /** Chosen at the first append, because edge runtimes refuse random numbers outside a request. */
   #uuid: string | undefined;
-  /** While there are calls. Its signal ends the current lookup, request or pause. */
+  /** Set while calls are unsettled. Its signal aborts the current lookup, request or backoff. */
   #work: OpenCall | undefined;
   #unwatch: (() => void) | undefined;
-  /** The batch of that request or pause. */
+  /** The batch that is being sent, or is waiting for its retry. */
   #batch: HttpBatch | undefined;
   #isRunning = false;
   #mustPause = false;
@@ -114,7 +116,7 @@ export class HttpAppends implements AppendTransport {
     const { log, servers, buffer, deliveryTimeoutMs } = parts;
     this.#parts = parts;
     this.#queue = new AppendQueue({
-      // The cluster keeps ids that start with ~ apart from those that programs have chosen.
+      // The cluster tracks ids that start with ~ separately from those that programs choose.
       id: () => `~${(this.#uuid ??= parts.random.uuid())}`,
       log,
       lane: new Lane({ role, order: log.order, readiness: log.readiness, shared: parts.workload }),
@@ -161,7 +163,7 @@ export class HttpAppends implements AppendTransport {
     return true;
   }
 
-  /** Sends until nothing is due. Never rejects. */
+  /** Sends batches until none is ready. Never rejects. */
   async #run(): Promise<void> {
     const { log, servers, clock, random } = this.#parts;
     this.#isRunning = true;
@@ -253,7 +255,7 @@ export class HttpAppends implements AppendTransport {
     }
   }
 
-  /** @throws what `fetch` throws; ProglogError that the node returned. */
+  /** Sends one try of a batch. @throws the error from `fetch`, or the node's ProglogError. */
   async #ask(
     server: string,
     batch: HttpBatch,
@@ -262,10 +264,10 @@ export class HttpAppends implements AppendTransport {
     const { log, servers, clock } = this.#parts;
     const { size, deadlineMs } = batch;
     const { unsureCount } = batch.delivery;
-    // `fetch` doesn't show how an upload advances, and a slow one makes any server seem silent. So
-    // a repeat gets more patience, and time for a thin link.
+    // `fetch` doesn't report upload progress, so a slow upload looks like an unresponsive server.
+    // Each retry therefore waits longer, and its timeout allows for a slow connection.
     const patienceMs = (overdueMs + size / charsPerMs) * 2 ** Math.min(unsureCount, 5);
-    const timeoutMs = Math.max(tryMsMax, unsureCount > 0 ? size / thinCharsPerMs : 0);
+    const timeoutMs = Math.max(tryMsMax, unsureCount > 0 ? size / slowCharsPerMs : 0);
     const waitMs = copiesMs(Math.min(tryMsMax, deadlineMs - clock.now()));
     const [traceparent = null] = tracesOfCalls(batch.calls) ?? [];
     const { features } = servers;

@@ -1,7 +1,8 @@
 /**
- * A call of `produce`, and the batch that carries it. docs/internals/client.md has their states.
+ * A call is one `produce()` or `produceBatch()`. A batch is one append on the wire, with the
+ * records of one or more calls. docs/internals/client.md shows the states of both.
  *
- * Invariant: once a batch may have been applied, every further try has the same calls.
+ * Invariant: once a batch may have been applied, every retry carries the same calls.
  */
 import { assert, present } from "../../../common/assert.js";
 import { ProglogError } from "../../../common/errors.js";
@@ -12,7 +13,7 @@ import { Delivery, unsent } from "./delivery.js";
 import type { AppendName, Conditions, DeliveryTerms } from "./delivery.js";
 import type { Place } from "./lane.js";
 
-/** Where the records of an append are. */
+/** The result of `produceBatch`: where and when the records were appended. */
 export interface BatchReceipt {
   /** Offset of the first record. The others follow without a gap. */
   readonly offset: number;
@@ -21,9 +22,9 @@ export interface BatchReceipt {
   /** When the leader accepted the records, in milliseconds since 1970. */
   readonly timestampMs: number;
   /**
-   * Only with an `idempotencyKey`, or for a producer with an id: true if the log already had an
-   * append with this key or sequence. That append may be an earlier try of the same call. The other
-   * fields describe the records in the log.
+   * True if the log already had an append with the same `idempotencyKey`, or the same producer id
+   * and `sequence`. Always false if you use neither. The original append may be an earlier try of
+   * this call. For a duplicate, the other fields describe the original records.
    */
   readonly duplicate: boolean;
 }
@@ -33,9 +34,9 @@ export interface CallTerms extends Conditions, Pick<DeliveryTerms, "named"> {
   /** Undefined for the default, `majority`. */
   readonly w?: WriteConcern | undefined;
   readonly idempotencyKey?: string | undefined;
-  /** Only if the program has named the append. With an `idempotencyKey`, it is 0. */
+  /** Set only for a producer with an id, or with an `idempotencyKey`, in which case it is 0. */
   readonly sequence?: number | undefined;
-  /** Only if the program has given one. */
+  /** Set only if the program passed its own timeout. */
   readonly timeoutMs?: number | undefined;
 }
 
@@ -45,30 +46,41 @@ const noTerms: CallTerms = {};
 const callEnded = new ProglogError("unavailable", "The call has ended.");
 
 /**
- * Each transport adds the records. Thousands of calls wait at a time, and garbage-collecting them
- * can take longer than all other work. So a call refers to as few other objects as possible.
+ * The state of one call. Each transport has a subclass that holds the records.
+ *
+ * Thousands of calls wait at a time, and garbage-collecting them can take longer than all other
+ * work. So a call refers to as few other objects as possible.
  */
 export abstract class AppendCall {
   /** Number of records. */
   abstract readonly count: number;
-  /** Roughly how many bytes they add to a request. */
+  /** Roughly how many bytes the records add to a request. */
   abstract readonly size: number;
   terms = noTerms;
   startMs = 0;
   deadlineMs = 0;
   traceparent: string | undefined;
-  /** Resolves with `step`: a cursor to move, or a job to finish, together with the append. */
+  /**
+   * Set for a call with `after`. Resolves with `step`: the cursor move or job completion that is
+   * committed together with the append.
+   */
   move: PendingStep | undefined;
   step: AfterStep | undefined;
-  /** True while the call waits for its `step` or a check. It may still join an earlier move. */
+  /**
+   * True while the call waits for its `step` or for a check. A held call can't start a batch, but
+   * it may join the batch of the previous call (cursors/joined-moves.ts).
+   */
   isHeld = false;
   /** True if the call needs a batch of its own. */
   isAlone = false;
-  /** False if a series can't carry the call. Only calls that are alone gain from a series. */
+  /**
+   * False if the call can't be sent in a series (one request with several batches). A series only
+   * speeds up calls with `isAlone`, because other calls can share a batch.
+   */
   fitsSeries = true;
   /** True if no later call may share its request (split.ts). */
   endsBatch = false;
-  /** That of its batch, or of a shared append of its loop (`Offer`). */
+  /** The delivery state of the call's batch, or of the shared append that carries it (`Offer`). */
   delivery = unsent;
   place: Place | undefined;
   onSettled: (() => void)[] | undefined;
@@ -93,7 +105,7 @@ export abstract class AppendCall {
     this.#state = to;
   }
 
-  /** Makes the promise of this call. @param toResult Makes its result from the receipt. */
+  /** Creates the call's promise. @param toResult Converts the receipt to the call's result. */
   promise<Result>(toResult: (receipt: BatchReceipt) => Result): Promise<Result> {
     this.#toResult = toResult;
     return new Promise<Result>((resolve, reject) => {
@@ -102,14 +114,14 @@ export abstract class AppendCall {
     });
   }
 
-  /** A signal for a request that is made only for this call. */
+  /** Returns a signal that aborts when the call settles, to cancel requests made on its behalf. */
   untilSettled(): AbortSignal {
     const ending = new AbortController();
     (this.onSettled ??= []).push(() => ending.abort(callEnded));
     return ending.signal;
   }
 
-  /** Gives the program its result. */
+  /** Resolves or rejects the promise that the program holds. */
   tell(result: BatchReceipt | ProglogError): void {
     this.delivery.told(result instanceof ProglogError ? result.outcome : "applied");
     // `#resolve` and `#toResult` were stored together, and agree on a type that the class omits.
@@ -123,15 +135,18 @@ export abstract class AppendCall {
 export class Batch<Call extends AppendCall> {
   state: "series" | "single" | "fencing" | "done" = "single";
   calls: readonly Call[];
-  /** Those of its calls, which agree in all that a request carries. */
+  /** The first call's options. All calls of a batch agree on those that the request carries. */
   readonly terms: CallTerms;
   readonly delivery: Delivery;
   name: AppendName;
-  /** Counts the batches of the producer. Unlike the sequence, it never leaves gaps. */
+  /** The batch's number within its producer. Unlike sequences, ordinals have no gaps. */
   ordinal: number;
-  /** As in `ProducerSequence`, for the newest try. Undefined if it takes no part in a chain. */
+  /**
+   * True if the latest try may only be applied right after the previous sequence (see
+   * `ProducerSequence`). False for the head of such a chain, and undefined outside a chain.
+   */
   isChained: boolean | undefined;
-  /** How often it was sent alone. */
+  /** How many times the batch was sent, not counting tries in a series. */
   tries = 0;
 
   constructor(calls: readonly Call[], name: AppendName, ordinal: number) {
@@ -162,14 +177,17 @@ export class Batch<Call extends AppendCall> {
     return this.calls.some(({ isSettled }) => !isSettled);
   }
 
-  /** How long a node may take. With `w`, each call must learn its offset before its deadline. */
+  /**
+   * The deadline for the node: normally the latest among the unsettled calls. With `w`, it's the
+   * earliest, so that each call learns its offset before it times out.
+   */
   get deadlineMs(): number {
     const open = this.calls.filter(({ isSettled }) => !isSettled);
     const pick = this.terms.w === undefined ? Math.max : Math.min;
     return open.reduce((ms, call) => pick(ms, call.deadlineMs), open[0]?.deadlineMs ?? 0);
   }
 
-  /** The fields by which the cluster recognizes a repeat. */
+  /** The fields by which the cluster deduplicates retries. */
   get identity(): {
     since: number;
     idempotencyKey?: string;

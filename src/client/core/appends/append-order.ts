@@ -1,18 +1,19 @@
 /**
- * Keeps an append with `after` behind the client's earlier ordered appends to the same log. If one
- * of those can't be delivered, it fails too. Otherwise, a job could be done without its records.
+ * Makes an append with `after` wait for the client's earlier ordered appends to the same log. If
+ * one of those can't be delivered, the waiting append fails too. Otherwise, a job could be marked
+ * as done without its records. See "Ordering and back-pressure" in docs/internals/client.md.
  *
- * Invariant: a call waits only for calls that were open when the program made it. So no two calls
- * wait for each other.
+ * Invariant: a call waits only for calls that were open (unsettled) when the program made it. So no
+ * two calls wait for each other.
  */
 import { ProglogError } from "../../../common/errors.js";
 import type { FewSet } from "../../../common/few.js";
 import type { PendingStep } from "../cursors/joined-moves.js";
 
-/** Opens when certain appends have ended. */
+/** A one-time barrier that opens when all appends in front of it have settled. */
 export class Gate {
   isOpen = false;
-  /** Rejects if one of them can't be delivered. */
+  /** Resolves when the gate opens. Rejects if an append in front of it can't be delivered. */
   readonly opened: Promise<void>;
   #resolve: (() => void) | undefined;
   #reject: ((error: ProglogError) => void) | undefined;
@@ -37,21 +38,21 @@ export class Gate {
   }
 }
 
-/** Appends between which no call has asked for a gate. They are only counted, which is quick. */
+/** Consecutive appends with no gate between them. For speed, only their count is stored. */
 export interface Group {
   openCount: number;
-  /** For this group and all earlier ones. */
+  /** Opens when the appends of this group and of all earlier groups have settled. */
   gate: Gate | undefined;
   next: Group | undefined;
 }
 
-/** Appends that haven't ended, in the order of the calls. */
+/** Tracks unsettled appends in call order, as a linked list of groups. */
 export class OpenAppends {
   #first: Group | undefined;
   #last: Group | undefined;
   readonly #busy: FewSet<OpenAppends> | undefined;
 
-  /** @param busy Contains this object while it has open appends. */
+  /** @param busy A set that this object belongs to for as long as it has open appends. */
   constructor(busy?: FewSet<OpenAppends>) {
     this.#busy = busy;
   }
@@ -68,12 +69,12 @@ export class OpenAppends {
     return this.#last;
   }
 
-  /** @param loss The append's error, if the calls that wait for it must fail. */
+  /** Removes a settled append. @param loss If set, the gates behind it fail with this cause. */
   leave(group: Group, loss: ProglogError | undefined): void {
     group.openCount -= 1;
     for (let one: Group | undefined = group; loss && one; one = one.next) {
       one.gate?.fail(loss);
-      // The program knows of this failure when it makes its next call.
+      // Later calls get a new gate, because the program already knows of this failure by then.
       one.gate = undefined;
     }
     for (; this.#first?.openCount === 0; this.#first = this.#first.next) this.#first.gate?.open();
@@ -82,7 +83,7 @@ export class OpenAppends {
     this.#busy?.delete(this);
   }
 
-  /** The gate behind all appends so far; undefined if they have ended. */
+  /** Returns a gate behind all appends that are open now, or undefined if none is open. */
   gate(): Gate | undefined {
     return this.#last && (this.#last.gate ??= new Gate());
   }
@@ -90,11 +91,15 @@ export class OpenAppends {
 
 /** A client's ordered appends to one log. */
 export class AppendOrder {
+  /** The appends without `after`. */
   readonly plain: OpenAppends;
-  /** Those that move a cursor. They share commits, so they must not wait for each other here. */
+  /**
+   * The appends that move a cursor. They are tracked separately because the appends of one consumer
+   * can share a commit, so no gate may make them wait for each other.
+   */
   readonly moving: OpenAppends;
   readonly all: readonly OpenAppends[];
-  /** The loop of the newest call in `moving`, and the gate behind the calls of other loops. */
+  /** The consumer that last entered `moving`, and a gate behind the calls of other consumers. */
   #newest: { readonly loop: object; readonly gate: Gate | undefined } | undefined;
 
   constructor(busy?: FewSet<OpenAppends>) {
@@ -103,19 +108,22 @@ export class AppendOrder {
     this.all = [this.plain, this.moving];
   }
 
-  /** Call this before a call of the loop enters `moving`. */
+  /** Records which consumer is appending. Call this before its call enters `moving`. */
   turnTo(loop: object): void {
     if (this.#newest?.loop !== loop) this.#newest = { loop, gate: this.moving.gate() };
   }
 
-  /** What a call with `after` must wait for, apart from the earlier calls of its own loop. */
+  /**
+   * Returns the closed gates that a consumer's next call with `after` must wait for. They don't
+   * cover that consumer's own calls, which `CursorMoves` orders.
+   */
   gatesFor(loop: object): Gate[] {
     const others = this.#newest?.loop === loop ? this.#newest.gate : this.moving.gate();
     return [this.plain.gate(), others].filter((gate): gate is Gate => gate?.isOpen === false);
   }
 }
 
-/** Makes the step of a call wait for the appends that are open now. */
+/** Returns a step that resolves only after the appends now open in `earlier` have settled. */
 export function behind(step: PendingStep, earlier: readonly OpenAppends[]): PendingStep {
   const gates = earlier.map((appends) => appends.gate()).filter((gate) => gate !== undefined);
   if (gates.length === 0) return step;

@@ -1,6 +1,7 @@
 /**
- * The calls of one producer, in either client, from `produce` until they settle: their options,
- * deadlines and signals. docs/internals/client.md explains the whole engine.
+ * Manages the calls of one producer, from `produce` until they settle. It checks their options, and
+ * enforces their deadlines and abort signals. The gRPC and HTTP clients both use it.
+ * docs/internals/client.md explains the whole engine.
  *
  * Invariant: each call settles once, with an outcome that its `Delivery` has decided.
  */
@@ -32,7 +33,7 @@ export interface QueueParts<Call>
   readonly limits: BatchesParts["limits"] & BacklogLimits & { readonly deliveryTimeoutMs: number };
   readonly seriesTakesConditions: boolean;
   readonly traceparent: TraceSource;
-  /** Only for a producer with an id: numbers a call. @throws ProglogError */
+  /** Assigns a call's sequence. Set only for a producer with an id. @throws ProglogError */
   readonly sequenceOf?: ((given: number | undefined) => number) | undefined;
   /** The transport's own check of a call with `ifUnchanged`. @throws ProglogError */
   readonly checkConditions?: (
@@ -86,9 +87,11 @@ export class AppendQueue<Call extends AppendCall> {
   }
 
   /**
-   * @param move How the append moves a cursor, or finishes a job. The call keeps its place while it
-   *   waits for this promise.
-   * @throws ProglogError, at once if the call isn't accepted.
+   * Queues a call, and returns the promise of its result.
+   *
+   * @param move Resolves with the cursor move or job completion for `after`. The call keeps its
+   *   place in the queue while it waits for this promise.
+   * @throws ProglogError synchronously, if the call isn't accepted.
    */
   add<Result>(
     call: Call,
@@ -124,7 +127,11 @@ export class AppendQueue<Call extends AppendCall> {
     return settled;
   }
 
-  /** Decides with which other calls a call may travel. @returns What must pass before it's sent. */
+  /**
+   * Decides from a call's options whether it can share a batch or a series.
+   *
+   * @returns The checks that must pass before the call is sent.
+   */
   #applyOptions(call: Call, options: InnerTerms): AppendCheck[] {
     const { log, seriesTakesConditions, checkConditions } = this.#parts;
     const { move } = call;
@@ -155,13 +162,17 @@ export class AppendQueue<Call extends AppendCall> {
     const { expectedOffset, idempotencyKey, timeoutMs } = options;
     const w = options.w === "majority" ? undefined : options.w;
     const sequence = idempotencyKey === undefined ? sequenceOf?.(options.sequence) : 0;
-    // No key contains a line feed.
+    // An idempotency key can't contain a line feed, so the two kinds of names never collide.
     const name = sequence === undefined ? undefined : (idempotencyKey ?? `${id()}\n${sequence}`);
     const named = namedIn([log], name, this.#calls.unknownOutcomes);
     return { expectedOffset, ifUnchanged, w, idempotencyKey, sequence, named, timeoutMs };
   }
 
-  /** Undefined in a producer that the program has made, which orders more than its log does. */
+  /**
+   * Builds the offer that lets a call be sent in a shared append (cursors/offers.ts). Returns
+   * undefined for a producer from `client.producer()`, because it orders all its calls, even those
+   * that the log's gates don't cover.
+   */
   #offerOf(call: Call): OwnOffer | undefined {
     const { lane, log } = this.#parts;
     if (lane.readiness !== log.readiness) return undefined;
@@ -191,10 +202,11 @@ export class AppendQueue<Call extends AppendCall> {
       if (call.state === "waiting") this.backlog.review();
       this.#parts.transport.wake();
     } catch (error) {
-      // A call that has joined an earlier move may already be on its way.
+      // A call that has joined the previous call's batch may already be in flight.
       const refusal = notApplied(error);
       const result = call.delivery.mayBeApplied ? unsure(refusal) : refusal;
-      // A check retries until the call's deadline, so only that can leave it undelivered.
+      // A check retries until the call's deadline. So if the call is undelivered, it has timed out,
+      // which is the program's own choice if it passed `timeoutMs`.
       this.#settle(call, result, call.terms.timeoutMs !== undefined);
     }
   }
@@ -214,7 +226,10 @@ export class AppendQueue<Call extends AppendCall> {
     this.#settle(call, call.delivery.givenUp(ending), isOwnTimeout || ending.type === "aborted");
   }
 
-  /** @param isOwnChoice True if the program has aborted the call, or has limited its time. */
+  /**
+   * @param isOwnChoice True if the call was ended by its own `signal` or `timeoutMs`. Such a
+   *   failure doesn't fail the calls that wait for it at a gate.
+   */
   #settle(call: Call, result: BatchReceipt | ProglogError, isOwnChoice = false): void {
     if (call.isSettled) return;
     const { lane, transport } = this.#parts;
@@ -226,7 +241,7 @@ export class AppendQueue<Call extends AppendCall> {
     this.#calls.parts.hold?.give();
     if (--this.#openCount === 0) this.#stopSweep();
     call.tell(hasFailed ? errorIn(result, this.#parts.log.context) : result);
-    // Later calls may have waited for this one, or nobody may want its batch any more.
+    // The transport may now be able to send later calls, or to cancel this call's batch.
     if (call.isHeld || hasFailed) transport.wake();
   }
 
@@ -255,7 +270,7 @@ export class AppendQueue<Call extends AppendCall> {
     this.#sweepAt(nextMs, sweepMsMin);
   };
 
-  /** Rejects all calls, and takes no more. */
+  /** Rejects all unsettled calls, and all future ones. */
   close(what: "client" | "producer"): void {
     this.#closed = { type: "closed", what };
     for (const call of this.open) this.#giveUp(call, this.#closed);

@@ -1,10 +1,9 @@
 /**
- * Holds the calls of `produce` that haven't been sent yet.
+ * Holds the calls of `produce` that aren't in a batch yet. Such a call is either `queued` in the
+ * buffer, or `waiting` for buffer space.
  *
- * A call that isn't in a batch yet is in the buffer, or waits for room in it.
- *
- * Invariants: calls keep the order of their calls. At most `waitingMax` calls of all producers of a
- * `SharedBuffer` wait for room.
+ * Invariants: calls stay in the order in which they were made. At most `waitingMax` calls wait for
+ * space in a `SharedBuffer`, across all its producers.
  */
 import type { Clock } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
@@ -12,14 +11,14 @@ import { joinMove } from "../cursors/joined-moves.js";
 import type { SharedBuffer } from "../shared-buffer.js";
 import type { AppendCall } from "./append-call.js";
 
-/** Maximum number of calls that wait for room. */
+/** Maximum number of calls that wait for buffer space. */
 const waitingMax = 65_536;
 /**
- * Once this many calls are unanswered, the buffer reports that it's full, although it still
- * accepts more. A call needs much more memory than a small record. This many small records
- * fill two batches: one that is under way, and the next. More would only cost garbage collection.
+ * Once this many calls are unanswered, `isFull` is true, although the buffer still accepts more. A
+ * call needs much more memory than a small record. This many small records fill two batches: the
+ * one in flight, and the next. More would only add work for the garbage collector.
  */
-const plentyCount = 4096;
+const highWaterCount = 4096;
 const fullTexts = {
   bytes: "The client's buffer is full: records come faster than they are acknowledged.",
   calls: "Too many appends are waiting in this client (appendsWaitingMax).",
@@ -31,22 +30,25 @@ export interface BacklogLimits {
 
 /** Encodes the records of calls when they enter the buffer. */
 export interface Encoder<Call> {
-  /** For a call that is encoded later, when it's too late to throw. @throws ProglogError */
+  /** Validates a waiting call now, so that `encode` can't fail later. @throws ProglogError */
   check(call: Call): void;
   /** @throws ProglogError */
   encode(call: Call): void;
   /** True if a batch with both calls would have to copy their records. */
   areApart(one: Call, other: Call): boolean;
-  /** Called when no call is queued. */
+  /** Called when the queue becomes empty, so that the encoder can free its memory. */
   rest(): void;
 }
 
 export interface BacklogParts<Call> {
   readonly buffer: SharedBuffer;
-  /** Bytes count until their batch is answered, and calls only until they are in a batch. */
+  /**
+   * The unit of the buffer's limit. With `bytes`, a call uses space until its batch is answered.
+   * With `calls`, it uses space only until it joins a batch.
+   */
   readonly bufferUnit: "bytes" | "calls";
   readonly encoder?: Encoder<Call> | undefined;
-  /** Delays the call that wakes the callers of `onRoom`. */
+  /** Schedules the `onRoom` callbacks. */
   readonly defer: Clock["defer"];
   /** Called when a call that has waited enters the buffer. */
   readonly onAdmit?: () => void;
@@ -75,7 +77,7 @@ export class Backlog<Call extends AppendCall> {
   /** The calls that count towards the buffer, and how much of it they take. */
   #count = 0;
   #used = 0;
-  /** The amount of the largest call so far. */
+  /** The most buffer space that any one call has needed so far. */
   #largest = 1;
 
   constructor(limits: BacklogLimits, parts: BacklogParts<Call>) {
@@ -95,10 +97,10 @@ export class Backlog<Call extends AppendCall> {
   /** True if a program should wait before its next call. */
   get isFull(): boolean {
     const hasRoom = this.#buffer.hasRoom(this.#largest, { own: this.#used });
-    return this.#waiting.size > 0 || !hasRoom || this.#count >= plentyCount;
+    return this.#waiting.size > 0 || !hasRoom || this.#count >= highWaterCount;
   }
 
-  /** A held call leaves the reserve alone, because the append that it waits for may need it. */
+  /** A held call can't use the buffer's reserve, which the append that it waits for may need. */
   #hasRoomFor(call: Call): boolean {
     if (call.isHeld && this.#parts.bufferUnit === "bytes") return this.#buffer.fits(call.size);
     return this.#buffer.hasRoom(this.amountOf(call), { own: this.#used });
@@ -155,7 +157,7 @@ export class Backlog<Call extends AppendCall> {
     }
   }
 
-  /** Called when calls from `take` won't be sent any more. */
+  /** Frees the buffer space of batched calls, once they won't be sent again. */
   release(calls: readonly Call[]): void {
     if (this.#parts.bufferUnit === "bytes") this.#free(calls);
   }
@@ -170,12 +172,15 @@ export class Backlog<Call extends AppendCall> {
     this.#buffer.giveBack(amount);
   }
 
-  /** Looks for room again, because a waiting call has left or isn't held any more. */
+  /** Checks for free space again, after a waiting call has left or is no longer held. */
   review(): void {
     if (this.#waiting.size + this.#onRoom.size > 0) this.#buffer.giveBack(0);
   }
 
-  /** Takes room for one waiting call. If none waits, wakes the callers of `onRoom`. */
+  /**
+   * Called by the shared buffer when it may have space for this producer. Admits one waiting call
+   * or, if no call is waiting, schedules the `onRoom` callbacks.
+   */
   readonly #turn = (): void => {
     const call = this.#firstWaiting();
     if (call === undefined ? this.#onRoom.size > 0 && this.isFull : !this.#hasRoomFor(call)) return;
@@ -190,7 +195,10 @@ export class Backlog<Call extends AppendCall> {
     this.#parts.onAdmit?.();
   };
 
-  /** Keeps its iterator, because a new one would have to skip all calls that have left. */
+  /**
+   * Returns the oldest waiting call. The iterator is reused, because a new one would have to skip
+   * all entries that were deleted from the set.
+   */
   #firstWaiting(): Call | undefined {
     if (this.#waiting.size === 0) return undefined;
     this.#waitingOrder ??= this.#waiting.values();
@@ -203,7 +211,10 @@ export class Backlog<Call extends AppendCall> {
     if (this.#waiting.size === 0) this.#waitingOrder = undefined;
   }
 
-  /** Lets the next batch leave first. The program then fills the buffer while the nodes work. */
+  /**
+   * Defers the `onRoom` callbacks, so that the next batch is sent first. The program then refills
+   * the buffer while the nodes process that batch.
+   */
   #wakeLater(): void {
     if (this.#onRoom.size === 0 || this.#isWaking) return;
     this.#isWaking = true;
@@ -228,7 +239,7 @@ export class Backlog<Call extends AppendCall> {
     this.#wake();
   }
 
-  /** Calls `wake` once, when there is room. Returns a function that cancels the call. */
+  /** Calls `wake` once, when the buffer has space. Returns a function that unregisters it. */
   onRoom(wake: () => void): () => void {
     this.#onRoom.add(wake);
     this.#buffer.joinLine(this.#turn);
@@ -241,7 +252,7 @@ export class Backlog<Call extends AppendCall> {
     return this.#queue[this.#next];
   }
 
-  /** All calls that aren't in a batch, in the order of their calls. */
+  /** All calls that aren't in a batch, oldest first. */
   get all(): readonly Call[] {
     return [...this.#queued(), ...this.#waiting];
   }
@@ -264,7 +275,10 @@ export class Backlog<Call extends AppendCall> {
     return false;
   }
 
-  /** How many of the first calls in the buffer fit into one series; 0 if none of them needs one. */
+  /**
+   * Counts how many calls from the front of the queue fit into one series. Returns 0 if they don't
+   * need a series, because they can all share a batch.
+   */
   seriesCount(limits: BatchLimits): number {
     let count = 0;
     let isNeeded = false;
@@ -284,7 +298,7 @@ export class Backlog<Call extends AppendCall> {
     return isNeeded ? count : 0;
   }
 
-  /** Takes the calls for the next batch; none if the first call is held. */
+  /** Dequeues the calls for the next batch. Returns no calls if the first one is held. */
   take(limits: BatchLimits, countMax = Infinity): Call[] {
     const { first } = this;
     if (first === undefined || first.isHeld) return [];
@@ -293,7 +307,7 @@ export class Backlog<Call extends AppendCall> {
     let [bytes, records] = [0, 0];
     for (let call = this.first; call !== undefined; call = this.first) {
       const before = taken.at(-1);
-      // Copying isn't worth it for a batch that is already half full.
+      // If the batch is already half full, end it rather than copy records from two buffers.
       const isApart =
         bytes >= limits.batchBytesMax / 2 &&
         encoder?.areApart(first, call) === true &&
@@ -313,7 +327,7 @@ export class Backlog<Call extends AppendCall> {
     return taken;
   }
 
-  /** From time to time, forgets the calls that have left the buffer. */
+  /** Compacts the queue's array once most of its calls have been batched or have settled. */
   #tidy(): void {
     if (this.isEmpty) {
       this.#queue = [];
@@ -337,13 +351,14 @@ export class Backlog<Call extends AppendCall> {
   }
 }
 
-/** Lets a call share the batch of the one before it. @returns False if it can't. */
+/** Tries to add a call to the batch of the previous call. @returns False if it can't join. */
 function join(
   call: AppendCall,
   { before, first }: Record<"before" | "first", AppendCall>,
 ): boolean {
   if (call.isAlone || call.terms.w !== first.terms.w) return false;
-  // A node waits for copies until the earliest deadline. That may cost 5 % of a call's time.
+  // With `w`, the node waits for copies only until the batch's earliest deadline. So calls share a
+  // batch only if their deadlines differ by at most 5 % of the timeout.
   const lossMs = call.terms.w === undefined ? 0 : Math.abs(call.deadlineMs - first.deadlineMs);
   if (lossMs > (call.deadlineMs - call.startMs) / 20) return false;
   if (call.move === undefined && before.move === undefined) return !call.isHeld;

@@ -1,9 +1,13 @@
 /**
- * The unanswered batches of a producer. Decides what its transport sends next, and what follows
+ * Tracks a producer's unanswered batches. It decides what the transport sends next, and handles
  * each answer. docs/internals/client.md lists the states and the invariants.
  *
- * The batches are either one series, or one chain, or independent of each other. Only independent
- * ones are retried, or can fail, before they are first in line.
+ * At any time, the batches are related in one of three ways:
+ * - A series: they are sent in one request, and each has its own result.
+ * - A chain: they are pipelined, and the cluster applies each only after the previous one.
+ * - Independent: their order doesn't matter.
+ *
+ * In a series or a chain, a batch is retried or fails only once it's the oldest.
  */
 import { seriesCountMax } from "../../../common/api/series.js";
 import type { SeriesResult } from "../../../common/api/series.js";
@@ -14,19 +18,23 @@ import { Batch } from "./append-call.js";
 import type { AppendCall, BatchReceipt } from "./append-call.js";
 import type { Backlog, BatchLimits } from "./backlog.js";
 import { positionIn, unsent, unsure } from "./delivery.js";
+import { fence } from "./fence.js";
 import type { KnownPosition } from "./known-position.js";
 import type { Lane } from "./lane.js";
 import { ProducerIds } from "./producer-ids.js";
-import { ruleOut } from "./rule-out.js";
 import { ownError, split } from "./split.js";
 
-/** Sends what `Batches.next` returns. It has its own connections, servers and pauses. */
+/** Sends the batches that `Batches.next` returns. It manages connections, servers and backoff. */
 export interface AppendTransport {
-  /** There may be something to send, or to cancel. It must not call `next` before it returns. */
+  /** Signals that there may be something to send or cancel. Must not call `next` synchronously. */
   wake(): void;
-  /** Nothing can be sent because of this error. The transport pauses, or calls `refuseAll`. */
+  /** Reports an error that prevents all sending. The transport backs off, or calls `refuseAll`. */
   blocked(error: ProglogError): void;
-  /** False delays a new batch. @param isChained True if it would depend on one in flight. */
+  /**
+   * Returns false to delay the creation of a new batch.
+   *
+   * @param isChained True if the new batch would be chained to one that is in flight.
+   */
   takesBatch(isChained: boolean): boolean;
 }
 
@@ -43,15 +51,15 @@ export interface BatchesParts {
 interface Owner<Call> {
   /** Does nothing if the call has already settled. */
   settle(call: Call, result: BatchReceipt | ProglogError): void;
-  /** Ends the calls whose time is up. A further try would only make their outcome unknown. */
+  /** Fails the calls that have timed out. Another try would only make their outcome unknown. */
   expire(): void;
 }
 
 /** A node remembers this many of a producer's newest appends (ADR-0011). */
 export const rememberedAppends = 5;
-/** This many failed series in a row count as a lasting refusal, for example by a proxy. */
+/** After this many failed series in a row, assume that something, such as a proxy, blocks them. */
 const seriesFailuresMax = 3;
-/** Refusals that another series would only repeat. */
+/** Errors that would recur in another series, so the batch is sent on its own instead. */
 const lastingCodes: ReadonlySet<string> = new Set([
   "key-changed",
   "sequence-reused",
@@ -60,15 +68,17 @@ const lastingCodes: ReadonlySet<string> = new Set([
 
 export class Batches<Call extends AppendCall> {
   readonly ids: ProducerIds;
-  /** Why the last try has failed, unless a batch has been answered since. */
+  /** The error of the last failed try. It's cleared when a batch gets its final answer. */
   lastError: ProglogError | undefined;
   readonly #parts: BatchesParts;
   readonly #backlog: Backlog<Call>;
   readonly #owner: Owner<Call>;
   readonly #areIndependent: boolean;
-  /** Oldest first. The list is replaced, not changed, when a batch leaves. */
+  /**
+   * The unanswered batches, oldest first. Removal copies the array, so iterating over it is safe.
+   */
   #line: Batch<Call>[] = [];
-  /** True while nothing is sent: for a fence, a newer position, or a hold on the log. */
+  /** True while sending is paused to wait for a fence, a fresh position, or `log.hold`. */
   #isWaiting = false;
   #seriesFailures = 0;
   #nextOrdinal = 0;
@@ -96,7 +106,7 @@ export class Batches<Call extends AppendCall> {
     return this.#line.flatMap(({ calls }) => calls);
   }
 
-  /** Drops the batches that would be sent again although no caller waits for them. */
+  /** Expires overdue calls, and drops batches that aren't in flight and have no unsettled call. */
   prune(): void {
     this.#owner.expire();
     for (const batch of this.#line)
@@ -113,7 +123,8 @@ export class Batches<Call extends AppendCall> {
     if (this.#mustWait()) return [];
     if (this.#due === undefined && (!this.#form() || this.#mustWait())) return [];
     const batch = present(this.#due, "a batch is due");
-    // Without that call, the batch would move its cursor past a record that has no result.
+    // A call that has already failed must be left out. Rebuild the batch, or it would move the
+    // cursor past that call's input record without appending its result.
     if (batch.step && !batch.delivery.mayBeApplied && batch.calls.some((call) => call.isSettled)) {
       this.#putBack(batch);
       return this.next();
@@ -135,7 +146,7 @@ export class Batches<Call extends AppendCall> {
     });
   }
 
-  /** A server of release 0.4.0 refuses a series, and so may a proxy. */
+  /** False if series were refused, as they are by servers of release 0.4.0 and by some proxies. */
   get #hasSeries(): boolean {
     return this.#parts.log.calls.features.has("series", this.#parts.log.name);
   }
@@ -143,7 +154,7 @@ export class Batches<Call extends AppendCall> {
   #mustWait(): boolean {
     const { log, transport } = this.#parts;
     if (this.#isWaiting || (this.isEmpty && this.#backlog.isEmpty)) return true;
-    // A queue of this client is being created, and must not miss these records.
+    // This client is creating a job queue on the log, and the queue must not miss these records.
     if (log.hold !== undefined) return this.#waitFor(log.hold);
     if (this.ids.isFenced) return false;
     const used = this.#line.filter(({ delivery }) => !delivery.isNamed).map(({ name }) => name.id);
@@ -166,17 +177,18 @@ export class Batches<Call extends AppendCall> {
 
   #begin(batches: readonly Batch<Call>[]): readonly Batch<Call>[] {
     const { value } = this.#parts.position;
-    // Only with the same `since` can a batch that was overtaken be told from a forgotten one.
+    // All batches in flight use one `since`. Otherwise `sequence-too-old` could mean either that a
+    // later batch was applied first, or that the cluster has forgotten the producer.
     if (!this.#line.some(({ delivery }) => delivery.mayBeApplied)) this.#since = value;
     for (const batch of batches) {
       if (!batch.delivery.mayBeApplied) this.#dropSettled(batch);
-      // The position is lower after a change of the cluster.
+      // The position can be below `#since` if the client has switched to another cluster.
       batch.delivery.begin(batch.delivery.isNamed ? value : Math.min(this.#since, value));
     }
     return batches;
   }
 
-  /** These calls may have been told `not_applied`, so they must not be sent again. */
+  /** Removes settled calls from a batch. They may have reported `not_applied`, which is final. */
   #dropSettled(batch: Batch<Call>): void {
     const settled = batch.calls.filter(({ isSettled }) => isSettled);
     if (settled.length === 0) return;
@@ -204,7 +216,10 @@ export class Batches<Call extends AppendCall> {
     return true;
   }
 
-  /** A node remembers few appends of each id, so each unnamed batch gets its own (ADR-0096). */
+  /**
+   * Builds a series. Each batch without an idempotency key gets its own producer id, because a node
+   * remembers only a few appends per id (ADR-0096).
+   */
   #formSeries(callCount: number): void {
     let nth = this.#parts.lane.isOrdered ? 0 : 1;
     for (let left = callCount; left > 0 && this.#line.length < seriesCountMax;) {
@@ -213,7 +228,9 @@ export class Batches<Call extends AppendCall> {
       batch.state = "series";
       left -= batch.calls.length;
       if (batch.delivery.isNamed) continue;
-      // Its higher sequence fences an abandoned request. A further id would need the leader's help.
+      // This batch's higher sequence fences an abandoned request with the same id. End the series
+      // here, because a batch with another id would have to wait for the leader to fence that
+      // request.
       if (!this.ids.isFenced) break;
       nth += 1;
     }
@@ -234,7 +251,10 @@ export class Batches<Call extends AppendCall> {
     return this.#line.every((one) => one.isChained !== undefined && one.delivery.isUnderWay);
   }
 
-  /** A proxy may end the stream at a large call, without saying which batch it means. */
+  /**
+   * True if a call may be part of a chain. An oversized call may not, because a proxy could end the
+   * stream without saying which batch was too large.
+   */
   #fitsChain(call: Call | undefined): boolean {
     const { lane, limits } = this.#parts;
     if (call === undefined || !lane.isOrdered || limits.appendsInFlightMax === 1) return false;
@@ -242,7 +262,7 @@ export class Batches<Call extends AppendCall> {
     return isPlain && call.size <= limits.batchBytesMax;
   }
 
-  /** Resolves each call of a batch with the place of its records. */
+  /** Resolves each call of an applied batch with the offset of its own records. */
   applied(batch: Batch<Call>, receipt: BatchReceipt): void {
     const { calls, delivery } = batch;
     delivery.ended("applied");
@@ -268,7 +288,9 @@ export class Batches<Call extends AppendCall> {
   /** Handles the error of a single batch. @returns True if the transport should pause and retry. */
   failed(batch: Batch<Call>, error: ProglogError): boolean {
     if (batch.isChained !== true) return this.#refuse(batch, error);
-    // An earlier batch may be at fault. The outcome of `sequence-too-old` is about earlier tries.
+    // An earlier batch of the chain may have caused the error, so this batch doesn't fail yet.
+    // `sequence-too-old` always means that this try wasn't applied; its outcome refers to earlier
+    // tries.
     batch.delivery.ended(error.code === "sequence-too-old" ? "not_applied" : error.outcome);
     this.lastError ??= error.retryable ? error : undefined;
     return false;
@@ -288,13 +310,13 @@ export class Batches<Call extends AppendCall> {
     } else {
       // The error is about this append alone, so it says nothing about the others.
       this.lastError = undefined;
-      if (verdict === "rule-out") void this.#fence(batch, error);
+      if (verdict === "fence") void this.#fence(batch, error);
       else this.#fail(batch, verdict);
     }
     return false;
   }
 
-  /** Handles the answer to a series. @param answer An error's outcome is that of all parts. */
+  /** Handles the answer to a series. If it's an error, its outcome applies to every batch. */
   seriesEnded(
     batches: readonly Batch<Call>[],
     answer: readonly SeriesResult[] | ProglogError,
@@ -311,7 +333,8 @@ export class Batches<Call extends AppendCall> {
       batch.delivery.ended(result.outcome);
       if (result.outcome === "applied") this.applied(batch, result);
       else if (isMixed && result.code === "sequence-too-old" && nth < lastTaken) {
-        // Keys and producers are forgotten separately, which the leader can't always foresee.
+        // A later batch may have been applied, so a retry would break the order. The cluster evicts
+        // idempotency keys and producer ids separately, and the leader can't always predict that.
         const detail = "The cluster forgets appends too quickly to keep this one in order.";
         const error = new ProglogError("overloaded", detail);
         this.#fail(batch, batch.delivery.mayBeApplied ? unsure(error) : error);
@@ -346,14 +369,14 @@ export class Batches<Call extends AppendCall> {
       this.#owner.settle(first, first.delivery.mayBeApplied ? unsure(error) : error);
   }
 
-  /** Never rejects. */
+  /** Asks the leader to fence a rejected batch's earlier tries, then fails it. Never rejects. */
   async #fence(batch: Batch<Call>, error: ProglogError): Promise<void> {
     batch.state = "fencing";
     const { log } = this.#parts;
     const timeoutMs = batch.deadlineMs - log.calls.parts.clock.now();
     const signal = batch.calls[0]?.untilSettled();
-    const isFenced = await ruleOut(log, batch.name, { timeoutMs, signal });
-    this.#fail(batch, batch.delivery.ruledOut(error, isFenced));
+    const isFenced = await fence(log, batch.name, { timeoutMs, signal });
+    this.#fail(batch, batch.delivery.errorAfterFence(error, isFenced));
   }
 
   /** Gives a batch a new sequence. The log has never applied the old sequence, and never will. */
@@ -366,8 +389,9 @@ export class Batches<Call extends AppendCall> {
   }
 
   /**
-   * Takes back the batches that are chained to one that can't have been applied. It gives up its
-   * sequence, so no try of theirs will ever be applied.
+   * If the failed head of a chain can't have been applied, returns the rest of the chain to the
+   * backlog. The head gets a new sequence. Its old one is then never applied, so neither are the
+   * tries that were chained to it.
    */
   #unchain(first: Batch<Call>): void {
     if (first !== this.#line[0] || first.delivery.mayBeApplied) return;
@@ -377,12 +401,15 @@ export class Batches<Call extends AppendCall> {
     this.#renumber(first);
   }
 
-  /** A batch, and those that must stay behind it. */
+  /** Returns a batch and all batches that must stay behind it. */
   #from(batch: Batch<Call>): Batch<Call>[] {
     return this.#areIndependent ? [batch] : this.#line.slice(this.#line.indexOf(batch));
   }
 
-  /** Returns the calls of a batch that can't be applied to the backlog, and those behind it. */
+  /**
+   * Returns the calls of a batch, and of the batches behind it, to the backlog. The caller must
+   * know that no try of these batches can be applied.
+   */
   #putBack(first: Batch<Call>): void {
     const batches = this.#from(first);
     for (const batch of batches) {

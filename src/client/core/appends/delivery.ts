@@ -1,7 +1,7 @@
 /**
- * Knows whether an append may have been applied, and so decides what follows a failed try, and
- * which error the caller gets. Plain, series and atomic appends of both clients use it (ADR-0072).
- * It does no I/O.
+ * Tracks whether an append may have been applied. From that, it decides what to do after a failed
+ * try, and which error the caller gets. Plain, series and atomic appends of both clients use it
+ * (ADR-0072). It does no I/O.
  *
  * Invariants: an error says `not_applied` only if no try was applied, and none ever will be.
  * `since` doesn't change while a try may have been applied.
@@ -25,13 +25,16 @@ export interface Conditions {
 }
 
 export interface DeliveryTerms {
-  /** Only if the program has named the append, by a key or a sequence, and so may repeat it. */
+  /**
+   * Set for a named append: one with an idempotency key or a sequence that the program chose. The
+   * program may repeat such an append in a later call.
+   */
   readonly named?: { readonly names: string[]; readonly outcomes: UnknownOutcomes } | undefined;
-  /** One for each log. */
+  /** The conditions for each log of the append. */
   readonly parts: readonly Conditions[];
 }
 
-/** The `named` of an append to these logs. Each log has its own names. */
+/** Builds `DeliveryTerms.named` for an append to these logs. Names are scoped to their log. */
 export function namedIn(
   logs: readonly { readonly name: string }[],
   name: string | undefined,
@@ -41,13 +44,14 @@ export function namedIn(
 }
 
 /**
- * What follows a failed try:
- * - `retry`: pause, and send the same again.
- * - `renumber`: send it at once, with a new sequence unless it's named. No try can be applied.
- * - `rule-out`: use up its sequence (rule-out.ts), and call `ruledOut`.
- * - An error: the call ends with it.
+ * What to do after a failed try:
+ * - `retry`: back off, and send the same request again.
+ * - `renumber`: no earlier try can be applied. Send the append again at once, with a new sequence
+ *   unless it's named.
+ * - `fence`: ask the leader to fence the earlier tries (fence.ts), then call `errorAfterFence`.
+ * - An error: fail the call with it.
  */
-export type Verdict = "retry" | "renumber" | "rule-out" | ProglogError;
+export type Verdict = "retry" | "renumber" | "fence" | ProglogError;
 
 /** Why the client stops waiting for an append. */
 export type Ending =
@@ -55,9 +59,12 @@ export type Ending =
   | { readonly type: "closed"; readonly what: "client" | "producer" }
   | { readonly type: "late"; readonly waitedMs: number; readonly last: ProglogError | undefined };
 
-/** Refusals that a single call in a shared append may have caused. */
+/** Errors that a single call can cause for all calls in its request. */
 const ownFaults: ReadonlySet<string> = new Set(["record-too-large", "invalid-request"]);
-/** These always keep their code, because loops, workers and producers with an id act on it. */
+/**
+ * Codes that `unsure` doesn't replace with `outcome-unknown`, because consumers, workers and
+ * producers with an id act on them.
+ */
 const keptCodes: ReadonlySet<string> = new Set([
   "cursor-moved",
   "cursor-taken",
@@ -68,7 +75,10 @@ const keptCodes: ReadonlySet<string> = new Set([
 ]);
 
 export class Delivery {
-  /** Only for an atomic append: the name of its newest try, whose id no later call then gets. */
+  /**
+   * Set only for an atomic append. Returns the producer id and sequence of the latest try, and
+   * retires that id, so that it can be fenced without affecting later calls.
+   */
   takeName: (() => AppendName) | undefined;
   readonly #terms: DeliveryTerms;
   #since = 0;
@@ -89,7 +99,7 @@ export class Delivery {
     return named?.outcomes.sinceOf(named.names);
   }
 
-  /** Notes the outcome that the program is told. */
+  /** Records the outcome that the program gets, in case it repeats a named append. */
   told(outcome: Outcome | null): void {
     const { named } = this.#terms;
     if (outcome === "applied") named?.outcomes.forget(named.names);
@@ -97,12 +107,15 @@ export class Delivery {
       named?.outcomes.remember(named.names, this.#since);
   }
 
-  /** A position that the cluster had reached before every try that may be applied. */
+  /**
+   * A record position that the cluster had reached before any try that may be applied was sent. The
+   * cluster uses it to tell whether it may have forgotten the append (known-position.ts).
+   */
   get since(): number {
     return this.#since;
   }
 
-  /** Number of tries that ended without saying whether they were applied. */
+  /** Number of tries whose outcome is unknown. */
   get unsureCount(): number {
     return this.#unsureCount;
   }
@@ -122,25 +135,29 @@ export class Delivery {
     this.#isUnderWay = true;
   }
 
-  /** Ends a try that decides nothing: a part of a series, or one whose stream is gone. */
+  /** Ends a try without a verdict, for example if it was part of a series or its stream broke. */
   ended(outcome: Outcome | null): void {
     if (this.#isUnderWay && outcome === "unknown") this.#unsureCount += 1;
     this.#isUnderWay = false;
   }
 
   /**
-   * Ends a try, or a step before it, with an error.
+   * Records that a try, or the preparation for one, has failed, and decides what to do next.
    *
-   * @param newestSince That of the producer's highest sequence, if its appends can overtake.
+   * @param newestSince The `since` of the producer's batch with the highest sequence. Pass it if
+   *   the producer's appends can overtake each other.
    */
   failed(error: ProglogError, newestSince?: number): Verdict {
     const isForgotten = positionIn(error) !== undefined;
     const isOvertaken =
       error.code === "sequence-too-old" && !this.isNamed && newestSince !== undefined;
     if (isForgotten || isOvertaken) {
-      // The outcome of this error is about earlier tries, and the client knows more about those.
+      // This try wasn't applied. The error's outcome refers to earlier tries, which the client
+      // tracks more precisely.
       this.ended("not_applied");
-      // An append with a newer `since` may have brought a forgotten producer back.
+      // If the cluster still remembers the producer, this append was only overtaken. That is
+      // certain only with an unchanged `since`, because a newer one can register a forgotten
+      // producer again.
       const isRemembered = !isForgotten && newestSince === this.#since;
       const isRepeat = this.#earlierSince !== undefined;
       if (!isRemembered && (this.mayBeApplied || isRepeat)) return forgottenError(error);
@@ -150,40 +167,45 @@ export class Delivery {
     this.ended(error.outcome);
     if (error.retryable || error.code === "outcome-unknown") return "retry";
     if (error.outcome === "applied") return error;
-    if (!this.mayBeApplied || this.#isLasting(error)) return notApplied(error);
-    // The program may use a name of its own again, so that must not be used up.
-    return error.code === "key-changed" && !this.isNamed ? "rule-out" : unsure(error);
+    if (!this.mayBeApplied || this.#isPermanent(error)) return notApplied(error);
+    // A named append is never fenced, because the program may use its name again.
+    return error.code === "key-changed" && !this.isNamed ? "fence" : unsure(error);
   }
 
   /**
-   * True if no later try can meet the condition that has failed. Nor was an earlier try applied,
-   * because a node recognizes a repeat before it checks conditions.
+   * True if the failed condition can never hold again, so that no delayed try can be applied. No
+   * earlier try was applied either, because a node detects duplicates before it checks conditions.
    */
-  #isLasting({ code, fields }: ProglogError): boolean {
+  #isPermanent({ code, fields }: ProglogError): boolean {
     const { expectedOffset, ifUnchanged } = this.#terms.parts[Number(fields["part"] ?? 0)] ?? {};
     if (code === "expected-offset-mismatch") return isAbove(fields["actualOffset"], expectedOffset);
-    // A key can be without records again, after an erasure or a trim. So `null` is never passed.
+    // `lastOffset: null` can hold again, because an erasure or a trim can remove a key's records.
     const condition = ifUnchanged?.find(({ key }) => key === fields["key"]);
     return code === "key-changed" && isAbove(fields["lastOffset"], condition?.lastOffset);
   }
 
-  /** The call's error after the verdict `rule-out`. */
-  ruledOut(error: ProglogError, isUsedUp: boolean): ProglogError {
-    return isUsedUp ? error : unsure(error);
+  /**
+   * Returns the call's error after the verdict `fence`. Its outcome is unknown if fencing failed.
+   */
+  errorAfterFence(error: ProglogError, isFenced: boolean): ProglogError {
+    return isFenced ? error : unsure(error);
   }
 
-  /** Notes that the cluster has promised that no try was applied, and none ever will be. */
-  usedUp(): void {
+  /** Records a successful fence: no try was applied, and none ever will be. */
+  markFenced(): void {
     this.#unsureCount = 0;
     this.#isUnderWay = false;
   }
 
-  /** True if the calls that share this append should go one by one, to find the one at fault. */
+  /** True if the request should be split, to find the call that caused the error (split.ts). */
   maySplit(error: ProglogError): boolean {
     return !this.mayBeApplied && ownFaults.has(error.code);
   }
 
-  /** The error for a call that ends without a verdict. Other calls may go on with the append. */
+  /**
+   * Returns the error for a call that ends by abort, timeout or close. The append may still be
+   * retried for the other calls in its batch.
+   */
   givenUp(ending: Ending): ProglogError {
     const last = ending.type === "late" ? ending.last : undefined;
     const cause = ending.type === "aborted" ? ending.reason : last;
@@ -196,7 +218,7 @@ export class Delivery {
   }
 }
 
-/** Stands for the delivery of a call that isn't part of an append yet. */
+/** The placeholder delivery of a call that isn't part of an append yet. */
 export const unsent: Readonly<Pick<Delivery, "givenUp" | "mayBeApplied" | "told" | "takeName">> =
   new Delivery({ parts: [] });
 
@@ -205,7 +227,7 @@ export function positionIn({ code, fields: { position } }: ProglogError): number
   return code === "sequence-too-old" && typeof position === "number" ? position : undefined;
 }
 
-/** The error for a call that was refused, although a try of it may be applied. */
+/** Converts a rejection to an unknown outcome, because an earlier try may have been applied. */
 export function unsure(cause: ProglogError): ProglogError {
   const keepsCode = cause.outcome === "unknown" || keptCodes.has(cause.code);
   if (keepsCode) return withOutcome(cause, "unknown");

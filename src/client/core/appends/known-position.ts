@@ -1,19 +1,20 @@
 /**
- * The newest position that a client has heard of: the number of records in all logs of its cluster.
+ * Tracks the highest record position that a client has seen. The position is the number of records
+ * in all logs of the cluster, and serves as a logical clock for deduplication.
  *
- * An append carries it as `since`. The cluster refuses an unknown append if it has forgotten any
- * from that position on. So the newer the position, the longer a try without an answer can be
- * repeated.
+ * Each append carries it as `since`. The cluster remembers only a limited number of appends. If it
+ * has forgotten any from `since` on, it refuses an append that it doesn't recognize, which could be
+ * a duplicate. So the newer the position, the longer an unanswered append can be retried.
  *
- * Invariant: the position of one cluster is never given out for another.
+ * Invariant: the position of one cluster is never used for another.
  */
 import type { Clock } from "../../../common/clock.js";
 import type { ProglogError } from "../../../common/errors.js";
 import { positionIn } from "./delivery.js";
 
-/** A busy cluster forgets an idempotency key within seconds. */
+/** How long a position stays fresh. A busy cluster forgets an idempotency key within seconds. */
 const freshMs = 2000;
-/** How long a server has to tell its position. */
+/** The timeout for asking one server for its position. */
 const askMs = 500;
 
 export interface KnownPositionParts {
@@ -21,7 +22,7 @@ export interface KnownPositionParts {
   readonly clusterId: () => string | null;
   /** The servers to ask, one after the other. */
   readonly servers: () => readonly string[];
-  /** Asks a server, whose answer goes to `hear`. */
+  /** Requests a server's position. The transport passes the answer to `hear`. */
   readonly ask: (server: string, timeoutMs: number) => Promise<unknown>;
 }
 
@@ -29,7 +30,7 @@ export class KnownPosition {
   readonly #parts: KnownPositionParts;
   #clusterId: string | null = null;
   #position = 0;
-  /** Undefined until a server has told its position, which those before release 0.6.0 don't. */
+  /** Undefined until a server reports a position. Servers before release 0.6.0 never do. */
   #freshUntilMs: number | undefined;
   #renewal: Promise<void> | undefined;
 
@@ -45,13 +46,17 @@ export class KnownPosition {
     return this.#clusterId === this.clusterId ? this.#position : 0;
   }
 
-  /** Notes what a server has told in any answer. */
+  /** Records the position that a server has reported in any answer. */
   hear(clusterId: string | null, position: number | undefined): void {
     if (clusterId === null || !this.#raise(clusterId, position)) return;
     this.#freshUntilMs = this.#parts.clock.now() + freshMs;
   }
 
-  /** Notes the error of an append. @param clusterId The cluster that the append was sent to. */
+  /**
+   * Records the position in an append's error, if it has one.
+   *
+   * @param clusterId The cluster that the append was sent to.
+   */
   hearRefusal(clusterId: string | null, error: ProglogError): void {
     this.#raise(clusterId, positionIn(error));
   }
@@ -69,7 +74,7 @@ export class KnownPosition {
     return this.#parts.clock.now() > (this.#freshUntilMs ?? Infinity);
   }
 
-  /** Asks for the position. Calls that overlap share the question. Never rejects. */
+  /** Fetches a fresh position. Concurrent callers share one request. Never rejects. */
   async renew(): Promise<void> {
     this.#renewal ??= this.#ask().finally(() => (this.#renewal = undefined));
     return this.#renewal;
@@ -78,7 +83,7 @@ export class KnownPosition {
   async #ask(): Promise<void> {
     const { clock, servers, ask } = this.#parts;
     for (const server of servers()) {
-      // An older position is safe too.
+      // A failure is harmless, because a stale position is still safe to use.
       await ask(server, askMs).catch(() => undefined);
       if (!this.isStale) return;
     }

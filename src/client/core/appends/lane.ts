@@ -1,8 +1,9 @@
 /**
- * Enters the calls of one producer, in either client, into the order of their log (append-order.ts)
- * and into the workloads that `ready()` waits for (workload.ts).
+ * Registers each call of a producer for per-log ordering (append-order.ts) and for back-pressure
+ * through `ready()` (workload.ts). A lane only keeps counts; it doesn't queue or send calls. See
+ * "Ordering and back-pressure" in docs/internals/client.md.
  *
- * Invariant: each call that enters leaves once.
+ * Invariant: each `enter` is followed by exactly one `leave`.
  */
 import { ProglogError } from "../../../common/errors.js";
 import type { Turn } from "../cursors/cursor-moves.js";
@@ -14,8 +15,10 @@ import { commitWeight, Workload } from "./workload.js";
 import type { Readiness } from "./workload.js";
 
 /**
- * The role of a producer: calls that keep their order, calls that are sent separately, or the
- * appends of updates with `after`, which have already waited for their turn.
+ * Which calls a producer carries:
+ * - `ordered`: calls that must reach the log in call order.
+ * - `apart`: calls that are sent separately, so that they don't delay the ordered ones.
+ * - `update`: the appends of `update()` with `after`, which has already waited for its turn.
  */
 export type LaneRole = "ordered" | "apart" | "update";
 
@@ -23,11 +26,11 @@ export interface LaneParts {
   readonly role: LaneRole;
   readonly order: AppendOrder;
   readonly readiness: Readiness;
-  /** Counts the `amount` of each call, together with those of other producers. */
+  /** A workload that several producers share. Each call adds its `amount` to it. */
   readonly shared?: Workload | undefined;
 }
 
-/** A call of `produce`. */
+/** The fields of an `AppendCall` that a lane reads. */
 interface LaneCall {
   readonly isAlone: boolean;
   readonly fitsSeries: boolean;
@@ -35,10 +38,13 @@ interface LaneCall {
   readonly move: PendingStep | undefined;
 }
 
-/** What only the producer knows about an `Offer`. */
+/** The fields of an `Offer` that the producer provides. The lane adds the rest. */
 export type OwnOffer = Omit<Offer, "producer" | "share" | "gates">;
 
-/** Where a call is counted. Equal calls in a row share this object. */
+/**
+ * Records what `enter` counted for a call, so that `leave` can undo it. Consecutive calls with the
+ * same values share one object.
+ */
 export interface Place {
   readonly weight: number;
   readonly amount: number;
@@ -50,7 +56,10 @@ export class Lane {
   readonly readiness: Readiness;
   readonly #parts: LaneParts;
   readonly #workload = new Workload();
-  /** Decides whether the next call can share the commit of the last one. */
+  /**
+   * The previous call's write concern or cursor turn, from which `#sharesCommit` predicts whether
+   * the next call can share its commit. Undefined if no call can.
+   */
   #lastKind: string | Turn | undefined;
   #lastPlace: Place | undefined;
 
@@ -72,8 +81,11 @@ export class Lane {
   }
 
   /**
-   * @param size `share` is how much of a full request the call takes.
-   * @param offer Lets the call travel with other calls of its loop.
+   * Adds a call to its log's open appends and to the workloads.
+   *
+   * @param size `share` is the fraction of a full request that the call fills. `amount` is the
+   *   buffer space that it uses.
+   * @param offer Lets the call be sent together with other calls of its consumer.
    */
   enter(
     call: LaneCall,
@@ -115,20 +127,25 @@ export class Lane {
     return typeof before === "object" && before.moves === kind.moves && before.nth + 1 === kind.nth;
   }
 
-  /** @param result How the call has ended; undefined after an abort, or at its own `timeoutMs`. */
+  /**
+   * Undoes `enter` when a call settles.
+   *
+   * @param result The receipt or error. Undefined if its own `signal` or `timeoutMs` ended the
+   *   call.
+   */
   leave({ weight, amount, group, loop }: Place, result: unknown): void {
     const { order, shared } = this.#parts;
     this.#workload.remove(weight);
     loop?.remove(weight);
     shared?.remove(amount);
     if (group === undefined) return;
-    // A failed move only concerns its own loop, whose cursor then stays.
+    // A failed cursor move doesn't fail any gate. It only stops its own consumer's cursor.
     if (loop !== undefined) order.moving.leave(group, undefined);
     else order.plain.leave(group, isUndelivered(result) ? result : undefined);
   }
 }
 
-/** False for a success, and for a refusal that no further try would change. */
+/** True if an append failed to get through. False for a success or a permanent rejection. */
 export function isUndelivered(result: unknown): result is ProglogError {
   if (!(result instanceof ProglogError)) return false;
   return result.retryable || result.outcome === "unknown" || result.code === "unavailable";

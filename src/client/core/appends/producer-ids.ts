@@ -1,24 +1,28 @@
 /**
- * The ids of one producer, and its abandoned requests: appends whose calls have ended, but which
- * may still arrive. A higher sequence of the same id fences such a request. Before an append with
- * another id, as in a series, the leader must fence it, or it could land behind later calls.
+ * Manages the ids of one producer, and fences its abandoned requests.
  *
- * Invariant: no new append gets an id that may have been used up to its last sequence.
+ * A request is abandoned if its calls have failed, but it may still reach the leader. Unless it's
+ * fenced (fence.ts), it could be applied after later calls, and break their order. An append with
+ * the same id and a higher sequence fences it automatically. Before an append with another id, as
+ * in a series, the client must ask the leader to fence it.
+ *
+ * Invariant: no new append gets an id that may have been fenced up to the maximum sequence.
  */
 import { ProglogError } from "../../../common/errors.js";
 import { notApplied } from "../errors.js";
 import type { LogLookup } from "../log-lookup.js";
 import type { AppendName, Delivery } from "./delivery.js";
-import { outcomeOf } from "./rule-out.js";
+import { outcomeOf } from "./fence.js";
 
 /**
- * Before release 0.7.0, a leader can't use up an id that it may have forgotten. If it still can't
- * after this time, it has forgotten newer ids, and so it refuses the request for its `since`.
+ * How long to keep asking a leader older than release 0.7.0, which can't fence an id that it may
+ * have forgotten. If it still can't after this time, it has forgotten newer ids too. It then
+ * refuses the abandoned request anyway, because that request's `since` is too old.
  */
 const certaintyMs = 10 * 60 * 1000;
 
 interface Abandoned extends AppendName {
-  /** When a leader first failed to use up its id. */
+  /** When a leader first failed to fence the request's id. */
   doubtedMs?: number;
 }
 
@@ -27,7 +31,10 @@ export class ProducerIds {
   readonly #firstId: () => string;
   #ids: (string | undefined)[] = [];
   #idCount = 0;
-  /** The highest of each id. They are few, because they keep appends with other ids waiting. */
+  /**
+   * For each id, the abandoned request with the highest sequence. The map stays small, because each
+   * entry blocks appends with other ids.
+   */
   readonly #abandoned = new Map<string, Abandoned>();
 
   constructor(log: LogLookup, firstId: () => string) {
@@ -40,7 +47,7 @@ export class ProducerIds {
     return this.#abandoned.size === 0;
   }
 
-  /** The id for a new append. Only a series needs more than the first. */
+  /** Returns the producer's nth id for a new append. Only a series needs more than one id. */
   idOf(nth = 0): string {
     return (this.#ids[nth] ??= this.#newId());
   }
@@ -51,18 +58,18 @@ export class ProducerIds {
   }
 
   abandon({ id, sequence }: AppendName): void {
-    // A new producer couldn't fence this request.
+    // Keep the log's handle, and with it this producer. A new one couldn't fence the request.
     if (this.isFenced) this.#log.retain(1);
     if (sequence > (this.#abandoned.get(id)?.sequence ?? -1))
       this.#abandoned.set(id, { id, sequence });
   }
 
-  /** Notes that a call has failed, which may be part of a shared append. */
+  /** Abandons the shared append of a failed call, if there is one and it may still be applied. */
   abandonShared(shared: Pick<Delivery, "takeName" | "mayBeApplied">): void {
     if (shared.takeName !== undefined && shared.mayBeApplied) this.abandon(shared.takeName());
   }
 
-  /** Notes that the log has an append, which fences lower sequences. */
+  /** Records that a sequence was applied or fenced, which also fences the id's lower sequences. */
   passed({ id, sequence }: AppendName): void {
     if (sequence < (this.#abandoned.get(id)?.sequence ?? Infinity)) return;
     this.#abandoned.delete(id);
@@ -74,12 +81,16 @@ export class ProducerIds {
     return this.#abandoned.size > (this.#abandoned.has(id) ? 1 : 0);
   }
 
-  /** Clears the way for an append with this id. Never rejects. @returns Why it still can't go. */
+  /**
+   * Fences the abandoned requests of all ids except `nextId`. Never rejects.
+   *
+   * @returns An error if that failed, in which case the next append must not be sent yet.
+   */
   async fenceOthers(nextId: string): Promise<ProglogError | undefined> {
     const others = [...this.#abandoned.values()].filter(({ id }) => id !== nextId);
     this.#ids = this.#ids.map((own) => (others.some(({ id }) => id === own) ? undefined : own));
     try {
-      // During an outage, only one question waits.
+      // Fence one request before the rest, so that only one is pending during an outage.
       for (const some of [others.slice(0, 1), others.slice(1)])
         await Promise.all(some.map(async (request) => this.#fence(request)));
       return undefined;
@@ -97,10 +108,11 @@ export class ProducerIds {
   async #fence(request: Abandoned): Promise<void> {
     const isOpen = async (sequence: number): Promise<boolean> =>
       (await outcomeOf(this.#log, { id: request.id, sequence })) === "unknown";
-    // No append has the last sequence, so a leader can use that up whatever it has forgotten.
+    // If the outcome is unknown, fence the maximum sequence instead. No append uses that sequence,
+    // so a leader can fence it even if it has forgotten the id.
     if ((await isOpen(request.sequence)) && (await isOpen(Number.MAX_SAFE_INTEGER))) {
       const nowMs = this.#log.calls.parts.clock.now();
-      // All of them were sent before now.
+      // Start the wait for all abandoned requests at once, because all have already been sent.
       for (const each of this.#abandoned.values()) each.doubtedMs ??= nowMs;
       if (nowMs - (request.doubtedMs ?? -Infinity) < certaintyMs) {
         const detail = "A leader before release 0.7.0 may need ten minutes to decide it.";

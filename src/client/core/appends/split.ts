@@ -1,6 +1,6 @@
 /**
- * Divides the error of a request among its calls. Finding the call at fault costs the others only a
- * few round trips.
+ * Handles the failure of a request that carries several calls. Splitting the request isolates the
+ * call that caused the error, and costs the other calls only a few round trips.
  */
 import { ProglogError } from "../../../common/errors.js";
 
@@ -10,8 +10,9 @@ interface Suspect {
 }
 
 /**
- * Marks where the next batches of at least two calls end. Calls above the limit that the error
- * names go alone. Otherwise the calls are halved.
+ * Splits a rejected request of two or more calls, by setting `endsBatch` on some of them. Each call
+ * that exceeds the error's `bytesMax` gets its own batch. If no call does, the request is split in
+ * half.
  */
 export function split(calls: readonly Suspect[], { fields }: ProglogError): void {
   const isLarge = (call?: Suspect): boolean => (call?.size ?? 0) > Number(fields["bytesMax"]);
@@ -20,7 +21,10 @@ export function split(calls: readonly Suspect[], { fields }: ProglogError): void
     call.endsBatch ||= ends.includes(nth + 1) || isLarge(call) || isLarge(calls[nth + 1]);
 }
 
-/** The error of a shared append for one call, whose `count` records come after `before` others. */
+/**
+ * Adapts a batch's `write-concern-timeout` error to one of its calls, so that it reports that
+ * call's offset and count. `before` is the number of records in front of the call.
+ */
 export function ownError(
   error: ProglogError,
   { before, count }: { before: number; count: number },

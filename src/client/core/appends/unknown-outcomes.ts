@@ -1,6 +1,7 @@
 /**
- * Remembers the named appends of a client that have ended with an unknown outcome. A repeat gets
- * the first call's `since`, so the cluster refuses it if it may have forgotten the name.
+ * Remembers a client's named appends (see `DeliveryTerms.named`) that failed with an unknown
+ * outcome. If the program repeats one, the repeat reuses the first call's `since`. So a cluster
+ * that may have forgotten the first call refuses the repeat, instead of appending it twice.
  */
 
 /** Beyond this many names, the oldest tenth is forgotten. */

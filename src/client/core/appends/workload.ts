@@ -1,9 +1,10 @@
 /**
- * What `ready()` waits for. A call's time runs while it waits behind others, so a program must not
- * get too far ahead. 4096 calls are few if they share a commit, and far too many if each takes one.
- * So calls are weighed by their share of a commit.
+ * Implements back-pressure through `ready()`. A call's timeout runs while the call is queued, so a
+ * program must not get too far ahead of the cluster. A limit on the number of calls wouldn't work:
+ * 4096 calls finish quickly if they share a commit, but time out if each needs its own. So each
+ * call is weighted by its share of a commit.
  *
- * Invariant: only `ready()` waits here. No append does.
+ * Invariant: a full workload blocks only `ready()`, never an append.
  */
 import { onAbort, signalOf } from "../../../common/abort.js";
 import { FewSet } from "../../../common/few.js";
@@ -11,23 +12,26 @@ import { refuseUnknownOptions } from "../options/known-options.js";
 
 /** The weight of a call that takes a commit of its own. The lightest call weighs 1. */
 export const commitWeight = 256;
-/** The usual limit of a workload. */
+/** The default limit of a workload: a backlog of 16 commits. */
 export const fullWeight = 16 * commitWeight;
 
 /** Options of `ready`. */
 export interface ReadyOptions {
-  /** Ends the wait, which throws the signal's reason. */
+  /** Cancels the wait. `ready()` then rejects with the signal's reason. */
   readonly signal?: AbortSignal | undefined;
 }
 
-/** Something that fills up. */
+/** A limited capacity that `ready()` can wait for: a workload or the buffer. */
 interface Room {
   readonly isFull: boolean;
-  /** Calls `wake` once, when there is room. Returns a function that cancels the call. */
+  /** Calls `wake` once, when capacity is free. Returns a function that unregisters it. */
   onRoom(wake: () => void): () => void;
 }
 
-/** Open calls that wait for each other, such as those of a producer, or of a cursor's loop. */
+/**
+ * The total weight of unsettled calls that queue behind each other, such as the calls of one
+ * producer or of one consumer.
+ */
 export class Workload implements Room {
   readonly #limit: number;
   #weight = 0;
@@ -50,11 +54,11 @@ export class Workload implements Room {
   /** @param weight An integer, so that the sum is exact. */
   add(weight: number, user: Readiness): void {
     this.#weight += weight;
-    this.slow(user);
+    this.throttle(user);
   }
 
-  /** Makes a further `ready()` wait while this workload is full. */
-  slow(user: Readiness): void {
+  /** Makes `user`'s `ready()` wait whenever this workload is full, until the workload is empty. */
+  throttle(user: Readiness): void {
     if (this.#users.has(user)) return;
     this.#users.add(user);
     user.workloads.add(this);
@@ -77,7 +81,7 @@ export class Workload implements Room {
   }
 }
 
-/** The workloads that one log or producer has added to. */
+/** The state behind the `ready()` of one log or producer: the workloads that it waits for. */
 export class Readiness {
   readonly workloads = new FewSet<Workload>();
 
@@ -87,7 +91,8 @@ export class Readiness {
   }
 
   /**
-   * Resolves when each workload, and the buffer, has had room.
+   * Resolves once each workload and the buffer have had free capacity, though not necessarily at
+   * the same time.
    *
    * @throws ProglogError `invalid-request`; the signal's reason.
    */

@@ -1,10 +1,11 @@
 /**
  * Sends the atomic appends of a client, and retries each until it is answered.
  *
- * Invariants: a producer's id has one call under way, because unary calls overtake each other. A
- * call that may have been applied is sent again with the same sequence and `since`.
+ * Invariants: each producer id has at most one call in flight, because unary requests can overtake
+ * each other. A call that may have been applied is retried with the same sequence and `since`.
  *
- * Added fields come before a spread. After one, Node.js 20 makes each such object slow to use.
+ * Object literals here put the spread last. On Node.js 20, adding fields after a spread makes the
+ * object slow to use.
  */
 import { unlessAborted } from "../../../common/abort.js";
 import { bytesOfAtomic, inPart } from "../../../common/api/atomic.js";
@@ -17,8 +18,8 @@ import type { TraceSource } from "../active-trace.js";
 import { behind } from "../appends/append-order.js";
 import { Delivery, namedIn, unsent } from "../appends/delivery.js";
 import type { Ending, Verdict } from "../appends/delivery.js";
+import { fence } from "../appends/fence.js";
 import type { KnownPosition } from "../appends/known-position.js";
-import { ruleOut } from "../appends/rule-out.js";
 import { commitWeight, fullWeight, Workload } from "../appends/workload.js";
 import type { Readiness } from "../appends/workload.js";
 import type { Calls, OpenCall } from "../calls.js";
@@ -41,15 +42,18 @@ import type { CheckedPart, Encode } from "./parts.js";
 
 const optionNames = ["after", "idempotencyKey", "timeoutMs", "signal"] as const;
 
-/** Options of `produceAtomic`. `CursorItem` is a record from a loop with a cursor. */
+/** Options of `produceAtomic`. `CursorItem` is a record from a consumer with a cursor. */
 export type AtomicTerms<CursorItem> = Pick<AppendTerms<CursorItem>, (typeof optionNames)[number]>;
 
 type Options = AtomicTerms<{ readonly offset: number }>;
 
-/** What differs between the two clients. */
+/** The transport of atomic appends, which the gRPC and HTTP clients each implement. */
 export interface AtomicWire<Records> {
   readonly encode: Encode<Records>;
-  /** Returns the one record of a piece as a read would, but without its real offset and time. */
+  /**
+   * Decodes a `piece` that holds one record, as a read would. Its offset and timestamp are
+   * placeholders.
+   */
   decode(piece: unknown): Markable;
   /** Puts the records of several calls into one part. */
   join(pieces: readonly unknown[]): Records;
@@ -60,27 +64,36 @@ export interface AtomicWire<Records> {
   send(server: string, request: AtomicRequest<Records>, one: Try): Promise<AtomicReceipt>;
   loopOf(after: object): AfterLoop;
   readonly traceparent: TraceSource;
-  /** Limits the calls that haven't ended, and their bytes. */
+  /** Limits on the number and the total size of unsettled calls. */
   readonly callsMax: number;
   readonly bytesMax: number;
 }
 
-/** The cluster remembers only a limited number of producers. Further calls wait. */
+/**
+ * The size of the pool of producer ids, which is bounded because the cluster remembers only a
+ * limited number of them. Further calls wait for an idle id.
+ */
 const producersMax = 64;
-/** No node accepts more, however large its records may be. */
+/** The largest request that any node accepts, regardless of its record size limit. */
 const requestBytesMax = (16 * 1024 + 64) * 1024;
-/** A try gets a further millisecond for this many bytes, which is enough at 2 Mbit/s. */
+/** A try's timeout grows by one millisecond per this many bytes, which allows for 2 Mbit/s. */
 const bytesPerMs = 250;
-/** `ready()` waits once this many calls or bytes are open, or half of what the client allows. */
-const plenty = { calls: 8 * producersMax, bytes: 4 * 1024 * 1024 };
+/**
+ * `ready()` waits once this many calls or bytes are unsettled, or at half of the client's limits if
+ * that is less.
+ */
+const highWater = { calls: 8 * producersMax, bytes: 4 * 1024 * 1024 };
 
-/** The limits of a shared append. */
+/** The size limits of a shared append (cursors/shared-moves.ts). */
 const sharedMax = { records: 1000, bytes: 256 * 1024 };
 
 interface Producer {
   readonly id: string;
   sequence: number;
-  /** True once it has abandoned a request, whose id may be fenced (appends/producer-ids.ts). */
+  /**
+   * True if this id has an abandoned request. It isn't reused, because it may get fenced
+   * (appends/producer-ids.ts).
+   */
   isRetired?: true;
 }
 
@@ -91,14 +104,14 @@ interface Sending<Records> {
   readonly calls?: SharedAppend["calls"];
   readonly bytes: number;
   readonly delivery: Delivery;
-  /** What follows the last try. Undefined until the first one. */
+  /** What to do after the latest try. Undefined before the first try. */
   verdict?: Verdict;
 }
 
 export class AtomicProducer<Records extends { readonly length: number }> {
   readonly #calls: Calls;
   readonly wire: AtomicWire<Records>;
-  /** `callsMax` limits how many wait. */
+  /** Admits one call per producer id. Its queue needs no limit, because `callsMax` bounds it. */
   readonly #turns = new Semaphore({ placesMax: producersMax, waitingMax: Infinity });
   readonly #idle: Producer[] = [];
   readonly #workload = new Workload();
@@ -117,7 +130,7 @@ export class AtomicProducer<Records extends { readonly length: number }> {
   produce(given: unknown, options: Options): Promise<AtomicReceipt> {
     const calls = this.#calls;
     let parts: readonly CheckedPart<Records>[] = [];
-    // Bad input counts as a failed append for the cursor of `after`, so it's checked in here.
+    // Validate inside this callback, so that the cursor of `after` sees bad input as a failure.
     const send = async (move?: PendingStep): Promise<AtomicReceipt> => {
       refuseUnknownOptions(options, optionNames);
       checkTerms(options);
@@ -139,14 +152,18 @@ export class AtomicProducer<Records extends { readonly length: number }> {
     return call;
   }
 
-  /** Sends the writes of a transaction, which already has its turn. @throws as `produce` does. */
+  /**
+   * Sends the writes of a transaction, which has already waited for earlier calls.
+   *
+   * @throws the errors of `produce`.
+   */
   commit(
     parts: readonly CheckedPart<Records>[],
     options: Options,
     step: Promise<AfterStep> | undefined,
   ): Promise<AtomicReceipt> {
     const { atomics } = this.#calls;
-    // The copy has no `turn`, because it's too late to share an append.
+    // `then()` copies the promise without its `turn`, because it's too late to share an append.
     const call = this.#attend(parts, options, step?.then());
     atomics.set(call, parts);
     return call.finally(() => atomics.delete(call));
@@ -160,7 +177,7 @@ export class AtomicProducer<Records extends { readonly length: number }> {
     try {
       return await this.#calls.attend(this.#run(parts, options, move));
     } catch (error) {
-      // Unless a part is to blame, the first log stands for the whole append.
+      // If the error doesn't concern a specific part, it names the first log.
       throw errorIn(error, { ...parts[0]?.lookup.context });
     }
   }
@@ -209,9 +226,9 @@ export class AtomicProducer<Records extends { readonly length: number }> {
       if (step instanceof ProglogError) throw (sending.verdict = step);
       if (step !== undefined && "results" in step) return step;
       const request = { parts: found, idempotencyKey, ...fieldOf(step) };
-      const receipt = await this.#inTurn(sending, request, limits);
+      const receipt = await this.#sendWithProducer(sending, request, limits);
       delivery.told("applied");
-      // Without a key, a repeat is only a later try of this call, whose job is finished.
+      // Without an idempotency key, a duplicate is only the client's own retry, so don't report it.
       const isRetry = receipt.duplicate && idempotencyKey === undefined;
       return isRetry ? { ...receipt, duplicate: false } : receipt;
     } catch (error) {
@@ -228,7 +245,12 @@ export class AtomicProducer<Records extends { readonly length: number }> {
     }
   }
 
-  /** Tries only for as long as the append may have been applied. @throws ProglogError */
+  /**
+   * Sends a shared append (cursors/shared-moves.ts). It's retried only while an earlier try may
+   * have been applied.
+   *
+   * @throws ProglogError
+   */
   async #sendShared({
     cursor,
     delivery,
@@ -254,7 +276,7 @@ export class AtomicProducer<Records extends { readonly length: number }> {
     };
     try {
       const sent = parts.map(({ log, logId, records, count }) => ({ log, logId, records, count }));
-      return await this.#inTurn(sending, { parts: sent, cursor }, limits);
+      return await this.#sendWithProducer(sending, { parts: sent, cursor }, limits);
     } catch (error) {
       if (sending.verdict instanceof ProglogError) throw sending.verdict;
       if (this.#calls.isClosed) throw delivery.givenUp({ type: "closed", what: "client" });
@@ -277,7 +299,7 @@ export class AtomicProducer<Records extends { readonly length: number }> {
     }
   }
 
-  /** Counts a call until the returned function is called. */
+  /** Adds a call to the byte count and the workloads. Returns a function that removes it again. */
   #admit(
     { parts, bytes }: Sending<Records>,
     move: PendingStep | undefined,
@@ -286,16 +308,16 @@ export class AtomicProducer<Records extends { readonly length: number }> {
     const loopWeight = Math.ceil(commitShare * commitWeight);
     this.#bytes += bytes;
     const share = Math.max(
-      1 / Math.min(plenty.calls, this.wire.callsMax / 2),
-      bytes / Math.min(plenty.bytes, this.wire.bytesMax / 2),
+      1 / Math.min(highWater.calls, this.wire.callsMax / 2),
+      bytes / Math.min(highWater.bytes, this.wire.bytesMax / 2),
     );
     const weight = Math.ceil(share * fullWeight);
     const loop = move?.turn?.moves.workload;
     this.#workload.add(weight, this.#readiness);
     loop?.add(loopWeight, this.#readiness);
     for (const { lookup } of parts) {
-      this.#workload.slow(lookup.readiness);
-      loop?.slow(lookup.readiness);
+      this.#workload.throttle(lookup.readiness);
+      loop?.throttle(lookup.readiness);
     }
     return () => {
       this.#bytes -= bytes;
@@ -305,14 +327,14 @@ export class AtomicProducer<Records extends { readonly length: number }> {
   }
 
   /** Waits for an idle producer, and sends the call with it. */
-  #inTurn(
+  #sendWithProducer(
     sending: Sending<Records>,
     request: AtomicRequest<Records>,
     limits: Deadline,
   ): Promise<AtomicReceipt> {
     return this.#turns.run(limits.signal, async () => {
       while (this.#idle.at(-1)?.isRetired === true) this.#idle.pop();
-      // The cluster keeps ids that start with ~ apart from those that programs have chosen.
+      // The cluster tracks ids that start with ~ separately from those that programs choose.
       const own = this.#idle.pop() ?? { id: `~${this.#calls.parts.random.uuid()}`, sequence: 0 };
       try {
         for (;;) {
@@ -348,13 +370,17 @@ export class AtomicProducer<Records extends { readonly length: number }> {
       position.hearRefusal(clusterId, error);
       parts[Number(error.fields["part"])]?.lookup.note(error);
       sending.verdict = delivery.failed(error);
-      if (sending.verdict === "rule-out") {
-        sending.verdict = delivery.ruledOut(error, await useUp(parts, request, limits));
+      if (sending.verdict === "fence") {
+        sending.verdict = delivery.errorAfterFence(
+          error,
+          await fenceAtomic(parts, request, limits),
+        );
       }
       if (calls !== undefined && sending.verdict !== "renumber") {
-        // A proxy may keep this method out without saying so.
+        // A proxy may block atomic appends without a clear error. So fence a shared append that is
+        // stuck, which lets its calls be sent separately.
         const isStuck = delivery.unsureCount >= (sending.verdict === "retry" ? 2 : 1);
-        if (isStuck && (await useUp(parts, request, limits))) delivery.usedUp();
+        if (isStuck && (await fenceAtomic(parts, request, limits))) delivery.markFenced();
         if (!delivery.mayBeApplied) sending.verdict = error;
       }
       if (sending.verdict !== "retry") throw error;
@@ -364,7 +390,7 @@ export class AtomicProducer<Records extends { readonly length: number }> {
       const isFirst = delivery.isNamed && sending.verdict === undefined;
       if (isFirst && position.isStale) await unlessAborted(position.renew(), one.signal);
       one.signal.throwIfAborted();
-      // A call that has ended was told that it isn't applied.
+      // A settled call has reported `not_applied`, so its records must not be sent.
       if (!delivery.mayBeApplied && calls?.some(({ isSettled }) => isSettled) === true)
         throw endedError();
       clusterId = position.clusterId;
@@ -392,9 +418,11 @@ function endedError(): ProglogError {
 }
 
 /**
- * Offers a call to its loop, unless it has conditions.
+ * Offers a call to its consumer for a shared append, unless it has conditions or an idempotency
+ * key.
  *
- * @returns Its share of a commit, and its result if a shared append decides it.
+ * @returns The call's expected share of a commit, and a promise that resolves only if a shared
+ *   append settles the call.
  */
 function offer(
   { parts, bytes, delivery }: Sending<unknown>,
@@ -424,7 +452,7 @@ function isPlain({ count, expectedOffset, ifUnchanged }: CheckedPart<unknown>): 
   return count > 0 && (expectedOffset ?? ifUnchanged) === undefined;
 }
 
-/** Looks up the log of a part, or creates it, and waits while its appends are held. */
+/** Looks up or creates the log of a part, and waits while appends to that log are on hold. */
 async function findLog<Records>(
   { lookup, log, records, count, expectedOffset, ifUnchanged, hasJobOptions }: CheckedPart<Records>,
   part: number,
@@ -440,13 +468,13 @@ async function findLog<Records>(
   }
 }
 
-/** Uses up the call's sequence in one of its logs, so that no part can be applied any more. */
-async function useUp(
+/** Fences the call's sequence in one of its logs, which keeps all parts from being applied. */
+async function fenceAtomic(
   parts: readonly CheckedPart<unknown>[],
   { producerId: id, sequence }: AtomicRequest<unknown>,
   { signal }: Deadline,
 ): Promise<boolean> {
   assert(id !== undefined && sequence !== undefined, "a call without a key has a sequence");
   const written = parts.find(({ count }) => count > 0);
-  return ruleOut(present(written, "a call has records").lookup, { id, sequence }, { signal });
+  return fence(present(written, "a call has records").lookup, { id, sequence }, { signal });
 }

@@ -1,6 +1,6 @@
 /**
- * The parts of an atomic append as a program gives them. They are checked and copied at the call,
- * so later changes by the program have no effect.
+ * Validates the parts that a program passes to `produceAtomic`. They are copied during the call, so
+ * later changes by the program have no effect.
  */
 import { checkPartList, checkTogether, inPart } from "../../../common/api/atomic.js";
 import type { RequestPart } from "../../../common/api/atomic.js";
@@ -33,21 +33,24 @@ export interface BatchLog {
 }
 
 /**
- * What `produceAtomic` appends to one log, and the conditions for that log. See
+ * One part of a `produceAtomic` call: the records and the conditions for one log. See
  * docs/guide/atomic-appends.md.
  */
 export interface AtomicPart<Log extends BatchLog = BatchLog>
   extends Delay, Pick<AppendTerms<never>, "expectedOffset" | "ifUnchanged"> {
   /**
-   * From `log(name)` of the same client. The client itself stands for the default log. Each log can
-   * have one part.
+   * The log to append to, from `log(name)` of the same client. Pass the client itself for the
+   * default log. A log can appear in only one part.
    */
   readonly log: Log;
-  /** What the log's `produceBatch` takes. Without records, the part only checks its conditions. */
+  /**
+   * The records, as for `produceBatch`. With an empty array, the part only checks its conditions.
+   */
   readonly records: Parameters<Log["produceBatch"]>[0];
   /**
-   * Refuses all parts with `key-changed` while one of these ids has a job in the queue. The ids are
-   * the keys of the records, or with `ifUnchanged`, its keys with `null`.
+   * Fails the whole append with `key-changed` if the queue still has a job with one of this part's
+   * ids. The ids are the records' keys. If you pass `ifUnchanged`, they are the keys that it sets
+   * to `null` instead.
    */
   readonly unique?: Unique | undefined;
 }

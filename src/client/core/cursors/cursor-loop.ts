@@ -1,9 +1,10 @@
 /**
- * Manages the cursor of one loop over records: finds or claims the cursor, passes the records on,
- * and releases the claim. cursor-moves.ts decides when the cursor moves, and how far.
+ * Manages the cursor of one consumer (a "loop" in identifiers). It finds or claims the cursor,
+ * yields the records, and releases the claim. cursor-moves.ts decides when the cursor moves, and
+ * how far.
  *
- * Invariants: the loop gets no records while its claim may have expired. Once the loop knows that
- * its log was replaced, it doesn't move the cursor, which would pass records that nobody has read.
+ * Invariants: the consumer gets no records while its claim may have expired. Once it knows that its
+ * log was replaced, it doesn't move the cursor, because that would skip unread records.
  */
 import type {
   CursorDescription,
@@ -29,12 +30,12 @@ import { SharedMoves } from "./shared-moves.js";
 
 export interface CursorParts {
   readonly name: string;
-  /** The prefix of the reader's name in a claim. Random hex digits are added to it. */
+  /** The prefix of the default holder name for a claim. Random hex digits are added to it. */
   readonly reader: string;
-  /** The whole name, if the program has chosen one. */
+  /** The full holder name, if the program has chosen one. */
   readonly holder?: string | undefined;
   readonly leaseMs?: number | undefined;
-  /** Says where a missing cursor is created. Default: at the start of the log. */
+  /** Returns the offset at which a missing cursor is created. Default: the start of the log. */
   readonly findStart?: ((limits: Deadline) => Promise<number>) | undefined;
   /** Reads a record of the log, with retries. */
   readonly read: (offset: number, limits: Deadline) => Promise<Mark>;
@@ -51,11 +52,11 @@ export interface LoopTerms {
 const claimMs = 30_000;
 /** A claim is renewed after this time, or after a quarter of a shorter lease. */
 const renewMsMax = 5000;
-/** How long a node lets a claim wait in line, and how long the answer may take after that. */
-const [lineMs, answerMs] = [30_000, 5000];
-/** How long a change may take that the program hasn't asked for: a release, or a skip. */
+/** How long a claim request waits on the node for the cursor, and the extra time for its answer. */
+const [claimWaitMs, answerMs] = [30_000, 5000];
+/** The timeout of the changes that the client makes by itself: releases and skips. */
 const ownChangeMs = 2000;
-/** The pause between the tries of a release during an outage, and their number: an hour or more. */
+/** How a release is retried during an outage. The tries span an hour or more. */
 const lateRelease = { pauseMs: 1000, triesMax: 3600 };
 /** How long a closing client waits for a release. */
 const closingMs = 1000;
@@ -65,7 +66,7 @@ const skipMs = 1000;
 /** Errors which say that another reader has the cursor now, or that the cursor was deleted. */
 const losses: ReadonlySet<string> = new Set(["cursor-taken", "cursor-moved", "unknown-cursor"]);
 
-/** What a record needs of its loop. */
+/** The parts of its consumer that a record uses. */
 export type RecordsLoop = Pick<CursorLoop, "epoch" | "commit"> & AfterLoop;
 
 export class CursorLoop {
@@ -74,44 +75,44 @@ export class CursorLoop {
   readonly #calls: Calls;
   readonly #parts: CursorParts;
   readonly #leaseMs: number;
-  /** What each request says about the cursor. */
+  /** The fields that identify the cursor in each request. */
   readonly #place: { readonly log: string; readonly name: string };
-  /** The cursor's id. It keeps the loop from moving a later cursor with the same name. */
+  /** The cursor's id. It keeps the consumer from moving a recreated cursor with the same name. */
   #id: number | undefined;
   /** The epoch of the claim; 0 without one. */
   #epoch = 0;
   #holder = "";
   /**
-   * The claim certainly lasts until this time, which is a lease after the last successful renewal
-   * was sent.
+   * The claim is guaranteed until this time: when the last successful renewal was sent, plus the
+   * lease duration.
    */
   #heldUntilMs = Infinity;
   readonly #moves: CursorMoves;
-  /** The offset after the last record that the program got, or where the loop started. */
-  #given = 0;
+  /** The offset after the last record that the program got, or where the consumer started. */
+  #nextOffset = 0;
   /**
-   * If the loop has just created the cursor, where the log ended then; otherwise 0. Such a cursor
-   * stands for the start of the log, even if retention moves the start before the first read.
+   * The log's end offset when this consumer created the cursor, or 0 if the cursor isn't new. A new
+   * cursor follows the start of the log if retention deletes records before the first read.
    */
   #createdAtEnd = 0;
-  /** Where the loop has put its new cursor. */
+  /** The offset at which this consumer has placed its new cursor. */
   #createdAt = 0;
   /** The last record that the program got. */
   #newest: Mark | undefined;
-  /** When the log is last known to have been the one that the loop reads. */
-  #sameMs = -Infinity;
+  /** The last time at which the log was known not to have been replaced, as by a restore. */
+  #logVerifiedMs = -Infinity;
   /** The error that says that the log was replaced. */
   #replaced: ProglogError | undefined;
   #skipping: Timer | undefined;
   #isClosed = false;
-  /** `sent`: the loop has ended, but the release of its claim isn't confirmed. */
+  /** The state of the claim's release. `sent` means requested, but not yet confirmed. */
   #release: "none" | "sent" | "done" = "none";
   readonly #losing = new AbortController();
   /** Aborts when the claim is released. */
   readonly #releasing = new AbortController();
   #renewal: Timer | undefined;
 
-  /** @param log The log, which has been found. */
+  /** @param log A log that has already been looked up. */
   constructor(log: LogLookup, parts: CursorParts) {
     this.context = { log: log.name, cursor: parts.name };
     this.#log = log;
@@ -132,12 +133,12 @@ export class CursorLoop {
     return this.#epoch;
   }
 
-  /** Aborts once the loop has lost the cursor. The reason is an error with a code in `losses`. */
+  /** Aborts once the consumer has lost the cursor, with an error whose code is in `losses`. */
   get lost(): AbortSignal {
     return this.#losing.signal;
   }
 
-  /** Yields the records from the cursor on, or lists of them, and closes the loop. */
+  /** Yields records or batches, starting at the cursor. Calls `close` when the iteration ends. */
   async *records<Item extends Mark | Mark[]>(
     { exclusive, signal, patienceMs }: LoopTerms,
     read: (from: number) => AsyncIterable<Item>,
@@ -152,8 +153,9 @@ export class CursorLoop {
       await this.#log.watch(opened, { signal }, this.context);
       for (;;) {
         try {
-          for await (const item of read(this.#given)) {
-            // A program that blocks for each record of a batch would keep renewals from being sent.
+          for await (const item of read(this.#nextOffset)) {
+            // Yield to the event loop regularly, or synchronous work on each record could delay the
+            // claim's renewals.
             const pause = exclusive ? breaks.take() : undefined;
             if (pause !== undefined) {
               await pause;
@@ -167,7 +169,7 @@ export class CursorLoop {
         } catch (error) {
           if (isReplaced(error)) this.#replaced = error;
           const to = trimmedTo(error);
-          if (to <= this.#given || to > this.#createdAtEnd) throw error;
+          if (to <= this.#nextOffset || to > this.#createdAtEnd) throw error;
           await this.#log.watch(this.#followStart(to, limits()), { signal }, this.context);
         }
       }
@@ -182,13 +184,13 @@ export class CursorLoop {
       return;
     }
     this.leaveOut(item.offset);
-    this.#given = item.offset + 1;
+    this.#nextOffset = item.offset + 1;
     this.#newest = { offset: item.offset, timestampMs: item.timestampMs };
   }
 
   /** Moves a new cursor to the start of the log, unless somebody else has moved it. */
   async #followStart(to: number, limits: Deadline): Promise<void> {
-    const from = this.#given;
+    const from = this.#nextOffset;
     const found = this.#epoch > 0 ? undefined : await this.#find(limits);
     const isMoved = found !== undefined && found.id === this.#id && found.offset !== from;
     if (!isMoved) this.#createdAt = to;
@@ -198,17 +200,17 @@ export class CursorLoop {
   #begin({ id, offset }: CursorDescription): number {
     if (offset !== this.#createdAt) this.#createdAtEnd = 0;
     this.#id = id;
-    this.#sameMs = this.#calls.parts.clock.now();
-    this.#given = offset;
+    this.#logVerifiedMs = this.#calls.parts.clock.now();
+    this.#nextOffset = offset;
     this.#moves.reach(offset);
     return offset;
   }
 
-  /** Notes that the program gets no further record before an offset. */
+  /** Records that the filter has left out everything between the last record and this offset. */
   leaveOut(offset: number): void {
     this.#createdAtEnd = 0;
-    if (offset <= this.#given) return;
-    this.#moves.leaveOut({ from: this.#given, to: offset });
+    if (offset <= this.#nextOffset) return;
+    this.#moves.leaveOut({ from: this.#nextOffset, to: offset });
     this.#skipLater();
   }
 
@@ -219,7 +221,10 @@ export class CursorLoop {
     });
   }
 
-  /** Never rejects. The program may only want to read, and may not even be allowed to commit. */
+  /**
+   * Moves the cursor past filtered records. Never rejects, because the program may only want to
+   * read, and may lack the permission to commit.
+   */
   async #skip(): Promise<void> {
     this.#skipping = undefined;
     if (this.lost.aborted) return;
@@ -235,7 +240,7 @@ export class CursorLoop {
   /**
    * Finds the cursor, or creates it at the start of the log.
    *
-   * @returns The offset at which it stands.
+   * @returns The cursor's offset.
    */
   async open(limits: Deadline): Promise<number> {
     return this.#begin(await this.#findOrCreate(limits));
@@ -245,7 +250,7 @@ export class CursorLoop {
    * Claims the cursor as soon as it is free.
    *
    * @param patienceMs How long to wait while no node can answer.
-   * @returns The offset at which it stands.
+   * @returns The cursor's offset.
    */
   async claim(signal: AbortSignal, patienceMs: number): Promise<number> {
     const { random, clock } = this.#calls.parts;
@@ -311,11 +316,11 @@ export class CursorLoop {
     const { clock } = this.#calls.parts;
     for (;;) {
       const found = await this.#findOrCreate({ signal, deadlineMs: clock.now() + patienceMs });
-      // An earlier try may have succeeded although its answer was lost. A name that the program has
-      // chosen doesn't prove that, because another reader may have it too.
+      // An earlier try may have succeeded although its answer was lost. Only a random holder name
+      // proves that, because two consumers may have been given the same name.
       if (found.holder === holder && this.#parts.holder === undefined) return found;
-      // A new cursor is claimed without waiting. If another reader has it, it isn't new any more.
-      const waitMs = this.#createdAtEnd > 0 ? 0 : lineMs;
+      // Don't wait for a new cursor. If another consumer holds it, it must stop counting as new.
+      const waitMs = this.#createdAtEnd > 0 ? 0 : claimWaitMs;
       const claim = { id: found.id, holder, waitMs, leaseMs: this.#parts.leaseMs };
       const request = { type: "claim", ...this.#place, ...claim } as const;
       try {
@@ -360,14 +365,14 @@ export class CursorLoop {
     }
   }
 
-  /** True if the loop has claimed the cursor, and hasn't been told that the claim has ended. */
+  /** True if the consumer has claimed the cursor, and hasn't been told that the claim has ended. */
   get #hasClaim(): boolean {
     return this.#epoch > 0 && (!this.lost.aborted || hasCode(this.lost.reason, "cursor-moved"));
   }
 
   /**
-   * The epoch for a move. A release adds 1 to the cursor's epoch. So after the loop's end, the
-   * cluster accepts a move only if no other reader has claimed the cursor since then.
+   * Returns the epoch to send with a move. A release adds 1 to the cursor's epoch. So after the
+   * consumer has ended, the cluster accepts its moves only if nobody has claimed the cursor since.
    */
   async #epochNow(limits: Deadline): Promise<number> {
     if (this.#release === "sent") await beforeChange(this.#sendRelease(limits));
@@ -384,15 +389,16 @@ export class CursorLoop {
     if (this.#replaced !== undefined) throw notApplied(this.#replaced);
     const nowMs = this.#calls.parts.clock.now();
     const newest = this.#newest;
-    if (newest === undefined || this.#epoch > 0 || nowMs - this.#sameMs < restoreMsMin) return;
+    if (newest === undefined || this.#epoch > 0 || nowMs - this.#logVerifiedMs < restoreMsMin)
+      return;
     const read = async (offset: number): Promise<Mark> => this.#parts.read(offset, limits);
     await beforeChange(checkMark(newest, read));
-    this.#sameMs = nowMs;
+    this.#logVerifiedMs = nowMs;
   }
 
   async #put({ from, to }: Stretch, limits: Deadline): Promise<CursorDescription> {
     await this.#checkLog(limits);
-    // A cursor's id names its log too.
+    // A cursor's id also identifies its log.
     const which = this.#id === undefined ? { logId: this.#log.id } : { id: this.#id };
     const epoch = await this.#epochNow(limits);
     const { clock } = this.#calls.parts;
@@ -406,12 +412,14 @@ export class CursorLoop {
       ...(from > 0 && { from }),
     } as const;
     const cursor = await this.#change(put, limits);
-    // No restored copy can answer this soon, so a loop that keeps committing needs no check.
-    if (clock.now() - this.#sameMs < restoreMsMin) this.#sameMs = Math.max(this.#sameMs, sentMs);
+    // A restore takes at least `restoreMsMin`, so an answer within that time comes from the same
+    // log. A consumer that keeps committing therefore never needs the read in `#checkLog`.
+    if (clock.now() - this.#logVerifiedMs < restoreMsMin)
+      this.#logVerifiedMs = Math.max(this.#logVerifiedMs, sentMs);
     return cursor;
   }
 
-  /** A loop's moves, renewals and releases do no harm if they are made twice. */
+  /** Sends a move, renewal or release. These are idempotent, so they are safe to retry. */
   #change(request: CursorRequest, limits: Deadline): Promise<CursorDescription> {
     return this.#calls.ask("changeCursor", request, limits, { repeat: "safe" });
   }
@@ -436,9 +444,9 @@ export class CursorLoop {
   /**
    * Makes an append that moves the cursor to an offset.
    *
-   * @param calls The calls of the client that makes the append.
-   * @param produce An async function. It is called at once, and must wait for the move before it
-   *   sends anything. Returns undefined if it has decided not to append.
+   * @param calls Identifies the client that makes the append.
+   * @param produce An async function. It is called at once, and must await `move` before it sends
+   *   anything. It resolves with undefined if it decides not to append.
    */
   append<T>(
     offset: number,
@@ -478,7 +486,7 @@ export class CursorLoop {
     return { ...this.#place, id: this.#id, from, to, epoch };
   }
 
-  /** Ends the loop if an error says that the cursor is lost. @returns The error for the caller. */
+  /** Ends the consumer if the error says that it lost the cursor. @returns The error to throw. */
   #noteLoss(error: unknown): unknown {
     if (!(error instanceof ProglogError) || !losses.has(error.code)) return error;
     const loss = error.code === "cursor-taken" ? this.#lossOf(error) : error;
@@ -513,8 +521,9 @@ export class CursorLoop {
   }
 
   /**
-   * Tries once, and then in the background, because a new leader gives each claim a whole lease.
-   * Never rejects. If all tries fail, the claim expires.
+   * Releases the claim. Only the first try is awaited. Retries continue in the background, because
+   * a new leader restarts each claim's lease, which would keep the next consumer waiting. Never
+   * rejects: if all tries fail, the claim expires.
    */
   async #tryRelease(triesLeft: number): Promise<void> {
     if (this.#release === "done") return;
@@ -527,7 +536,10 @@ export class CursorLoop {
     }
   }
 
-  /** For a client that closes, and so starts no more calls. If this fails, the claim expires. */
+  /**
+   * Releases the claim while the client is closing, when ordinary calls can no longer start. If
+   * this fails, the claim expires.
+   */
   readonly #releaseNow = async (): Promise<void> => {
     const { clock } = this.#calls.parts;
     const late = new AbortController();

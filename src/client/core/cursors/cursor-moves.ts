@@ -1,15 +1,18 @@
 /**
- * Moves the cursor of one loop: for a commit, together with an append, or past records that the
- * loop's filter has left out. In this file, "the append's record" means the record in `after`.
+ * Moves the cursor of one consumer: for a commit, together with an append, or past records that the
+ * consumer's filter has left out.
+ *
+ * Each move waits in a FIFO queue, and its place there is its "turn". A "put" is a request that
+ * only moves the cursor. An append's "input record" is the record in its `after`.
  *
  * Invariants:
  * - Moves are made one at a time, in the order of the program's calls, whichever logs and producers
- *   the appends use. So the cursor never passes a record whose append is under way or has just
+ *   the appends use. So the cursor never passes a record whose append is in flight or has just
  *   failed.
- * - Commits that wait next to each other are sent together. So are appends of the same producer
- *   (joined-moves.ts), and mixed calls (shared-moves.ts). Each of them still gets its turn, in
- *   which its result is noted.
- * - Without a call of the program, the cursor only passes records that the program never gets.
+ * - Consecutive commits are sent together. So are appends of the same producer (joined-moves.ts),
+ *   and mixed calls (shared-moves.ts). Each of them still gets its turn, in which its result is
+ *   recorded.
+ * - Unless the program asks for a move, the cursor only passes records that were filtered out.
  */
 import { atomicPartsMax, secondAfterAdvice } from "../../../common/api/atomic.js";
 import { ProglogError } from "../../../common/errors.js";
@@ -21,16 +24,16 @@ import type { Context } from "../error-context.js";
 import { hasCode, notApplied } from "../errors.js";
 import type { Offer, Run } from "./offers.js";
 
-/** The offsets from `from` up to, but without, `to`. */
+/** The offsets from `from` (inclusive) to `to` (exclusive). */
 export interface Stretch {
   readonly from: number;
   readonly to: number;
 }
 
-/** Moves the cursor forward to `to`, unless it stands below `from`. @throws ProglogError */
+/** Moves the cursor forward to `to`, unless it's below `from`. @throws ProglogError */
 export type Put = (move: Stretch) => Promise<void>;
 
-/** Sends mixed calls together (shared-moves.ts). */
+/** Combines cursor commits and calls of different producers into one append (shared-moves.ts). */
 export interface Sharing {
   readonly hasWorked: boolean;
   newRun(): Run | undefined;
@@ -41,7 +44,7 @@ export interface Sharing {
 interface Commit {
   offset: number;
   readonly done: Promise<void>;
-  /** How many failures the program had been told when it made the call. */
+  /** How many failed appends had been reported to the program when it called `commit()`. */
   readonly knownCount: number;
 }
 
@@ -51,12 +54,12 @@ interface Failure {
   readonly nth: number;
 }
 
-/** The place of an append among the moves of its loop. */
+/** An append's place in its consumer's queue of cursor moves. */
 export interface Turn {
   readonly moves: CursorMoves;
   /** How many turns come before it. */
   readonly nth: number;
-  /** The offset after the append's record. */
+  /** The offset after the append's input record. */
   readonly offset: number;
   /** Set when the turn starts, or when the append joins the one before it. It never changes. */
   move: Stretch | undefined;
@@ -68,7 +71,9 @@ export interface Turn {
 /** An append that moves the cursor. */
 interface Step {
   readonly turn: Turn;
-  /** Resolves when the call has ended: with whether it has appended, or with its failure. */
+  /**
+   * Resolves when the call settles: true if it appended, false if it chose not to, or a failure.
+   */
   readonly ended: Promise<boolean | Failure>;
   readonly start: (move: Stretch) => void;
   readonly refuse: (error: ProglogError) => void;
@@ -76,17 +81,17 @@ interface Step {
 }
 
 export class CursorMoves {
-  /** The open appends of the loop, in all logs. */
+  /** The weight of the consumer's unsettled appends, across all logs. */
   readonly workload = new Workload();
   readonly #put: Put;
   readonly #context: Context;
   /** The cursor has certainly reached this offset. */
   #confirmed = 0;
-  /** Where the cursor would stand if no append had failed. */
-  #stands = 0;
+  /** The offset that the cursor would have if no append had failed. */
+  #expected = 0;
   /** The highest offset of a put whose outcome is unknown. */
-  #unsure = 0;
-  /** The newest records that the filter has left out. */
+  #unconfirmed = 0;
+  /** The latest range of records that the filter has left out. */
   #gap: Stretch = { from: 0, to: 0 };
   /** Resolves when all turns so far are over. */
   #last: Promise<unknown> = Promise.resolve();
@@ -99,21 +104,24 @@ export class CursorMoves {
   /** The newest failure among the appends whose turns are over. */
   #failure: Failure | undefined;
   /**
-   * The moves that failed appends asked for, by the offset after the append's record.
+   * The moves of failed appends, keyed by the offset after the input record.
    *
    * If the program repeats such an append, the repeat makes the same move. So if the first try was
    * applied after all, the cluster refuses the repeat. If the first try wasn't applied, the cluster
    * refuses appends for later records until the repeat succeeds, because they would skip the failed
-   * append's record.
+   * append's input record.
    */
   readonly #failed = new Map<number, Stretch>();
-  /** The cluster's `cursor-moved`, which also answers the turns that were waiting at that time. */
+  /**
+   * The latest `cursor-moved` error from the cluster. Appends that were already queued, and would
+   * get the same error, fail with it without being sent.
+   */
   #refusal: { readonly error: ProglogError; readonly turnCount: number } | undefined;
 
   readonly #shared: Sharing;
   /** The appends and commits whose turns aren't over, by the number of the turn. */
   readonly #open = new FewMap<number, Step | Commit>();
-  /** The turns before this one need to do nothing, because a shared append has done their work. */
+  /** Turns with a lower number are skipped, because a shared append has done their work. */
   #sharedUntil = 0;
 
   /** @param nextTask Resolves in a later task of the event loop, and never rejects. */
@@ -127,24 +135,27 @@ export class CursorMoves {
   /** Notes that the cursor has reached an offset. */
   reach(offset: number): void {
     this.#confirmed = Math.max(this.#confirmed, offset);
-    this.#stands = Math.max(this.#stands, offset);
+    this.#expected = Math.max(this.#expected, offset);
     for (const failed of this.#failed.keys()) if (failed <= offset) this.#failed.delete(failed);
   }
 
-  /** Notes records that the program never gets. */
+  /** Records a range that the filter has left out. */
   leaveOut(gap: Stretch): void {
     if (gap.from < gap.to) this.#gap = gap;
   }
 
-  /** Where the cursor goes if the program is done with all records before an offset. */
+  /**
+   * Returns the offset to move to once all records before `offset` are done. It includes any
+   * filtered records that follow directly.
+   */
   #targetOf(offset: number): number {
     const to = this.#failed.get(offset)?.to ?? offset;
     return offset >= this.#gap.from ? Math.max(to, this.#gap.to) : to;
   }
 
-  /** True if the cursor stands at records that were left out, and no append has to be repeated. */
+  /** True if the next records were filtered out, and no failed append has to be repeated. */
   get canSkip(): boolean {
-    return this.#stands === this.#confirmed && this.#targetOf(this.#stands) > this.#stands;
+    return this.#expected === this.#confirmed && this.#targetOf(this.#expected) > this.#expected;
   }
 
   /** Runs a function when all earlier turns are over. Later turns wait for it. */
@@ -152,7 +163,7 @@ export class CursorMoves {
     this.#next = undefined;
     const nth = this.#turnCount++;
     const done = this.#last.then(run);
-    // The caller gets the error.
+    // The queue continues after an error, which the caller gets through `done`.
     const end = (): boolean => this.#open.delete(nth);
     this.#last = done.then(end, end);
     return done;
@@ -160,7 +171,7 @@ export class CursorMoves {
 
   /** Moves the cursor past records that were left out, if it can. Call this only in a turn. */
   async skip(put: Put): Promise<void> {
-    if (this.canSkip) await this.#send(this.#targetOf(this.#stands), put);
+    if (this.canSkip) await this.#send(this.#targetOf(this.#expected), put);
   }
 
   /** Moves the cursor to an offset. Resolves when that is durable. @throws ProglogError */
@@ -176,7 +187,8 @@ export class CursorMoves {
     const send = async (): Promise<void> => {
       if (this.#next === commit) this.#next = undefined;
       if (nth < this.#sharedUntil) return;
-      // The program couldn't know of this failure, so the cursor must not pass the append's record.
+      // If an append has failed, and the program didn't know that when it called `commit()`, the
+      // commit fails too. The cursor would otherwise pass that append's input record.
       if (this.#failure !== undefined && this.#failure.nth >= knownCount) {
         await this.untilTold();
         throw this.#failure.error;
@@ -195,7 +207,7 @@ export class CursorMoves {
       this.reach(to);
     } catch (error) {
       const isUnsure = error instanceof ProglogError && error.outcome === "unknown";
-      if (isUnsure) this.#unsure = Math.max(this.#unsure, to);
+      if (isUnsure) this.#unconfirmed = Math.max(this.#unconfirmed, to);
       throw error;
     }
   }
@@ -204,8 +216,8 @@ export class CursorMoves {
    * Makes an append that moves the cursor past a record.
    *
    * @param offset The offset after the record.
-   * @param produce Is called at once, and must wait for the move before it sends anything. Returns
-   *   undefined if it has decided not to append.
+   * @param produce Is called at once, and must await `move` before it sends anything. It resolves
+   *   with undefined if it decides not to append.
    */
   append<T>(
     offset: number,
@@ -241,8 +253,9 @@ export class CursorMoves {
         const error = refusalIn(thrown, this.#context);
         const isApplied = error instanceof ProglogError && error.outcome === "applied";
         end(isApplied || { error, nth: this.#failureCount++ });
-        // A rejection takes several microtasks to reach the program, which could make a commit in
-        // between. In a task of its own, nothing else runs until it has arrived.
+        // A rejection takes several microtasks to reach the program, which could call `commit()` in
+        // between. So reject in a separate task, where nothing else runs until the error has
+        // arrived.
         await this.#nextTask();
         if (!isApplied) this.#toldCount += 1;
         throw error;
@@ -256,8 +269,9 @@ export class CursorMoves {
   }
 
   /**
-   * Gives an append its move ahead of its turn, if that move continues the one before it. After a
-   * failure, appends go one by one until the cursor has passed the failed record.
+   * Assigns an append's move before its turn, so that it can join the previous append's batch. The
+   * two moves must be contiguous. After a failure, appends are sent one by one until the cursor has
+   * passed the failed record.
    */
   join(turn: Turn, { before }: { readonly before: Turn }): boolean {
     const from = before.move?.to ?? Infinity;
@@ -269,9 +283,9 @@ export class CursorMoves {
   }
 
   /**
-   * Lets an append travel with the calls next to it.
+   * Stores an append's offer, so that it can be combined with adjacent calls in a shared append.
    *
-   * @returns The share of a commit that it will probably take.
+   * @returns The fraction of a commit that the append is expected to take, for `ready()`.
    */
   offer({ nth }: Turn, offer: Offer): number {
     const step = this.#open.get(nth);
@@ -282,9 +296,12 @@ export class CursorMoves {
     return Math.min(1, Math.max(offer.share, offer.parts.length / atomicPartsMax));
   }
 
-  /** Sends the calls from this turn on as one atomic append. Undefined if that's no use. */
+  /**
+   * Sends the calls from this turn on as one shared append. Returns undefined if that isn't
+   * possible, or if one producer can batch them by itself.
+   */
   #share({ nth, isJoined }: Turn, from: number): Promise<void> | undefined {
-    const isSure = this.#failed.size === 0 && this.#unsure <= this.#confirmed;
+    const isSure = this.#failed.size === 0 && this.#unconfirmed <= this.#confirmed;
     const run = isSure && !isJoined ? this.#shared.newRun() : undefined;
     if (run === undefined) return undefined;
     const { steps, count, to } = this.#gather(run, { nth, from });
@@ -300,7 +317,11 @@ export class CursorMoves {
     });
   }
 
-  /** Fills a run. @returns Its appends, its number of turns, and where it takes the cursor. */
+  /**
+   * Adds consecutive offers to a run, starting at turn `nth`.
+   *
+   * @returns The run's appends, its number of turns including commits, and the cursor's new offset.
+   */
   #gather(
     run: Run,
     { nth, from }: { nth: number; from: number },
@@ -316,7 +337,7 @@ export class CursorMoves {
         to = this.#targetOf(turn.offset);
       } else {
         if ((this.#failure?.nth ?? -1) >= next.knownCount) break;
-        // A later commit must not count as done with this one.
+        // Keep later commits from joining this one, because the shared append won't cover them.
         if (this.#next === next) this.#next = undefined;
         to = Math.max(to, this.#targetOf(next.offset));
       }
@@ -328,13 +349,14 @@ export class CursorMoves {
   async #step({ turn, ended, start, refuse }: Step): Promise<void> {
     const { offset, nth } = turn;
     if (nth < this.#sharedUntil) return;
-    // An append must say exactly where the cursor stands. Making the put again settles that.
-    if (this.#unsure > this.#confirmed) {
-      await this.#send(this.#unsure, this.#put).catch((error: unknown) => {
+    // An append must state the cursor's exact offset. So first repeat any put with an unknown
+    // outcome.
+    if (this.#unconfirmed > this.#confirmed) {
+      await this.#send(this.#unconfirmed, this.#put).catch((error: unknown) => {
         refuse(notApplied(error));
       });
     }
-    const from = Math.max(this.#confirmed, this.#failed.get(offset)?.from ?? this.#stands);
+    const from = Math.max(this.#confirmed, this.#failed.get(offset)?.from ?? this.#expected);
     if (offset <= from) {
       const past = `The cursor is already past this record, at offset ${from}.`;
       const detail = `${past} ${secondAfterAdvice}`;
@@ -352,7 +374,8 @@ export class CursorMoves {
     const isDoomed =
       nth < turnCount && from > this.#confirmed && from !== refusal?.fields["offset"];
     if (refusal !== undefined && isDoomed) refuse(notApplied(refusal));
-    // Starting may read the log, which thousands of calls that have ended must not do.
+    // Don't start a joined call that has already settled. Starting may read the log, and there can
+    // be thousands of such calls.
     else if (!turn.isJoined || !turn.hasEnded) start(move);
     const result = await ended;
     if (result === true) this.reach(move.to);
@@ -360,7 +383,7 @@ export class CursorMoves {
     if (!isDoomed && hasCode(result.error, "cursor-moved"))
       this.#refusal = { error: result.error, turnCount: this.#turnCount };
     this.#failed.set(offset, move);
-    this.#stands = Math.max(this.#stands, move.to);
+    this.#expected = Math.max(this.#expected, move.to);
     if (result.nth > (this.#failure?.nth ?? -1)) this.#failure = result;
   }
 }

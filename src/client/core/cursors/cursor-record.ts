@@ -1,5 +1,5 @@
 /**
- * The records of a loop with a cursor. Each can move the cursor past itself, with `commit()` or
+ * The records of a consumer with a cursor. Each can move the cursor past itself, with `commit()` or
  * together with an append.
  */
 import { ProglogError } from "../../../common/errors.js";
@@ -9,7 +9,7 @@ import type { AfterLoop, AfterStep } from "../options/append-options.js";
 import { heldOf } from "../queues/job.js";
 import type { RecordsLoop } from "./cursor-loop.js";
 
-/** A record from a loop with a cursor. See docs/guide/cursors.md. */
+/** A record from a consumer with a cursor. See docs/guide/cursors.md. */
 export class CursorRecord extends ConsumedRecord {
   readonly #loop: RecordsLoop;
 
@@ -19,10 +19,10 @@ export class CursorRecord extends ConsumedRecord {
   }
 
   /**
-   * The number of the loop's claim, or 0 without `exclusive`. Each claim has a higher number than
-   * all earlier claims. So another system can use the number as a fencing token: if that system
-   * refuses every number below the highest that it has seen, it is safe from readers that have lost
-   * the cursor without noticing.
+   * The number of this consumer's claim on the cursor, or 0 without `exclusive`. Each claim has a
+   * higher epoch than all earlier ones, so you can use it as a fencing token. If another system
+   * rejects every epoch below the highest that it has seen, it is safe from consumers that have
+   * lost the cursor without noticing.
    */
   get epoch(): number {
     return this.#loop.epoch;
@@ -36,7 +36,9 @@ export class CursorRecord extends ConsumedRecord {
     throw new ProglogError("invalid-request", detail);
   }
 
-  /** Returns the option `after` for the appends of a call that already has its move. */
+  /**
+   * Returns a stand-in record to pass as `after`, for a call whose cursor move is already known.
+   */
   static withMove({ offset }: { readonly offset: number }, move: Promise<AfterStep>): CursorRecord {
     const loop: RecordsLoop = {
       epoch: 0,
@@ -47,11 +49,18 @@ export class CursorRecord extends ConsumedRecord {
   }
 
   /**
-   * Moves the cursor past this record. Resolves when that is durable in the cluster. Earlier
-   * records then count as done too.
+   * Moves the cursor past this record, which also marks all earlier records as done. Resolves when
+   * the move is durable in the cluster.
    *
-   * @throws ProglogError `cursor-taken` if another reader has claimed the cursor; the last error if
-   *   no try succeeds in time.
+   * @throws ProglogError `cursor-taken` if another consumer has claimed the cursor, or the last
+   *   error if no try succeeds in time.
+   * @example
+   * ```js
+   * for await (const record of orders.consume({ cursor: "billing" })) {
+   *   await sendInvoice(record);
+   *   await record.commit();
+   * }
+   * ```
    */
   async commit(): Promise<void> {
     await this.#loop.commit(this.offset + 1);

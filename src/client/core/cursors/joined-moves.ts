@@ -1,7 +1,7 @@
 /**
- * Lets calls with `after` share one append, which moves the cursor past all their records
- * (ADR-0070). Only calls that directly follow each other, both in their loop and in their producer,
- * can be joined. The first one must have its turn.
+ * Lets calls with `after` share one batch, which moves the cursor past all their input records
+ * (ADR-0070). Calls can be joined only if they are consecutive, both in their consumer and in their
+ * producer. The first call's turn (cursor-moves.ts) must have started.
  *
  * Invariant: an append carries all of its joined calls, or isn't sent. Without one of them, it
  * would move the cursor past a record whose result is missing.
@@ -9,7 +9,10 @@
 import type { AfterStep } from "../options/append-options.js";
 import type { Turn } from "./cursor-moves.js";
 
-/** The step of a call, which is known once the call has its turn. A job's step has no `turn`. */
+/**
+ * The promise of a call's step: the cursor move or job completion that its `after` asks for. It
+ * resolves when the call may be sent. Only a cursor move has a `turn`.
+ */
 export interface PendingStep extends Promise<AfterStep> {
   readonly turn?: Turn | undefined;
   /** The earlier appends that the call waits for (appends/append-order.ts). */
@@ -27,7 +30,7 @@ export function joinMove(calls: {
   return before !== undefined && next !== undefined && next.moves.join(next, { before });
 }
 
-/** The step of an append, from those of its first and its last call. */
+/** Returns the step of a batch, which combines the cursor moves of all its calls. */
 export function joinedStep(
   first: AfterStep | undefined,
   last: PendingStep | undefined,

@@ -1,6 +1,6 @@
 /**
- * The calls that producers offer to their loop, and which of them fit into one shared append.
- * shared-moves.ts sends it.
+ * Collects calls for a shared append: one atomic append that combines consecutive calls of a
+ * consumer. shared-moves.ts sends it.
  */
 import { atomicPartsMax } from "../../../common/api/atomic.js";
 import type { AtomicReceipt } from "../../../common/api/atomic.js";
@@ -8,28 +8,34 @@ import type { CursorMove } from "../../../common/api/log-description.js";
 import type { ProglogError } from "../../../common/errors.js";
 import type { Delivery, unsent } from "../appends/delivery.js";
 
-/** Always a `LogLookup`, whose file depends on this one. */
+/** The fields of `LogLookup` that are used here. Importing that class would create a cycle. */
 interface OfferedLog {
   readonly name: string;
   readonly isSure: boolean;
   readonly hold: Promise<void> | undefined;
 }
 
-/** A call that its producer offers for a shared append. It has no conditions. */
+/**
+ * A producer's permission for a consumer to send one of its calls in a shared append. The call
+ * stays queued in the producer, which sends it if the offer isn't taken. Calls with conditions are
+ * never offered.
+ */
 export interface Offer {
   readonly call: {
     readonly isSettled: boolean;
     readonly deadlineMs: number;
     readonly traceparent: string | undefined;
-    /** That of the shared append, while the call is in one. It decides the call's outcome. */
+    /** While the call is in a shared append, that append's delivery, which decides the outcome. */
     delivery: typeof unsent;
   };
-  /** Calls of the same producer need no atomic append (joined-moves.ts). */
+  /** Identifies the producer. Calls of one producer can share a batch instead (joined-moves.ts). */
   readonly producer: object;
   readonly parts: readonly { readonly lookup: OfferedLog; readonly count: number }[];
-  /** How much of a full request the call takes. */
+  /** The fraction of a full request that the call fills. */
   readonly share: number;
-  /** The earlier appends that it must not overtake, apart from those of its loop. */
+  /**
+   * Gates behind the earlier appends that the call must not overtake, except its consumer's own.
+   */
   readonly gates: readonly { readonly isOpen: boolean }[];
   isReady(): boolean;
   /** The records of a part, in the form that the client's `AtomicWire.join` takes. */
@@ -53,7 +59,7 @@ export interface SharedAppend {
   readonly ended: Promise<unknown>;
 }
 
-/** Collects the calls that fit into one request. */
+/** A run of consecutive offers that fit into one request. */
 export class Run {
   readonly offers: Offer[] = [];
   readonly #logs = new Map<string, OfferedLog>();
@@ -64,7 +70,7 @@ export class Run {
     this.#countMax = countMax;
   }
 
-  /** @returns False if the run must end before this call. */
+  /** Adds an offer. @returns False if it can't be included, which ends the run. */
   add(offer: Offer): boolean {
     this.#share += offer.share;
     if (this.#share > 1 || this.offers.length >= this.#countMax) return false;

@@ -1,12 +1,14 @@
 /**
- * Sends a loop's calls as one atomic append, if they follow each other but have different
- * producers: appends to several logs, atomic appends and commits (ADR-0096). Meanwhile, each call
- * keeps its place in its own producer, with its timeout and its signal.
+ * Sends shared appends. A shared append is one atomic append that combines consecutive calls of a
+ * consumer which don't have the same producer: appends to several logs, atomic appends and cursor
+ * commits (ADR-0096). Meanwhile, each call stays queued in its own producer, with its timeout and
+ * its signal.
  *
- * This is only a shortcut. If the append is certainly not applied, the first call goes its usual
- * way, with the usual retries and errors. The others then try again, half as many at a time.
+ * This is only an optimization. If the shared append is certainly not applied, the first call is
+ * sent separately, with the usual retries and errors. The other calls are then combined again, half
+ * as many at a time.
  *
- * Invariant: a call goes its usual way only if no shared append with it can be applied.
+ * Invariant: a call is sent separately only if no shared append that contains it can be applied.
  */
 import type { AtomicReceipt } from "../../../common/api/atomic.js";
 import type { CursorMove } from "../../../common/api/log-description.js";
@@ -19,7 +21,7 @@ import type { Sharing, Stretch } from "./cursor-moves.js";
 import { Run } from "./offers.js";
 import type { Offer, SharedPart } from "./offers.js";
 
-/** This many failures in a row count as a lasting refusal, for example by a proxy. */
+/** After this many failures in a row, assume that shared appends are blocked, as by a proxy. */
 const failuresMax = 3;
 /** Refusals that an append with fewer calls may avoid. */
 const avoidable: ReadonlySet<string> = new Set([
@@ -41,17 +43,17 @@ export class SharedMoves implements Sharing {
     this.#moveOf = moveOf;
   }
 
-  /** True if the last shared append was applied. Only then may `ready()` count on the next one. */
+  /** True if the last shared append was applied. Only then does `ready()` expect calls to share. */
   get hasWorked(): boolean {
     return this.#hasWorked;
   }
 
-  /** Undefined while it's no use to try. */
+  /** Starts collecting offers. Returns undefined while shared appends are assumed to be blocked. */
   newRun(): Run | undefined {
     return this.#calls.features.has("sharedMoves") ? new Run(this.#countMax) : undefined;
   }
 
-  /** Ends the calls, unless the result is `not_applied`. Never rejects. */
+  /** Sends a shared append, and settles its calls unless it's `not_applied`. Never rejects. */
   async send({ offers }: Run, stretch: Stretch, ended: Promise<unknown>): Promise<Outcome> {
     const delivery = new Delivery({ parts: [] });
     const calls = offers.map(({ call }) => call);
@@ -100,7 +102,7 @@ function partsOf(offers: readonly Offer[]): SharedPart[] {
   return [...parts.values()];
 }
 
-/** Gives each call the places of its own records. */
+/** Resolves each call with the offsets of its own records. */
 function settleAll(
   offers: readonly Offer[],
   parts: readonly SharedPart[],

@@ -1,5 +1,6 @@
 /**
- * One run of a transaction's function: its `tx`, and the atomic append that its calls add up to.
+ * One run of a transaction's function. A draft implements `tx`, buffers the writes, and builds the
+ * atomic append that commits them.
  *
  * Invariants: a write is encoded at its call, so later changes to its value have no effect. Each
  * log has one part, however many handles the function uses for it.
@@ -36,7 +37,7 @@ import type { Transaction, TransactionWriteOptions } from "./transaction.js";
 const writeNames = ["key", "headers", "delayMs", "runAt", ...ruleNames];
 
 interface Part {
-  /** Its position in the commit. */
+  /** The index of this part in the atomic append. */
   readonly index: number;
   readonly lookup: LogLookup;
   readonly pieces: unknown[];
@@ -55,7 +56,7 @@ export class Draft<Records> {
   hasWrites = false;
   readonly #calls: Calls;
   readonly #wire: AtomicWire<Records>;
-  /** By the name of the log. */
+  /** The parts of the commit, by log name. */
   readonly #parts = new Map<string, Part>();
   readonly #lookups = new Set<LogLookup>();
   /** Jobs whose queues must first be found or created. */
@@ -71,7 +72,7 @@ export class Draft<Records> {
     this.own = new OwnWrites(wire);
   }
 
-  /** The first log stands for the whole transaction. */
+  /** The context for the transaction's errors, which names the first log that it used. */
   get context(): Context {
     const [first] = this.#lookups;
     return { ...first?.context };
@@ -110,7 +111,7 @@ export class Draft<Records> {
   }
 
   #track<T>(read: Promise<unknown>): Promise<T> {
-    // The function gets the error, and so does `reads.failure`.
+    // The error can be ignored here, because both the function and `reads.failure` get it.
     if (!this.#hasEnded) this.#readEnds.push(read.catch(() => undefined));
     return read as Promise<T>;
   }
@@ -123,7 +124,7 @@ export class Draft<Records> {
       warnOnce(this.#calls, `tx.${method}() takes no options, and ignores them. ${remedy}`);
     }
     if (method === "last") return this.own.last(place) ?? this.reads.read(place, method);
-    // The function may write the key again before the stored records arrive.
+    // Take the writes now, because the function may write the key again during the read.
     const writes = this.own.of(place);
     const stored = (await this.reads.read(place, method)) as KeyState<object>;
     return this.own.after(stored, place, writes);
@@ -135,7 +136,7 @@ export class Draft<Records> {
       const stream = log.stream(key) as KeyPlace["stream"];
       return { lookup, key, keyLock, stream, addData: transport.addData };
     } catch (error) {
-      // If the function misses this error, its commit would lack a condition.
+      // Fail the run even if the function ignores this error, or the commit would lack a condition.
       this.reads.failure ??= { error };
       throw error;
     }
@@ -194,7 +195,7 @@ export class Draft<Records> {
     return part;
   }
 
-  /** @throws ProglogError `unknown-log` if handles with one name stand for different logs. */
+  /** @throws ProglogError `unknown-log` if the run used both a deleted log and its replacement. */
   async checkHandles(limits: Deadline): Promise<void> {
     for (const lookup of this.#lookups) {
       const first = this.#partFor(lookup).lookup;
@@ -207,7 +208,7 @@ export class Draft<Records> {
   /** Makes the parts of the commit, and creates missing queues. @throws ProglogError */
   async toParts(limits: Deadline): Promise<CheckedPart<Records>[]> {
     const { keys } = this.reads;
-    // Without the late write, the commit would have only a part of the work.
+    // If `tx` was used after the function ended, the commit would contain only part of the work.
     if (this.#lateUse !== undefined) throw this.#lateUse;
     if (!this.hasWrites) return [];
     if (this.#parts.size > atomicPartsMax || keys.length > keyConditionsMax) {

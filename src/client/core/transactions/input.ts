@@ -1,8 +1,9 @@
 /**
- * The cursor's record or the job in a transaction's `after`.
+ * A transaction's input: the cursor's record or the job in its `after` option.
  *
- * Invariant: a transaction takes one turn for all its runs, and finishes its input within that
- * turn. So a conflict isn't a failed result, and the cursor never passes an earlier failure.
+ * Invariant: all runs of a transaction share one turn (cursors/cursor-moves.ts), and the input is
+ * finished within that turn. So a conflict doesn't count as a failed append, and the cursor never
+ * passes an earlier failure.
  */
 import { present } from "../../../common/assert.js";
 import { ProglogError } from "../../../common/errors.js";
@@ -21,8 +22,9 @@ export class Input {
   readonly #calls: Calls;
   readonly #held: Held<AnyJob> | undefined;
   /**
-   * The appends that were open at the call, in all logs, because the function hasn't named its logs
-   * yet. Later appends may be waiting for the transaction, so it must not wait for them.
+   * Gates behind the appends that were open when `transaction()` was called. They cover all logs,
+   * because it isn't known yet which logs the function uses. The transaction must not wait for
+   * later appends, which may be waiting for it.
    */
   readonly #earlier = new Map<OpenAppends, Gate | undefined>();
   /** The earlier calls with the same job in `after`. Only one of them may succeed. */
@@ -34,21 +36,26 @@ export class Input {
     this.#held = heldOf(after);
     this.#rivals = [...(this.#held?.appends ?? [])];
     for (const appends of calls.openAppends) this.#earlier.set(appends, appends.gate());
-    // A failure matters only in the logs that the transaction goes on to use.
+    // A failed gate matters only if the transaction uses that log, which `prepare` checks.
     for (const gate of this.#earlier.values()) gate?.opened.catch(() => undefined);
   }
 
-  /** Waits for earlier appends to these logs. @throws ProglogError if no commit may follow. */
+  /** Waits for earlier appends to these logs. @throws ProglogError if the run must not commit. */
   async prepare(parts: readonly { readonly lookup: LogLookup }[]): Promise<void> {
     for (const appends of parts.flatMap(({ lookup }) => lookup.order.all))
       await this.#earlier.get(appends)?.opened;
-    // The leader can't tell apart the calls of one lease, unless both append.
+    // Wait for earlier calls with the same job. The leader can't tell two calls under one lease
+    // apart, unless both append records.
     await Promise.allSettled(this.#rivals);
     // An empty append checks that the worker still has the job.
     await this.#held?.append(0, this.#calls, async () => undefined);
   }
 
-  /** Finishes the input of a transaction without writes. @throws ProglogError; `job.signal`'s. */
+  /**
+   * Moves the cursor or finishes the job, for a transaction without writes.
+   *
+   * @throws ProglogError, or the reason of `job.signal`.
+   */
   async finish(options: CallOptions & { readonly timeoutMs: number }): Promise<void> {
     const calls = this.#calls;
     const step = await this.step;

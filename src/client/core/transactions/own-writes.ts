@@ -1,5 +1,5 @@
 /**
- * The records that one run of a transaction has written, as its own later reads see them.
+ * Implements read-your-writes within one run of a transaction.
  *
  * Invariants: each read decodes the bytes that the commit sends, so it shares no object with the
  * write or with another read. Only the commit assigns offsets and a time. Until then, these fields
@@ -21,16 +21,16 @@ type Place = Pick<KeyPlace, "lookup" | "key">;
 export interface OwnWrite {
   /** The encoded record. */
   readonly piece: unknown;
-  /** The position of its log among the parts of the commit. */
+  /** The index of the commit's part that contains the record. */
   readonly part: number;
-  /** Its position in that part. */
+  /** The record's index within that part. */
   readonly nth: number;
 }
 
 export class OwnWrites {
   readonly #wire: Pick<AtomicWire<unknown>, "decode">;
   readonly #byKey = new Map<string, OwnWrite[]>();
-  /** For each field that waits for the commit, a function that makes it an ordinary one. */
+  /** Callbacks that replace each throwing getter from `#defer` with its value after the commit. */
   readonly #settlers: ((receipt: AtomicReceipt) => void)[] = [];
 
   constructor(wire: Pick<AtomicWire<unknown>, "decode">) {
@@ -73,11 +73,11 @@ export class OwnWrites {
     for (const settle of this.#settlers) settle(receipt);
   }
 
-  /** Undefined for the copy of an erasure's tombstone, which typed reads skip. */
+  /** Decodes a write. Returns undefined for a copied erasure tombstone, which typed reads skip. */
   #recordOf(place: KeyPlace, write: OwnWrite): object | undefined {
     const record = this.#wire.decode(write.piece);
     if (place.addData !== undefined && tellsOfErasure(record)) return undefined;
-    // An error of the schema must not name an offset.
+    // Clear the placeholder offset, so that a schema error doesn't report it.
     place.addData?.(Object.assign(record, { offset: undefined }) as never);
     this.#defer(record, "offset", place, (receipt) => offsetIn(receipt, write));
     this.#defer(record, "timestampMs", place, ({ timestampMs }) => timestampMs);

@@ -1,8 +1,9 @@
 /**
- * The keys that one run of a transaction has read, each with the newest record that it saw.
+ * Tracks the keys that one run of a transaction has read, and the version that it saw of each.
  *
- * Reads are linearizable. So if a second read of each key finds the same record, all first reads
- * were true at the moment between the two rounds. Checking that needs no permission to write.
+ * Reads are linearizable. So if a second read of each key finds the same record, the first reads
+ * form a consistent snapshot, as of the moment between the two rounds. This check needs no
+ * permission to write.
  */
 import { ProglogError } from "../../../common/errors.js";
 import { beforeChange, hasCode } from "../errors.js";
@@ -32,7 +33,7 @@ export interface SeenKey extends KeyPlace {
 /** How many keys are read again at the same time. Over HTTP, each takes a connection. */
 const checksMax = 64;
 
-/** The same for all handles of a log. */
+/** Identifies a key within a log. All handles of the log give the same id. */
 export function idOf({ lookup, key }: Pick<KeyPlace, "lookup" | "key">): string {
   return `${lookup.name}/${key}`;
 }
@@ -46,11 +47,17 @@ export function conflictAt({ lookup, key, version }: SeenKey): ProglogError {
 export class ReadSet {
   /** Set if two reads of a key have differed. */
   conflict: ProglogError | undefined;
-  /** The error of a read that says nothing about its key. No decision may rest on it. */
+  /**
+   * The error of a read that didn't learn its key's version. It fails the run even if the function
+   * catches it, because the commit couldn't validate that read.
+   */
   failure: { readonly error: unknown } | undefined;
   readonly #options: KeyReadOptions;
   readonly #seen = new Map<string, SeenKey>();
-  /** A key whose read began after all others were seen. They are checked against its moment. */
+  /**
+   * The key whose read began after all other keys were read, if any. That read serves as the moment
+   * of the snapshot, so only the other keys are read again.
+   */
   #latest: SeenKey | undefined;
 
   constructor(options: KeyReadOptions) {
@@ -72,7 +79,7 @@ export class ReadSet {
     try {
       return await beforeChange(place.stream[method](options));
     } catch (error) {
-      // A record that doesn't fit the schema has been noted like any other.
+      // A schema error doesn't fail the run, because the key's version was still recorded.
       if (!hasCode(error, "invalid-value")) this.failure ??= { error };
       throw error;
     }
@@ -86,16 +93,18 @@ export class ReadSet {
     } else if (first.version.tag !== now.version.tag) this.conflict ??= conflictAt(now);
   }
 
-  /** Sets `conflict` unless all reads were true at one moment. */
+  /** Sets `conflict` unless the reads form a consistent snapshot. */
   async checkSnapshot(): Promise<void> {
     await this.#readAgain(this.keys.filter((seen) => seen !== this.#latest));
   }
 
   /**
-   * A commit compares only offsets, and after a restore, other records may have the same ones.
+   * Sets `conflict` if a restore has replaced records that the run has read. The commit can't
+   * detect that, because it compares only offsets, which a restored log reuses.
    *
-   * No restore fits between the reads of one `restoreMsMin`, and a restore keeps a prefix of each
-   * log. So if the highest record of those reads is still there, the others are too.
+   * Reads are grouped by log, into time windows of `restoreMsMin`, which are too short for a
+   * restore. A restore keeps a prefix of each log. So if the record with a group's highest offset
+   * is still there, the others are too.
    */
   async checkOldReads(nowMs: number): Promise<void> {
     const highest = new Map<string, SeenKey>();

@@ -2,9 +2,10 @@
  * Warns of a stray write: an append, job or transaction that a transaction's function starts
  * through the client instead of through `tx`. It commits on its own, and again in each run.
  *
- * Only `AsyncLocalStorage` can tell such a write from one beside the function. On Node.js 20, it
- * slows down every promise of the process. So there is one instance, which is enabled only while a
- * watched function runs, and a client watches only its first transactions (ADR-0110).
+ * Only `AsyncLocalStorage` can distinguish such a write from an unrelated concurrent one. On
+ * Node.js 20, it slows down every promise of the process. So there is one instance, which is
+ * enabled only while a watched function runs, and a client watches only its first transactions
+ * (ADR-0110).
  */
 import type { Calls } from "../calls.js";
 import { messageIn } from "../error-context.js";
@@ -19,7 +20,7 @@ interface Run {
   readonly calls: Calls;
 }
 
-/** An `AsyncLocalStorage` with the runs that have led to the current code, of any clients. */
+/** An `AsyncLocalStorage` that holds the runs enclosing the current code, across all clients. */
 interface Storage {
   run<T>(runs: readonly Run[], work: () => T): T;
   getStore(): readonly Run[] | undefined;
@@ -39,7 +40,7 @@ interface Platform extends StorageModule {
 const running = new Set<Run>();
 let storage: Storage | undefined;
 
-/** An import would keep browsers from loading the client. */
+/** Looks up `AsyncLocalStorage` at run time, because an import would fail in browsers. */
 function newStorage(): Storage | undefined {
   const platform = globalThis as Platform;
   try {
@@ -47,7 +48,7 @@ function newStorage(): Storage | undefined {
       platform.process?.getBuiltinModule?.("node:async_hooks") ?? platform;
     return AsyncLocalStorage && new AsyncLocalStorage();
   } catch {
-    // Edge runtimes have stand-ins that throw.
+    // Some edge runtimes provide stubs that throw.
     return undefined;
   }
 }
@@ -84,7 +85,7 @@ export class StrayWriteWatch {
   }
 }
 
-/** Runs work that belongs to no transaction, even if a transaction's function has set it off. */
+/** Runs work outside any transaction, even if a transaction's function triggered it. */
 export function outsideTransactions(work: () => void): void {
   if (running.size === 0) work();
   else storage?.run([], work);
@@ -101,7 +102,7 @@ const problems = {
   ],
 } as const;
 
-/** Warns once for each client if one of its transactions' functions has led to this write. */
+/** Warns if this write comes from a transaction function of the same client, once per client. */
 export function warnOfStrayWrite(
   calls: Calls,
   kind: keyof typeof problems,

@@ -1,10 +1,12 @@
 /**
- * Runs the transactions of a client: each function runs until its reads hold at its commit.
+ * Runs a client's transactions with optimistic concurrency control. If a key that the function has
+ * read changes before the commit, the function is called again. Each such call is a "run".
  *
- * Invariant: a function runs again only if nothing of its last run can ever be applied.
+ * Invariant: a function runs again only if no write of its previous run can ever be applied.
  *
- * The first run locks its keys only for its commit. After a conflict, transactions queue for their
- * keys, or all but one would fail in each round. These locks only save work (keys/key-lock.ts).
+ * The first run locks its keys only during its commit. After a conflict, transactions queue for
+ * their keys, because all but one would otherwise fail in each round. These locks only avoid wasted
+ * work; correctness doesn't depend on them (keys/key-lock.ts).
  */
 import { unlessAborted } from "../../../common/abort.js";
 import { sleep } from "../../../common/clock.js";
@@ -38,7 +40,7 @@ interface Sized {
   readonly length: number;
 }
 
-/** Pauses grow to this many times the length of a run, so that rivals back off under load. */
+/** The backoff after a conflict. It grows to `runs` times the duration of a run, up to `maxMs`. */
 const pause = { baseMs: 4, runs: 16, maxMs: 500 };
 
 export class Transactions<Records extends Sized> {
@@ -59,7 +61,7 @@ export class Transactions<Records extends Sized> {
     warnOfStrayWrite(calls, "transaction");
     const watch = ++this.#count <= watchedTransactionsMax ? new StrayWriteWatch(calls) : undefined;
     let value: T | undefined;
-    // Bad input counts as a failed result for `after`, so it's checked in here.
+    // Validate inside this callback, so that bad input counts as a failed result for `after`.
     const inTurn = async (step?: PendingStep): Promise<true | undefined> => {
       if (typeof fn !== "function") throw invalid("A transaction needs a function.");
       const input = after && step && new Input(calls, after, step);
@@ -68,7 +70,8 @@ export class Transactions<Records extends Sized> {
       const [workload, weight] = loop ? [loop, commitWeight] : [this.#workload, sideBySideWeight];
       workload.add(weight, readiness);
       value = await call.run(fn, watch).finally(() => workload.remove(weight));
-      // Without an append, the worker must keep the job until the leader knows that it's done.
+      // For a job, undefined means that nothing was appended. The worker then keeps the job until
+      // the leader knows that it's done.
       return call.hasAppended || loop !== undefined ? true : undefined;
     };
     const ended =
@@ -94,11 +97,13 @@ class TransactionCall<Records extends Sized> {
   readonly #callerSignal: AbortSignal | undefined;
   readonly #timeoutMs: number;
   readonly #deadlineMs: number;
-  /** Aborts everything but a commit, whose outcome would then be unknown. */
+  /**
+   * Its signal aborts every step except the commit, because that would leave the outcome unknown.
+   */
   readonly #open: OpenCall;
   #conflict: ProglogError | undefined;
   #draft: Draft<Records> | undefined;
-  /** From this time on, the current run is to blame for a timeout, and not the last conflict. */
+  /** A timeout after this time is reported as a slow run, instead of as the last conflict. */
   #stuckAtMs = Infinity;
   #runs = 0;
   /** Releases the keys that are locked. */
@@ -130,7 +135,8 @@ class TransactionCall<Records extends Sized> {
         const draft = new Draft(this.#calls, this.#atomic.wire, new ReadSet({ signal, timeoutMs }));
         this.#draft = draft;
         this.#runs += 1;
-        // Not attended: simulated time must stand still while the function does real I/O.
+        // Don't use `calls.attend` here: simulated time must stand still while the function does
+        // real I/O.
         const result = await beforeChange(unlessAborted(draft.fill(fn, watch), signal));
         this.#conflict = await this.#settle(draft, result);
         if (this.#conflict === undefined) {
@@ -142,15 +148,17 @@ class TransactionCall<Records extends Sized> {
         const baseMs = Math.max(pause.baseMs, clock.now() - startMs);
         const maxMs = Math.min(pause.maxMs, pause.runs * baseMs);
         await this.#wait(sleep(clock, backoffMs(random, tries, { baseMs, maxMs }), signal));
-        // One change of a key that everybody reads shouldn't put them all into one queue.
+        // The first retry locks only the keys that it updates. Otherwise, one change to a key that
+        // all transactions read would serialize them all.
         await this.#wait(this.#lock(tries === 0 ? draft.updated : draft.reads.keys, baseMs));
         const dueMs = clock.now() + baseMs + Math.min(baseMs, lastTryMs);
-        // Under overload, each call would get its turn too late, and use up the next one's time.
+        // If this run probably can't finish in time, release its locks. Under overload, each
+        // transaction would otherwise get them too late, and make the next one late too.
         if (dueMs >= this.#deadlineMs) this.#unlock();
         this.#stuckAtMs = dueMs + Math.max(lastTryMs, timeoutMs / 2);
       }
     } finally {
-      // The function may never end.
+      // End the watch here too, because the function may never return.
       watch?.end();
       this.#unlock();
       timer.cancel();
@@ -158,11 +166,16 @@ class TransactionCall<Records extends Sized> {
     }
   }
 
-  /** Commits a run, or checks its reads. @returns The conflict, if it must run again. */
+  /**
+   * Commits a run, or only validates its reads if it threw or wrote nothing.
+   *
+   * @returns The conflict, if the function must run again.
+   */
   async #settle(draft: Draft<Records>, result: Result<unknown>): Promise<ProglogError | undefined> {
     if (this.#conflict === undefined && "value" in result) {
       const { updated } = draft;
-      // This commit would either fail, or overtake the transactions that are queued.
+      // A locked key counts as a conflict. The commit would either fail, or overtake the
+      // transactions that are queued for the key.
       const busy = updated.find(({ keyLock, key }) => keyLock.isTaken(key));
       if (busy !== undefined) return conflictAt(busy);
       await beforeChange(this.#lock(updated));
@@ -194,9 +207,10 @@ class TransactionCall<Records extends Sized> {
     return parts;
   }
 
-  /** @param runMs How long the last run took, if the locks are for another one. */
+  /** Locks keys. @param runMs The duration of the previous run, if the locks are for a retry. */
   async #lock(keys: readonly SeenKey[], runMs?: number): Promise<void> {
-    // A lock that was kept for several runs would expire, and let more and more rivals in.
+    // Release the old locks first. A lock that was held across runs would expire, and let in more
+    // and more competing transactions.
     this.#unlock();
     const terms = { signal: this.#open.signal, waitMs: this.#timeoutMs, runMs };
     this.#unlock = await KeyLock.takeAll(keys, terms);

@@ -1,9 +1,9 @@
 /**
- * Lets the atomic appends of one turn of the event loop share a request, which costs far more than
- * an append. The calls stay independent, and each is tried again on its own.
+ * Combines the atomic appends of one turn of the event loop into one request, because a request
+ * costs far more than an append. The calls stay independent, and each is retried on its own.
  *
- * A request is answered when its slowest call has ended, and is refused as a whole if a right is
- * missing. So only calls to the same logs, with about the same time limit, share one.
+ * A request is answered when its slowest call has ended, and is refused as a whole if a permission
+ * is missing. So calls are combined only if they have the same logs and similar timeouts.
  */
 import { CallAbort, forwardAbort, unlessAborted } from "../../../common/abort.js";
 import { atomicCallsMax, bytesOfAtomic, logsOfAtomic } from "../../../common/api/atomic.js";
@@ -20,7 +20,7 @@ import type { Try } from "../../core/retries.js";
 import type { CallLimits, ClientChannels } from "../node-calls.js";
 import type { LeaderWatch } from "./leader-watch.js";
 
-/** A larger call travels alone, so that a shared request stays quick on a thin link. */
+/** A larger call gets its own request, so that it doesn't delay others on a slow connection. */
 const sharedBytesMax = 4096;
 
 interface Group {
@@ -34,7 +34,7 @@ export class AtomicRequests {
   readonly #watch: LeaderWatch;
   readonly #clock: Clock;
   readonly #features: Features;
-  /** The groups that aren't sent yet, by what their calls have in common. */
+  /** The unsent groups, keyed by server, approximate timeout and logs. */
   readonly #open = new FewMap<string, Group>();
 
   constructor(channels: Pick<ClientChannels, "to">, watch: LeaderWatch, clock: Clock) {

@@ -1,6 +1,6 @@
 /**
- * Encodes and sends the atomic appends of a client over gRPC.
- * core/atomic/atomic-producer.ts decides about further tries.
+ * Encodes and sends the atomic appends of a client over gRPC. core/atomic/atomic-producer.ts
+ * handles the retries.
  */
 import { decodeFrom, encodeRecords } from "../../../common/record.js";
 import type { AtomicWire } from "../../core/atomic/atomic-producer.js";
@@ -23,7 +23,7 @@ export function atomicOverGrpc(
       return { records, piece: records };
     },
     decode(piece) {
-      // The program may change the value that it gets.
+      // Copy the bytes, because the program may modify the value that it gets.
       const records = Buffer.from(piece as Uint8Array);
       return new ConsumedRecord(decodeFrom({ offset: 0, timestampMs: 0, count: 1, records }, 0, 0));
     },

@@ -1,12 +1,12 @@
 /**
- * Finds out whether an append that has no answer yet should be sent again. All appends of a client
- * share one watch.
+ * Decides whether an unanswered append should be sent again. All appends of a client share one
+ * watch.
  *
  * A node that hangs looks like one that is busy. So while an answer is overdue, the watch asks
- * other nodes who leads. A busy leader must not get more work from that: the watch asks one node at
- * a time, only for what that node knows itself, and with growing pauses.
+ * other nodes who the leader is. These probes must not add load to a busy leader. So the watch asks
+ * one node at a time, only for that node's local status, and with backoff.
  *
- * Invariant: an append to a node that has led all the time is never given up.
+ * Invariant: the watch never gives up on a node that has been the leader for the whole wait.
  */
 import type { Clock, Timer } from "../../../common/clock.js";
 import { FewMap } from "../../../common/few.js";
@@ -14,22 +14,25 @@ import { strangerIn } from "../../../wire/call-errors.js";
 import type { ClientChannels } from "../node-calls.js";
 import type { Servers } from "../servers.js";
 
-/** When an answer is overdue. The first questions are this far apart, in case of an election. */
+/**
+ * An answer is overdue after this time. It's also the interval between the first probes, so that a
+ * new leader is found quickly.
+ */
 const overdueMs = 400;
 const pauses = { promptCount: 6, growth: 1.25, maxMs: 2000 };
 /**
- * A load balancer hides which node has an append, and that node may hang although the leader
- * doesn't. So an append is given up after this time, and the time that its bytes need at 1 Mbit/s.
- * Both double whenever that doesn't help.
+ * A load balancer hides which node received an append, and that node may hang while the leader is
+ * healthy. So the append is sent again after `baseMs`, plus its transfer time at 1 Mbit/s. This
+ * timeout doubles whenever sending again doesn't help.
  */
 const balanced = { baseMs: 2000, bytesPerMs: 125, calmMs: 30_000 };
 
 /** A stream or a request that waits for a node. */
 export interface Waiter {
   readonly address: string;
-  /** The bytes without an answer: 0 if nothing is sent yet, and Infinity if it waits for copies. */
+  /** Returns the unanswered bytes: 0 if nothing was sent, and Infinity during a wait for copies. */
   readonly bytes: () => number;
-  /** Called at most once. */
+  /** Tells the waiter to stop waiting for this node, and to retry. Called at most once. */
   readonly giveUp: () => void;
 }
 
@@ -44,14 +47,15 @@ export class LeaderWatch {
   readonly #nodes: Pick<ClientChannels, "to">;
   readonly #clock: Clock;
   readonly #waits = new FewMap<Waiter, Wait>();
-  /** The nodes that haven't answered during this silence. */
-  readonly #mute = new Set<string>();
+  /** The nodes that have failed to answer a probe since an append became overdue. */
+  readonly #unresponsive = new Set<string>();
   #timer: Timer | undefined;
   #isAsking = false;
   #askedCount = 0;
   #turn = 0;
   #streamEpoch = 0;
-  #guesses = { count: 0, untilMs: 0 };
+  /** How often the timeout in `balanced` has doubled, and when that count resets. */
+  #doublings = { count: 0, untilMs: 0 };
 
   constructor(servers: Servers, nodes: Pick<ClientChannels, "to">, clock: Clock) {
     this.#servers = servers;
@@ -59,7 +63,7 @@ export class LeaderWatch {
     this.#clock = clock;
   }
 
-  /** Rises when the open streams may lead to a node that hangs, whatever their address. */
+  /** Increases when any open stream may lead to a hung node. Producers then open new streams. */
   get streamEpoch(): number {
     return this.#streamEpoch;
   }
@@ -69,7 +73,7 @@ export class LeaderWatch {
     return this.#waits.size;
   }
 
-  /** Called when a node begins to owe an answer. */
+  /** Starts watching a stream or request that now expects an answer. */
   begin(waiter: Waiter): void {
     const { leader, term } = this.#servers;
     const streamEpoch = this.#streamEpoch;
@@ -77,18 +81,18 @@ export class LeaderWatch {
     this.#checkIn(overdueMs);
   }
 
-  /** Called when a node has given one of several answers. */
+  /** Restarts a waiter's clock when it has received an answer, but expects more. */
   hear(waiter: Waiter): void {
     const wait = this.#waits.get(waiter);
     if (wait !== undefined) wait.heardMs = this.#clock.now();
   }
 
-  /** The timer stays, because setting one for each append would be slow. */
+  /** Stops watching a waiter. The timer keeps running, because one per append would be slow. */
   end(waiter: Waiter): void {
     this.#waits.delete(waiter);
   }
 
-  /** Leaves no timer, unless an append still waits. */
+  /** Cancels the timer, unless an append is still waiting. */
   rest(): void {
     if (this.#waits.size > 0) return;
     this.#timer?.cancel();
@@ -112,7 +116,7 @@ export class LeaderWatch {
     const leftMs = (oldest?.[1].heardMs ?? nowMs) + overdueMs - nowMs;
     if (oldest === undefined || leftMs > 0) {
       this.#askedCount = 0;
-      this.#mute.clear();
+      this.#unresponsive.clear();
       this.#checkIn(leftMs);
       return;
     }
@@ -129,7 +133,9 @@ export class LeaderWatch {
     if (this.#waits.size === 0) this.#askedCount = 0;
   }
 
-  /** Never rejects. */
+  /**
+   * Probes one node to learn the current leader. `suspect` is the silent address. Never rejects.
+   */
   async #ask(suspect: string, timeoutMs: number): Promise<void> {
     const servers = this.#servers;
     const address = this.#witnessFor(suspect);
@@ -141,21 +147,22 @@ export class LeaderWatch {
       if (address === suspect)
         servers.lookout.hear(address, { term: list.term, node: list.node.id });
     } catch (error) {
-      if (address !== suspect) this.#mute.add(address);
-      else if (!servers.lookout.isBalanced(address)) this.#mute.clear();
+      if (address !== suspect) this.#unresponsive.add(address);
+      else if (!servers.lookout.isBalanced(address)) this.#unresponsive.clear();
       const stranger = strangerIn(error);
       if (stranger !== undefined) await servers.follows(address, stranger);
     }
   }
 
-  /** The node to ask next. The suspect itself is asked only if it may be a load balancer. */
+  /** Picks the node to probe. The silent address is picked only if it may be a load balancer. */
   #witnessFor(suspect: string): string | undefined {
     const { leader, members } = this.#servers;
     const isMember = (address: string): boolean => members.some((one) => one.rpcAddr === address);
     const others = this.#servers.addresses().filter((address) => address !== suspect);
-    if (isMember(suspect) && others.every((address) => this.#mute.has(address))) this.#mute.clear();
-    const left = others.filter((address) => !this.#mute.has(address));
-    // A seed may be the leader under another name.
+    if (isMember(suspect) && others.every((address) => this.#unresponsive.has(address)))
+      this.#unresponsive.clear();
+    const left = others.filter((address) => !this.#unresponsive.has(address));
+    // Prefer known followers, because a seed address may be an alias of the leader.
     const followers = left.filter((address) => address !== leader && isMember(address));
     const fit = followers.length > 0 ? followers : left;
     return fit[this.#turn++ % fit.length] ?? (isMember(suspect) ? undefined : suspect);
@@ -165,7 +172,7 @@ export class LeaderWatch {
     const servers = this.#servers;
     const { leader } = servers;
     const { address } = waiter;
-    // The leader may be out of reach. Then this node is as good as any other.
+    // Switch to another leader only if it's reachable. Otherwise, this node is as good as any.
     const hasMoved = leader !== undefined && leader !== address && servers.writeTarget() === leader;
     if (!hasMoved && !this.#isStuck(waiter, wait)) return;
     if (leader !== address) servers.passOver(address);
@@ -184,12 +191,13 @@ export class LeaderWatch {
     if (isNews && members.some(({ isLeader }) => isLeader)) return true;
     if (!this.#servers.lookout.isBalanced(address)) return false;
     const nowMs = this.#clock.now();
-    const count = nowMs < this.#guesses.untilMs ? this.#guesses.count : 0;
-    // Appends that were sent before the last guess don't show that it was wrong.
+    const count = nowMs < this.#doublings.untilMs ? this.#doublings.count : 0;
+    // Only appends that were sent after the last change of streams show that it didn't help.
     const isNew = wait.streamEpoch === this.#streamEpoch;
     const patienceMs = (balanced.baseMs + bytes() / balanced.bytesPerMs) * 2 ** (isNew ? count : 0);
     if (nowMs - wait.heardMs < patienceMs) return false;
-    if (isNew) this.#guesses = { count: count + 1, untilMs: nowMs + patienceMs + balanced.calmMs };
+    if (isNew)
+      this.#doublings = { count: count + 1, untilMs: nowMs + patienceMs + balanced.calmMs };
     return true;
   }
 }

@@ -1,6 +1,6 @@
 /**
- * A call's records as gRPC sends them, and the messages for a batch of calls.
- * core/appends/append-call.ts has the rest of both.
+ * Holds a call's records in their gRPC encoding, and builds the message for a batch of calls. The
+ * transport-independent parts are in core/appends/append-call.ts.
  */
 import { hasDetails } from "../../../common/api/whole-record.js";
 import { recordBytes } from "../../../common/record.js";
@@ -51,7 +51,8 @@ export function requestOf(
     records: joinRecords(calls),
     count: batch.count,
     timeoutMs,
-    // Release 0.2.0 would ignore an idempotency key, but it refuses a sequence without a producer.
+    // Release 0.2.0 would silently ignore an idempotency key. This default makes it reject the
+    // request instead, because it refuses a sequence without a producer id.
     sequence: 0,
     isChained: batch.isChained,
     log: log.log,

@@ -1,8 +1,8 @@
 /**
- * Carries a producer's batches over gRPC: finds the leader, joins the stream to it, and chooses the
- * pauses between tries. core/appends/batches.ts decides what is sent.
+ * Sends a producer's batches over gRPC: finds the leader, joins the shared stream to it, and backs
+ * off between tries. core/appends/batches.ts decides what is sent.
  *
- * Invariant: every try that it starts ends, at the latest when the stream does.
+ * Invariant: every try ends, at the latest when its stream does.
  */
 import type { Clock, Timer } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
@@ -34,7 +34,7 @@ export interface LinkParts {
   readonly limits: ResolvedOptions;
   readonly servers: Servers;
   readonly streamTo: StreamTo;
-  /** For series, and for a new token. */
+  /** Used to send a series, and to refresh the token. */
   readonly nodes: Pick<ClientChannels, "to" | "tokens">;
   readonly watch: LeaderWatch;
   readonly lane: Lane;
@@ -45,9 +45,9 @@ export interface LinkParts {
 
 /** How long a node may take to accept a stream. */
 const acceptMs = { baseMs: 1000, maxMs: 8000 };
-/** The client's pauses while there is no leader: about two seconds of short ones, then longer. */
+/** The backoff while there is no leader: short pauses for about two seconds, then longer ones. */
 const electionBackoff = { baseMs: 25, maxMs: 100, tries: 40, lateMaxMs: 400 };
-/** The client's pauses while the cluster refuses writes, for example because a disk is full. */
+/** The backoff while the cluster refuses writes, for example because a disk is full. */
 const pressureBackoff = { baseMs: 100, maxMs: 2000 };
 /**
  * If a node names another leader, the client goes to that leader at once. After this many failures
@@ -57,7 +57,10 @@ const promptTries = 3;
 
 /** An idle stream is closed after this time, because a node serves a limited number of streams. */
 const idleMs = 10_000;
-/** With more busy producers, appends are small already, and chains would only make them smaller. */
+/**
+ * Batches aren't chained while more than this many producers are busy. Their appends are already
+ * small then, and pipelining would only make them smaller.
+ */
 const chainingProducersMax = 32;
 
 /** Errors of a node that works, but refuses writes at the moment. */
@@ -66,7 +69,9 @@ const pressure: ReadonlySet<string> = new Set(["overloaded", "disk-full"]);
 /** The link's use of one stream. */
 interface Session extends StreamListener, Waiter {
   readonly stream: SharedStream;
-  /** What held when the link joined the stream. After a change, it needs another one. */
+  /**
+   * These three values date from joining the stream. If one changes, the link needs a new stream.
+   */
   readonly clusterId: string | null;
   readonly streamEpoch: number;
   readonly tokenEpoch: number | undefined;
@@ -78,7 +83,7 @@ export class ProducerLink implements AppendTransport {
   #session: Session | undefined;
   /** Batches that wait for an answer on the stream, by the id of their message. */
   readonly #sent = new FewMap<number, ProduceBatch>();
-  /** Ends the wait for the answer to a series. Undefined unless one is under way. */
+  /** Aborts the request of the series in flight, if there is one. */
   #seriesWait: AbortController | undefined;
   /** Batches that were denied once. They get another try, on a stream with a new token. */
   readonly #denied = new WeakSet<ProduceBatch>();
@@ -180,7 +185,10 @@ export class ProducerLink implements AppendTransport {
     }
   }
 
-  /** Withdraws waits for copies that nobody wants, and forgets batches that were taken back. */
+  /**
+   * Cancels the wait for copies of batches whose calls have all settled. Also stops tracking
+   * batches that were returned to the backlog.
+   */
   #tidySent(): void {
     for (const [id, batch] of this.#sent) {
       if (batch.state === "done") this.#answered(id);
@@ -191,7 +199,7 @@ export class ProducerLink implements AppendTransport {
   #isOutdated({ address, clusterId, streamEpoch, tokenEpoch }: Session): boolean {
     const { servers, watch, nodes } = this.#parts;
     if (clusterId !== servers.choice.id) return true;
-    // Leaving now would make the outcome of these batches unknown.
+    // Leaving the stream now would make the outcome of the batches in flight unknown.
     if (this.#sent.size > 0) return false;
     const isElsewhere = servers.leader !== undefined && servers.leader !== address;
     if (isElsewhere && servers.writeTarget() === servers.leader) return true;
@@ -229,7 +237,8 @@ export class ProducerLink implements AppendTransport {
 
   #join(address: string): void {
     const { servers, watch, nodes, streamTo } = this.#parts;
-    // A load balancer may choose a node that hangs several times, so the time grows slowly there.
+    // A load balancer may pick the same hung node repeatedly, so the timeout grows more slowly
+    // there.
     const doublings = servers.lookout.isBalanced(address)
       ? this.#unacceptedCount / 4
       : this.#failures;
@@ -260,14 +269,14 @@ export class ProducerLink implements AppendTransport {
     if (session.stream.isAccepted) session.accepted();
   }
 
-  /** Waits for the vote between clusters. @returns False if nothing can be sent now. */
+  /** Waits until the client has chosen its cluster. @returns False if nothing can be sent now. */
   async #findCluster(): Promise<boolean> {
     const { servers } = this.#parts;
     await servers.choice.settle();
     if (servers.choice.refusal === undefined) return true;
     this.#batches.lastError = servers.noAnswer({});
     this.#failures += 1;
-    this.#restInElection();
+    this.#backOffForElection();
     return false;
   }
 
@@ -279,7 +288,7 @@ export class ProducerLink implements AppendTransport {
       void (this.#batches.lastError = notApplied(error));
     try {
       await log.findForAppend({ signal, onFailure, isWanted: () => !this.#isIdle });
-      // A call may have come just after the lookup was skipped.
+      // The lookup is skipped while the producer is idle, but a call may have arrived since.
       if (!log.isSure) this.wake();
       return log.isSure;
     } catch (thrown) {
@@ -288,7 +297,7 @@ export class ProducerLink implements AppendTransport {
       this.#batches.lastError = error;
       if (error.retryable || error.outcome === "unknown") {
         this.#failures += 1;
-        this.#restInElection();
+        this.#backOffForElection();
       } else {
         this.#refuseAll(notApplied(error));
       }
@@ -370,7 +379,7 @@ export class ProducerLink implements AppendTransport {
     const wasFull = this.#queue().backlog.isFull || this.#parts.lane.readiness.isFull;
     const { offset, count, timestampMs, isDuplicate: duplicate = false } = response;
     this.#batches.applied(batch, { offset, count, timestampMs, duplicate });
-    // If the buffer was full, the next batch has nothing to wait for.
+    // If the program is blocked by back-pressure, no more calls will join, so send at once.
     if (wasFull) this.#pump();
     else this.wake();
   }
@@ -405,7 +414,7 @@ export class ProducerLink implements AppendTransport {
     this.#failures += 1;
     if (pressure.has(error.code)) {
       const hintMs = Math.min(pressureBackoff.maxMs, error.retryAfterMs ?? 0);
-      this.#rest(Math.max(hintMs / 2, backoffMs(random, this.#failures, pressureBackoff)));
+      this.#backOff(Math.max(hintMs / 2, backoffMs(random, this.#failures, pressureBackoff)));
       return;
     }
     const address = this.#session?.address;
@@ -415,18 +424,18 @@ export class ProducerLink implements AppendTransport {
       this.wake();
       return;
     }
-    // The node doesn't know the current leader, but another node may.
-    // If only this log is missing at the leader, the appends to other logs stay there.
+    // The node doesn't know the current leader, so try another node. But don't avoid a leader that
+    // only lacks this log, because appends to other logs still go there.
     const isOwnFault = error.code === "unknown-log" && address === servers.leader;
     if (address !== undefined && !isNamedElsewhere && !isOwnFault) servers.passOver(address);
     this.#drop();
-    this.#restInElection();
+    this.#backOffForElection();
   }
 
-  #restInElection(): void {
+  #backOffForElection(): void {
     const { baseMs, maxMs, tries, lateMaxMs } = electionBackoff;
     const limits = { baseMs, maxMs: this.#failures <= tries ? maxMs : lateMaxMs };
-    this.#rest(backoffMs(this.#parts.random, this.#failures, limits));
+    this.#backOff(backoffMs(this.#parts.random, this.#failures, limits));
   }
 
   /**
@@ -438,7 +447,7 @@ export class ProducerLink implements AppendTransport {
     const { servers } = this.#parts;
     const sent = [...this.#sent.values()].filter(({ state }) => state !== "done");
     this.#drop(isUntaken);
-    // That a node is down explains less than a survivor's answer.
+    // Keep a `no-quorum` error from a surviving node, which explains more than a broken stream.
     if (this.#batches.lastError?.code !== "no-quorum") this.#batches.lastError = error;
     if (isRefusal(error)) {
       this.#refuseAll(error);
@@ -447,7 +456,7 @@ export class ProducerLink implements AppendTransport {
     this.#failures += 1;
     servers.failed(session.address, error);
     if (error.leader !== undefined) servers.learnLeader(error.leader);
-    // The batches of a chain now go one by one, which shows the one at fault.
+    // In a chain, it's unclear which batch was too large. Retrying them one by one will show that.
     if (error.code === "record-too-large" && sent.every(({ isChained }) => isChained !== true)) {
       for (const batch of sent) this.#failed(session, batch, error);
       this.wake();
@@ -455,7 +464,7 @@ export class ProducerLink implements AppendTransport {
     }
     // After the first failure, another node probably leads now, so look for it at once.
     if (this.#failures === 1) this.wake();
-    else this.#restInElection();
+    else this.#backOffForElection();
   }
 
   #refuseAll(error: ProglogError): void {
@@ -464,7 +473,7 @@ export class ProducerLink implements AppendTransport {
   }
 
   /** Sends nothing for a while. */
-  #rest(delayMs: number): void {
+  #backOff(delayMs: number): void {
     if (this.#isClosed) return;
     this.#pause ??= this.#parts.clock.setTimer(Math.max(1, Math.ceil(delayMs)), () => {
       this.#pause = undefined;
@@ -487,7 +496,7 @@ export class ProducerLink implements AppendTransport {
     this.#batches.prune();
   }
 
-  /** Called when the node begins to owe an answer: to a new stream, or to a batch. */
+  /** Starts the leader watch, when the link waits for a new stream or for the answer to a batch. */
   #beginToWait(session: Session): void {
     this.#heardMs = this.#parts.clock.now();
     this.#parts.watch.begin(session);

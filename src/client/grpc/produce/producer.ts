@@ -1,11 +1,12 @@
 /**
  * Appends records, each exactly once, in the order of the calls.
  *
- * While appends are under way, new records are collected for the next one. So by default
- * nothing waits for a timer, and appends grow with the load. Each append has the producer's id and
- * a sequence, so that it can be sent again, to any node, until it is answered.
+ * While appends are in flight, new records are collected for the next one. So by default nothing
+ * waits for a timer, and batches grow with the load. Each append has the producer's id and a
+ * sequence, so that it can be retried, on any node, until it is answered.
  *
- * A random id starts with `~`, so that it never makes a node forget an id that a program chose.
+ * A random id starts with `~`. Nodes track such ids separately, so random ids never evict an id
+ * that a program chose.
  */
 import { textBytesOf } from "../../../common/api/append-terms.js";
 import { ProglogError } from "../../../common/errors.js";
@@ -42,15 +43,15 @@ export type Receipt = Omit<BatchReceipt, "count">;
 /** Options of `produceBatch`, and of `produce`. */
 export interface AppendOptions extends AppendTerms<CursorRecord> {
   /**
-   * The number of this append, only for a producer with an id. It must rise from append to append,
-   * and may leave gaps.
+   * The sequence number of this append, for a producer with an `id`. Each append needs a higher
+   * number than the previous one. Gaps are allowed.
    */
   readonly sequence?: number | undefined;
 }
 
 /** Options of `produce`. */
 export interface ProduceOptions extends AppendOptions {
-  /** Stored with the record. Several records may have the same key. */
+  /** The record's key, such as a user id. Several records may have the same key. */
   readonly key?: string | undefined;
   /** Names and values that are stored with the record. */
   readonly headers?: Readonly<Record<string, string>> | undefined;
@@ -62,20 +63,21 @@ export interface ProduceOptions extends AppendOptions {
  */
 export interface ProducerOptions extends OwnLimits {
   /**
-   * A name of 1 to 126 bytes, for a program that must be able to repeat an append after a restart.
-   * The log remembers the newest sequences of each id. With an id, each call is an append of its
-   * own, and only one append is under way at a time. Default: a random id.
+   * A stable producer id of 1 to 126 bytes, which lets your program safely repeat an append after a
+   * restart. The log detects duplicates by remembering the newest sequences of each id. With an id,
+   * calls aren't batched together, and only one append is in flight at a time. Default: a random
+   * id.
    */
   readonly id?: string | undefined;
   /**
-   * Only with an id: the sequence of the first append. The producer then numbers the appends
-   * itself. If you leave it out, each append needs a `sequence`.
+   * The sequence number of the first append, for a producer with an `id`. The producer then numbers
+   * later appends itself. If you leave it out, pass a `sequence` to each append.
    */
   readonly sequence?: number | undefined;
 }
 
 export interface ProducerParts extends Omit<LinkParts, "limits"> {
-  /** Only for the default log. */
+  /** Checks that the log has a key index. Only the default log needs this check. */
   readonly keys?: KeysCheck | undefined;
   readonly buffer: SharedBuffer;
   readonly onClose: () => void;
@@ -111,9 +113,7 @@ function receiptOf({ offset, timestampMs, duplicate }: BatchReceipt): Receipt {
   return { offset, timestampMs, duplicate };
 }
 
-/**
- * Appends records in the order of the calls, with its own limits. Made by `client.producer()`.
- */
+/** Appends records in call order, with its own limits. Create one with `client.producer()`. */
 export class Producer implements AsyncDisposable {
   /** The given id, or a random one. */
   readonly id: string;
@@ -122,7 +122,9 @@ export class Producer implements AsyncDisposable {
   readonly #calls: Calls;
   readonly #queue: AppendQueue<ProduceCall>;
   readonly #link: ProducerLink;
-  /** The calls with `after`, whose results still pass through their loop. */
+  /**
+   * The calls with `after`. `flush` awaits these too, because they settle after leaving the queue.
+   */
   readonly #moving = new Set<Promise<unknown>>();
   #nextSequence: number | undefined;
   #isClosed = false;
@@ -168,6 +170,11 @@ export class Producer implements AsyncDisposable {
    * as many members as `w` asks for.
    *
    * @throws ProglogError whose `outcome` says what happened to the record.
+   * @example
+   * ```js
+   * const producer = client.producer({ lingerMs: 5 });
+   * const { offset } = await producer.produce({ total: 42 }, { key: "order-7" });
+   * ```
    */
   produce(value: RecordValue, options: ProduceOptions = noOptions): Promise<Receipt> {
     const contents = (): NewContent[] => {
@@ -179,9 +186,16 @@ export class Producer implements AsyncDisposable {
   }
 
   /**
-   * Appends either all of the records, with consecutive offsets, or none.
+   * Appends several records atomically, at consecutive offsets.
    *
    * @throws ProglogError whose `outcome` says what happened to the records.
+   * @example
+   * ```js
+   * const { offset, count } = await producer.produceBatch([
+   *   { key: "order-7", value: "paid" },
+   *   { key: "order-7", value: "shipped" },
+   * ]);
+   * ```
    */
   produceBatch(
     records: readonly (RecordInput | RecordValue)[],
@@ -204,8 +218,17 @@ export class Producer implements AsyncDisposable {
   }
 
   /**
-   * Resolves when the producer is ready for a further append. If you don't await your appends,
-   * await `ready` before each of them.
+   * Provides back-pressure: resolves when the producer is ready for another append. If you don't
+   * await your appends, await `ready()` before each of them.
+   *
+   * @example
+   * ```js
+   * for (const line of lines) {
+   *   await producer.ready();
+   *   producer.produce(line).catch(console.error);
+   * }
+   * await producer.flush();
+   * ```
    */
   ready(options: { readonly signal?: AbortSignal | undefined } = noOptions): Promise<void> {
     const { readiness } = this.#parts.lane;
@@ -231,7 +254,7 @@ export class Producer implements AsyncDisposable {
   }
 
   /**
-   * Leaves its stream if it has no calls, so that nothing keeps it alive.
+   * Leaves the shared stream if the producer is idle, so that it can be garbage-collected.
    *
    * @internal
    */
@@ -239,7 +262,10 @@ export class Producer implements AsyncDisposable {
     this.#link.rest();
   }
 
-  /** Rejects appends that have no answer, and takes no more. */
+  /**
+   * Closes the producer, and rejects its pending appends. To let them finish, await `flush()`
+   * first.
+   */
   async close(): Promise<void> {
     this.#isClosed = true;
     this.#link.close();

@@ -2,11 +2,11 @@
  * Lets all producers of a client share one ProduceBatch stream to a node, because a node serves a
  * limited number of streams.
  *
- * Batches of the same turn of the event loop travel in one message, and so do their answers. A node
- * of release 0.1.0 can't read such a message. So only those batches wait for others that need a
- * newer node anyway: those for a named log, and those with conditions about keys.
+ * Batches from the same turn of the event loop are combined into one message, and so are their
+ * answers. A node of release 0.1.0 can't read such a message. So a batch waits to be combined only
+ * if it needs a newer node anyway, because it has a named log or `ifUnchanged`.
  *
- * Invariant: batches are written in the order in which they were sent.
+ * Invariant: batches are written to the stream in the order of the calls to `append`.
  */
 import { inMessages, textBytesOf } from "../../../common/api/append-terms.js";
 import type { Clock } from "../../../common/clock.js";
@@ -35,7 +35,7 @@ export class SharedStream extends BatchStream {
   readonly #openedMs: number;
   readonly #producers = new Set<StreamListener>();
   readonly #sent = new FewMap<BatchId, Sent>();
-  /** The batches that wait for the end of this turn. */
+  /** The batches to send at the end of this turn of the event loop. */
   #turn: BatchRequest[] = [];
 
   constructor(channel: RecordCalls, clock: Clock, acceptMs: number) {
@@ -57,7 +57,7 @@ export class SharedStream extends BatchStream {
     this.#producers.add(producer);
   }
 
-  /** The producer isn't called any more. The last one cancels the stream. */
+  /** Removes a producer, which gets no more callbacks. Cancels the stream if it was the last. */
   leave(producer: StreamListener): void {
     if (!this.#producers.delete(producer)) return;
     if (this.#producers.size === 0) this.drop();
@@ -103,8 +103,9 @@ export class SharedStream extends BatchStream {
   }
 
   /**
-   * A proxy may have a lower limit for messages than the node. Only the producer with the largest
-   * batch gets that error. For the others, the stream has just broken.
+   * Tells all producers that the stream has ended. A proxy with a lower message size limit than the
+   * node may end it with `record-too-large`. Only the producer with the largest batch gets that
+   * error. The others get `outcome-unknown`, as for a broken stream.
    */
   #tellEnd(error: ProglogError, isUntaken: boolean): void {
     const [largest] = [...this.#sent.values()].sort((one, other) => other.bytes - one.bytes);
@@ -126,7 +127,7 @@ function sizeOf(request: BatchRequest): number {
 /** Returns the stream to a node. @param acceptMs How long the node may take to accept a new one. */
 export type StreamTo = (address: string, acceptMs: number) => SharedStream;
 
-/** @param kind Once this changes, the open streams get no new producers. */
+/** Creates a cache of streams. @param kind When its result changes, producers get new streams. */
 export function sharedStreams(
   channels: RecordChannels,
   clock: Clock,

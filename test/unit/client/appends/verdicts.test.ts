@@ -36,8 +36,8 @@ const unknown = "outcome-unknown unknown";
 test.each<[string, ProglogError, { newestSince?: number; isNamed?: true }?]>([
   [unknown, endsAt(5)],
   ["expected-offset-mismatch not_applied", endsAt(6)],
-  ["rule-out", keyAt(null)],
-  ["rule-out", keyAt(5)],
+  ["fence", keyAt(null)],
+  ["fence", keyAt(5)],
   ["key-changed not_applied", keyAt(6)],
   ["renumber", tooOld, { newestSince: 7 }],
   [unknown, tooOld, { newestSince: 8 }],

@@ -1,12 +1,12 @@
 /**
- * Keeps an earlier try of an append from being applied after the append was refused.
- * delivery.ts decides when that is needed.
+ * Fences an append: asks the leader to mark its sequence as used, so that a delayed try can never
+ * be applied. delivery.ts and producer-ids.ts decide when that is needed.
  */
 import type { CallOptions } from "../calls.js";
 import type { LogLookup } from "../log-lookup.js";
 import type { AppendName } from "./delivery.js";
 
-/** Uses up the sequence of an append, unless it's applied. @throws ProglogError */
+/** Returns an append's outcome, and fences the append unless it's applied. @throws ProglogError */
 export async function outcomeOf(
   { calls, id, name }: LogLookup,
   producer: AppendName,
@@ -17,7 +17,7 @@ export async function outcomeOf(
     .type;
 }
 
-/** Like `outcomeOf`. @returns True if no try was applied, and none ever will be. */
-export async function ruleOut(...asked: Parameters<typeof outcomeOf>): Promise<boolean> {
+/** Fences an append. Never rejects. @returns True if no try was applied, and none ever will be. */
+export async function fence(...asked: Parameters<typeof outcomeOf>): Promise<boolean> {
   return (await outcomeOf(...asked).catch(() => undefined)) === "never";
 }
