@@ -293,7 +293,7 @@ describe("an exclusive loop", () => {
     await cluster.advance(11_000);
     const late = cutOff.next();
     const ended = expect(late).rejects.toThrow(
-      /^This reader has lost the cursor "billing"\. \S+ holds it/,
+      /^This consumer has lost the cursor "billing"\. \S+ holds it/,
     );
     const successor = orders.consume(options);
     expect((await successor.next()).value?.text()).toBe("a");

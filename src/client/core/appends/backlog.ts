@@ -20,8 +20,8 @@ const waitingMax = 65_536;
  */
 const highWaterCount = 4096;
 const fullTexts = {
-  bytes: "The client's buffer is full: records come faster than they are acknowledged.",
-  calls: "Too many appends are waiting in this client (appendsWaitingMax).",
+  bytes: "The client's buffer is full of unacknowledged records. Await ready() before each append.",
+  calls: "Too many appends are waiting in this client (appendsWaitingMax). Await ready() first.",
 };
 
 export interface BacklogLimits {
@@ -111,7 +111,7 @@ export class Backlog<Call extends AppendCall> {
     const amount = this.amountOf(call);
     const bytesMax = this.#buffer.limit;
     if (amount > bytesMax) {
-      const detail = `The append has ${amount} bytes, more than the buffer holds.`;
+      const detail = `The append has ${amount} bytes, more than bufferedBytesMax allows.`;
       throw new ProglogError("record-too-large", detail, { fields: { bytesMax } });
     }
     this.#largest = Math.max(this.#largest, amount);

@@ -335,7 +335,9 @@ export class Batches<Call extends AppendCall> {
       else if (isMixed && result.code === "sequence-too-old" && nth < lastTaken) {
         // A later batch may have been applied, so a retry would break the order. The cluster evicts
         // idempotency keys and producer ids separately, and the leader can't always predict that.
-        const detail = "The cluster forgets appends too quickly to keep this one in order.";
+        const detail =
+          "The cluster forgets appends too quickly to retry this one in order, because its " +
+          "deduplication window is full. Use fewer idempotency keys or producers.";
         const error = new ProglogError("overloaded", detail);
         this.#fail(batch, batch.delivery.mayBeApplied ? unsure(error) : error);
       } else if (batch === this.#line[0] || lastingCodes.has(result.code)) batch.state = "single";

@@ -209,7 +209,7 @@ export class Delivery {
   givenUp(ending: Ending): ProglogError {
     const last = ending.type === "late" ? ending.last : undefined;
     const cause = ending.type === "aborted" ? ending.reason : last;
-    const detail = `${whyOf(ending)}${last ? ` The last reason: ${last.message}` : ""}`;
+    const detail = `${whyOf(ending)}${last ? ` Last error: ${last.message}` : ""}`;
     // After an unknown outcome, only a caller who has named the append can retry safely.
     const retryable = ending.type !== "closed" && (!this.mayBeApplied || this.isNamed);
     if (this.mayBeApplied) return new ProglogError("outcome-unknown", detail, { retryable, cause });
@@ -231,12 +231,14 @@ export function positionIn({ code, fields: { position } }: ProglogError): number
 export function unsure(cause: ProglogError): ProglogError {
   const keepsCode = cause.outcome === "unknown" || keptCodes.has(cause.code);
   if (keepsCode) return withOutcome(cause, "unknown");
-  const detail = `An earlier try may or may not be in the log. ${cause.message}`;
+  const detail = `An earlier try may have appended the records. ${cause.message}`;
   return new ProglogError("outcome-unknown", detail, { cause, fields: cause.fields });
 }
 
 function forgottenError(cause: ProglogError): ProglogError {
-  const detail = "The append had no answer for so long that the cluster may have forgotten it.";
+  const detail =
+    "The append went unanswered for so long that the cluster can no longer deduplicate a retry. " +
+    "Check whether its records are in the log before you send them again.";
   return new ProglogError("outcome-unknown", detail, { cause });
 }
 

@@ -98,7 +98,7 @@ export class ProducerIds {
       this.#log.note(thrown);
       const cause = ProglogError.from(thrown);
       const { code, fields } = notApplied(cause);
-      const detail = `The client first needs the outcome of an earlier append. ${cause.message}`;
+      const detail = `Can't append until an earlier append's outcome is known. ${cause.message}`;
       const retryable = cause.retryable || cause.outcome === "unknown";
       return new ProglogError(code, detail, { outcome: "not_applied", retryable, fields, cause });
     }
@@ -115,7 +115,7 @@ export class ProducerIds {
       // Start the wait for all abandoned requests at once, because all have already been sent.
       for (const each of this.#abandoned.values()) each.doubtedMs ??= nowMs;
       if (nowMs - (request.doubtedMs ?? -Infinity) < certaintyMs) {
-        const detail = "A leader before release 0.7.0 may need ten minutes to decide it.";
+        const detail = "With a leader older than release 0.7.0, that can take ten minutes.";
         throw new ProglogError("overloaded", detail);
       }
     }

@@ -295,7 +295,8 @@ export class AtomicProducer<Records extends { readonly length: number }> {
     }
     const isFull = this.#bytes > 0 && this.#bytes + bytes > this.wire.bytesMax;
     if (isFull || this.#calls.atomics.size >= this.wire.callsMax) {
-      throw new ProglogError("overloaded", "Too many atomic appends are waiting in this client.");
+      const detail = "Too many atomic appends are waiting in this client. Await ready() first.";
+      throw new ProglogError("overloaded", detail);
     }
   }
 
@@ -414,7 +415,7 @@ export class AtomicProducer<Records extends { readonly length: number }> {
 }
 
 function endedError(): ProglogError {
-  return new ProglogError("unavailable", "A call of the shared append has ended.");
+  return new ProglogError("unavailable", "Another call in the same request has already failed.");
 }
 
 /**

@@ -139,7 +139,8 @@ function checkPart<Records>(
 }
 
 function inputsOf(log: BatchLog, records: unknown): RecordInput[] {
-  if (!Array.isArray(records)) throw invalid("A part needs a list of records, which may be empty.");
+  if (!Array.isArray(records))
+    throw invalid("A part needs an array of records, which may be empty.");
   // Each record is checked where it is converted.
   return [...(records as never[])].map((record) =>
     log instanceof TypedView ? TypedView.inputOf(log, record) : inputOf(record),

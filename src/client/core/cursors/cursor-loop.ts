@@ -498,7 +498,7 @@ export class CursorLoop {
     const { fields, outcome } = cause;
     const { holder } = fields;
     const who = typeof holder === "string" && holder !== "" ? holder : "Nobody";
-    const detail = `This reader has lost the cursor ${JSON.stringify(this.#place.name)}.`;
+    const detail = `This consumer has lost the cursor ${JSON.stringify(this.#place.name)}.`;
     const options = { fields, outcome, cause };
     return new ProglogError("cursor-taken", `${detail} ${who} holds it now.`, options);
   }

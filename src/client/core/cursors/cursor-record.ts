@@ -32,7 +32,7 @@ export class CursorRecord extends ConsumedRecord {
   static loopOf(record: object): AfterLoop {
     const loop = record instanceof CursorRecord ? record.#loop : heldOf(record);
     if (loop !== undefined) return loop;
-    const detail = "Option after must be a job, or a record from a loop with a cursor.";
+    const detail = "Option after must be a job, or a record from a consumer with a cursor.";
     throw new ProglogError("invalid-request", detail);
   }
 

@@ -94,8 +94,8 @@ export class OwnWrites {
     let value: number | undefined;
     const get = (): number => {
       if (value !== undefined) return value;
-      const why = `${name} isn't known until the run that wrote the record has committed.`;
-      const remedy = "Return the result of the read from the function, and use it afterwards.";
+      const why = `${name} isn't known until the transaction that wrote the record has committed.`;
+      const remedy = "Return the read's result from your function, and use it after the commit.";
       const fields = { key };
       const error = new ProglogError("invalid-request", `The field ${why} ${remedy}`, { fields });
       throw errorIn(error, lookup.context);

@@ -65,7 +65,7 @@ export class AtomicRequests {
     group.timeoutMs = Math.max(group.timeoutMs, one.timeoutMs);
     const answer = (await unlessAborted(group.answers, one.signal))[at];
     if (answer !== undefined && !(answer instanceof ProglogError)) return answer;
-    throw answer ?? new ProglogError("internal", "The call has no answer.");
+    throw answer ?? new ProglogError("internal", "The node returned no result for this call.");
   }
 
   #start({ server, name }: Readonly<Record<"server" | "name", string>>): Group {
@@ -93,7 +93,8 @@ export class AtomicRequests {
     const waiter = {
       address: to,
       bytes: () => calls.reduce((bytes, call) => bytes + bytesOfAtomic(call), 0),
-      giveUp: () => stop.abort(new ProglogError("outcome-unknown", `The node at ${to} is silent.`)),
+      giveUp: () =>
+        stop.abort(new ProglogError("outcome-unknown", `The node at ${to} isn't responding.`)),
     };
     const { timeoutMs, deadlineMs, traceparent } = one;
     const limits = { timeoutMs, deadlineMs, traceparent, signal: stop.signal };

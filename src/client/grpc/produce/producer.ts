@@ -204,7 +204,7 @@ export class Producer implements AsyncDisposable {
     const contents = (): NewContent[] => {
       refuseUnknownOptions(options, appendNames);
       const isList: boolean = Array.isArray(records);
-      if (!isList) throw invalid("A batch must be a list of records.");
+      if (!isList) throw invalid("A batch must be an array of records.");
       return records.map((record) => {
         const input = inputOf(record);
         warnOfLoss(this.#parts.log, input.value);
@@ -350,7 +350,7 @@ function checkAppend(options: AppendOptions, isNamed: boolean): void {
   checkInteger("sequence", sequence);
   if (sequence !== undefined && !isNamed) throw invalid("A sequence needs a producer with an id.");
   if (options.idempotencyKey === undefined || !isNamed) return;
-  throw invalid("A producer with an id has sequences, so it takes no idempotencyKey.");
+  throw invalid("A producer with an id can't use idempotencyKey. It deduplicates by sequence.");
 }
 
 function checkMessage(bytes: number): void {

@@ -76,7 +76,7 @@ test("a command fails if another reader has taken over its cursor", async () => 
   expect(cutOff.complaints).toEqual([
     "The cursor mails was created at the start of the log.",
     expect.stringMatching(
-      /^This reader has lost the cursor "mails"\. \S+ holds it now\. Context: .* \(cursor-/,
+      /^This consumer has lost the cursor "mails"\. \S+ holds it now\. Context: .* \(cursor-/,
     ),
   ]);
   successor.stop();

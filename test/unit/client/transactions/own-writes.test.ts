@@ -11,7 +11,7 @@ import { fail } from "../queues/cluster.js";
 
 const overHttp = withHttp();
 const key = "k";
-const notYet = refusedWith("invalid-request", "until the run");
+const notYet = refusedWith("invalid-request", "until the transaction");
 let count = 0;
 
 describe.each(["Client", "HttpClient"])("%s", (kind) => {
