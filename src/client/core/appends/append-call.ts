@@ -34,7 +34,7 @@ export interface CallTerms extends Conditions, Pick<DeliveryTerms, "named"> {
   /** Undefined for the default, `majority`. */
   readonly w?: WriteConcern | undefined;
   readonly idempotencyKey?: string | undefined;
-  /** Set only for a producer with an id, or with an `idempotencyKey`, in which case it is 0. */
+  /** The call's sequence if its producer has an id, 0 with an `idempotencyKey`, or else unset. */
   readonly sequence?: number | undefined;
   /** Set only if the program passed its own timeout. */
   readonly timeoutMs?: number | undefined;

@@ -130,7 +130,7 @@ export class AtomicProducer<Records extends { readonly length: number }> {
   produce(given: unknown, options: Options): Promise<AtomicReceipt> {
     const calls = this.#calls;
     let parts: readonly CheckedPart<Records>[] = [];
-    // Validate inside this callback, so that the cursor of `after` sees bad input as a failure.
+    // Validate inside this callback, so that bad input keeps the cursor from passing `after`.
     const send = async (move?: PendingStep): Promise<AtomicReceipt> => {
       refuseUnknownOptions(options, optionNames);
       checkTerms(options);

@@ -319,7 +319,8 @@ export class CursorLoop {
       // An earlier try may have succeeded although its answer was lost. Only a random holder name
       // proves that, because two consumers may have been given the same name.
       if (found.holder === holder && this.#parts.holder === undefined) return found;
-      // Don't wait for a new cursor. If another consumer holds it, it must stop counting as new.
+      // Claim a newly created cursor without waiting, to learn whether another consumer got it
+      // first. In that case, the cursor must no longer follow the start of the log.
       const waitMs = this.#createdAtEnd > 0 ? 0 : claimWaitMs;
       const claim = { id: found.id, holder, waitMs, leaseMs: this.#parts.leaseMs };
       const request = { type: "claim", ...this.#place, ...claim } as const;

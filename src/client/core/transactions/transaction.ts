@@ -47,7 +47,7 @@ export interface Transaction {
    * ```js
    * await client.transaction(async (tx) => {
    *   const user = await tx.last(users, "ada");
-   *   if (user === undefined) tx.produce(users, { plan: "free" }, { key: "ada" });
+   *   if (user === undefined) tx.produce(users, "signed up", { key: "ada" });
    * });
    * ```
    */
@@ -62,7 +62,7 @@ export interface Transaction {
    * ```js
    * await client.transaction(async (tx) => {
    *   const { records } = await tx.read(bookings, "tour-7");
-   *   if (records.length < 20) tx.produce(bookings, { guest: "ada" }, { key: "tour-7" });
+   *   if (records.length < 20) tx.produce(bookings, "ada", { key: "tour-7" });
    * });
    * ```
    */
@@ -75,8 +75,8 @@ export interface Transaction {
    * @example
    * ```js
    * await client.transaction((tx) => {
-   *   tx.produce(ledger, { amount: -5 }, { key: "ada" });
-   *   tx.produce(ledger, { amount: 5 }, { key: "bob" });
+   *   tx.produce(ledger, "debit 5", { key: "ada" });
+   *   tx.produce(ledger, "credit 5", { key: "bob" });
    * });
    * ```
    */
@@ -91,7 +91,7 @@ export interface Transaction {
    * @example
    * ```js
    * await client.transaction((tx) => {
-   *   tx.produce(users, { plan: "free" }, { key: "ada" });
+   *   tx.produce(users, "signed up", { key: "ada" });
    *   tx.add(emails, { to: "ada@example.com" });
    * });
    * ```

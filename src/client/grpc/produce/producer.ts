@@ -173,7 +173,7 @@ export class Producer implements AsyncDisposable {
    * @example
    * ```js
    * const producer = client.producer({ lingerMs: 5 });
-   * const { offset } = await producer.produce({ total: 42 }, { key: "order-7" });
+   * const { offset } = await producer.produce("placed", { key: "order-7" });
    * ```
    */
   produce(value: RecordValue, options: ProduceOptions = noOptions): Promise<Receipt> {
