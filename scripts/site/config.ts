@@ -4,6 +4,7 @@
  */
 import { anchorOf } from "../../test/repo/tidy/links.js";
 import { indexes } from "./pages.js";
+import { search } from "./search.js";
 import { sidebarOf } from "./sidebar.js";
 
 /** What we use of markdown-it, whose types are only installed with VitePress. */
@@ -11,7 +12,6 @@ interface Markdown {
   readonly renderer: {
     readonly rules: Record<"text" | "code_inline" | "softbreak", (...given: unknown[]) => string>;
   };
-  render(text: string, page: object): string;
 }
 
 function keepText({ renderer: { rules } }: Markdown): void {
@@ -24,22 +24,6 @@ function keepText({ renderer: { rules } }: Markdown): void {
   rules.softbreak = () => " ";
   rules.code_inline = (...given) => code(...given).replace("<code", "<code v-pre");
 }
-
-const search = {
-  detailedView: true,
-  _render: (text: string, page: { relativePath: string }, markdown: Markdown) =>
-    /^(files|test|docs\/adr)\//.test(page.relativePath) ? "" : markdown.render(text, page),
-  miniSearch: {
-    searchOptions: {
-      combineWith: "AND",
-      // As the start of a word, "a" would match nearly everything.
-      processTerm: (word: string) =>
-        /^(a|an|the|i|do|how|to|of|in|is|my)$/i.test(word) ? null : word.toLowerCase(),
-      // The guides come first. Otherwise the many short sections of the API would hide them.
-      boostDocument: (id: string) => (/internals|reference\/api|CHANGELOG/.test(id) ? 0.3 : 1),
-    },
-  },
-};
 
 /** Makes room for wide tables and programs. Pictures are drawn for a light page. */
 const style = `

@@ -3,6 +3,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
 
+import type { Page } from "playwright-core";
 import { expect, onTestFinished, test } from "vitest";
 
 import { collectPages } from "../../../scripts/site/pages.js";
@@ -61,6 +62,16 @@ async function deadLinks(site: string): Promise<string[]> {
   return [...links].filter((link) => !targets.has(link));
 }
 
+/** Types a query into the open search box, and returns the addresses of the results. */
+async function find(page: Page, query: string): Promise<(string | null)[]> {
+  const results = page.locator("a.result");
+  await page.getByRole("searchbox").fill("");
+  await results.first().waitFor({ state: "detached" });
+  await page.getByRole("searchbox").fill(query);
+  await results.first().waitFor();
+  return Promise.all((await results.all()).map(async (result) => result.getAttribute("href")));
+}
+
 test("the site has no dead links, and a reader finds pages on a desktop and a phone", async (context) => {
   skipWithout(context, "browser", whyNoBrowser);
   skipWithout(context, "registry", await whyNoVitePress());
@@ -75,6 +86,15 @@ test("the site has no dead links, and a reader finds pages on a desktop and a ph
   await page.goto(`${site}CONTRIBUTING.html`, { waitUntil: "networkidle" });
   expect(await page.locator("main").innerText()).toContain("<x> and {{ y }} stay text");
   await page.getByRole("button", { name: "Search" }).click();
+  for (const [query, best] of Object.entries({
+    Transaction: "/guide/transactions.html",
+    pagination: "/guide/postgres.html#pagination",
+    "unique constraint": "/guide/postgres.html#unique-constraints",
+    "how do I migrate from BullMQ": "/guide/from-bullmq.html",
+  })) {
+    expect((await find(page, query))[0], query).toContain(best);
+  }
+  expect((await find(page, "Raft simulator")).join()).not.toMatch(/\/(internals|adr|files)\//);
   await page.getByRole("searchbox").fill("NodeOptions");
   await page.locator('a.result[href$="#nodeoptions"]').click();
   await page.locator("h2#nodeoptions").waitFor();
