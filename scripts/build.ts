@@ -6,21 +6,24 @@
  *   dist/**.d.ts, *.d.cts          its types, for `import` and for `require`
  *   dist/commonjs                  a copy for loaders that can't `require` an ES module, as Jest
  *   dist/bin                       the two commands, bundled
+ *   dist/vendor                    AWS's and OpenTelemetry's code, which all of the above share
  *   dist/THIRD-PARTY-LICENSES.txt  the licences of what is bundled
  *
  * Invariant: a package in `dependencies` is never bundled, so that users can audit and replace it.
  * The one exception is jose in dist/commonjs (ADR-0085).
  * Development dependencies that the code imports are bundled (ADR-0026, ADR-0046, ADR-0055).
  *
+ * There are no source maps, so the code must stay readable: never minify it (ADR-0113).
+ *
  * The build doesn't check types, so that it's quick. `npm run types` does.
  */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { basename, join, resolve } from "node:path";
+import { basename, join, posix, resolve } from "node:path";
 
-import { build } from "esbuild";
-import type { BuildOptions, Plugin } from "esbuild";
+import { build, transform } from "esbuild";
+import type { BuildOptions, Metafile, Plugin } from "esbuild";
 
 interface Manifest {
   readonly name: string;
@@ -32,12 +35,13 @@ interface Manifest {
 const root = resolve(import.meta.dirname, "..");
 /** What `exports` in package.json names. tsconfig.build.json lists them too. */
 const entryPoints = ["index", "client/http", "testing/index"];
-/** The only modules of the library that import development dependencies. */
-const bundledModules = ["src/observability/otlp-tracer.ts", "src/agent/bucket/s3-bucket.ts"];
+/** The only modules of the library that import development dependencies, and from which scope. */
+const adapters = [
+  { module: "src/observability/otlp-tracer.ts", scope: "opentelemetry" },
+  { module: "src/agent/bucket/s3-bucket.ts", scope: "aws-sdk" },
+];
 /** jose is only an ES module, so the loaders of dist/commonjs need a copy of it in this one. */
 const joseModule = "src/security/jwt.ts";
-/** The bundle for S3 imports this module. A copy would break `instanceof BucketError`. */
-const bucketPort = "storage/bucket/bucket";
 
 /** The packages in src/gen/dashboard-assets.ts, which is bundled before the build. */
 const dashboardPackages = ["node_modules/preact", "node_modules/uplot"];
@@ -50,12 +54,7 @@ const common = {
   outbase: "src",
   logLevel: "warning",
 } satisfies BuildOptions;
-const esModules = {
-  format: "esm",
-  outdir: "dist",
-  sourcemap: true,
-  sourcesContent: false,
-} satisfies BuildOptions;
+const esModules = { format: "esm", outdir: "dist" } satisfies BuildOptions;
 const commonJs = {
   format: "cjs",
   outdir: "dist/commonjs",
@@ -74,17 +73,18 @@ function manifestOf(directory: string): Manifest {
   return JSON.parse(readFileSync(join(root, directory, "package.json"), "utf8")) as Manifest;
 }
 
-/** Leaves out the modules that have bundles of their own. The paths start in dist/chunks. */
-const skipBundled: Plugin = {
-  name: "skip-bundled",
-  setup(builder) {
-    for (const module of bundledModules) {
-      const path = module.replace(/^src(.*)ts$/, "..$1js");
-      const filter = new RegExp(`/${basename(path)}$`);
-      builder.onResolve({ filter }, () => ({ path, external: true }));
-    }
-  },
-};
+/** Points the adapters' imports to dist/vendor, for output files in `directory`. */
+function useVendor(directory: string): Plugin {
+  return {
+    name: "use-vendor",
+    setup(builder) {
+      for (const { scope } of adapters) {
+        const path = posix.relative(directory, `dist/vendor/${scope}.cjs`);
+        builder.onResolve({ filter: new RegExp(`^@${scope}/`) }, () => ({ path, external: true }));
+      }
+    },
+  };
+}
 
 /**
  * In a bundle, esbuild calls a class `_Client` if it refers to itself, and `Client2` if the name is
@@ -103,26 +103,60 @@ function dropBareImports(code: string): string {
   return code.replace(/^import "\..*";$/gm, "");
 }
 
+/** esbuild keeps the doc comments of members, over 1 MB in all. Editors read those of the types. */
+function dropDocComments(code: string): string {
+  return code.replace(/^ +\/\*\*(?:(?!\*\/)[^])*\*\/\n/gm, "");
+}
+
+function editOutputs({ outputs }: Metafile, edit: (code: string, output: string) => string): void {
+  for (const output of Object.keys(outputs)) {
+    const path = join(root, output);
+    writeFileSync(path, edit(readFileSync(path, "utf8"), output));
+  }
+}
+
 /** Joins our modules into chunks that the entry points share. CommonJS can't have such chunks. */
 async function compileLibrary(): Promise<void> {
   const { metafile } = await build({
     ...common,
     ...esModules,
-    entryPoints: [...entryPoints, bucketPort].map((entry) => `src/${entry}.ts`),
+    entryPoints: entryPoints.map((entry) => `src/${entry}.ts`),
     bundle: true,
     splitting: true,
     chunkNames: "chunks/[name]-[hash]",
     packages: "external",
-    plugins: [skipBundled],
+    plugins: [useVendor("dist/chunks")],
     metafile: true,
   });
-  for (const output of Object.keys(metafile.outputs).filter((path) => path.endsWith(".js"))) {
-    const path = join(root, output);
-    // Neither step moves any code, so the source maps stay right.
-    writeFileSync(path, dropBareImports(restoreClassNames(readFileSync(path, "utf8"))));
+  editOutputs(metafile, (code) => dropDocComments(dropBareImports(restoreClassNames(code))));
+  await compileCommonJs(Object.keys(metafile.inputs));
+}
+
+/** esbuild starts each CommonJS module with the same functions. This moves them into one file. */
+async function sharePrelude(modules: Metafile): Promise<void> {
+  const sample = await transform("export let name;", { format: "cjs", target: common.target });
+  const [prelude] = /^var __defProp [^]*^var __toCommonJS .*/m.exec(sample.code) ?? [];
+  if (prelude === undefined) throw new Error("esbuild's prelude has changed. Adapt sharePrelude.");
+  const names = `{ ${prelude.match(/(?<=^var )\w+/gm)?.join(", ")} }`;
+  const file = `${commonJs.outdir}/prelude.js`;
+  writeFileSync(join(root, file), `"use strict";\n${prelude}\nmodule.exports = ${names};\n`);
+  editOutputs(modules, (code, output) => {
+    const path = posix.relative(posix.dirname(output), file);
+    return code.replace(prelude, `var ${names} = require("./${path}");`);
+  });
+}
+
+async function compileCommonJs(modules: readonly string[]): Promise<void> {
+  const special = [joseModule, ...adapters.map(({ module }) => module)];
+  const plain = modules.filter((path) => !special.includes(path));
+  const { metafile } = await build({ ...common, ...commonJs, entryPoints: plain, metafile: true });
+  editOutputs(metafile, dropDocComments);
+  await sharePrelude(metafile);
+  for (const { module } of adapters) {
+    // esbuild only changes an import's path in a bundle, so this is a bundle of one module.
+    const plugins = [useVendor(posix.dirname(module).replace("src", commonJs.outdir))];
+    await bundle({ ...commonJs, entryPoints: [module], external: ["*.js"], plugins });
   }
-  const modules = Object.keys(metafile.inputs).filter((path) => path !== joseModule);
-  await build({ ...common, ...commonJs, entryPoints: modules });
   writeFileSync(join(root, commonJs.outdir, "package.json"), '{ "type": "commonjs" }\n');
 }
 
@@ -148,27 +182,30 @@ async function bundle(options: BuildOptions): Promise<string[]> {
     bundle: true,
     metafile: true,
   });
+  editOutputs(metafile, dropDocComments);
   return Object.values(metafile.outputs)
     .flatMap(({ inputs }) => Object.keys(inputs))
     .flatMap((path) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(path) ?? []);
 }
 
-/** The path stays right, because all files that import the port are in one directory. */
-const sharePort: Plugin = {
-  name: "share-port",
-  setup(builder) {
-    builder.onResolve({ filter: new RegExp(`/${bucketPort}.js$`) }, ({ path }) => ({
-      path,
-      external: true,
-    }));
-  },
-};
+/** Bundles the names that an adapter imports. Both kinds of module can load CommonJS. */
+async function bundleVendor({ module, scope }: (typeof adapters)[number]): Promise<string[]> {
+  const imports = new RegExp(`(?<=^import )\\{[^}]+\\} from "@${scope}/.+`, "gm");
+  const clauses = readFileSync(join(root, module), "utf8").match(imports) ?? [];
+  const contents = clauses.map((clause) => `export ${clause}`).join("\n");
+  return bundle({
+    format: "cjs",
+    supported: commonJs.supported,
+    // Some of the code is from ES modules, which are always strict.
+    banner: { js: '"use strict";' },
+    stdin: { contents, resolveDir: root },
+    outfile: `dist/vendor/${scope}.cjs`,
+  });
+}
 
 async function writeBundles(): Promise<void> {
-  const library = { entryPoints: bundledModules, plugins: [sharePort] };
   const packages = await Promise.all([
-    bundle({ ...esModules, ...library, banner: defineRequire }),
-    bundle({ ...commonJs, ...library }),
+    ...adapters.map(bundleVendor),
     bundle({ ...commonJs, entryPoints: [joseModule], external: [] }),
     bundle({
       ...esModules,
@@ -177,6 +214,7 @@ async function writeBundles(): Promise<void> {
       outdir: "dist/bin",
       banner: defineRequire,
       splitting: true,
+      plugins: [useVendor("dist/bin")],
       alias: { "string-width": "./src/cli/text-width.ts" },
     }),
   ]);
@@ -205,10 +243,15 @@ function writeLicences(directories: readonly string[]): void {
     const { name, version, license = "see its text" } = manifestOf(directory);
     return { title: `${name} ${version} (${license})`, text: licenceOf(directory) };
   });
+  // Many packages have the same text.
+  const sections = [...new Set(packages.map(({ text }) => text))].map((text) => {
+    const titles = packages.filter((one) => one.text === text).map(({ title }) => title);
+    return `${"=".repeat(80)}\n${titles.join("\n")}\n\n${text}`;
+  });
   const parts = [
     "The files in this directory contain copies of these packages. Their licences follow.",
     packages.map(({ title }) => title).join("\n"),
-    ...packages.map(({ title, text }) => `${"=".repeat(80)}\n${title}\n\n${text}`),
+    ...sections,
   ];
   writeFileSync(join(root, "dist", "THIRD-PARTY-LICENSES.txt"), `${parts.join("\n\n")}\n`);
 }

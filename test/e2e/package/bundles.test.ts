@@ -23,7 +23,7 @@ const manifestOf = (directory: string): Manifest =>
 /** The directories of the packages whose code is in dist, as esbuild's comments tell. */
 function bundled(except?: string): string[] {
   const directories = readdirSync(join(root, "dist"), { recursive: true, encoding: "utf8" })
-    .filter((path) => path.endsWith(".js") && path !== except)
+    .filter((path) => /\.c?js$/.test(path) && path !== except)
     .flatMap((path) => read(join("dist", path)).match(/(?<=^\/\/ )node_modules\/.*/gm) ?? [])
     .flatMap((source) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(source) ?? []);
   return [...new Set(directories)];

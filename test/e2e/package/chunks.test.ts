@@ -39,6 +39,19 @@ test("the entry points share their classes, and each export has its own name", a
   expect(JSON.parse(stdout)).toEqual({ renamed: [], isShared: true });
 });
 
+test("a stack trace leads to a function and its source file, without source maps", async () => {
+  const { stdout } = await run(`
+    import { Client } from "proglog";
+    try { new Client({ servers: [] }); } catch (error) { console.log(error.stack); }
+  `);
+  const [, path = "", line] = /at new _?Client \(.*\/(dist\/.*):(\d+):\d+\)/.exec(stdout) ?? [];
+  expect(path, stdout).not.toBe("");
+  const above = read(path).split("\n").slice(0, Number(line));
+  expect(above.findLast((text) => text.startsWith("// src/"))).toBe("// src/client/client.ts");
+  // Some tools warn about a link to a missing map.
+  expect(read(path)).not.toContain("sourceMappingURL");
+});
+
 test("the chunks of proglog/http import no package and nothing of Node.js", async () => {
   const { metafile } = await build({
     absWorkingDir: root,

@@ -11,6 +11,7 @@ import {
   readdirSync,
   readFileSync,
   rmSync,
+  statSync,
   symlinkSync,
   writeFileSync,
 } from "node:fs";
@@ -250,6 +251,15 @@ test("the package holds the program, its types and its documents, and nothing el
   const documents = ["CHANGELOG.md", "LICENSE", "README.md", "deploy", "docs"];
   const names = readdirSync(installed(".")).filter((name) => name !== "node_modules");
   expect(names.sort()).toEqual([...documents, "bin", "dist", "package.json", "proto"].sort());
+});
+
+test("the package unpacks to at most 20 MB", () => {
+  const bytes = readdirSync(installed("."), { recursive: true, encoding: "utf8" })
+    .filter((path) => !path.startsWith("node_modules"))
+    .map((path) => statSync(installed(path)))
+    .reduce((sum, entry) => sum + (entry.isFile() ? entry.size : 0), 0);
+  report(`the package unpacks to ${bytes} bytes`);
+  expect(bytes).toBeLessThanOrEqual(20_000_000);
 });
 
 test("the installed manual has no internals, and its links lead to installed files", () => {
