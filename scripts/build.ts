@@ -134,7 +134,7 @@ async function compileLibrary(): Promise<void> {
 
 /** esbuild starts each CommonJS module with the same functions. This moves them into one file. */
 async function sharePrelude(modules: Metafile): Promise<void> {
-  const sample = await transform("export let name;", { format: "cjs", target: common.target });
+  const sample = await transform("export let x;", { format: "cjs", target: common.target });
   const [prelude] = /^var __defProp [^]*^var __toCommonJS .*/m.exec(sample.code) ?? [];
   if (prelude === undefined) throw new Error("esbuild's prelude has changed. Adapt sharePrelude.");
   const names = `{ ${prelude.match(/(?<=^var )\w+/gm)?.join(", ")} }`;
@@ -160,11 +160,26 @@ async function compileCommonJs(modules: readonly string[]): Promise<void> {
   writeFileSync(join(root, commonJs.outdir, "package.json"), '{ "type": "commonjs" }\n');
 }
 
+/** TypeScript writes declarations for every module, even if no public type refers to them. */
+function removeUnusedTypes(): void {
+  const dist = join(root, "dist");
+  const used = new Set(entryPoints.map((entry) => join(dist, `${entry}.d.ts`)));
+  // The set grows during the loop.
+  for (const path of used) {
+    const imports = readFileSync(path, "utf8").matchAll(/(?:from |import[ (])"(\.[^"]+)\.js"/g);
+    for (const [, module = ""] of imports) used.add(join(path, "..", `${module}.d.ts`));
+  }
+  for (const name of readdirSync(dist, { recursive: true, encoding: "utf8" })) {
+    if (name.endsWith(".d.ts") && !used.has(join(dist, name))) rmSync(join(dist, name));
+  }
+}
+
 async function writeTypes(): Promise<void> {
   const words = ["node_modules/typescript/bin/tsc", "--project", "tsconfig.build.json"];
   const compiler = spawn(process.execPath, words, { cwd: root, stdio: "inherit" });
   await once(compiler, "exit");
   if (compiler.exitCode !== 0) throw new Error("TypeScript couldn't write the types.");
+  removeUnusedTypes();
   // CommonJS programs get the same types, so a class is one type however it's loaded.
   for (const entry of entryPoints) {
     const text = `// @ts-ignore: Node.js can load it.\nexport * from "./${basename(entry)}.js";\n`;
