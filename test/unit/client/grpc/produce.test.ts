@@ -732,7 +732,7 @@ describe("a call", () => {
     onTestFinished(async () => client.close());
     const error = await failureOf(client.produce("a"));
     expect(error).toMatchObject({ outcome: "not_applied", retryable: true });
-    expect(error.message).toContain("The last reason");
+    expect(error.message).toContain("Last error");
   });
 
   test("ends at its deadline with unknown if it was sent", async () => {
