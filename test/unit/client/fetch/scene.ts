@@ -32,6 +32,12 @@ export function sceneOf(count = 3, options: Partial<HttpClientOptions> = {}): Sc
   return { web, clock, client, servers: web.servers as unknown as Scene["servers"] };
 }
 
+/** The answer of a node that knows no leader. */
+export function refusal(): Response {
+  const problem = { code: "no-leader", detail: "", outcome: "not_applied", retryable: true };
+  return Response.json(problem, { status: 503 });
+}
+
 /** A loop over the log, with what it has read so far. */
 export class Reading {
   readonly values: string[] = [];
