@@ -3,7 +3,7 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
-import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
 
 import { startGateway } from "../../../src/agent/gateway.js";
 import { nodeOptions } from "../../../src/agent/options/options.js";
@@ -11,6 +11,7 @@ import type { RunningGateway } from "../../../src/agent/running-gateway.js";
 import { startNode } from "../../../src/index.js";
 import type { RunningNode } from "../../../src/index.js";
 import { silentLogger } from "../../../src/observability/logger.js";
+import { CallStream } from "../../../src/wire/call-stream.js";
 import { until } from "../../support/cluster/poll.js";
 import {
   call,
@@ -180,4 +181,25 @@ test("an append that is under way when a gateway stops still gets its answer", a
   client.send("hello");
   expect(await client.closed()).toContain("HTTP/1.1 201 Created");
   await closed;
+});
+
+test.each([
+  ["Consume", "/data?offset=0"],
+  ["GetLog", ""],
+  ["ListKeys", "/keys"],
+  ["GetKeyHistory", "/history?key=k"],
+])("the node answers the gateway's %s on the shared stream", async (method, path) => {
+  const init = {
+    method: "PUT",
+    headers: { "content-type": "application/json" },
+    body: '{"keys":true}',
+  };
+  await call({ url: `http://${gateway.httpAddr}` }, "/logs/shared", init);
+  await append("shared", "a");
+  const ask = vi.spyOn(CallStream.prototype, "ask");
+  onTestFinished(() => ask.mockRestore());
+  const index = (): number => ask.mock.calls.findIndex(([name]) => name === method);
+  for (let nth = 0; nth < 100 && index() < 0; nth += 1)
+    await jsonOf(await send("GET", `/logs/shared${path}`));
+  expect(await ask.mock.results[index()]?.value).toBeInstanceOf(Buffer);
 });

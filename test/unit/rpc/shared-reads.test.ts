@@ -36,8 +36,10 @@ async function start(isGateway = true) {
     for (const spy of [shared, unary, metered]) spy.mockRestore();
     await channels.close();
   });
-  const read = async (offset: number) =>
-    channels.to(node.address).read({ offset, consistency: "linearizable" }, { timeoutMs: 60_000 });
+  const read = async (offset: number, signal?: AbortSignal) =>
+    channels
+      .to(node.address)
+      .read({ offset, consistency: "linearizable" }, { timeoutMs: 60_000, signal });
   const untilShared = async (offset = 0) => {
     for (let nth = 0; nth < 200 && shared.mock.calls.length === 0; nth += 1)
       await read(offset).catch(() => undefined);
@@ -121,3 +123,13 @@ test.each(["is cut off", "cancels the calls", "cancels the stream"])(
     await until("a dropped answer", () => kinds.includes(AnswerKind.ABANDONED));
   },
 );
+
+test("a read on the stream ends when its signal aborts", async () => {
+  const { read, untilShared, unary } = await start();
+  await untilShared();
+  const [gone, reason] = [new AbortController(), new Error("The reader has left.")];
+  const reading = read(1, gone.signal);
+  gone.abort(reason);
+  await expect(reading).rejects.toBe(reason);
+  expect(unary).not.toHaveBeenCalled();
+});

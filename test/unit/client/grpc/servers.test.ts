@@ -258,3 +258,11 @@ test("a client warns once if the members' addresses lead to another cluster", as
   expect([servers.writeTarget(), servers.readTarget()]).toEqual(["tunnel:1", "tunnel:1"]);
   expect(warnings).toEqual([expect.stringContaining("local at a:1")]);
 });
+
+test("the first vote counts as an answer if the leader has cast a ballot", async () => {
+  const call = async () => Promise.resolve({ ...status, node: member });
+  const channels = { to: () => ({ call }) as unknown as NodeCalls };
+  const servers = serversOf({ "a:1": new Promise(() => undefined) }, { channels });
+  expect(await servers.refresh()).toBe(true);
+  expect(servers.leader).toBe("a:1");
+});

@@ -92,3 +92,17 @@ test("a worker pauses with 0, and finished jobs are listed from the newest", asy
     { offset: 7 },
   ]);
 });
+
+test("a record that is older than a job without a key isn't its result", async () => {
+  const { cluster, client, log } = await start();
+  const results = client.log("results", { create: { keys: true } });
+  const queue = log.queue("q", { results });
+  queue.work((job) => job.text());
+  await queue.add("first");
+  // A copy of another cluster's results can have the name of the next job.
+  const name = (await queue.result(0, wait)).record!.key!.replace(/0$/, "1");
+  await results.produce("copied", { key: name, headers: { "proglog-job": name } });
+  await cluster.advance(1000);
+  await queue.add("second");
+  expect((await queue.result(1, wait)).record?.text()).toBe("second");
+});
