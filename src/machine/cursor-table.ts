@@ -54,8 +54,9 @@ export type CursorChange =
   | Look;
 
 /**
- * The leader looks for groups' cursors that have expired (format 4). If the last look was longer
- * ago than `gapMsMax`, the time since then doesn't count as unused: no group could have used it.
+ * Records that the leader has checked for expired cursors of groups (format 4). A gap of more than
+ * `gapMsMax` since the previous check doesn't count towards expiry, because no group could have
+ * used its cursors during that gap.
  */
 interface Look {
   readonly type: "look";
@@ -114,7 +115,7 @@ interface SavedCursors extends Pick<Checkpoint, "cursors" | "floors"> {
 
 /** Cursors keep their numbers, and lose their claims. */
 export const inheritCursors: Inherit = (saved, skip) => {
-  // Without `lookedMs`, the time until the offsets of groups expire starts again.
+  // Dropping `lookedMs` restarts the expiry period of the groups' offsets.
   const { lookedMs: _, ...floors } = saved.floors;
   const released = (row: CursorRow): CursorRow =>
     row.holder === "" ? row : { ...row, holder: "", epoch: row.epoch + 1 };
@@ -129,11 +130,14 @@ export const inheritCursors: Inherit = (saved, skip) => {
 export class CursorTable {
   /** Every new claim gets a higher epoch than this. undefined before format 3. */
   epochFloor: number | undefined;
-  /** The time of the last look. undefined before the first one, and after a restore. */
+  /**
+   * When the leader last checked for expired cursors (`Look`). Undefined before the first check,
+   * and after a restore.
+   */
   lookedMs: number | undefined;
   #nextCursor: number;
   readonly #rows = new RowMap<number, CursorRow>();
-  /** The numbers by log and then by name, and the other way round. */
+  /** Cursor numbers, indexed by log and then name. `#byName` has them by name and then log. */
   readonly #byLog = new Map<number, Map<string, number>>();
   readonly #byName = new Map<string, Map<number, number>>();
   /** The numbers of the cursors that have a holder. */
@@ -156,7 +160,7 @@ export class CursorTable {
     return this.#rows.size;
   }
 
-  /** All cursors, or only some. They come by rising number, except for the held ones. */
+  /** Returns the matching cursors, sorted by number unless the filter is "held". */
   rows(only?: { readonly log: number } | { readonly name: string } | "held"): CursorRow[] {
     if (only === undefined) return [...this.#rows.values()];
     const numbers =
@@ -254,7 +258,7 @@ export class CursorTable {
     if (row.holder !== "") return "taken";
     // Groups also commit offsets that haven't changed, and a stuck reader must look stuck.
     const movedMs = offset === row.offset ? row.movedMs : nowMs;
-    // A time that has fallen back for a while must not make the commit look old.
+    // If the clock was set back temporarily, the commit must not look old enough to expire.
     const usedMs = Math.max(nowMs, this.lookedMs ?? 0);
     this.#set({ ...used(row, usedMs), offset, movedMs, commit: { offset: sent, note } });
     return undefined;
@@ -338,7 +342,7 @@ function used(row: CursorRow, usedMs: number): CursorRow {
   return row.usedMs === undefined ? row : { ...row, usedMs };
 }
 
-/** The cursor after a move that isn't a commit. Its group goes on from there too. */
+/** The cursor after a move other than a group's commit. The group also resumes from there. */
 function moved(row: CursorRow, offset: number, movedMs: number): CursorRow {
   if (row.commit === undefined) return { ...row, offset, movedMs };
   return { ...used(row, movedMs), offset, movedMs, commit: { offset, note: "" } };

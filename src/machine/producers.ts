@@ -319,7 +319,10 @@ export class Producers {
     return kind.appendsOf(id).length === 0 && since < this.#forgottenBelow(kind);
   }
 
-  /** True if an append that is too old may have been applied. */
+  /**
+   * For an append that is refused as `too-old`: true if an earlier try of it may have been applied
+   * and then forgotten.
+   */
   mayHaveApplied({ id, sequence }: ProducerSequence): boolean {
     const kind = this.#kindOf(id);
     const appends = kind.appendsOf(id);

@@ -25,7 +25,7 @@ type Part = string | number | undefined;
 interface TaskOptions {
   /** What the task does, for operators: "compressing segments". */
   readonly name: string;
-  /** Without one, the task lasts as long as the node. */
+  /** Stops the task. Without a signal, the task runs until the node stops. */
   readonly signal?: AbortSignal;
   /** Logs the task's own event. */
   readonly onFailure?: (error: Error, part: Part) => void;
@@ -66,7 +66,10 @@ interface Pace {
 /** Resolves to true if more work is waiting, so that the next step follows without a pause. */
 export type Step = () => Promise<boolean> | Promise<void>;
 
-/** A task keeps failing if it fails again after this time. An election or a repair is quicker. */
+/**
+ * A task is reported as failing if it still fails after this long. Elections and repairs take less
+ * time.
+ */
 const lastingMs = 30_000;
 
 /** All background tasks of a node. */

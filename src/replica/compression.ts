@@ -36,7 +36,7 @@ export interface CompressionParts {
 }
 
 const intervalMs = 1000;
-/** A busy node takes checkpoints by itself. An idle one is asked after this many checks. */
+/** An idle node takes no checkpoints by itself, so one is requested after this many checks. */
 const checksBeforeCheckpoint = 2;
 /** After a failure, such as a full disk or damage, the segment is left alone for this long. */
 const retryMs = 10_000;

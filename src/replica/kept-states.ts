@@ -20,18 +20,18 @@ export interface KeptStatesParts {
 
 interface Kept {
   askedMs: number;
-  /** From its entry on, until somebody wants the digest. */
+  /** Set when the entry is applied, and held until the digest is requested. */
   state?: Checkpoint | undefined;
   digest?: Promise<StateDigest | undefined>;
 }
 
-/** Beyond this, the oldest is dropped, and whoever wanted it starts again. */
+/** Maximum number of kept states. Beyond it, the oldest is dropped, and its comparison restarts. */
 const keptMax = 16;
 const keptMs = 15_000;
 
 export class KeptStates {
   readonly #parts: KeptStatesParts;
-  /** By index. */
+  /** The kept states, by the index of their entry. */
   readonly #kept = new Map<number, Kept>();
 
   constructor(parts: KeptStatesParts) {

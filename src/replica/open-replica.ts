@@ -49,7 +49,7 @@ export interface OpenReplicaParts extends Omit<
   readonly commitLogOptions: CommitLogOptions;
   /** True to open damaged logs if the checkpoint or other members have the missing data. */
   readonly acceptsDamage: boolean;
-  /** True to accept it even without other members, so that its records can be given up. */
+  /** True to accept damage even without other members, so that lost records can be discarded. */
   readonly acceptsDamageAlone?: boolean;
   /**
    * Set on the node that founds the cluster. The cluster's first entries are made from these
@@ -96,7 +96,10 @@ export async function openReplica(parts: OpenReplicaParts): Promise<Replica> {
   const commitLogOptions = {
     ...parts.commitLogOptions,
     keepsRemains: () => parts.acceptsDamageAlone === true && !hasOthers(),
-    /** Other nodes may join after the start, and can then repair this node's logs. */
+    /**
+     * True if damage is accepted for repair. It's a getter because other members may join after
+     * startup, and can then repair this node's logs.
+     */
     get isRepairable(): boolean {
       return parts.acceptsDamage && (hasOthers() || parts.acceptsDamageAlone === true);
     },

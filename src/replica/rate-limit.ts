@@ -54,7 +54,10 @@ export interface SpareRateParts extends RateLimitParts {
 /** The appends are counted this often, so that the work soon gives way to a burst of them. */
 const countMs = 200;
 
-/** A limit whose rate the appends use up first. The work gets what they have left of late. */
+/**
+ * A rate limit that gives appends priority. Background work gets the share of the rate that recent
+ * appends have left unused.
+ */
 export class SpareRateLimit extends RateLimit {
   readonly #parts: SpareRateParts;
   /** When the appends were last counted, and the share that they had left over by then. */

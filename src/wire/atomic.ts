@@ -137,6 +137,7 @@ export function answersToWire(all: readonly AtomicAnswer[]): ProduceAtomicsRespo
 export function answersFromWire({ answers }: ProduceAtomicsResponse): AtomicAnswer[] {
   return answers.map(({ receipt, error }) => {
     if (receipt !== undefined) return receiptFromWire(receipt);
-    return error ? fromProduceError(error) : new ProglogError("internal", "The answer is empty.");
+    const detail = "The node returned no result for this call.";
+    return error ? fromProduceError(error) : new ProglogError("internal", detail);
   });
 }

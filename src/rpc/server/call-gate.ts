@@ -266,7 +266,7 @@ export class CallGate {
     if (this.#waiting.size >= this.#options.waitingCallsMax) {
       throw new ProglogError(
         "overloaded",
-        "The node has too many calls that are waiting. Retry later.",
+        "Too many calls are already waiting on this node. Retry later.",
       );
     }
     const refusal =

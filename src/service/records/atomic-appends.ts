@@ -1,9 +1,9 @@
 /**
  * Checks and proposes atomic appends, on the leader (ADR-0066).
  *
- * Invariants: a repeat gets the answer of its first try, whatever has changed since. A leader
- * confirms that it still leads before its state makes it refuse an append. A part only reaches a
- * log with the name that it gives, because the caller's rights were checked by name.
+ * Invariants: a retry gets the result of the first try, whatever has changed since. Before the
+ * leader refuses an append because of its own state, it confirms that it still leads. A part is
+ * only appended to a log with the name in the request, because permissions were checked by name.
  */
 import { setMaxListeners } from "node:events";
 
@@ -45,13 +45,13 @@ interface Call
   readonly timeoutMs: number;
 }
 
-/** A part, with the log that it means according to the applied entries. */
+/** A part of the append, with its log looked up in the applied state. */
 interface Found extends Append {
   readonly handle: LogHandle;
   readonly ifUnchanged: AppendRequest["ifUnchanged"];
 }
 
-/** The number of a log whose name is unknown. */
+/** The placeholder log number for a name that doesn't exist. */
 const noLog = -1;
 
 export class AtomicAppends {
@@ -94,7 +94,7 @@ export class AtomicAppends {
     calls: readonly AtomicRequest[],
     signal?: AbortSignal,
   ): Promise<AtomicAnswer[]> {
-    // All of them may wait for their keys.
+    // Each call may listen to the signal while it waits for its keys, so lift the listener limit.
     if (signal !== undefined && calls.length > 1) setMaxListeners(0, signal);
     const asAnswer = (error: unknown): ProglogError => {
       if (error instanceof ProglogError) return error;
@@ -113,7 +113,7 @@ export class AtomicAppends {
         checkTerms(given);
         const counted = countRecords(bufferOf(given.records), options.recordBytesMax);
         if (counted === given.count) continue;
-        throw invalid(`Its count is ${given.count}, but it has ${counted} records.`);
+        throw invalid(`The field "count" is ${given.count}, but the part has ${counted} records.`);
       } catch (error) {
         throw inPart(error, { part, log: given.log });
       }
@@ -123,7 +123,8 @@ export class AtomicAppends {
 
   async #append(call: Call): Promise<AtomicReceipt> {
     const { replica } = this.#parts;
-    // A new leader may not know the format yet, or may see a deleted log under a name.
+    // A new leader's state may be stale: it may have an old disk format, or still map a name to a
+    // deleted log.
     if (!replica.hasAppliedInTerm) await this.#confirm(call);
     await replica.formats.ensure(formatFor.atomicAppends);
     let parts = this.#find(call);
@@ -163,7 +164,7 @@ export class AtomicAppends {
     });
   }
 
-  /** The answer to an append that isn't new, as far as the applied entries show. */
+  /** Returns the result for a retry, or undefined if the applied state shows no earlier try. */
   #repeatOf(parts: readonly Found[]): Appended | ProglogError | undefined {
     const { replica } = this.#parts;
     const repeat = atomicRepeatOf(parts, ({ log, handle, producer }) =>
@@ -190,7 +191,7 @@ export class AtomicAppends {
     await confirmLead(this.#parts.replica, this.#defaultLog.confirm(signal));
   }
 
-  /** Brings this leader up to date before it refuses an append without an entry. */
+  /** Brings this leader up to date, so that it can refuse an append without proposing it. */
   async #settle(call: Call): Promise<void> {
     await this.#confirm(call);
     await jobReadOf(this.#parts, call)?.();

@@ -60,7 +60,7 @@ export class SeriesAppends {
       return { outcome: "applied", offset, count, timestampMs, duplicate };
     } catch (error) {
       if (!(error instanceof ProglogError)) throw error;
-      // The outcome of `sequence-too-old` is about earlier tries.
+      // `sequence-too-old` always refuses this try. Its `outcome` describes the earlier tries.
       const isRefused = error.outcome === "not_applied" || error.code === "sequence-too-old";
       return { outcome: isRefused ? "not_applied" : "unknown", code: error.code };
     }

@@ -226,7 +226,7 @@ function unknownSchedule(): ProglogError {
 }
 
 function noRoom(): ProglogError {
-  const limits = `${scheduleCountMax} schedules, or ${scheduleBytesMax / 2 ** 20} MiB for them`;
+  const limits = `${scheduleCountMax} schedules or ${scheduleBytesMax / 2 ** 20} MiB of schedules`;
   const detail = `The cluster has reached its limit of ${limits}. Delete some first.`;
   return new ProglogError("overloaded", detail, { retryable: false });
 }

@@ -1,6 +1,6 @@
 /**
- * Checks the files of a log without opening the log, and without changing a segment. So named logs
- * can rest while they are checked: at a start, and by the scrub.
+ * Checks the files of a log without opening the log or changing a segment. This lets idle named
+ * logs stay closed while they are checked at startup or by the scrub.
  */
 import type { ByteRange } from "../bucket/bucket.js";
 import { DamageError } from "../damage.js";

@@ -152,7 +152,7 @@ async function findFrame(
   throw new DamageError(segmentPath(ref), place.position, what);
 }
 
-/** A part of a copy in memory, because frames are small and reading each by itself is slow. */
+/** A read buffer for one copy of the segment. Reading small frames one by one would be slow. */
 class Window {
   /** Why the copy isn't read any more. */
   fault: string | undefined;

@@ -20,13 +20,13 @@ export interface SegmentRef extends SegmentId {
   readonly checksum: number;
   /** Its object in the bucket, once it has one (format 4). */
   readonly stored?: StoredSegment;
-  /** Set once the nodes needn't keep its file any more. It has an object then. */
+  /** Set once the nodes may delete the segment's file. `stored` is then set too. */
   readonly isEvicted?: true;
 }
 
 /** The object that has a sealed segment (storage/bucket/segment-object.ts). Never changed. */
 export interface StoredSegment {
-  /** Below the cluster's id. */
+  /** The object's name, relative to the prefix with the cluster's id. */
   readonly name: string;
   /** The sizes of its three parts, which follow each other: the segment, its index, its keys. */
   readonly storeBytes: number;

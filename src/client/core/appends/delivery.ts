@@ -155,9 +155,9 @@ export class Delivery {
       // This try wasn't applied. The error's outcome refers to earlier tries, which the client
       // tracks more precisely.
       this.ended("not_applied");
-      // If the cluster still remembers the producer, this append was only overtaken. That is
-      // certain only with an unchanged `since`, because a newer one can register a forgotten
-      // producer again.
+      // `sequence-too-old` has two possible causes: a later batch was applied first, or the cluster
+      // has forgotten the producer. The second can be ruled out only if the newest batch has the
+      // same `since` as this one, because a newer `since` can register a forgotten producer again.
       const isRemembered = !isForgotten && newestSince === this.#since;
       const isRepeat = this.#earlierSince !== undefined;
       if (!isRemembered && (this.mayBeApplied || isRepeat)) return forgottenError(error);
@@ -222,7 +222,10 @@ export class Delivery {
 export const unsent: Readonly<Pick<Delivery, "givenUp" | "mayBeApplied" | "told" | "takeName">> =
   new Delivery({ parts: [] });
 
-/** The cluster's position, if the error says that the producer may be forgotten. */
+/**
+ * Returns the record position that a `sequence-too-old` error carries if the cluster may have
+ * forgotten the producer.
+ */
 export function positionIn({ code, fields: { position } }: ProglogError): number | undefined {
   return code === "sequence-too-old" && typeof position === "number" ? position : undefined;
 }

@@ -113,7 +113,7 @@ function settleAll(
     const results = offer.parts.map(({ lookup, count }) => {
       const offset = next.get(lookup);
       if (typeof offset !== "number")
-        throw new ProglogError("outcome-unknown", "The answer doesn't say where the records are.");
+        throw new ProglogError("outcome-unknown", "The node didn't return the records' offsets.");
       next.set(lookup, offset + count);
       return { offset, count };
     });

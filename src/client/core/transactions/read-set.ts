@@ -21,7 +21,7 @@ export interface KeyPlace {
   readonly key: string;
   readonly keyLock: KeyLock;
   readonly stream: Record<ReadMethod, (options: KeyReadOptions) => Promise<unknown>>;
-  /** Only if the key is read through a typed log. */
+  /** Set only if the key is read through a typed log. */
   readonly addData?: JobRecords["addData"];
 }
 
