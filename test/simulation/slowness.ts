@@ -33,6 +33,8 @@ export class Slowness {
   #term: number | undefined;
   /** The last entry that each member was sent since it kept up. */
   readonly #sentIndex = new Map<string, number>();
+  /** True once the leader has said that it is failing. */
+  #hasFailed = false;
 
   constructor(world: World, isOver: () => boolean) {
     this.#world = world;
@@ -70,7 +72,11 @@ export class Slowness {
 
   sent(message: Message): void {
     if (this.#term === undefined || this.#isOver()) return;
-    if (message.term > this.#term) {
+    // A fit follower may ask to replace a failing leader (ADR-0107). Its pre-vote names the next
+    // term, but changes nothing unless a majority agrees.
+    if (message.type === "appendRequest" && message.isFailing === true) this.#hasFailed = true;
+    const isPreVote = "preVote" in message && message.preVote;
+    if (message.term > this.#term && !(isPreVote && this.#hasFailed)) {
       this.#world.violate("R-R10", "A cluster that is only slow has lost its leader.");
     }
     // After a snapshot, the leader probes again.
