@@ -155,7 +155,10 @@ export class Servers {
           this.#leader = this.#leadingSeed = undefined;
           parts.onReplaced?.(formerId);
         }
+        const known = this.#leader;
         for (const { list } of answers) this.take(list);
+        // A follower's ballot may name a leader that has just failed.
+        if (!answers.some(({ node, list }) => node === list.leader?.id)) this.#leader = known;
       },
     });
   }
@@ -416,6 +419,8 @@ export class Servers {
   async #ask(suspect: string | undefined, asked = this.#someToAsk(suspect)): Promise<boolean> {
     const patientMs = Math.min(askTimeouts.mostMs, askTimeouts.leastMs * 2 ** this.#silentRounds);
     const timeoutMs = suspect === undefined ? patientMs : suspectAskMs;
+    // The first answer would start a vote anyway. Starting it now saves a round trip.
+    if (this.choice.id === null) void this.choice.settle();
     let answers = 0;
     let isTold = false;
     let hasLeader = false;
@@ -425,15 +430,6 @@ export class Servers {
         pending -= 1;
         if (hasLeader || pending === 0) resolve();
       };
-      // The first answer would cause a vote anyway. Its ballots name the leader too, and no
-      // follower relays them.
-      if (this.choice.id === null) {
-        void this.choice.settle().then(() => {
-          if (this.#leader === undefined || this.#leader === suspect) return;
-          answers += 1;
-          resolve();
-        });
-      }
       for (const address of asked) {
         this.#listAt(address, timeoutMs).then(
           (list) => {

@@ -100,12 +100,12 @@ test.each(rows)("%s takes %d round trips", async (_, count, prepare) => {
   expect(await roundTripsOf(prepare)).toBe(count);
 });
 
-test("a new client that knows only a follower takes no longer", async () => {
+test("a new client that knows only a follower waits for it to ask the leader", async () => {
   const count = await roundTripsOf(({ cluster }) => async () => {
     const servers = cluster.followers().map(({ rpcAddr }) => rpcAddr);
     return open(cluster.client({ servers: servers.slice(0, 1) })).log.produce("x");
   });
-  expect(count).toBe(6);
+  expect(count).toBe(7);
 });
 
 test("the document has the same table", () => {

@@ -98,7 +98,11 @@ export async function startLoopback(settings: LoopbackSettings = {}): Promise<Lo
   };
   const server = new RpcServer({
     budget: systemBudget,
-    ...servicesOf(world, { logs: { ...logs, records }, cursors, logNameOf }),
+    ...servicesOf(world, {
+      logs: { confirm: async () => undefined, ...logs, records },
+      cursors,
+      logNameOf,
+    }),
     clock,
     logger: { info: write("info"), warn: write("warn"), error: write("error") },
     options: { ...nodeLimits, ...options },

@@ -259,10 +259,14 @@ test("a client warns once if the members' addresses lead to another cluster", as
   expect(warnings).toEqual([expect.stringContaining("local at a:1")]);
 });
 
-test("the first vote counts as an answer if the leader has cast a ballot", async () => {
-  const call = async () => Promise.resolve({ ...status, node: member });
+test.each([
+  [member.id, "a:1"],
+  ["a follower", undefined],
+])("after a first ballot from %s, the known leader is %s", async (id, leader) => {
+  const call = async () => Promise.resolve({ ...status, node: { ...member, id } });
   const channels = { to: () => ({ call }) as unknown as NodeCalls };
   const servers = serversOf({ "a:1": new Promise(() => undefined) }, { channels });
-  expect(await servers.refresh()).toBe(true);
-  expect(servers.leader).toBe("a:1");
+  void servers.refresh();
+  await expect.poll(() => servers.members).toHaveLength(1);
+  expect(servers.leader).toBe(leader);
 });
