@@ -14,7 +14,6 @@ import { ProglogError } from "../common/errors.js";
 import { FewMap } from "../common/few.js";
 import { AnswerKind, ProduceError } from "../gen/log/v1/log.js";
 import type { Visit } from "../security/visit.js";
-import { freeBytesMax } from "../service/readers/reader-memory.js";
 import { decodeCalls, encodeAnswer, joined, noBytes, sharedMax } from "../wire/calls-codec.js";
 import type { AnswerItem, CallItem } from "../wire/calls-codec.js";
 import { serveDirectly } from "../wire/link/direct.js";
@@ -36,6 +35,8 @@ export interface CallsCall {
 /** An operation as a server runs it. */
 export interface ServedMethod {
   readonly path: string;
+  /** Only for a read. The stream declines the call if its answer is larger (ADR-0112). */
+  readonly sharedBytesMax?: number;
   readonly handle: (request: Buffer, context: CallContext) => Promise<Buffer>;
 }
 
@@ -56,11 +57,6 @@ export class CallsStream {
   readonly #running = new FewMap<number, () => void>();
   /** The answers that aren't written yet, by id. */
   readonly #answers = new FewMap<number, AnswerItem>();
-  /**
-   * The controllers of the calls whose large answers aren't written yet. Such an answer counts
-   * towards the memory of readers until its signal aborts. Aborting every signal would be slow.
-   */
-  readonly #large = new FewMap<number, CallAbort>();
   #isWriting = false;
   /** Set when the stream starts no more calls. */
   #stopped: { readonly error?: unknown } | undefined;
@@ -86,7 +82,6 @@ export class CallsStream {
       signal.addEventListener("abort", () => this.#stop({ error: signal.reason }));
       call.once("cancelled", () => {
         for (const cancel of this.#running.values()) cancel();
-        for (const id of this.#large.keys()) this.#release(id);
         resolve();
       });
     });
@@ -112,7 +107,7 @@ export class CallsStream {
     const { id, request } = item;
     if (item.method === "") {
       this.#running.get(id)?.();
-      this.#dropAnswer(id);
+      if (this.#answers.has(id)) this.#answer(id, AnswerKind.ABANDONED);
       return;
     }
     if (this.#running.has(id) || this.#answers.has(id)) throw invalid(`The id ${id} is in use.`);
@@ -125,7 +120,8 @@ export class CallsStream {
     else this.#start(item, method, visit);
   }
 
-  #start(item: CallItem, { path, handle }: ServedMethod, visit: Visit): void {
+  #start(item: CallItem, method: ServedMethod, visit: Visit): void {
+    const { path, handle, sharedBytesMax = Infinity } = method;
     const { gate, clock } = this.#parts;
     const { id, request, isForwarded } = item;
     const traceparent = item.traceparent === "" ? undefined : item.traceparent;
@@ -135,7 +131,6 @@ export class CallsStream {
       this.#running.delete(id);
       timer.cancel();
       visit.end();
-      if (body !== undefined && body.length > freeBytesMax) this.#large.set(id, controller);
       this.#answer(id, kind, body);
     };
     const fail = (error: unknown): void => {
@@ -144,8 +139,15 @@ export class CallsStream {
     };
     const cancel = (): void => {
       end(AnswerKind.ABANDONED);
-      if (this.#large.get(id) === controller) this.#dropAnswer(id);
       controller.abort(clientGone);
+    };
+    const respond = (body: Buffer): void => {
+      if (body.length <= sharedBytesMax) end(AnswerKind.RESPONSE, body);
+      else {
+        end(AnswerKind.DECLINED);
+        // This frees the answer's share of the memory for readers.
+        controller.abort(clientGone);
+      }
     };
     const timer = clock.setTimer(Math.min(item.timeoutMs || timeoutMsMax, timeoutMsMax), cancel);
     this.#running.set(id, cancel);
@@ -165,25 +167,12 @@ export class CallsStream {
       isForwarded,
       cut: cancel,
     };
-    gate
-      .serve(call, (context) => handle(request, context))
-      .then((body) => end(AnswerKind.RESPONSE, body), fail);
+    gate.serve(call, (context) => handle(request, context)).then(respond, fail);
   }
 
   #answer(id: number, kind: AnswerKind, body = noBytes): void {
     this.#answers.set(id, { id, kind, body });
     this.#writeSoon();
-  }
-
-  #dropAnswer(id: number): void {
-    if (this.#answers.has(id)) this.#answer(id, AnswerKind.ABANDONED);
-    this.#release(id);
-  }
-
-  #release(id: number): void {
-    const controller = this.#large.get(id);
-    this.#large.delete(id);
-    controller?.abort(clientGone);
   }
 
   /** The answers of one turn share a message. */
@@ -219,7 +208,6 @@ export class CallsStream {
       }
       items.push(encodeAnswer(answer));
       room -= body.length;
-      this.#release(id);
     }
     return joined(items);
   }

@@ -94,7 +94,7 @@ export class SharedCalls {
    */
   read<T>({ path, message, decode }: Encoded<T>, terms: CallTerms, unary: Unary<T>): Promise<T> {
     if (this.#parts.isGateway !== true || !this.#features.has("sharedReads")) return unary(terms);
-    // A node before 0.9.0 declines each of them, which also ends the stream.
+    // A node declines large records, and before 0.9.0 all reads. Each time, the stream ends.
     const onDeclined = (): void => this.#features.refused("sharedReads");
     return this.#share({ path, message, decode, onDeclined }, terms, unary);
   }

@@ -297,8 +297,8 @@ export const operations: { readonly [N in Name]: Operation<N> } = {
     appendBytes: ({ calls }) => calls.reduce((sum, call) => sum + bytesOfAtomic(call), 0),
   },
   readKey: { ...read, isFrequent: true },
-  listKeys: { ...read, isPage: true, isGatewayRead: true, needs: 9 },
-  keyHistory: { ...read, isPage: true, isGatewayRead: true, needs: 9 },
+  listKeys: { ...read, isPage: true, needs: 9 },
+  keyHistory: { ...read, isPage: true, needs: 9 },
   // Asking for an outcome may decide that the append is never applied.
   outcome: { ...read, right: "write", isSlow: true },
   status: read,

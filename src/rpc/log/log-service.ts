@@ -22,6 +22,7 @@ import { isPatient } from "../../service/api.js";
 import type { ClusterService, LogService } from "../../service/api.js";
 import { recordsOf } from "../../service/log-sources.js";
 import type { LogFields } from "../../service/log-sources.js";
+import { freeBytesMax } from "../../service/readers/reader-memory.js";
 import type { ReaderMemory } from "../../service/readers/reader-memory.js";
 import { Tails } from "../../service/records/tails.js";
 import {
@@ -129,7 +130,7 @@ export function servedConsume(parts: LogServiceParts): ServedMethod {
     const log = recordsOf(parts, request, context.scope);
     return encodeConsumeResponse(await consume(log, request, context, parts.readers));
   };
-  return { path, handle };
+  return { path, handle, sharedBytesMax: freeBytesMax };
 }
 
 /** Adds `log.v1.Log` to a server. */

@@ -186,8 +186,6 @@ test("an append that is under way when a gateway stops still gets its answer", a
 test.each([
   ["Consume", "/data?offset=0"],
   ["GetLog", ""],
-  ["ListKeys", "/keys"],
-  ["GetKeyHistory", "/history?key=k"],
 ])("the node answers the gateway's %s on the shared stream", async (method, path) => {
   const init = {
     method: "PUT",

@@ -5,13 +5,12 @@ import { expect, onTestFinished, test, vi } from "vitest";
 import { Channels } from "../../../src/client/grpc/channel.js";
 import type { ProglogError } from "../../../src/common/errors.js";
 import { systemClock } from "../../../src/common/system.js";
-import { AnswerKind, ConsumeRequest, ProduceRequest, Record } from "../../../src/gen/log/v1/log.js";
-import type { CallsResponse } from "../../../src/gen/log/v1/log.js";
+import { ProduceRequest, Record } from "../../../src/gen/log/v1/log.js";
 import { ReaderMemory } from "../../../src/service/readers/reader-memory.js";
 import { CallStream } from "../../../src/wire/call-stream.js";
 import { noBytes } from "../../../src/wire/calls-codec.js";
 import { NodeConnection } from "../../../src/wire/node-connection.js";
-import { ask, startLoopback, until } from "./loopback.js";
+import { ask, startLoopback } from "./loopback.js";
 
 const large = Buffer.alloc(1_000_000, "abc");
 
@@ -49,11 +48,10 @@ async function start(isGateway = true) {
   return { ...node, shared, unary, metered, read, untilShared };
 }
 
-test("a gateway reads small and large records without a call of their own", async () => {
+test("a gateway reads a small record without a call of its own", async () => {
   const { read, untilShared, unary } = await start();
   await untilShared();
-  const [first, second] = await Promise.all([read(0), read(1)]);
-  expect([first.value.toString(), large.equals(second.value)]).toEqual(["small", true]);
+  expect((await read(0)).value.toString()).toBe("small");
   expect(unary).not.toHaveBeenCalled();
 });
 
@@ -82,47 +80,13 @@ test("after a node has declined a read, the next ones are unary", async () => {
   expect(shared).toHaveBeenCalledTimes(1);
 });
 
-test("a large answer frees its memory once it's written", async () => {
-  const { read, untilShared, metered } = await start();
+test("a large record gets a call of its own, and its first read frees its memory", async () => {
+  const { read, untilShared, metered, unary } = await start();
   await untilShared();
-  await read(1);
-  expect(metered.mock.calls.map(([{ signal }]) => signal.aborted)).toEqual([true]);
+  expect(large.equals((await read(1)).value)).toBe(true);
+  expect(unary).toHaveBeenCalledTimes(1);
+  expect(metered.mock.calls[0]?.[0].signal.aborted).toBe(true);
 });
-
-test.each(["is cut off", "cancels the calls", "cancels the stream"])(
-  "unread answers count as memory until their caller %s",
-  async (how) => {
-    const { logClient, metered } = await start();
-    const stream = logClient.calls().on("error", () => undefined);
-    onTestFinished(() => stream.cancel());
-    const request = Buffer.from(
-      ConsumeRequest.encode({ ...ConsumeRequest.decode(noBytes), offset: 1n }).finish(),
-    );
-    const terms = { request, timeoutMs: 0, traceparent: "", isForwarded: false };
-    const callsOf = (method: string) =>
-      Array.from({ length: 20 }, (_, nth) => ({ id: nth + 1, method, ...terms }));
-    stream.write({ calls: callsOf("Consume") });
-    await until(
-      "the reads",
-      () => metered.mock.settledResults.filter(({ type }) => type === "fulfilled").length === 20,
-    );
-    stream.read(0);
-    await until("the first parts", () => stream.readableLength > 1);
-    const readers = metered.mock.calls.map(([reader]) => reader);
-    const isFree = () => readers.every(({ signal }) => signal.aborted);
-    expect(isFree()).toBe(false);
-    if (how === "cancels the stream") stream.cancel();
-    else if (how === "cancels the calls") stream.write({ calls: callsOf("") });
-    else for (const { cut } of readers) cut();
-    await until("free memory", isFree);
-    if (how === "cancels the stream") return;
-    const kinds: AnswerKind[] = [];
-    stream.on("data", ({ answers }: CallsResponse) =>
-      kinds.push(...answers.map(({ kind }) => kind)),
-    );
-    await until("a dropped answer", () => kinds.includes(AnswerKind.ABANDONED));
-  },
-);
 
 test("a read on the stream ends when its signal aborts", async () => {
   const { read, untilShared, unary } = await start();

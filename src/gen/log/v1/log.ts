@@ -79,7 +79,7 @@ export const AnswerKind = {
   ERROR: 2,
   /** PART - The body goes on in the next answer with this id. */
   PART: 3,
-  /** DECLINED - The call hasn't started. Make it as a unary call. */
+  /** DECLINED - The call has had no effect. Make it as a unary call. */
   DECLINED: 4,
   /** ABANDONED - The call was cancelled, or its time is over. It may still have its effect. */
   ABANDONED: 5,
