@@ -6,7 +6,7 @@
  */
 import type { Remembered, Repeat } from "./producers.js";
 
-/** Why an atomic append isn't new. `part` is the ordinal of the part that shows it. */
+/** Why an atomic append isn't new. `part` is the index of the part that revealed this. */
 export type AtomicRepeat =
   /** The whole append is a duplicate. `originals` has undefined for each part without records. */
   | { readonly type: "whole"; readonly originals: readonly (Remembered | undefined)[] }

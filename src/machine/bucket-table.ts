@@ -1,9 +1,9 @@
 /**
- * What the cluster has in its bucket: which objects count, and which may be deleted (ADR-0054). The
+ * Tracks which objects in the cluster's bucket are in use, and which may be deleted (ADR-0054). The
  * leader uploads and deletes (service/bucket). This table keeps the results for the next leader.
  *
- * Invariants: an object is named by one segment, or is retired, or is never named again. The
- * evicted segments of a log are its oldest ones.
+ * Invariants: an object is either referenced by one segment, or retired (waiting for deletion), or
+ * never referenced again. The evicted segments of a log are its oldest ones.
  */
 import { assert } from "../common/assert.js";
 import type {
@@ -29,7 +29,7 @@ export type BucketChange =
   | { readonly type: "stored"; readonly id: SegmentId; readonly stored: StoredSegment }
   /** With `lost`, the object is missing or damaged, and the segment has to be uploaded again. */
   | { readonly type: "evict" | "lost"; readonly id: SegmentId; readonly name: string }
-  /** The journal starts again after this entry, or ends. */
+  /** Restarts the journal after this entry if `isKept` is true, and ends it otherwise. */
   | { readonly type: "journal"; readonly isKept: boolean }
   | { readonly type: "shipped"; readonly index: number }
   | { readonly type: "based"; readonly base: BaseRow }
@@ -50,7 +50,7 @@ export interface BucketTableParts {
   readonly onClean: () => void;
 }
 
-/** Only the restore knows which objects it has copied, so it decides (bucket-state.ts). */
+/** Leaves this to the restore (bucket-state.ts), which knows which objects it has copied. */
 export const inheritBucket: Inherit = (saved) => {
   const isUnused = saved.bucket?.address === undefined && saved.retired.length === 0;
   assert(isUnused, "a new cluster doesn't take over the backup of the lost one");
@@ -60,7 +60,7 @@ export const inheritBucket: Inherit = (saved) => {
 export class BucketTable {
   readonly #parts: BucketTableParts;
   #state: BucketState | undefined;
-  /** By name. */
+  /** The retired objects, by name. */
   readonly #retired: Map<string, RetiredRow>;
 
   constructor({ bucket, retired }: Checkpoint, parts: BucketTableParts) {
@@ -74,12 +74,12 @@ export class BucketTable {
     return this.#state;
   }
 
-  /** The objects that no segment names any more, and that may still exist. By name. */
+  /** The objects that no segment references any more, but that may still exist, keyed by name. */
   get retired(): ReadonlyMap<string, RetiredRow> {
     return this.#retired;
   }
 
-  /** Notes the objects of the segments that the current entry has taken out of their logs. */
+  /** Retires the objects of the segments that the current entry has removed from their logs. */
   retire(atMs: number): void {
     const { logs, index } = this.#parts;
     for (const name of logs.takeRetired()) this.#retired.set(name, { name, index: index(), atMs });
@@ -157,7 +157,7 @@ export class BucketTable {
     return { retired, ...(this.#state && { bucket: this.#state }) };
   }
 
-  /** The objects of a deleted log come through `retire`. */
+  /** Does nothing, because `retire` handles the objects of a deleted log. */
   dropLog(): void {
     return undefined;
   }

@@ -1,10 +1,10 @@
 /**
- * The removal of records from inside logs: rewrites of segments, and how far compactions, erasures
- * and wipes have come (ADR-0051). The leader decides everything (service/cleaning). This table
- * carries it out, and keeps it for the next leader.
+ * Applies rewrites of segments, and tracks the progress of compactions, erasures and wipes
+ * (ADR-0051). The leader decides everything (service/cleaning). This table carries out those
+ * decisions, and keeps the progress for the next leader.
  *
  * Invariants: a rewrite has no effect unless its log has exactly the segments and the settings that
- * it was planned for. No row has a key. A job whose record is removed is finished.
+ * it was planned for. No row contains a record's key. A job whose record is removed is finished.
  */
 import { crc32 } from "node:zlib";
 
@@ -21,7 +21,10 @@ import type { Inherit } from "./heir.js";
 import type { LogTable } from "./log-table.js";
 import type { QueueTable } from "./queues/queue-table.js";
 
-/** A wipe makes the table forget older erasures. Changing this requires a new disk format. */
+/**
+ * How many completed erasures are remembered. A wipe drops the older ones. Changing this requires a
+ * new disk format.
+ */
 const doneCountMax = 10_000;
 
 /** The settings of a log that decide which records may be removed. */
@@ -36,7 +39,10 @@ export interface RewriteChange extends Rewrite {
   readonly log: number;
   /** The settings that the choice of records depends on. */
   readonly settings: Partial<RemovalSettings>;
-  /** Only if it removes a tombstone that is the newest record of its key: the offset after it. */
+  /**
+   * Set if the rewrite removes a tombstone that is its key's newest record. It's the offset after
+   * that tombstone.
+   */
   readonly purgedOffset?: number | undefined;
 }
 
@@ -45,7 +51,7 @@ export type CleaningChange =
   | RewriteChange
   /** A pass of compaction has ended. */
   | ({ readonly type: "passed" } & Omit<CompactionRow, "purgedOffset" | "purgeCount">)
-  /** Moves the erasures with these tombstones on. */
+  /** Advances erasures to their next stage. `offsets` are the offsets of their tombstones. */
   | {
       readonly type: "removed" | "purged";
       readonly log: number;
@@ -67,23 +73,29 @@ export interface CleaningTableParts {
 const untouched = { offset: 0, tombstoneOffset: 0, passes: [], purgedOffset: 0, purgeCount: 0 };
 const noErasures: ReadonlyMap<number, ErasureRow> = new Map();
 
-/** Compactions and erasures go on. Their indexes stay valid, because the entries count on. */
+/**
+ * A restored cluster continues its compactions and erasures. Their Raft indexes stay valid, because
+ * it continues the old cluster's numbering of entries.
+ */
 export const inheritCleaning: Inherit = (saved) => saved;
 
 export class CleaningTable {
-  /** Called after an erasure has begun or a log has changed, and without a log after a wipe has. */
+  /** Called when an erasure starts or a log changes. When a wipe starts, `log` is undefined. */
   onChange: ((log?: number) => void) | undefined;
   /** The number of erasures that aren't done, in all logs. */
   unfinishedCount = 0;
   readonly #parts: CleaningTableParts;
   readonly #compactions = new Map<number, CompactionRow>();
-  /** By log, then by rising offset. */
+  /** All erasures, by log and then by ascending tombstone offset. */
   readonly #erasures = new Map<number, RowMap<number, ErasureRow>>();
   /** A cache of all erasures, for checkpoints. */
   #captured: readonly ErasureRow[] | undefined;
   /** A cache, by log: the first erasure in each state. */
   readonly #firsts = new Map<number, Map<Erasure["state"], ErasureRow>>();
-  /** A cache, by log and digest: the newest tombstone whose key's records are still there. */
+  /**
+   * Caches the tombstone offset of the newest erasure that still has records to remove, by log and
+   * key digest.
+   */
   readonly #pending = new Map<number, Map<number | undefined, number>>();
   #wipes: Wipes | undefined;
 
@@ -125,7 +137,7 @@ export class CleaningTable {
     return this.#compactions.get(log) ?? { log, ...untouched };
   }
 
-  /** By the offsets of their tombstones, rising. */
+  /** Returns a log's erasures, keyed and sorted by the offsets of their tombstones. */
   erasuresOf(log: number): ReadonlyMap<number, ErasureRow> {
     return this.#erasures.get(log) ?? noErasures;
   }
@@ -165,8 +177,8 @@ export class CleaningTable {
   }
 
   /**
-   * Whether an erasure is about to remove a record with this key. It's `perhaps` if one has begun
-   * without a key.
+   * Whether an erasure is about to remove a record with this key. Returns `perhaps` if a pending
+   * erasure was started without recording its key's digest.
    */
   isErasing(log: number, offset: number, key: string): "yes" | "no" | "perhaps" {
     let pending = this.#pending.get(log);
@@ -180,7 +192,11 @@ export class CleaningTable {
     return (pending.get(undefined) ?? 0) > offset ? "perhaps" : "no";
   }
 
-  /** Starts an erasure, whose tombstone gets this offset. @param key For `isErasing`. */
+  /**
+   * Starts an erasure, whose tombstone gets this offset.
+   *
+   * @param key The erased key, whose digest `isErasing` needs.
+   */
   begin(log: number, offset: number, atMs: number, key?: string | Uint8Array): void {
     const known = key === undefined ? undefined : { digest: digestOf(key) };
     this.#put({ log, offset, index: this.#parts.index(), atMs, ...known });
@@ -198,7 +214,7 @@ export class CleaningTable {
     this.#erasures.set(row.log, rows.set(row.offset, row));
   }
 
-  /** Notes that something is out of the logs, but may still be in other files. */
+  /** Requests a wipe, because data that was removed from the logs may remain in other files. */
   wantWipe(atMs: number): void {
     this.#wipes = { wantedMs: atMs, ...this.wipes };
     this.onChange?.();
@@ -287,7 +303,7 @@ export class CleaningTable {
   }
 }
 
-/** 52 bits, because among 100 000 keys, two probably share a CRC-32. */
+/** Hashes a key to 52 bits. A CRC-32 would probably have a collision among 100 000 keys. */
 function digestOf(key: string | Uint8Array): number {
   return crc32(key) * 2 ** 20 + (crc32(Buffer.from(key).reverse()) >>> 12);
 }

@@ -1,11 +1,11 @@
 /**
- * Cursors: named places in logs, which readers move forward.
+ * The replicated table of cursors. A cursor is a named offset in a log, which a reader advances.
  *
- * A cursor may be claimed. Its holder then has the cursor's epoch, which rises with each claim and
- * release. So a holder that lost its claim without noticing has an old epoch, and can't move the
- * cursor any more. A holder that is silent for too long loses its claim. The leader decides this by
- * its clock, and releases the claim with an entry. Nothing here uses a clock, because the table
- * must be the same on all members.
+ * A reader may claim a cursor, and becomes its holder. The cursor's epoch is a fencing token: it
+ * rises with each claim and release, so a holder that has lost its claim without noticing can't
+ * move the cursor any more. A holder that is silent for too long loses its claim. The leader
+ * decides this by its clock, and releases the claim with an entry. Nothing here uses a clock,
+ * because the table must be the same on all members.
  *
  * The offsets of consumer groups are cursors too. A cursor that a group has created belongs to that
  * group, and expires if it isn't used. Other cursors never expire, even if a group commits them.
@@ -47,9 +47,9 @@ export type CursorChange =
   | (OfCursor & { readonly type: "release" })
   | { readonly type: "delete"; readonly cursor: number }
   | Commit
-  /** Notes that the cursor's group has members (format 3). */
+  /** Postpones the cursor's expiry, because its consumer group still has members (format 3). */
   | { readonly type: "keep"; readonly cursor: number }
-  /** Deletes a group's cursor, unless it has been used since that time (format 3). */
+  /** Deletes a group's cursor, unless it has been used since `beforeMs` (format 3). */
   | { readonly type: "expire"; readonly cursor: number; readonly beforeMs: number }
   | Look;
 
@@ -69,9 +69,9 @@ export interface Commit {
   readonly type: "commit";
   readonly name: string;
   readonly offsets: readonly (readonly [log: number, offset: number, note: string])[];
-  /** False if it may only move cursors that a group has created. */
+  /** If false, the commit may only move cursors that a consumer group has created. */
   readonly canMoveAny: boolean;
-  /** No cursor is created while there are this many. */
+  /** The commit can't create a cursor if the cluster already has this many. */
   readonly cursorsMax: number;
 }
 
@@ -80,7 +80,10 @@ export type CommitFault = "unknown" | "taken" | "foreign" | "full";
 
 interface OfCursor {
   readonly cursor: number;
-  /** The cursor's current epoch. For `move` and `set`, it's 0 if the cursor has no holder. */
+  /**
+   * The epoch that the caller expects the cursor to have. To `move` or `set` an unclaimed cursor,
+   * pass 0.
+   */
   readonly epoch: number;
 }
 
@@ -92,7 +95,7 @@ export interface CursorAnswer {
   /** undefined if there is no such cursor. */
   readonly row: CursorRow | undefined;
   readonly fault?: CursorFault | undefined;
-  /** Only for a commit: an item for each of its offsets. */
+  /** Set for a group's commit: the fault of each offset, or undefined if it was stored. */
   readonly faults?: readonly (CommitFault | undefined)[];
 }
 
@@ -113,7 +116,7 @@ interface SavedCursors extends Pick<Checkpoint, "cursors" | "floors"> {
   readonly named?: { readonly nextCursor: number } | undefined;
 }
 
-/** Cursors keep their numbers, and lose their claims. */
+/** In a restored cluster, cursors keep their numbers, but all claims are released. */
 export const inheritCursors: Inherit = (saved, skip) => {
   // Dropping `lookedMs` restarts the expiry period of the groups' offsets.
   const { lookedMs: _, ...floors } = saved.floors;
@@ -256,7 +259,7 @@ export class CursorTable {
     }
     if (row.usedMs === undefined && !canMoveAny) return "foreign";
     if (row.holder !== "") return "taken";
-    // Groups also commit offsets that haven't changed, and a stuck reader must look stuck.
+    // Committing the same offset again isn't a move, or a stuck consumer would look active.
     const movedMs = offset === row.offset ? row.movedMs : nowMs;
     // If the clock was set back temporarily, the commit must not look old enough to expire.
     const usedMs = Math.max(nowMs, this.lookedMs ?? 0);
@@ -324,8 +327,9 @@ export class CursorTable {
   }
 
   /**
-   * From format 3 on, a cursor without a holder also accepts its own epoch. So a former holder can
-   * move it, but only if nobody has claimed it since the release.
+   * Checks the caller's epoch. A claimed cursor requires its current epoch, and an unclaimed one
+   * accepts 0. From format 3 on, an unclaimed cursor also accepts its current epoch. This lets a
+   * former holder move it, provided that nobody has claimed it since the release.
    */
   #mayMove({ holder, epoch: current }: CursorRow, epoch: number): boolean {
     if (holder !== "") return epoch === current;
@@ -333,7 +337,7 @@ export class CursorTable {
   }
 }
 
-/** True if the cursor belongs to a group, and nobody has used it since that time. */
+/** True if the cursor belongs to a group, and nobody has used it since `beforeMs`. */
 export function isUnused({ usedMs, holder }: CursorRow, beforeMs: number): boolean {
   return usedMs !== undefined && usedMs < beforeMs && holder === "";
 }
@@ -342,7 +346,10 @@ function used(row: CursorRow, usedMs: number): CursorRow {
   return row.usedMs === undefined ? row : { ...row, usedMs };
 }
 
-/** The cursor after a move other than a group's commit. The group also resumes from there. */
+/**
+ * Returns the row after an ordinary move, as opposed to a consumer group's commit. If a group uses
+ * the cursor, its committed offset moves too.
+ */
 function moved(row: CursorRow, offset: number, movedMs: number): CursorRow {
   if (row.commit === undefined) return { ...row, offset, movedMs };
   return { ...used(row, movedMs), offset, movedMs, commit: { offset, note: "" } };

@@ -18,13 +18,16 @@ export interface GroupChange extends GroupRow {
 
 export interface StoredGroup {
   readonly row: GroupRow;
-  /** By id. A listed member is missing if only the first entries of a large group were applied. */
+  /**
+   * The members, by id. A large group is stored in several entries, so some members are missing
+   * until all of those are applied.
+   */
   readonly members: ReadonlyMap<string, GroupMemberRow>;
 }
 
 type GroupRows = Pick<Rows, "groups" | "groupMembers">;
 
-/** The members join again, and get generations that the lost cluster never had. */
+/** After a restore, the members must rejoin. They get generations that were never used before. */
 export const inheritGroups: Inherit = (saved, skip) => {
   const generation = skip.epoch(highest(saved.groups, "generation", saved.floors.generation));
   return { ...saved, groups: [], groupMembers: [], floors: { ...saved.floors, generation } };

@@ -1,21 +1,24 @@
 /**
- * The terms on which a new cluster inherits the state of a lost one, in a restore or a recovery.
- * Each table has its rule beside it, and restore/new-numbers.ts applies them all.
+ * Defines how a new cluster inherits the state of a lost one, in a restore or a recovery. Each
+ * table's file exports an `Inherit` rule, and restore/new-numbers.ts applies them all.
  */
 import type { Checkpoint, Floors, NamedLogs } from "../storage/checkpoint/checkpoint.js";
 
-/** A state that has all counters. */
+/** A checkpoint in which the optional counters are all present. */
 export type Inherited = Checkpoint & { readonly named: NamedLogs; readonly floors: Floors };
 
-/** Skips what the lost cluster may have given out after its state was saved. */
+/**
+ * Advances counters past any values that the lost cluster may have issued after its state was
+ * saved.
+ */
 export interface Skip {
-  /** For the numbers of rows. */
+  /** Advances a counter of row numbers. */
   readonly number: (counter: number) => number;
-  /** For epochs and generations, which also rise if one state is restored twice. */
+  /** Advances an epoch or a generation. Restoring the same state again gives a higher value. */
   readonly epoch: (counter: number) => number;
 }
 
-/** A table's rule. The new cluster keeps whatever no rule changes. */
+/** Adapts one table's state for the new cluster. State that no rule changes is kept as it is. */
 export type Inherit = (saved: Inherited, skip: Skip) => Inherited;
 
 /** The highest value of a field, or the floor if that is higher. */

@@ -5,7 +5,7 @@
 
 /** Each epoch of a producer starts at a multiple of this. */
 export const epochSequences = 2 ** 32;
-/** Within an epoch, sequences start again here. */
+/** Within an epoch, sequences wrap around to 0 at this value. */
 export const wrapSequence = 2 ** 31;
 
 export function epochOf(sequence: number): number {
@@ -17,7 +17,10 @@ export function sequenceAfter(sequence: number, count: number): number {
   return epochOf(sequence) * epochSequences + ((sequence + count) % wrapSequence);
 }
 
-/** The records between two sequences, the shorter way round. Negative if `to` is earlier. */
+/**
+ * Counts the records between two sequences, allowing for wraparound by taking the shorter distance.
+ * The result is negative if `to` is earlier.
+ */
 export function distance({ from, to }: { readonly from: number; readonly to: number }): number {
   if (epochOf(from) !== epochOf(to)) return (to - from) * Infinity;
   const ahead = (to - from + epochSequences) % wrapSequence;

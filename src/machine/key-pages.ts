@@ -26,9 +26,12 @@ import type { Oldest, ProducerList, Remembered, Repeats } from "./producer-list.
 
 interface Page {
   row: KeyPageRow;
-  /** For each key, the number of the one before it in its bucket, or -1. */
+  /** For each key, the number of the previous key in its hash bucket, or -1. */
   readonly links: Float64Array;
-  /** When this node applied each key's append. Missing if all come from a checkpoint. */
+  /**
+   * When this node applied each key's append. Missing if the whole page was loaded from a
+   * checkpoint.
+   */
   learntMs?: Float64Array;
 }
 
@@ -39,7 +42,7 @@ const digestWords = keyDigestLength / 4;
 
 export class KeyPages implements Repeats {
   readonly countMax: number;
-  /** `Floors.keys`. */
+  /** The counter that checkpoints store as `Floors.keys`. */
   floor: number;
   readonly #clock: Pick<Clock, "now">;
   readonly #startMs: number;
@@ -48,19 +51,19 @@ export class KeyPages implements Repeats {
   #rows: readonly KeyPageRow[] | undefined;
   /** The number of the next key. */
   #end: number;
-  /** The keys that still have rows. They are newer than those in pages. */
+  /** The keys that aren't packed into pages yet. They are newer than the packed ones. */
   unpacked: ProducerList | undefined;
   #buckets = new Float64Array(64);
-  /** An odd number for each word of a digest. */
+  /** The multipliers of the hash function: one odd number for each word of a digest. */
   readonly #factors: Int32Array;
   /** The pages that aren't in the hash table yet, newest first. */
   #unlinked: Page[] = [];
   #forgottenMs: number;
-  /** An append asks about its key several times in a row. */
+  /** Caches the last digest, because an append looks up its key several times in a row. */
   #hashed = { id: "", digest: "" };
   /** The last page that was read. That is nearly always the oldest. */
   #parsed: { readonly row: KeyPageRow; readonly appends: readonly KeyAppend[] } | undefined;
-  /** The append of the newest key, unless that comes from a checkpoint. */
+  /** The newest key's append. Undefined if that key was loaded from a checkpoint. */
   #newest: KeyAppend | undefined;
 
   constructor(
@@ -89,7 +92,8 @@ export class KeyPages implements Repeats {
   }
 
   /**
-   * Adds some pages to the hash table. Otherwise the next key adds all, which takes a long turn.
+   * Adds some pages to the hash table ahead of time. Otherwise the next use of a key would add them
+   * all at once, and block the event loop.
    *
    * @returns True if pages are left.
    */
@@ -99,7 +103,7 @@ export class KeyPages implements Repeats {
     return this.#unlinked.length > 0;
   }
 
-  /** Takes over the keys of an older format, and the fact that it may have forgotten some. */
+  /** Imports the keys of an older format, along with the bounds on which keys were forgotten. */
   adopt(list: ProducerList): void {
     this.floor = Math.max(this.floor, list.forgottenBelow);
     this.#forgottenMs = Math.max(this.#forgottenMs, list.forgottenMs());
@@ -225,7 +229,7 @@ export class KeyPages implements Repeats {
     return present(this.#parsed.appends[key % keysPerPage], "a remembered key has an append");
   }
 
-  /** The bucket of the digest at this place in `scratch`. */
+  /** Returns the hash bucket of the digest that starts at `at` in `scratch`. */
   #bucketOf(at: number): number {
     let sum = 0;
     for (let word = 0; word < digestWords; word += 1)
@@ -234,7 +238,7 @@ export class KeyPages implements Repeats {
     return sum >>> Math.clz32(this.#buckets.length - 1);
   }
 
-  /** Reading bytes is several times quicker than reading characters. */
+  /** Adds a page's keys to the hash table. It reads bytes, which is much faster than characters. */
   #linkAll(page: Page): void {
     const count = scratch.write(page.row.digests, "latin1") / keyDigestLength;
     for (let at = 0; at < count; at += 1) link(this.#buckets, page, at, this.#bucketOf(at));
@@ -256,7 +260,9 @@ function link(buckets: Float64Array, { row, links }: Page, at: number, bucket: n
   buckets[bucket] = row.page * keysPerPage + at;
 }
 
-/** V8 keeps a concatenated string as a tree of its parts, which is several times as large. */
+/**
+ * Flattens a string. V8 stores a concatenated string as a tree, which is several times as large.
+ */
 function flat(text: string): string {
   return Buffer.from(text, "latin1").toString("latin1");
 }

@@ -1,6 +1,6 @@
 /**
- * Producers that share one limit, each with a row of its own. The one whose newest append is oldest
- * is forgotten first. producers.ts has the invariants.
+ * A bounded list of producers, with one row for each. The one whose newest append is oldest is
+ * forgotten first. producers.ts has the invariants.
  */
 import { assert, present } from "../common/assert.js";
 import type { Clock } from "../common/clock.js";
@@ -20,25 +20,25 @@ export const appendCountMax = 5;
 /** The newest append of the producer that will be forgotten next. */
 export interface Oldest {
   readonly timestampMs: number;
-  /** As in `Known`. */
+  /** When this node learnt of the append. See `Known.learntMs`. */
   readonly learntMs: number;
 }
 
-/** A bounded memory of appends, by the id of their producer. */
+/** A bounded store of recent appends by producer id, used to recognize retries. */
 export interface Repeats {
   readonly size: number;
   readonly countMax: number;
-  /** Forgotten producers had their newest append below this position; 0 if there can't be any. */
+  /** Every forgotten producer last appended below this position. It's 0 if none was forgotten. */
   readonly forgottenBelow: number;
   /** When this node learnt of the newest forgotten append that this producer may have made. */
   forgottenMs(id?: string): number;
   oldest(): Oldest | undefined;
-  /** Oldest first. Empty if the producer is unknown. */
+  /** Returns a producer's remembered appends, oldest first, or none if it's unknown. */
   appendsOf(id: string): readonly Remembered[];
   note(id: string, append: Remembered, position: number | undefined): void;
 }
 
-/** A remembered producer, and what decides whether an answer about it is certain. */
+/** A remembered producer, with the times needed to tell if any of its appends were forgotten. */
 interface Known {
   readonly row: ProducerRow;
   /**
@@ -53,21 +53,23 @@ interface Known {
   readonly forgottenBeforeMs: number;
 }
 
-/** Number of the oldest ids that are looked up together. */
+/** How many ids are cached in `#oldest` at a time. */
 const oldestCount = 128;
 
 export class ProducerList implements Repeats {
   readonly countMax: number;
-  /** By id. */
+  /** The remembered producers, by id. */
   readonly #known = new Map<string, Known>();
   /** Rows whose newest append is at a lower position than `#lastPosition`, in order. */
   readonly #older = new Map<string, ProducerRow>();
   /**
-   * The first ids of `#older`. Finding the first member of a large set takes long once many have
-   * been deleted from its start.
+   * Caches the first ids of `#older`, because finding the first key of a large Map gets slow after
+   * many deletions from its start.
    */
   readonly #oldest = new Set<string>();
-  /** The other ids, in order. Many void appends can have the same position. */
+  /**
+   * The sorted ids whose newest append is at `#lastPosition`. Void appends can share a position.
+   */
   #last: string[] = [];
   #lastPosition = -1;
   /** The result of `rows`, until the next change. */
@@ -138,7 +140,7 @@ export class ProducerList implements Repeats {
     return this.rowOf(id)?.appends ?? [];
   }
 
-  /** In the order of the newest appends. */
+  /** Returns the rows, starting with the producer that has been idle for longest. */
   rows(): readonly ProducerRow[] {
     this.#rows ??= [...this.#older.values()].concat(this.#last.map((id) => this.#listed(id).row));
     return this.#rows;
@@ -161,9 +163,7 @@ export class ProducerList implements Repeats {
     this.#forget();
   }
 
-  /**
-   * Puts a producer into the order: by position, and by id if the position is the same.
-   */
+  /** Inserts a producer, keeping the list sorted by position and then by id. */
   #put(known: Known): void {
     const { id: newest } = known.row;
     const position = positionOf(known.row);
@@ -221,7 +221,7 @@ export function isAfter(
   return distance({ from: last.sequence, to: next.sequence }) > 0;
 }
 
-/** Where an id is, or belongs, in a sorted list. */
+/** Returns the index of an id in a sorted list, or its insertion point. */
 function placeOf(ids: readonly string[], id: string): number {
   let low = 0;
   let high = ids.length;

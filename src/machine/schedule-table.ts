@@ -6,9 +6,9 @@
  * The planned times of a schedule's records rise. A schedule gets a new number whenever it's
  * replaced, so a run that was proposed before that adds nothing.
  *
- * A cluster that release 0.4.0 has restored or recovered counts its schedules from 1 again, so a
- * new one can overwrite another. Its entries must apply that way until format 5, which `repair`
- * starts.
+ * Release 0.4.0 has a bug: after a restore or a recovery, it numbers schedules from 1 again, so a
+ * new schedule can overwrite another. Entries must keep applying that way until the cluster reaches
+ * format 5, when `repair` fixes the numbering.
  */
 import { assert } from "../common/assert.js";
 import { countBefore } from "../common/count-before.js";
@@ -21,7 +21,7 @@ import type { Inherit } from "./heir.js";
 
 /** These limits decide what an entry does, so changing one requires a new disk format. */
 export const scheduleCountMax = 100_000;
-/** Of the records of all schedules together. */
+/** The maximum total size of the records of all schedules. */
 export const scheduleBytesMax = 96 * 1024 * 1024;
 
 /** Moves a schedule from one planned time to another. */
@@ -31,24 +31,24 @@ export interface ScheduleStep {
   readonly toMs: number;
 }
 
-/** What a caller says about a schedule. */
+/** The fields of a schedule that the caller provides. */
 export type Declared = Pick<ScheduleRow, "log" | "name" | "rule" | "record">;
 
 export type ScheduleChange =
-  /** `nextMs` counts only if the schedule is new, or its rule is. */
+  /** Creates or replaces a schedule. `nextMs` applies only to a new schedule or a changed rule. */
   | (Declared & { readonly type: "put"; readonly nextMs: number })
   | { readonly type: "delete"; readonly log: number; readonly name: string }
-  /** A step without a record, after the time has been corrected. */
+  /** Changes the planned time without appending a record, after a clock correction. */
   | (ScheduleStep & { readonly type: "move" });
 
 export interface ScheduleAnswer {
   /** The schedule before the change; undefined if there was none. */
   readonly before: ScheduleRow | undefined;
-  /** undefined after a deletion, if the log is gone, or if the cluster has no room. */
+  /** The schedule after the change. Undefined if it or its log was deleted, or a limit was hit. */
   readonly row: ScheduleRow | undefined;
 }
 
-/** Schedules go on. No program knows their numbers, so none has to be skipped. */
+/** A restored cluster keeps its schedules. Clients never see their numbers, so none are skipped. */
 export const inheritSchedules: Inherit = (saved) => {
   const schedule = highest(saved.schedules, "schedule", saved.floors.schedule);
   const floors = { ...saved.floors, ...(schedule > 0 && { schedule }) };
@@ -56,17 +56,17 @@ export const inheritSchedules: Inherit = (saved) => {
 };
 
 export class ScheduleTable {
-  /** True if a change may hit another schedule than the one that it names. */
+  /** True if schedule numbers may collide, so that a change could affect the wrong schedule. */
   needsRepair: boolean;
   /** Every new schedule gets a higher number than this. */
   lastSchedule: number;
   /** Called with each row that is new or has changed. */
   onChange: ((row: ScheduleRow) => void) | undefined;
-  /** By rising number. */
+  /** The schedules, in ascending order of their numbers. */
   readonly #rows = new RowMap<number, ScheduleRow>();
   /** The numbers by log, then by name. */
   readonly #named = new Map<number, Map<string, number>>();
-  /** By log: its names in order, once somebody has asked for them. */
+  /** The sorted schedule names of each log, built on first use. */
   readonly #sorted = new Map<number, string[]>();
   readonly #hasLog: (log: number) => boolean;
   #bytes = 0;
@@ -84,7 +84,7 @@ export class ScheduleTable {
     return this.#rows.size;
   }
 
-  /** Of the records of all schedules together. */
+  /** The total size of the records of all schedules. */
   get bytes(): number {
     return this.#bytes;
   }
@@ -97,7 +97,7 @@ export class ScheduleTable {
     return this.#rows.get(this.#named.get(log)?.get(name) ?? 0);
   }
 
-  /** All rows. It may be used over many turns, and then also yields the rows that are added. */
+  /** Iterates over all rows. The iterator is live, so it also yields rows that are added later. */
   rows(): Iterable<ScheduleRow> {
     return this.#rows.values();
   }
@@ -117,7 +117,10 @@ export class ScheduleTable {
     return this.lastSchedule > 0 ? { schedule: this.lastSchedule } : {};
   }
 
-  /** Starts format 5: counts on above all rows, and forgets the names of overwritten ones. */
+  /**
+   * Fixes the numbering when format 5 starts. New schedules get numbers above all existing ones,
+   * and the names of overwritten schedules are dropped.
+   */
   repair(): void {
     const rows = byNumber([...this.#rows.values()]);
     this.lastSchedule = highest(rows, "schedule", this.lastSchedule);
@@ -162,7 +165,7 @@ export class ScheduleTable {
     return row;
   }
 
-  /** True if the schedule is at the step's first time, and hasn't run for that time. */
+  /** True if the schedule's next run is planned for `fromMs`, and hasn't happened yet. */
   canRun({ schedule, fromMs }: ScheduleStep): boolean {
     const row = this.get(schedule);
     return row?.nextMs === fromMs && fromMs > (row.last?.atMs ?? -1);

@@ -18,9 +18,9 @@ import { rowCodecs } from "../storage/checkpoint/rows.js";
 import type { Rows } from "../storage/checkpoint/rows.js";
 
 export interface StateDigest {
-  /** `logs` is among them, and stands for all logs together. */
+  /** One checksum per table. The item `logs` covers all logs together. */
   readonly tables: Checksums;
-  /** By number. */
+  /** One checksum per log, by log number. */
   readonly logs: Checksums;
 }
 
@@ -41,14 +41,20 @@ export function* digestOf(state: Checkpoint): Steps<StateDigest> {
   return { tables, logs };
 }
 
-/** The fields that `digestOf` has a checksum of their own for. */
+/** The fields for which `digestOf` computes separate checksums. */
 type Summed = keyof Rows | "bucket" | "startOffset" | "endOffset";
-/** Raft agrees on these. */
+/** The fields that need no comparison, because Raft keeps them consistent. */
 type OfRaft = "appliedIndex" | "appliedTerm" | "configurationIndex" | "configuration" | "clusterId";
-/** The scrub compares segments. The others aren't on every member, and affect no entry. */
+/**
+ * The fields that aren't compared here. The scrub compares the segments. The other fields exist
+ * only on some members, and don't affect how entries are applied.
+ */
 type Uncompared = "segments" | "raftFile" | "formerClusterId" | "restored";
 
-/** A new field of the state doesn't compile until it's here, or in one of the lists above. */
+/**
+ * Returns the remaining fields to compare. A new field of the state causes a compile error until
+ * it's added here, or to one of the types above.
+ */
 function countersOf(
   state: Checkpoint,
 ): Record<Exclude<keyof Checkpoint, Summed | OfRaft | Uncompared>, unknown> {
@@ -74,7 +80,9 @@ function* sumOf(rows: readonly unknown[]): Steps<number> {
   return sum;
 }
 
-/** The same text for a value and for its copy from a checkpoint, which has gone through JSON. */
+/**
+ * Serializes a value so that the result is the same after a round trip through a JSON checkpoint.
+ */
 function textOf(value: unknown): string {
   // Nobody parses this text, and escaping would be most of the work for idempotency keys.
   if (typeof value === "string") return `"${value}"`;

@@ -48,8 +48,8 @@ function stores(state: RaftState, id: NodeId): boolean {
 function couldStore(state: RaftState, id: NodeId): boolean {
   const progress = state.progress.get(id);
   if (progress === undefined) return false;
-  // Other nodes may be able to reach a silent voter. Don't count on that if disks are full: should
-  // the voter be down, the rest couldn't elect a leader, and reads would stop too.
+  // Other nodes may still reach a silent voter, but don't rely on that if disks are full. If the
+  // voter is really down, the rest couldn't elect a leader, and reads would stop too.
   if (!state.isHeard(id)) return blockingVoters(state).length === 0;
   return stores(state, id) || progress.hasLostEntries || progress.loading;
 }

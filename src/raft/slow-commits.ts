@@ -75,8 +75,8 @@ export function checkCommits(state: RaftState): void {
   // a slow leader, so its commits can stay slow without getting any slower.
   const slowTicks = timelyTicks + tick - state.timelyTick;
   if (tick - state.slowLeaders.tick < pauseTicks(state)) return;
-  // Stay if disks are full. They might be unable to store votes or a new leader's first entry, and
-  // then reads would stop too.
+  // Keep leading if disks are full. They might be unable to store votes or a new leader's first
+  // entry, and then reads would stop too.
   if (blockingVoters(state).length > 0) return;
   const lastResortTicks = options.slowTimeoutsMax * options.electionTicks;
   // A voter that this leader doesn't hear is probably down, but the others may still reach it.

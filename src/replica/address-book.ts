@@ -24,9 +24,9 @@ import type { Introduction } from "./transport.js";
 const strangerCountMax = 128;
 
 export class AddressBook {
-  /** In the order in which they were last heard. */
+  /** What each node last reported about itself, least recent first. */
   readonly #heard = new Map<NodeId, Introduction>();
-  /** The members as of the last look at the configuration. */
+  /** The members in the configuration, as of the last time it was read. */
   #listed = new Map<NodeId, Member>();
 
   /**

@@ -5,7 +5,7 @@
  * - A failure is logged once, and again only after a success or if its kind changes.
  * - A task that keeps failing appears in `status --explain` until it succeeds or is stopped.
  * - A broken invariant is a bug. It's logged with its stack, and appears at once. A log that was
- *   deleted during an `await` is no bug: the next try doesn't see that log.
+ *   deleted during an `await` isn't a bug: the next try doesn't see that log.
  * - After a task's signal has aborted, no step starts, and errors don't count.
  */
 import { InvariantError } from "../common/assert.js";
@@ -19,7 +19,7 @@ interface BackgroundParts {
   readonly logger: Pick<Logger, "error">;
 }
 
-/** A task may fail for one log or segment, and work for others. Undefined is the whole task. */
+/** The log or segment that a task failed for. Undefined means that the whole task failed. */
 type Part = string | number | undefined;
 
 interface TaskOptions {
@@ -27,11 +27,11 @@ interface TaskOptions {
   readonly name: string;
   /** Stops the task. Without a signal, the task runs until the node stops. */
   readonly signal?: AbortSignal;
-  /** Logs the task's own event. */
+  /** Lets the task log a failure under its own event name. */
   readonly onFailure?: (error: Error, part: Part) => void;
 }
 
-/** Failures without a success between them. The times are those of the monotonic clock. */
+/** A run of consecutive failures. The times come from the monotonic clock. */
 interface Failures {
   readonly error: Error;
   readonly count: number;
@@ -54,12 +54,12 @@ interface Retry {
 }
 
 interface Pace {
-  /** From the end of a step to the start of the next one. */
+  /** The pause between the end of one step and the start of the next. */
   readonly intervalMs: number;
   readonly startsAtOnce?: boolean;
   /** By default, the pause after a failure is the interval. */
   readonly retry?: Retry;
-  /** True if the next step must be on time even while a test's cluster rests. */
+  /** True if the next step must be on time even while a test's cluster is idle. */
   readonly isPunctual?: () => boolean;
 }
 
@@ -93,7 +93,7 @@ export class Background {
   }
 }
 
-/** Work that isn't `periodic` reports its own results, with `succeeded` and `failed`. */
+/** A background task. Unless it uses `periodic`, it must call `succeeded` and `failed` itself. */
 export class Task {
   readonly #parts: BackgroundParts;
   readonly #options: TaskOptions;
@@ -109,7 +109,9 @@ export class Task {
     return this.#options.signal?.aborted === true;
   }
 
-  /** Takes a step again and again. Resolves when the last one has ended, and never rejects. */
+  /**
+   * Runs `step` repeatedly until the task stops. Resolves after the last step, and never rejects.
+   */
   async periodic(pace: Pace, step: Step): Promise<void> {
     const { clock } = this.#parts;
     const { intervalMs, retry = { firstMs: intervalMs, maxMs: intervalMs } } = pace;
@@ -158,7 +160,7 @@ export class Task {
     return this.#failures.get(part)?.error;
   }
 
-  /** True if the last try has failed, less than this time ago. */
+  /** True if the last attempt failed within the past `ms` milliseconds. */
   hasFailedWithin(ms: number, part: Part): boolean {
     return this.#parts.clock.now() < (this.#failures.get(part)?.lastMs ?? -Infinity) + ms;
   }

@@ -2,7 +2,8 @@
  * Compresses a node's sealed segments in the background, one at a time (`--compress`).
  *
  * A segment is compressed only after a durable checkpoint of disk format 4 names it as sealed. So
- * no older release opens a compressed file, and a start cuts one only if that checkpoint is lost.
+ * no older release opens a compressed file, and startup truncates a compressed file only if that
+ * checkpoint is lost.
  *
  * Appends come first: they use up the rate, and compression gets what is left.
  */
@@ -25,7 +26,7 @@ export interface CompressionParts {
   readonly logs: CommitLogs;
   /** The disk format that this node has applied. */
   readonly format: () => number;
-  /** The newest durable checkpoint. With `isWanted`, it first takes one. */
+  /** Returns the newest durable checkpoint. If `isWanted` is true, it takes a new one first. */
   readonly checkpoint: (isWanted: boolean) => Promise<Checkpoint | undefined>;
   readonly compressBlock: CompressBlock;
   readonly bytesPerSecond: number;
@@ -71,7 +72,7 @@ export class Compression {
     void this.#task.periodic({ intervalMs }, async () => this.#check());
   }
 
-  /** Plain bytes of the sealed segments that aren't known to be compressed. */
+  /** The uncompressed size of the sealed segments that aren't known to be compressed. */
   get pendingBytes(): number {
     const pending = this.#parts.logs.all().flatMap((log) => this.#pendingIn(log));
     return pending.reduce((sum, { bytes }) => sum + bytes, 0);
@@ -85,7 +86,7 @@ export class Compression {
   async #check(): Promise<void> {
     const { logs, format, checkpoint } = this.#parts;
     if (format() < formatFor.compression) return;
-    // A repair or a snapshot has brought plain files.
+    // A repair or a snapshot may have installed uncompressed files, so check all segments again.
     if (this.#replacedCount !== logs.replacedCount) this.#doneBelow.clear();
     this.#replacedCount = logs.replacedCount;
     for (const log of this.#doneBelow.keys()) if (!logs.has(log)) this.#doneBelow.delete(log);

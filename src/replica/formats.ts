@@ -3,7 +3,7 @@
  *
  * Invariants:
  * - An entry of a newer format is proposed only if every member can read it.
- * - From then on, nobody has to be asked again, so a majority is enough.
+ * - Once a format is in use, the members aren't checked again, so only a majority has to be up.
  */
 import { ProglogError } from "../common/errors.js";
 import { formatFor } from "../common/formats.js";
@@ -40,8 +40,8 @@ export class Formats {
   }
 
   /**
-   * Raises the format to the highest one that all members know, if all of them run now. A member
-   * that is down may be on its way back to an older release.
+   * Raises the format to the highest one that all members know, provided that all of them are up. A
+   * member that is down may be in the middle of a rollback to an older release.
    *
    * @throws ProglogError `unavailable`. The caller hasn't proposed its own change yet.
    */
@@ -65,12 +65,12 @@ export class Formats {
   }
 
   /**
-   * Call this before an entry of a format is proposed, and `raise` before that.
+   * Checks that an entry of this format may be proposed. Call `raise` first.
    *
    * @throws ProglogError `unsafe-change` if a member might not know such entries.
    */
   require(format: number): void {
-    // Format 2 starts with its first entry. Later ones start with an entry of their own.
+    // The first entry that uses format 2 activates it. Later formats need an explicit upgrade.
     if ((format === formatFor.logs ? this.needed : this.applied) >= format) return;
     const refusal = this.#refusal(format);
     if (refusal !== undefined) throw refusal;
@@ -88,7 +88,7 @@ export class Formats {
     this.require(format);
   }
 
-  /** Names a member that might not know a format. */
+  /** Returns an error that names a member that might not support the format, if there is one. */
   #refusal(wanted: number): ProglogError | undefined {
     const { raft, addresses } = this.#loop;
     const { id: own, configuration } = raft.status();

@@ -12,7 +12,7 @@ import type { StateMachine } from "../machine/state-machine.js";
 import type { Checkpoint } from "../storage/checkpoint/checkpoint.js";
 
 export interface KeptStatesParts {
-  /** undefined while the state isn't whole: during an install, and after a failure. */
+  /** Returns undefined while the state is inconsistent: during an install, or after a failure. */
   readonly machine: () => Pick<StateMachine, "appliedIndex" | "capture"> | undefined;
   readonly clock: Pick<Clock, "now">;
   readonly lane: Lane;
@@ -77,7 +77,10 @@ export class KeptStates {
   }
 }
 
-/** Abandoned work would pile up on a slow node, and delay each later comparison further. */
+/**
+ * Stops the steps once nobody wants their result. Otherwise, abandoned work would pile up on a slow
+ * node, and delay later comparisons.
+ */
 function* whileWanted<T>(steps: Steps<T>, isWanted: () => boolean): Steps<T | undefined> {
   while (isWanted()) {
     const step = steps.next();

@@ -14,7 +14,7 @@ export class Leading {
   readonly #termNow: () => number | undefined;
   #term: number | undefined;
 
-  /** @param termNow The term, if this node leads and has applied an entry of it. */
+  /** @param termNow Returns the term if this node leads and has applied an entry of that term. */
   constructor(termNow: () => number | undefined) {
     this.#termNow = termNow;
   }

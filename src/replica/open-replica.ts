@@ -1,13 +1,14 @@
 /**
- * Builds a replica from what is on its disk, or from nothing. It opens, in this order:
+ * Builds a replica from its data directory, which may be empty. It opens, in this order:
  *
  * - the checkpoint
  * - the Raft log, which must reach back to the checkpoint
- * - the commit logs, which are cut back to the checkpoint
+ * - the commit logs, which are truncated to the checkpoint
  * - the core, as a follower
  *
  * Entries after the checkpoint are replayed once a leader says which of them are committed. The
- * commit logs aren't changed before the checkpoint and the Raft log are known to fit together.
+ * commit logs aren't changed before the checkpoint and the Raft log are known to be consistent with
+ * each other.
  */
 import { encodeSettings } from "../machine/command.js";
 import type { Settings } from "../machine/command.js";
@@ -52,13 +53,13 @@ export interface OpenReplicaParts extends Omit<
   /** True to accept damage even without other members, so that lost records can be discarded. */
   readonly acceptsDamageAlone?: boolean;
   /**
-   * Set on the node that founds the cluster. The cluster's first entries are made from these
+   * Set on the node that bootstraps the cluster. The cluster's first entries are made from these
    * values, unless the Raft log already has them.
    */
   readonly founding?: { readonly settings: Settings; readonly member: Member };
 }
 
-/** The founder's first entries: the configuration and the settings. */
+/** The number of entries that bootstrap a cluster: the configuration and the settings. */
 const foundingCount = 2;
 
 /** @throws DamageError, DiskError */
@@ -79,11 +80,11 @@ export async function openReplica(parts: OpenReplicaParts): Promise<Replica> {
   const ports = { disk, clock, random, onSynced };
   const opened = await RaftLogStore.open(ports, raftLogOptions, onFailed);
   const image = await Promise.race([fitLog(opened, checkpoint), failing]);
-  // If a crash interrupted the founding, some of the first entries may be missing. Then all are
-  // written again. This is safe, because the node promises nothing until all are durable.
+  // A crash during bootstrap may have lost some of the first entries, so write them all again. This
+  // is safe, because the node acknowledges nothing until all of them are durable.
   if (parts.founding !== undefined && image.lastIndex < foundingCount) {
     await Promise.race([found(opened.log, parts.founding, clock.wallNow()), failing]);
-    // The first entries are read back like any others.
+    // Reopen the replica, so that the new entries are loaded in the usual way.
     await opened.log.close();
     const { founding: _written, ...rest } = parts;
     return openReplica(rest);
@@ -97,8 +98,8 @@ export async function openReplica(parts: OpenReplicaParts): Promise<Replica> {
     ...parts.commitLogOptions,
     keepsRemains: () => parts.acceptsDamageAlone === true && !hasOthers(),
     /**
-     * True if damage is accepted for repair. It's a getter because other members may join after
-     * startup, and can then repair this node's logs.
+     * True if a damaged log may stay open until it's repaired. It's a getter because other members
+     * may join after startup, and can then repair this node's logs.
      */
     get isRepairable(): boolean {
       return parts.acceptsDamage && (hasOthers() || parts.acceptsDamageAlone === true);
@@ -132,8 +133,8 @@ export async function openReplica(parts: OpenReplicaParts): Promise<Replica> {
 }
 
 /**
- * The log that the core starts with. If a snapshot has replaced the entries on disk, they are cut
- * first.
+ * Reconciles the Raft log with the checkpoint, and returns the log that the core starts with. If a
+ * snapshot has superseded the entries on disk, they are truncated first.
  */
 async function fitLog(opened: OpenedRaftLog, checkpoint: Checkpoint): Promise<LogImage> {
   const { places } = opened.log;
@@ -164,7 +165,8 @@ function atCheckpoint({ appliedIndex, appliedTerm }: Checkpoint): LogImage {
 }
 
 /**
- * The log after `snapshotIndex`. The entry at that index counts as dropped, but its term is known.
+ * Describes the entries after `snapshotIndex` for the core. The entry at `snapshotIndex` is treated
+ * as compacted, so only its term is kept.
  */
 function imageOf(places: EntryPlaces, snapshotIndex: number, snapshotTerm: number): LogImage {
   const runs = places.termRuns();
@@ -204,7 +206,8 @@ function parse(text: string): Configuration {
 }
 
 /**
- * The first entries of a cluster: its members, and the settings that all must share (rule R-M9).
+ * Bootstraps a cluster by writing its first two entries: the configuration, and the settings that
+ * all members must share (rule R-M9).
  */
 async function found(
   log: RaftLogStore,

@@ -478,7 +478,7 @@ function partsOf(group: readonly Pending[]): Part[] {
   return parts;
 }
 
-/** An append with a producer may be sent again, because it's applied at most once. */
+/** The error for an unknown outcome. An append with a producer is safe to retry. */
 function unknownOutcome({ append }: Pending): ProglogError {
   return new ProglogError(
     "outcome-unknown",

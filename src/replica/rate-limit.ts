@@ -47,11 +47,11 @@ export class RateLimit {
 
 export interface SpareRateParts extends RateLimitParts {
   readonly logs: { readonly appendedBytes: number };
-  /** However much is appended, the work keeps this share of its rate. */
+  /** The minimum share of its rate that background work keeps, even under heavy appends. */
   readonly shareMin: number;
 }
 
-/** The appends are counted this often, so that the work soon gives way to a burst of them. */
+/** How often the append rate is sampled, so that background work soon yields to a burst. */
 const countMs = 200;
 
 /**
@@ -60,7 +60,7 @@ const countMs = 200;
  */
 export class SpareRateLimit extends RateLimit {
   readonly #parts: SpareRateParts;
-  /** When the appends were last counted, and the share that they had left over by then. */
+  /** The last sample: its time, the appended bytes, and the share of the rate that was unused. */
   #counted: { readonly atMs: number; readonly bytes: number; readonly share: number };
 
   constructor(parts: SpareRateParts) {

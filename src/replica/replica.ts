@@ -219,7 +219,9 @@ export class Replica {
     return this.#parts.logs;
   }
 
-  /** True while a snapshot is installed. It replaces the records first, and then the tables. */
+  /**
+   * True while a snapshot is being installed. It replaces the records first, and then the tables.
+   */
   get areTablesBehind(): boolean {
     return this.#loop.installing.areTablesBehind;
   }

@@ -1,9 +1,11 @@
 /**
- * Makes the events of queues (ADR-0094). An entry has what only the leader knows about an attempt.
- * Every member adds the rest, and appends the record as part of that entry.
+ * Builds the job events of queues (ADR-0094). The Raft entry carries the facts about an attempt
+ * that only the leader knows. Each member fills in the rest from its own state, and appends the
+ * event while it applies that entry.
  *
- * Invariants: an event is made only if the end of its attempt takes effect, so a repeat has none.
- * An event with a job's key or error stands before the tombstone of any erasure of that job.
+ * Invariants: an event is made only if the end of its attempt takes effect, so a repeated request
+ * adds no event. An event with a job's key or error comes before the tombstone of any erasure of
+ * that job.
  * Tested in `test/unit/service/queues/events.test.ts`: "a repeated end has no second event".
  */
 import { jobErrorOf } from "../../common/api/job-error.js";
@@ -14,9 +16,9 @@ import type { CleaningTable } from "../cleaning-table.js";
 import type { LogTable } from "../log-table.js";
 import type { Ending, Queue, QueueTable } from "./queue-table.js";
 
-/** Stands for an error that an erasure couldn't find, because its event lacks the job's key. */
+/** Replaces the error in an event without the job's key, because an erasure couldn't find it. */
 const withheldError = "The error isn't stored, because the event can't have the job's key.";
-/** The most bytes of an event's record besides its key and its value. */
+/** The maximum size of an event's record, excluding its key and its value. */
 const framingBytesMax = 64;
 
 type Logs = Pick<LogTable, "find" | "nameOf" | "settingsOf" | "sourceOf" | "eventLogsOf">;
@@ -24,7 +26,7 @@ type Logs = Pick<LogTable, "find" | "nameOf" | "settingsOf" | "sourceOf" | "even
 /** Why a log can't take events. */
 export type EventsFault = "unknown-log" | "own-log" | "no-keys" | "taken" | "chained";
 
-/** The number of the log with this name, if it can take the events of a log's queues. */
+/** Looks up the log `name`, and checks that it can store the job events of `jobsLog`. */
 export function eventLogFor(table: Logs, jobsLog: number, name: string): number | EventsFault {
   const log = table.find(name);
   if (log === undefined) return "unknown-log";
@@ -36,7 +38,10 @@ export function eventLogFor(table: Logs, jobsLog: number, name: string): number 
   return isChained ? "chained" : log;
 }
 
-/** The logs that may have events of a log's jobs: bound to it, or named by its queues. */
+/**
+ * Returns the logs that may contain events of the jobs in `jobsLog`: those that are bound to it,
+ * and those that its queues name in their `events` setting.
+ */
 export function eventLogsIn(
   { logTable, queues }: { readonly logTable: Logs; readonly queues: Pick<QueueTable, "eventsOf"> },
   jobsLog: number,
@@ -57,7 +62,7 @@ export interface Emitted {
 
 interface EventRecord {
   readonly key: string;
-  /** The value of its header. */
+  /** The value of the record header that identifies the job. */
   readonly job: string;
   /** A `JobEvent`, as JSON. */
   readonly text: string;
@@ -66,7 +71,9 @@ interface EventRecord {
 export class Events {
   readonly #table: Logs & Pick<LogTable, "bind">;
   readonly #cleaning: Pick<CleaningTable, "isErasing">;
-  /** The ends in the entry that is being applied, in runs of one queue and one log's name. */
+  /**
+   * The attempts that the current entry ends, grouped into runs with the same queue and event log.
+   */
   #runs: { readonly queue: Queue; readonly name: string; readonly endings: Ending[] }[] = [];
   #tombstones: Emitted[] = [];
 
@@ -87,9 +94,9 @@ export class Events {
       this.#runs.push({ queue, name: events, endings: [ending] });
   }
 
-  /** Call this when an erasure begins. @param names The settings `events` of the log's queues. */
+  /** Call this when an erasure begins. @param names The `events` settings of the log's queues. */
   erased(jobsLog: number, records: Buffer, names: readonly string[]): void {
-    // A log can have events without a bond, for example if it was restored on its own.
+    // A log may contain events but not be bound to the jobs' log, as after a separate restore.
     for (const name of names) {
       const log = eventLogFor(this.#table, jobsLog, name);
       if (typeof log === "number") this.#table.bind(log, jobsLog);
@@ -120,7 +127,7 @@ export class Events {
     return emitted;
   }
 
-  /** Undefined for a job that is being erased. Its earlier events go too. */
+  /** Builds an event. Returns undefined if the job is being erased, along with its past events. */
   #recordOf(queue: Queue, ending: Ending, nowMs: number): EventRecord | undefined {
     const { offset, attempt, facts, failed, result } = ending;
     const { key, startedAtMs, worker } = facts;
@@ -130,7 +137,7 @@ export class Events {
     const lacksKey = key === null || erasing === "perhaps";
     const endedAtMs = Math.floor(nowMs);
     const failure = facts.isPostponed === true ? "postponed" : "retry";
-    // A clock may have been corrected, but no duration is negative.
+    // Clamp the times, so that a clock correction can't make a duration negative.
     const addedAtMs = Math.min(facts.addedAtMs ?? Infinity, startedAtMs ?? Infinity, endedAtMs);
     const outcome: JobEvent["outcome"] =
       failed === undefined ? "done" : failed.state === "dead" ? "dead" : failure;

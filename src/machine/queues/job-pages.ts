@@ -1,5 +1,6 @@
 /**
- * The state of each job of one queue. A job is open, parked or finished.
+ * The state of each job of one queue. A job is finished, parked (it has stored state, for example
+ * because it's delayed or dead), or else open.
  *
  * No job below `floor` is open. Above it, a bit marks each job that isn't. A parked job also has a
  * description. Bits and descriptions are kept in pages, which are the rows of a checkpoint. So a
@@ -20,7 +21,7 @@ const wordBits = 32;
 /** The jobs that a search looks for. The table can't tell which of them workers hold. */
 interface Wanted {
   readonly state: "waiting" | "delayed" | "dead" | "any";
-  /** Of their key. It's known only for parked jobs. */
+  /** The hash of the wanted key. Only parked jobs store the hash of their key. */
   readonly hash?: number | undefined;
   readonly hasFailed?: boolean | undefined;
 }
@@ -34,7 +35,7 @@ export class JobPages {
   deadCount = 0;
   readonly #queue: number;
   readonly #pages = new Map<number, JobPage>();
-  /** The keys of `#pages` in order, each paired with 0. */
+  /** The sorted keys of `#pages`. The second number of each pair is unused, and always 0. */
   readonly #numbers = new SortedPairs();
   /** Pages that were made since the last capture. */
   readonly #changing = new Map<number, JobPage>();
@@ -79,7 +80,9 @@ export class JobPages {
     return this.#pages.get(page)?.all() ?? [];
   }
 
-  /** Like `parkedIn`, in any order, and with only the earliest delayed job of each level. */
+  /**
+   * Like `parkedIn`, but unsorted, and with only the earliest delayed job of each priority level.
+   */
   earliestIn(page: number): readonly ParkedJob[] {
     return this.#pages.get(page)?.earliest() ?? [];
   }
@@ -123,7 +126,9 @@ export class JobPages {
     return Math.max(from, Math.min((page ?? Infinity) * pageJobs, open));
   }
 
-  /** Rising offsets that include those of the wanted jobs, in a range within one page. */
+  /**
+   * Returns the ascending offsets of all jobs that may match. The range must be within one page.
+   */
   select(
     { from, to }: { readonly from: number; readonly to: number },
     wanted: Wanted,
@@ -262,18 +267,20 @@ function bitOf(offset: number): number {
   return 1 << (offset % wordBits);
 }
 
-/** A job without what format 6 has added. */
+/** Strips the fields that format 6 added to a job. */
 export function olderJob({ level: _, attemptsMax: _max, ...job }: ParkedJob): ParkedJob {
   return job;
 }
 
-/** A page without what format 6 has added. */
+/** Strips the fields that format 6 added to a page's jobs. */
 export function olderPage(row: JobPageRow): JobPageRow {
   const delayed = row.delayed?.map((number, at) => (at % 3 === 2 ? number | 0 : number));
   return withJobs(row, olderJob, delayed);
 }
 
-/** A page whose jobs are converted when it's written. Unpacking all pages would stall the node. */
+/**
+ * Converts a page's jobs lazily, when it's written. Converting all at once would stall the node.
+ */
 export function withJobs(
   row: JobPageRow,
   convert: (job: ParkedJob) => ParkedJob,

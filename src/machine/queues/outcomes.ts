@@ -1,8 +1,8 @@
 /**
- * The newest jobs of a cluster that have ended without being done (ADR-0067). Jobs that are done
+ * Remembers the outcomes of the most recent jobs that didn't succeed (ADR-0067). Jobs that are done
  * aren't stored, so they cost nothing here.
  *
- * Invariant: a row is never changed in place, and only the newest row has room.
+ * Invariant: a row is never changed in place, and all rows but the newest are full.
  */
 import type { OutcomeRow, StoredOutcome } from "../../storage/checkpoint/rows.js";
 
@@ -17,7 +17,7 @@ export class Outcomes {
   /** The jobs and the number of the row that isn't full. */
   #newest: Jobs[number][] = [];
   #page: number;
-  /** By queue, then by offset. */
+  /** The outcomes, by queue and then by offset. */
   readonly #index = new Map<number, Map<number, StoredOutcome>>();
 
   constructor(rows: readonly OutcomeRow[]) {

@@ -1,6 +1,7 @@
 /**
  * Work queues: which jobs of a log are finished or parked, and which workers may hold some
- * (ADR-0031). Who holds a job is only in the leader's memory (service/queues).
+ * (ADR-0031). Only the leader knows which worker holds which job, and keeps that in memory
+ * (service/queues).
  *
  * Invariants: a queue's number is never used again. A finished job never changes again. Every job
  * that isn't finished has its record in the log. A change that is repeated changes nothing.
@@ -41,9 +42,9 @@ export interface AttemptFacts {
 }
 
 export interface WithFacts {
-  /** For each job of the change: the facts that aren't `shared`. With null, it gets no event. */
+  /** The facts that differ between jobs, with one item per job. A job with null gets no event. */
   readonly facts?: readonly (AttemptFacts | null)[] | undefined;
-  /** What all of its jobs have in common. */
+  /** The facts that all jobs of the change have in common. */
   readonly shared?: Pick<AttemptFacts, "addedAtMs" | "startedAtMs" | "worker">;
 }
 
@@ -52,7 +53,7 @@ export interface Ending {
   readonly offset: number;
   readonly attempt: number;
   readonly facts: AttemptFacts;
-  /** What the job has become, unless it's done. */
+  /** The job's new state, if the attempt failed. */
   readonly failed?: ParkedJob;
   readonly result?: { readonly log: number; readonly offset: number } | undefined;
 }
@@ -60,9 +61,9 @@ export interface Ending {
 export type QueueChange =
   | (Pick<QueueRow, "log" | "name" | "settings"> & {
       readonly type: "create";
-      /** The first job. If this is outside of the log, the nearest end of the log counts. */
+      /** The offset of the first job. It's clamped to the log's start and end. */
       readonly from: number;
-      /** True if it was given no options (format 5). */
+      /** True if the queue is created without options (format 5). */
       readonly isProvisional?: boolean;
     })
   | ({ readonly queue: number } & (
@@ -75,7 +76,7 @@ export type QueueChange =
         }
       /** Notes that a worker is about to get these jobs (format 5). */
       | { readonly type: "note"; readonly worker: string; readonly noted: readonly NotedJob[] }
-      /** Takes back the notes with these leases (format 5). */
+      /** Undoes `note` for the jobs with these leases (format 5). */
       | { readonly type: "unnote"; readonly noted: readonly NotedJob[] }
       | { readonly type: "delete" }
       | { readonly type: "join"; readonly worker: string; readonly name: string }
@@ -98,14 +99,16 @@ export type QueueChange =
       | { readonly type: "levels"; readonly floors: readonly number[] }
       /** Parks jobs that are open. */
       | { readonly type: "park"; readonly jobs: readonly ParkedJob[] }
-      /** Parks each job whose attempt with this number is still to be settled. */
+      /**
+       * Parks failed jobs. Each comes with its attempt number, and is skipped if already settled.
+       */
       | ({
           readonly type: "fail";
           readonly jobs: readonly (readonly [number, ParkedJob])[];
         } & WithFacts)
       | {
           readonly type: "run" | "drop";
-          /** Only jobs that are parked, and dead or not as this says, are changed. */
+          /** True to change only dead jobs, false to change only the other parked jobs. */
           readonly isDead: boolean;
           readonly offsets: readonly number[];
         }
@@ -141,11 +144,14 @@ export interface Queue extends Pick<QueueRow, "queue" | "log" | "name"> {
   knownFrom?: number | undefined;
   provisionalEnd?: number | undefined;
   levelFloors?: readonly number[] | undefined;
-  /** By offset. A note ends when its job changes, or its worker leaves. */
+  /**
+   * The leases from `note` changes, by offset. Each lasts until its job changes or its worker
+   * leaves.
+   */
   readonly noted: Map<number, { readonly worker: string; readonly lease: string }>;
   readonly jobs: JobPages;
   readonly workers: Map<string, WorkerRow>;
-  /** Called after a job has changed, and without an offset after the queue has. */
+  /** Called after a job has changed. If the queue itself has changed, `offset` is undefined. */
   onChange?: ((offset?: number, isCancelled?: boolean) => void) | undefined;
 }
 
@@ -154,14 +160,14 @@ type BoundsOf = (
   log: number,
 ) => { readonly startOffset: number; readonly endOffset: number } | undefined;
 
-/** Queues keep their numbers and their jobs, and lose their workers. */
+/** In a restored cluster, queues keep their numbers and their jobs, but have no workers. */
 export const inheritQueues: Inherit = (saved, skip) => ({
   ...saved,
   workers: [],
   floors: { ...saved.floors, queue: skip.number(saved.floors.queue) },
 });
 
-/** The state without what format 7 has added to queues. Their logs of events become plain logs. */
+/** Strips the queue fields of format 7. Event logs become plain logs. */
 export function withoutEvents(state: Checkpoint): Checkpoint {
   const queues = state.queues.map((row) => {
     const { events: _, ...settings } = row.settings;
@@ -179,7 +185,7 @@ export function withoutEvents(state: Checkpoint): Checkpoint {
   return { ...plain, named: { ...state.named, defaultRetention, logs } };
 }
 
-/** The state without what format 6 has added to queues. Their jobs then start by offset. */
+/** Strips the queue fields of format 6. Jobs then start in offset order, without priorities. */
 export function withoutPriorities(state: Checkpoint): Checkpoint {
   const queues = state.queues.map(({ levelFloors: _, ...row }) => {
     const { priorities: _on, ...settings } = row.settings;
@@ -188,7 +194,7 @@ export function withoutPriorities(state: Checkpoint): Checkpoint {
   return { ...state, queues, jobPages: state.jobPages.map(olderPage) };
 }
 
-/** The state without what format 5 has added to queues. Their outcomes become unknown. */
+/** Strips the queue fields of format 5. The outcomes of finished jobs become unknown. */
 export function withOlderQueues(state: Checkpoint): Checkpoint {
   return {
     ...state,
@@ -205,22 +211,24 @@ type QueueRows = Pick<Rows, "queues" | "workers" | "jobPages">;
 export class QueueTable {
   /** Every new queue gets a higher number than this. */
   lastQueue: number;
-  /** In all queues. */
+  /** The number of parked jobs in all queues. */
   parkedCount = 0;
   pageCount = 0;
-  /** Called for each end of an attempt whose entry has facts. */
+  /** Called when an attempt ends, if the entry has `AttemptFacts` for it. */
   onEnd: ((queue: Queue, ending: Ending) => void) | undefined;
   readonly #queues = new Map<number, Queue>();
-  /** By log, then by name. */
+  /** The queues, by log and then by name. */
   readonly #named = new Map<number, Map<string, Queue>>();
-  /** The rows of each queue that hasn't changed since the last capture, and of all if none has. */
+  /**
+   * Caches each queue's captured rows until it changes. The next field caches those of all queues.
+   */
   readonly #rows = new Map<Queue, QueueRows>();
   #captured: (QueueRows & Pick<Rows, "outcomes">) | undefined;
   readonly #boundsOf: BoundsOf;
   readonly #outcomes: Outcomes;
   readonly #keepsOutcomes: () => boolean;
 
-  /** @param keepsOutcomes Says whether the disk format has them. */
+  /** @param keepsOutcomes Returns true if the current disk format stores the outcomes of jobs. */
   constructor(saved: Checkpoint, boundsOf: BoundsOf, keepsOutcomes: () => boolean) {
     const { queues, workers, jobPages, outcomes, floors } = saved;
     this.#outcomes = new Outcomes(outcomes);
@@ -237,7 +245,7 @@ export class QueueTable {
     for (const queue of this.#queues.values()) this.#count(queue, 1);
   }
 
-  /** Adds a queue to the sums, or takes it out of them. */
+  /** Adds a queue's job counts to the table's totals, or subtracts them. */
   #count({ jobs }: Queue, sign: 1 | -1): void {
     this.parkedCount += sign * jobs.parkedCount;
     this.pageCount += sign * jobs.pageCount;
@@ -289,7 +297,10 @@ export class QueueTable {
     this.#captured = undefined;
   }
 
-  /** Below this offset, a job without a stored outcome no longer counts as done. */
+  /**
+   * Marks the outcomes below an offset as forgotten. A finished job there without a stored outcome
+   * is no longer assumed to have succeeded.
+   */
   #forgetBelow(queue: Queue | undefined, offset: number): void {
     if (queue?.knownFrom === undefined) return;
     this.#touch(queue);
@@ -422,7 +433,7 @@ export class QueueTable {
     return this.#outcomes.get(queue, offset) ?? unlisted;
   }
 
-  /** Finishes a job that isn't done. A dead job has failed, whatever removes it. */
+  /** Finishes a job that didn't succeed. A dead job always gets the outcome "failed". */
   #end(queue: Queue, offset: number, outcome: StoredOutcome, isCancelled = false): true {
     if (this.#keepsOutcomes()) {
       const how = queue.jobs.parked(offset)?.state === "dead" ? "failed" : outcome;
@@ -433,7 +444,7 @@ export class QueueTable {
   }
 
   #set(queue: Queue, offset: number, job: ParkedJob | undefined, isCancelled = false): true {
-    // Nobody knows how the jobs have ended that a queue has finished in an older format.
+    // Older formats stored no outcomes, so those of the jobs finished so far are unknown.
     if (queue.knownFrom === undefined && this.#keepsOutcomes())
       queue.knownFrom = queue.jobs.finishedTo;
     if (queue.noted.size > 0) queue.noted.delete(offset);
@@ -540,7 +551,7 @@ export class QueueTable {
       const count = this.#skipTo(queue, startOffset);
       if (count === 0) continue;
       queue.skipped += count;
-      // No new call can ask for these jobs, so they needn't push out the outcomes of others.
+      // Trimmed jobs can't be looked up, so don't evict other outcomes to store theirs.
       this.#forgetBelow(queue, startOffset);
       queue.onChange?.();
     }
@@ -610,7 +621,7 @@ function isFinished({ jobs }: Queue, offset: number): boolean {
   return !jobs.isOpen(offset) && (jobs.parked(offset)?.state ?? "dead") === "dead";
 }
 
-/** A worker's row has its longest lease, because a new leader must wait that long for it. */
+/** Registers a worker with its longest lease, which is how long a new leader must wait for it. */
 function join({ queue, workers, settings }: Queue, worker: string, name: string): void {
   const leaseMs = Math.max(settings.leaseMs, workers.get(worker)?.leaseMs ?? 0);
   workers.set(worker, { queue, worker, name, leaseMs });

@@ -12,7 +12,7 @@ const chunkLengthMax = 512;
 
 /** Pairs in the order of their first numbers, and then of their second. A pair may be repeated. */
 export class SortedPairs {
-  /** Each has the numbers of consecutive pairs. None is empty. */
+  /** The pairs in order, split into flat arrays of numbers. No chunk is empty. */
   readonly #chunks: number[][] = [];
 
   get lowest(): Pair | undefined {
@@ -55,7 +55,7 @@ export class SortedPairs {
     if (chunk[at] !== first || chunk[at + 1] !== second) return;
     chunk.splice(at, 2);
     if (chunk.length === 0) this.#chunks.splice(nth, 1);
-    // An array keeps its capacity when it shrinks, and its copy doesn't.
+    // Copy the chunk to free memory, because an array keeps its capacity when it shrinks.
     else if (chunk.length % 32 === 0) this.#chunks[nth] = chunk.slice();
   }
 
@@ -66,7 +66,7 @@ export class SortedPairs {
     return second;
   }
 
-  /** The lowest first numbers, rising. */
+  /** Returns the first number of each of the lowest pairs, in ascending order. */
   firsts({ below = Infinity, countMax = Infinity }): number[] {
     const found: number[] = [];
     for (const chunk of this.#chunks) {
@@ -79,7 +79,7 @@ export class SortedPairs {
     return found;
   }
 
-  /** The first chunk that doesn't end before this pair, or else the last one. */
+  /** Finds the chunk where a pair belongs: the first that ends at or after it, or else the last. */
   #chunkOf(first: number, second: number): number {
     let low = 0;
     for (let high = this.#chunks.length - 1; low < high;) {
@@ -97,7 +97,7 @@ function isBefore(chunk: readonly number[], at: number, first: number, second: n
   return own < first || (own === first && (chunk[at + 1] ?? 0) < second);
 }
 
-/** Where a pair is, or belongs. */
+/** Returns the index of a pair in a chunk, or its insertion point. */
 function placeIn(chunk: readonly number[], first: number, second: number): number {
   let low = 0;
   for (let high = chunk.length / 2; low < high;) {

@@ -55,9 +55,14 @@ const restMs = 60_000;
 const memoryFactor = 8;
 /** Maximum number of open files of all indexes, apart from those that are being read. */
 const openRunsMax = 256;
-/** An index that lacks fewer records catches up in a moment, so it doesn't count as being built. */
+/**
+ * An index is reported as building only if it lags by this many records. Less is caught up fast.
+ */
 const buildingCountMin = 100_000;
-/** An index drops the rows of removed records once its log's rewrites pause, or after a while. */
+/**
+ * An index purges its rows for removed records once its log has had no rewrite for `pause` ms, or
+ * after `most` ms at the latest.
+ */
 const purgeMs = { pause: 5000, most: 10 * 60_000 };
 
 /** How many indexes may be built from the bucket at once, and how many may be purged. */
@@ -71,11 +76,13 @@ interface Opened {
 export class KeyIndexes {
   readonly later: LaterKeys;
   readonly #parts: KeyIndexesParts;
-  /** Its parts are the numbers of logs whose index is being completed, and names of other work. */
+  /**
+   * Tracks failures: by log number for an index that is catching up, and by name for other work.
+   */
   readonly #task: Task;
   readonly #opened = new Map<number, Opened>();
   readonly #openRuns = new OpenRuns(openRunsMax);
-  /** With two places, a long merge doesn't hold up the short ones of other logs. */
+  /** Allows two merges at once, so that a long one doesn't block the short ones of other logs. */
   readonly #merges = new Semaphore({ placesMax: 2, waitingMax: Infinity });
   /** About how many keys all indexes have in memory. */
   #memoryCount = 0;
@@ -89,7 +96,9 @@ export class KeyIndexes {
   readonly #stale = new Map<number, { readonly sinceMs: number; readonly dueMs: number }>();
   #replacedCount = 0;
   #purging: Promise<void> | undefined;
-  /** By log: work that may wait for the bucket, so no other work waits for it. It never rejects. */
+  /**
+   * Work that may be waiting for the bucket, by log. It blocks no other work, and never rejects.
+   */
   readonly #cold = {
     follows: new Map<number, Promise<void>>(),
     purges: new Map<number, Promise<void>>(),
@@ -174,7 +183,8 @@ export class KeyIndexes {
   }
 
   /**
-   * Durably deletes the indexes that no log keeps, and these logs' rows whose records are gone.
+   * Durably deletes the indexes that are no longer needed, and purges removed records from the
+   * indexes of `erasedLogs`.
    *
    * @throws DiskError, DamageError, ProglogError
    */
@@ -220,11 +230,11 @@ export class KeyIndexes {
   }
 
   /**
-   * Completes the indexes that lack records, one after the other, lets unused ones rest, and
-   * deletes those whose log no longer keeps an index.
+   * Completes the indexes that lack records, one after the other, closes the files of idle ones,
+   * and deletes those whose log no longer keeps an index.
    */
   async #check(): Promise<void> {
-    // An index doesn't say when its files work again. A fault that isn't repeated has ended.
+    // An index doesn't report when it recovers, so forget the failures that haven't recurred.
     this.#task.forget((part) =>
       typeof part === "number"
         ? !this.#parts.keeps(part) || !this.#isLacking(part)
@@ -243,7 +253,7 @@ export class KeyIndexes {
     this.#purging ??= this.#purgeDue().finally(() => {
       this.#purging = undefined;
     });
-    // After a start, opening an index shows what it really lacks.
+    // After startup, an index must be opened to find out how far behind it is.
     for (const log of stored) {
       const isDue = !this.#opened.has(log) && !this.#task.hasFailedWithin(retryMs, log);
       if (isDue) await this.open(log).catch((error: unknown) => this.#task.failed(error, log));
@@ -304,7 +314,7 @@ export class KeyIndexes {
     this.#memoryCount = count();
   }
 
-  /** The number of records that a log's index lacks. If it isn't open yet, that may be too many. */
+  /** The number of records that a log's index lacks. May overestimate until the index is open. */
   #lagOf(log: number): number {
     const { logs } = this.#parts;
     if (!logs.has(log)) return 0;
@@ -443,7 +453,10 @@ export class KeyIndexes {
   }
 }
 
-/** Starts work for a log, unless it runs already or too much does. The next check tries again. */
+/**
+ * Starts background work for a log, unless it's already running or the concurrency limit is
+ * reached. In that case, the next check tries again.
+ */
 function startAside(running: Map<number, Promise<void>>, log: number, work: () => Promise<void>) {
   if (running.has(log) || running.size >= coldMax) return;
   running.set(

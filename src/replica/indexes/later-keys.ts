@@ -1,10 +1,10 @@
 /**
- * Stand-ins for indexes by key that can't get past unreadable records. A stand-in covers only the
- * segments after the last unreadable one. So it knows the newest records of the keys that it has,
- * and nothing about other keys.
+ * A stand-in is a temporary key index, used while the real one is stuck at unreadable records. A
+ * stand-in covers only the segments after the last unreadable one. So it knows the newest records
+ * of the keys that it has, and nothing about other keys.
  *
- * A stand-in is built when a call needs it. Its files are deleted when the real index goes on, by a
- * wipe, and after a start.
+ * A stand-in is built when a call needs it. Its files are deleted when the real index recovers,
+ * during a wipe, and at startup.
  */
 import { ProglogError } from "../../common/errors.js";
 import { segmentWith } from "../../storage/commit-log/obsolete-files.js";
@@ -29,7 +29,7 @@ const directory = "keys-later";
 export class LaterKeys {
   readonly #parts: LaterKeysParts;
   readonly #standIns = new Map<number, StandIn>();
-  /** The last opening or deletion. They run one after the other. It never rejects. */
+  /** The tail of the promise chain that serializes opening and deleting. It never rejects. */
   #changing: Promise<unknown> = Promise.resolve();
   #mayHaveFiles = true;
   #isClosed = false;
@@ -76,7 +76,7 @@ export class LaterKeys {
     return { index, start };
   }
 
-  /** Durably deletes all stand-ins, unless each is still needed. @throws DiskError */
+  /** Durably deletes all stand-ins, unless all of them are still needed. @throws DiskError */
   async clearUnless(isNeeded: (log: number) => boolean): Promise<void> {
     const logs = [...this.#standIns.keys()];
     if (!this.#mayHaveFiles || (logs.length > 0 && logs.every(isNeeded))) return;

@@ -2,9 +2,10 @@
  * The highest record time of each sealed segment, so that Kafka's search by time reads only the
  * segment that has the answer. Producers choose these times, so they are in no order.
  *
- * A node with a Kafka port notes the times as records are appended. It reads in the background the
- * segments that it hasn't seen whole: after an upgrade, a restart or a snapshot. A segment with an
- * object has its time in its ref, so none is ever read from the bucket.
+ * A node with a Kafka port notes the times as records are appended. If it has missed some of a
+ * segment's appends, because of an upgrade, a restart or a snapshot, it scans that segment in the
+ * background. An uploaded segment has its time in its `SegmentRef`, so nothing is ever read from
+ * the bucket.
  *
  *     times/<log, 10 digits>, big-endian
  *     for each segment: u48 base offset, u32 the segment's CRC-32, f64 highest time
@@ -40,7 +41,7 @@ export interface SegmentTimesParts {
 export interface SegmentTime {
   readonly baseOffset: number;
   readonly endOffset: number;
-  /** It may be the time of a record that has been trimmed. */
+  /** The highest record time in the segment. That record may since have been trimmed. */
   readonly latestMs: number;
 }
 
@@ -56,11 +57,11 @@ interface LogTimes {
   /** The newest segment, if all its records were seen. */
   active?: { readonly baseOffset: number; endOffset: number; latestMs: number } | undefined;
   loading?: Promise<void>;
-  /** Ends when the segment that is being read has its row. */
+  /** Resolves when the current scan of a segment has added its row. */
   reading?: Promise<void> | undefined;
   /** All sealed segments below this offset have a row. */
   knownBelow: number;
-  /** The number of searches that wait for rows. Reading is slow only while there is none. */
+  /** The number of searches that are waiting for rows. Scans are throttled only while it's 0. */
   waitingCount: number;
   isUnsaved: boolean;
 }
@@ -151,7 +152,7 @@ export class SegmentTimes {
     times.active.latestMs = Math.max(times.active.latestMs, latestTimeOf(batch));
   }
 
-  /** Gives a segment its row, unless its log is deleted meanwhile. */
+  /** Scans a segment and stores its highest time, unless its log is deleted meanwhile. */
   async #learn(times: LogTimes, ref: SegmentRef): Promise<void> {
     await (times.loading ??= this.#load(ref.log, times));
     while (times.reading !== undefined) await times.reading;

@@ -15,7 +15,7 @@ export interface ScrubPass {
   /** The log that is being read, and the lowest offset at which its next segment can start. */
   log: number;
   offset: number;
-  /** Where that log ended when the pass reached it. A busy log would otherwise never end. */
+  /** The log's end when the pass reached it. The pass stops there, or a busy log would trap it. */
   endOffset?: number | undefined;
   /** Set if a segment couldn't be read, so that the pass doesn't count as complete. */
   hasFailed?: true;
@@ -25,7 +25,7 @@ export interface ScrubState {
   /** By the wall clock: when the first pass began, and when the last complete one ended, or 0. */
   readonly beganMs: number;
   completedMs: number;
-  /** Missing between two passes. */
+  /** The pass in progress, if there is one. */
   pass?: ScrubPass | undefined;
 }
 
@@ -45,7 +45,7 @@ export async function readScrubState(disk: Disk): Promise<ScrubState | undefined
   }
 }
 
-/** The scrub must continue even if the disk refuses this. */
+/** Saves the progress. Disk errors are ignored, because the scrub must continue anyway. */
 export async function writeScrubState(disk: Disk, state: ScrubState): Promise<void> {
   try {
     const file = await disk.open(fileName).catch(async () => disk.create(fileName));

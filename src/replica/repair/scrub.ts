@@ -8,8 +8,8 @@
  * the segment. If versions differ without such a majority, the scrub only logs the checksum of each
  * member's segment.
  *
- * A pass takes the logs by number. Neither appends, new logs, restarts nor a failing segment keep
- * it from reaching the last one.
+ * A pass visits the logs in order of their numbers. It always reaches the last one, despite
+ * appends, new logs, restarts and unreadable segments.
  */
 import { crc32 } from "node:zlib";
 
@@ -46,7 +46,7 @@ export interface ScrubParts {
   readonly restMs: number;
   /** Replaces a segment with the one that a majority has. */
   readonly onOutvoted: (segment: SegmentId, damage: DamageError) => void;
-  /** False while this node must keep what it has, because an operator may need it. */
+  /** Returns false while this node's data must be preserved, because an operator may need it. */
   readonly mayReplace?: () => boolean;
   readonly onMismatch: () => void;
 }
@@ -54,7 +54,7 @@ export interface ScrubParts {
 /** An intact segment that other members have another version of. */
 export interface SegmentMismatch {
   readonly segment: string;
-  /** Their names. */
+  /** The names of the members whose version differs. */
   readonly others: readonly string[];
   /** True once a later pass has found that they agree, or that the segment is gone. */
   readonly hasEnded: boolean;
@@ -63,9 +63,9 @@ export interface SegmentMismatch {
 export interface ScrubProgress {
   /** When the last complete pass ended, by the wall clock; 0 if there was none. */
   readonly completedMs: number;
-  /** The time since then, or since the first pass began. */
+  /** The time since `completedMs`, or since the first pass began if none has completed. */
   readonly ageMs: number;
-  /** The age from which the next pass is overdue. */
+  /** The next pass is overdue once `ageMs` reaches this value. */
   readonly dueMs: number;
 }
 
@@ -76,7 +76,7 @@ interface Found {
 
 const readBytes = 256 * 1024;
 const openBytes = 4096;
-/** The least time between two writes of the state. A shorter pass needs no file. */
+/** The minimum interval between saves of the progress. A shorter pass needs no file. */
 const saveMs = 1000;
 const dayMs = 86_400_000;
 /** However large the logs are, damage shouldn't go unnoticed for longer than this. */
@@ -92,7 +92,10 @@ export class Scrub {
   #hasEnded = false;
   #state: ScrubState | undefined;
   #hasFile = false;
-  /** The start, or the last complete pass. A wall clock that was ahead would hide a late pass. */
+  /**
+   * The monotonic time of startup, or of the last complete pass. The wall clock isn't enough: if it
+   * was ahead, it would hide an overdue pass.
+   */
   #sinceMs: number;
 
   constructor(parts: ScrubParts) {
@@ -205,7 +208,7 @@ export class Scrub {
           yield "newest";
           break;
         }
-        // It has no file if it's evicted, or still being written.
+        // The segment has no file to check if it's evicted, or still being written.
         const ref = logs.at(log).sealedSegment(next.baseOffset);
         if (ref !== undefined) yield ref;
         pass.offset = next.baseOffset + 1;
@@ -213,7 +216,10 @@ export class Scrub {
     }
   }
 
-  /** The newest segment is all that a small log has. It has another length on each member. */
+  /**
+   * Checks the active segment, which is a small log's only one. It can't be compared between
+   * members, because its length differs on each.
+   */
   async #readNewest(log: number): Promise<void> {
     const { logs, signal } = this.#parts;
     // Opening a file counts as a read of some bytes, so that many tiny logs are read slowly too.

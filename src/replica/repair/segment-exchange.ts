@@ -40,7 +40,7 @@ export type SegmentSource = (
 ) => Promise<SegmentAnswer>;
 
 /**
- * The answer of this node.
+ * Answers another member's request for a segment.
  *
  * @throws ProglogError `data-damaged` only if the bytes are certainly gone here; other errors.
  */
@@ -65,7 +65,7 @@ async function answer(logs: CommitLogs, request: SegmentRequest): Promise<Segmen
     const range = { position, bytes: Math.min(bytes, segmentReadBytesMax) };
     return { ref: undefined, data: await commitLog.evicted.readFile(evicted, range) };
   }
-  // A named log may keep its newest records in memory for long. Only bytes in files are served.
+  // Flush first: only bytes in files are served, and a named log may buffer its records for long.
   if (bytes > 0 && commitLog.sealedSegment(baseOffset) === undefined) await logs.write(log);
   const ref = commitLog.holds(request) ? commitLog.sealedSegment(baseOffset) : undefined;
   const active = commitLog.activeSegment();
@@ -115,7 +115,7 @@ export function isSameSegment(one: SegmentRef, other: SegmentRef): boolean {
 }
 
 /**
- * The members that agree with each other against this node.
+ * Returns the members that agree on a version of the segment that differs from this node's.
  *
  * @param own What this node has.
  * @param votes What the other members have.

@@ -61,7 +61,7 @@ interface Work {
 export class SegmentRepair {
   readonly #parts: SegmentRepairParts;
   readonly #rateLimit: RateLimit;
-  /** By the paths of the segments. */
+  /** The pending repairs, by segment path. */
   readonly #works = new Map<string, Work>();
   #timer: Timer | undefined;
   #isBusy = false;
@@ -100,7 +100,7 @@ export class SegmentRepair {
     this.#schedule();
   }
 
-  /** Starts with the segment that has been due for the longest time. */
+  /** Schedules the next repair, choosing the most overdue segment. */
   #schedule(): void {
     const { clock, signal } = this.#parts;
     this.#timer?.cancel();
@@ -162,7 +162,7 @@ export class SegmentRepair {
     try {
       const copies = [this.#ownCopy(ref), ...this.#copiesOf(ref, members)];
       const commitLog = this.#parts.logs.at(ref.log);
-      // A plain file gives its damaged bytes like any others, so combining wouldn't help.
+      // Combining copies helps only if the file is compressed, where damage hides a whole block.
       const isCompressed = await commitLog.isCompressed(ref.baseOffset).catch(() => false);
       return await this.#rebuild(ref, isCompressed ? [...copies, combinedCopy(copies)] : copies);
     } catch (error) {
@@ -289,7 +289,10 @@ export class SegmentRepair {
   }
 }
 
-/** Notes the name of a member whose copy ends before a read. It may still get the records. */
+/**
+ * Wraps a copy so that its member is added to `lagging` if a read returns nothing. Such a member
+ * may still receive the records later.
+ */
 function notingLag(copy: SegmentCopy, lagging: Set<string>): SegmentCopy {
   const read = async (position: number, bytes: number): Promise<Buffer> => {
     const data = await copy.read(position, bytes);

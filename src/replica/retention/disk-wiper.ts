@@ -64,7 +64,7 @@ export class DiskWiper {
     });
   }
 
-  /** The last wipe that is finished. It doesn't count while old data is set aside. */
+  /** Returns the last finished wipe. It's incomplete while damaged data is set aside on disk. */
   async state(): Promise<{ readonly index: number; readonly obstacle: WipeObstacle | undefined }> {
     const isAside = (await this.#parts.disk.list(asideDirectory)).length > 0;
     const { raftLog, logs } = this.#parts;
@@ -96,7 +96,7 @@ export class DiskWiper {
       this.#obstacle = undefined;
       this.#task.succeeded();
       logger.info({ index }, "disk-wiped");
-      // While this node was being replaced, it was no member, and no erasure waited for it.
+      // This node wasn't a member while it was being replaced, so erasures didn't wait for it.
       if ((await this.state()).obstacle === "damaged") logger.warn({ index }, "damaged-not-wiped");
     } catch (error) {
       if (signal.aborted) return;
@@ -106,7 +106,7 @@ export class DiskWiper {
     }
   }
 
-  /** A file that is lost or damaged only causes another wipe. */
+  /** Reads the file `wiped`. If it's missing or damaged, the wipe is simply repeated. */
   async #readIndex(): Promise<number> {
     try {
       const text = (await readWholeFile(this.#parts.disk, fileName)).toString();
@@ -121,7 +121,7 @@ export class DiskWiper {
   async #clearRaftLog(index: number): Promise<void> {
     const { raftLog, clock } = this.#parts;
     const { signal } = this.#closing;
-    // Afterwards, no entry before the wipe is still on its way to a file.
+    // After this checkpoint, no writes are pending for entries from before the wipe.
     await this.#checkpoint(index);
     await unlessAborted(raftLog.startAfresh(), signal);
     await this.#until(() => this.#loop.applier.machine.appliedIndex >= raftLog.staleIndex);

@@ -6,13 +6,13 @@ import type { RaftStatus } from "../../raft/index.js";
 import type { RaftLogStore } from "../../storage/raft-log/raft-log.js";
 
 const heldBytesMax = 1024 * 1024 * 1024;
-/** The share of the disk's spare room that a member may hold. */
+/** The share of the spare disk space that may be used to keep entries for a lagging member. */
 const spareShare = 1 / 4;
 
 /**
  * The last entry that may be dropped.
  *
- * @param spareBytes What the disk can take before it is low.
+ * @param spareBytes How many bytes can be written before disk space is low.
  */
 export function droppableFor(
   followers: RaftStatus["followers"],

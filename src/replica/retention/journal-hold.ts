@@ -2,7 +2,8 @@
  * Keeps the entries of the Raft log that the bucket's journal still lacks, and reads them for it.
  * Every member does, because any of them may lead next.
  *
- * The hold has a limit, and ends while the disk is low, so that it never stops an append.
+ * The kept entries have a size limit, and are released when disk space is low, so they never block
+ * an append.
  */
 import type { Raft } from "../../raft/index.js";
 import { isForked } from "../../storage/bucket/bucket-state.js";
@@ -34,7 +35,7 @@ export interface JournalEntries {
 }
 
 export class JournalHold {
-  /** How far this node has uploaded the journal as a leader. The state only knows a lower index. */
+  /** The last index that this node has uploaded as leader. The replicated state lags behind it. */
   uploadedIndex = 0;
   readonly #parts: JournalHoldParts;
   readonly #loop: Loop;
@@ -55,7 +56,10 @@ export class JournalHold {
     return Math.max(journal.shippedIndex, raftLog.indexBehind(heldBytesMax));
   }
 
-  /** True if a wipe may drop its stale entries. Each wipe makes the leader note its progress. */
+  /**
+   * True if the journal no longer needs the entries that a wipe wants to drop. Each wipe makes the
+   * leader record how far it has uploaded.
+   */
   allowsWipe(wipeIndex: number, staleIndex: number): boolean {
     const { droppableIndex } = this;
     const isUploaded = this.#loop.raft.role !== "leader" || this.uploadedIndex >= staleIndex;

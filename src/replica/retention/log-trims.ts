@@ -3,8 +3,8 @@
  *
  * Retention by size deletes whole segments, as long as the remaining ones still hold
  * `retentionBytes`. Retention by age deletes individual records, because a small log may never fill
- * a segment. The default log loses only whole segments, as in 0.1.0. Records are only read when its
- * first record may have expired, so checking many logs costs little.
+ * a segment. The default log loses only whole segments, as in 0.1.0. Records are only read when a
+ * log's first record may have expired, so checking many logs costs little.
  *
  * Retention by age never deletes an unfinished job. Retention by size does, because a full disk is
  * worse.
@@ -17,7 +17,7 @@ import type { LogTrim } from "../../machine/log-table.js";
 import type { CommitLogs } from "../../storage/commit-log/commit-logs.js";
 import { DamageError } from "../../storage/damage.js";
 
-/** The least that a log keeps; 0 keeps everything. */
+/** The minimum that a log retains. A limit of 0 keeps everything. */
 export interface RetentionLimits {
   readonly retentionBytes: number;
   readonly retentionMs: number;
@@ -27,19 +27,19 @@ export interface Kept extends RetentionLimits {
   readonly log: number;
 }
 
-/** Single records may exceed their retention time a little, so that many are trimmed together. */
+/** The age that triggers a trim. Named logs get 1% of slack, so that trims are batched. */
 function lateMs(log: number, retentionMs: number): number {
   return log === 0 ? retentionMs : retentionMs * 1.01;
 }
 
 export class LogTrims {
-  /** By log: the offset below which records have expired, if a queue keeps some of them. */
+  /** For each log where a queue delays retention: the offset below which records have expired. */
   readonly heldBack = new Map<number, number>();
   readonly #logs: CommitLogs;
   readonly #clock: Pick<Clock, "now" | "wallNow">;
   /** The timestamp of a log's first record, as far as it is known. */
   readonly #oldestMs = new Map<number, number>();
-  /** Where each log ended at an earlier check, and when that was, by a clock that never jumps. */
+  /** Each log's end offset at an earlier check, and the monotonic time of that check. */
   readonly #earlier = new Map<number, { readonly endOffset: number; readonly atMs: number }>();
 
   readonly #firstNeeded: (log: number) => number;
@@ -115,7 +115,7 @@ export class LogTrims {
     const expiresMs = (this.#oldestMs.get(log) ?? -Infinity) + lateMs(log, retentionMs);
     if (startOffset === endOffset || nowMs < expiresMs) return 0;
     const commitLog = this.#logs.at(log);
-    // Evicted segments go whole, so that retention never reads the bucket.
+    // Evicted segments are only deleted whole, so that retention never reads the bucket.
     for (
       let ref = commitLog.evicted.at(startOffset);
       ref;

@@ -9,7 +9,7 @@ import type { Background } from "../background.js";
 import type { Replica } from "../replica.js";
 import type { Kept, LogTrims, RetentionLimits } from "./log-trims.js";
 
-/** An entry is applied in one step, and each trim may have to open its log first. */
+/** Maximum logs per trim entry. An entry is applied in one step, and may have to open each log. */
 const entryLogsMax = 500;
 
 export interface RetentionParts {
@@ -21,7 +21,7 @@ export interface RetentionParts {
   readonly background: Background;
   readonly logger: Logger;
   readonly signal: AbortSignal;
-  /** What a log keeps unless the cluster has set another value. */
+  /** The default retention, for logs that have no setting in the cluster. */
   readonly options: () => RetentionLimits;
   /** Time between two checks. */
   readonly intervalMs: number;
@@ -45,7 +45,7 @@ export class Retention {
     void task.periodic({ intervalMs, isPunctual: () => this.#mayTrim }, async () => this.#check());
   }
 
-  /** False if a check can find nothing, so a test's cluster needn't make it on time. */
+  /** False if nothing can be trimmed, so that an idle test cluster may delay the check. */
   get #mayTrim(): boolean {
     const { replica } = this.#parts;
     if (!replica.isLeader) return false;
@@ -55,7 +55,7 @@ export class Retention {
     });
   }
 
-  /** Takes only two fields. Copying whole rows would be a long step with 10 000 logs. */
+  /** Returns a log's two retention limits. Copying whole rows would be slow with 10 000 logs. */
   #keptBy(log: number): Kept {
     const { replica, options } = this.#parts;
     const { retentionBytes = options().retentionBytes, retentionMs = options().retentionMs } =
@@ -72,7 +72,7 @@ export class Retention {
     );
     const wanted = await trims.wanted(Array.from(settings.keys(), (log) => this.#keptBy(log)));
     for (let at = 0; at < wanted.length; at += entryLogsMax) {
-      // A trim must not follow an entry that tells the cluster to keep the records.
+      // Skip logs whose settings have changed or may change, since they may now keep the records.
       const trim = wanted
         .slice(at, at + entryLogsMax)
         .filter(([log]) => replica.state.logTable.settingsOf(log) === settings.get(log))

@@ -1,10 +1,10 @@
 /**
- * Bounds the room that rewrites take. Old and new segments are both on the disk until a checkpoint
- * has given up the old ones, and that checkpoint needs all new ones. So rewrites must not get far
- * ahead of the checkpoints, however many of them are committed.
+ * Limits the disk space that rewrites use. An old segment can't be deleted until a checkpoint no
+ * longer references it, and that checkpoint must wait until all new segments are written. So
+ * rewrites must not get far ahead of the checkpoints, however many of them are committed.
  *
- * Invariant: a rewrite waits only for a checkpoint of earlier entries, which needs none of its
- * room.
+ * Invariant: a rewrite waits only for a checkpoint of earlier entries, which doesn't need disk
+ * space for that rewrite.
  */
 import type { CleaningChange } from "../../machine/cleaning-table.js";
 import { decodeCommand } from "../../machine/command.js";
@@ -23,9 +23,9 @@ export class RewriteRoom {
   readonly #parts: RewriteRoomParts;
   /** The entries whose old files wait for a checkpoint, and the sizes of their new segments. */
   #ahead: { readonly index: number; readonly bytes: number }[] = [];
-  /** Of the entry that is being applied. */
+  /** The size of the new segments of the entry that is being applied. */
   #newBytes = 0;
-  /** An entry that waits is asked about very often. */
+  /** Caches each entry's size, because `admits` is called repeatedly while the entry waits. */
   readonly #bytesOf = new WeakMap<Entry, number>();
 
   constructor(parts: RewriteRoomParts) {
@@ -36,19 +36,19 @@ export class RewriteRoom {
   /** Call this after each entry that has trimmed, rewritten or deleted something. */
   trimmed(index: number): void {
     this.#forget();
-    // Trims add nothing, so the newest one stands for those before it.
+    // A trim needs no space, so its item can be replaced by the next one.
     if (this.#ahead.at(-1)?.bytes === 0) this.#ahead.pop();
     this.#ahead.push({ index, bytes: this.#newBytes });
     this.#newBytes = 0;
   }
 
-  /** True if a new segment needn't wait: all new ones together are at most one full segment. */
+  /** True if a new segment may be written now. Pending ones may total at most one full segment. */
   fits(bytes: number): boolean {
     const { segmentBytes, freeBytes } = this.#parts;
     this.#forget();
     if (this.#ahead.length === 0 || bytes === 0) return true;
     const total = this.#ahead.reduce((sum, one) => sum + one.bytes, bytes);
-    // The free bytes are a moment old, so only half of them are relied on.
+    // The measured free space may be stale, so use only half of it.
     return total <= Math.min(segmentBytes(), (freeBytes() ?? 0) / 2);
   }
 
@@ -78,7 +78,7 @@ function newBytesOf({ kind, data }: Entry): number {
       .filter(({ stored }) => !stored);
     return local.reduce((sum, { result }) => sum + result.bytes, 0);
   } catch {
-    // The state machine fails on it too, and names the entry.
+    // Let the state machine report the invalid entry, because its error says which one it is.
     return 0;
   }
 }

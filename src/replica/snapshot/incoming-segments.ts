@@ -6,9 +6,9 @@
  * doesn't match, only that segment is emptied. One file is open at a time, however many segments
  * there are.
  *
- * Of a segment that is active on this node, only the missing end arrives: its tail. The install
- * adds the tail to the node's own file, and syncs that. So a log that hasn't changed costs no
- * write.
+ * If this node already has the start of a segment as its active one, it fetches only the missing
+ * end, called the tail. The install adds the tail to the node's own file, and syncs that. So a log
+ * that hasn't changed costs no write.
  */
 import { crc32 } from "node:zlib";
 
@@ -21,7 +21,7 @@ import { DiskError, syncFile, writeAll } from "../../storage/disk/disk.js";
 import type { Disk, DiskFile } from "../../storage/disk/disk.js";
 import type { HeldSegment, SegmentChunk } from "./snapshot-parts.js";
 
-/** Where a snapshot is stored until it's in force. */
+/** Where a snapshot is stored until it's installed. */
 export const incomingDirectory = "incoming";
 const readBytes = 1024 * 1024;
 
@@ -29,7 +29,7 @@ interface Incoming {
   readonly id: SegmentId;
   /** The start of the segment, if that is in this node's log. The file then has only the tail. */
   readonly own?: SegmentRef;
-  /** These two include `own`. */
+  /** The size and the checksum so far. Both include the bytes of `own`. */
   bytes: number;
   checksum: number;
   hasFile: boolean;
@@ -39,7 +39,7 @@ interface Incoming {
 
 export class IncomingSegments {
   readonly #disk: Disk;
-  /** By `incomingName`. */
+  /** The segments being fetched, keyed by `incomingName`. */
   readonly #segments = new Map<string, Incoming>();
   #open: { readonly segment: Incoming; readonly file: DiskFile } | undefined;
   #refs = new Map<string, SegmentRef>();
@@ -60,7 +60,7 @@ export class IncomingSegments {
     const incoming = new IncomingSegments(disk);
     await disk.makeDirectory(incomingDirectory);
     const names = await disk.list(incomingDirectory);
-    // If a whole segment has a file, this node's own start has proved to be wrong.
+    // A file for a whole segment means that an earlier transfer found the local prefix wrong.
     const listed = new Set(names);
     const started = active.filter((ref) => !listed.has(incomingName(ref))).map(startedSegment);
     for (const segment of started) incoming.#segments.set(incomingName(segment.id), segment);
@@ -123,7 +123,7 @@ export class IncomingSegments {
     this.#segments.delete(incomingName(segment.id));
   }
 
-  /** Starts a segment from its first byte, instead of what is here. */
+  /** Discards what this node has of a segment, so that it's fetched from its first byte. */
   async #restart(id: SegmentId): Promise<Incoming> {
     const old = this.#segments.get(incomingName(id));
     if (old !== undefined) await this.#drop(old);
@@ -191,8 +191,8 @@ export class IncomingSegments {
   }
 
   /**
-   * After a failed sync, the data may still be readable, and the next sync may succeed although the
-   * data isn't on the disk (ADR-0004). So the segment must not be continued.
+   * Syncs a segment. After a failed sync, the data may still be readable, and the next sync may
+   * succeed although the data isn't on the disk (ADR-0004). So the segment must not be continued.
    */
   async #sync(segment: Incoming, file: DiskFile): Promise<void> {
     try {

@@ -1,10 +1,10 @@
 /**
- * Snapshots that this node installs. They are fetched while everything else goes on, and then put
- * in force between two persists of the core.
+ * Fetches snapshots in the background, and installs each between two of the core's `persist`
+ * effects.
  *
  * The order is: the hard state, then the commit log and the checkpoint. Only then does the Raft log
- * drop its entries (R-S3). While a snapshot is being put in force, nothing is applied, later
- * persists wait, and no other transfer may write to the directory that holds the snapshot's files.
+ * drop its entries (R-S3). While a snapshot is being installed, nothing is applied, later persists
+ * wait, and no other transfer may write to the directory that holds the snapshot's files.
  */
 import type { StateMachine } from "../../machine/state-machine.js";
 import type { Logger } from "../../observability/logger.js";
@@ -24,12 +24,15 @@ export interface SnapshotPort {
   discard(): Promise<void>;
 }
 
-/** A snapshot on this node's disk that isn't in force yet. */
+/** A snapshot on this node's disk that isn't installed yet. */
 export interface FetchedSnapshot {
   readonly index: number;
   readonly term: number;
   readonly configuration: string;
-  /** Puts it in force. Once this resolves, the commit log and the checkpoint are the snapshot's. */
+  /**
+   * Installs the snapshot. Once this resolves, the commit log and the checkpoint are the
+   * snapshot's.
+   */
   install(): Promise<StateMachine>;
 }
 
@@ -43,13 +46,13 @@ export interface SnapshotInstallingParts {
   readonly hardState: () => StoredHardState;
   readonly dispatch: (event: Event) => void;
   readonly onPersisted: (token: number) => void;
-  /** Called when a snapshot up to this index is in force. */
+  /** Called when a snapshot up to this index has been installed. */
   readonly onInstalled: (index: number) => void;
   readonly onFailed: (error: Error) => void;
 }
 
 export class SnapshotInstalling {
-  /** True while the logs may be those of a snapshot, and the tables are still the older ones. */
+  /** True during an install, while the logs may already be replaced but the tables aren't yet. */
   areTablesBehind = false;
   readonly #parts: SnapshotInstallingParts;
   #snapshots: SnapshotPort | undefined;
@@ -80,7 +83,7 @@ export class SnapshotInstalling {
     this.#isRefused = true;
   }
 
-  /** True while a snapshot is being put in force. Persists must then go through `persist`. */
+  /** True while a snapshot is being installed. Persists must then go through `persist`. */
   get isBusy(): boolean {
     return this.#installing !== undefined;
   }
@@ -142,7 +145,7 @@ export class SnapshotInstalling {
 
   /**
    * Handles a persist with a snapshot, and the persists that come while `isBusy` is true. A
-   * snapshot takes more than one write. Later persists wait until it's in force, and are then
+   * snapshot takes more than one write. Later persists wait until it's installed, and are then
    * passed on to the log. `isBusy` is false as soon as they are passed on, before they are durable.
    * Otherwise `isBusy` might stay true for as long as appends keep arriving.
    */
@@ -191,9 +194,9 @@ export class SnapshotInstalling {
     // persists are durable too, which they must be before this persist's token is reported. Also,
     // the checkpoint must never have a higher term than the durable hard state.
     await this.#append({ hardState, frames: [] });
-    // A checkpoint under way may wait for entries to be durable. They were persisted before, so
-    // they are durable now. But the core has already replaced its log, and doesn't report them as
-    // durable until the snapshot is in force. Without this call, the checkpoint would wait forever.
+    // A running checkpoint may wait for entries to be durable. They were persisted before, so they
+    // are durable now. But the core has already replaced its log, and doesn't report them as
+    // durable until the snapshot is installed. Otherwise, the checkpoint would wait forever.
     durable.setAllDurable(true);
     await checkpointer.pause();
     durable.setAllDurable(false);
@@ -220,8 +223,7 @@ export class SnapshotInstalling {
   }
 
   /**
-   * Resolves when no snapshot is being put in force. After a disk has failed, that may never
-   * happen.
+   * Resolves when no snapshot is being installed. After a disk has failed, that may never happen.
    */
   async whenInstalled(): Promise<void> {
     await this.#installing?.catch(() => undefined);

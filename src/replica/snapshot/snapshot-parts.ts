@@ -15,7 +15,7 @@ export interface HeldSegment extends SegmentId {
 }
 
 export interface SnapshotRequest {
-  /** The lowest applied index that helps the receiver. */
+  /** The receiver needs a snapshot that reaches at least this index. */
   readonly indexMin: number;
   readonly held: readonly HeldSegment[];
   /** For a backup: evicted segments are sent too, and the checkpoint names no object. */

@@ -1,14 +1,14 @@
 /**
- * Fetches a snapshot into its own directory, and puts it in force.
+ * Fetches a snapshot into its own directory, and installs it.
  *
- * None of the node's own data is touched until the snapshot is put in force. Every segment is
- * checked against the checkpoint's checksum before the core hears of the snapshot. If a
- * transfer breaks, the next one continues with what has arrived, from any member. The leader offers
- * the snapshot, but it's the busiest member. So it's asked only if no other member could provide
- * the snapshot (ADR-0018).
+ * None of the node's own data is touched until the snapshot is installed. Every segment is checked
+ * against the checkpoint's checksum before the core hears of the snapshot. If a transfer breaks,
+ * the next one continues with what has arrived, from any member. The leader offers the snapshot,
+ * but it's the busiest member. So it's asked only if no other member could provide the snapshot
+ * (ADR-0018).
  *
- * Putting a snapshot in force can safely be interrupted at any point. The bytes that the older
- * checkpoint names are still there, because segments are the same on every node (rule R-S3).
+ * Installing a snapshot can safely be interrupted at any point. The bytes that the older checkpoint
+ * names are still there, because segments are the same on every node (rule R-S3).
  */
 import { unlessAborted } from "../../common/abort.js";
 import { nextTurn } from "../../common/callbacks.js";
@@ -53,10 +53,10 @@ export interface SnapshotReceivingParts {
 const fullRetryMs = 500;
 /** A snapshot that didn't fit is asked for again after this time, because it may have shrunk. */
 const shortageMs = 10_000;
-/** Other work gets a turn after this much of a checkpoint has been measured. */
+/** While measuring a checkpoint's size, yield to the event loop after this many bytes. */
 const measuredBytesMax = 256 * 1024;
 
-/** A snapshot is larger than the room on this node's disk. */
+/** Thrown if a snapshot needs more disk space than this node has free. */
 export class Shortage extends Error {
   readonly neededBytes: number;
   readonly freeBytes: number;
@@ -78,7 +78,7 @@ export class SnapshotReceiving implements SnapshotPort {
   /** Set while the last snapshot that was offered doesn't fit. */
   shortage: Shortage | undefined;
   #askAgainMs = 0;
-  /** The room for the checkpoint of the last snapshot that was offered. */
+  /** The disk space needed for the checkpoint of the last snapshot that was offered. */
   #checkpointBytes = 0;
 
   constructor(parts: SnapshotReceivingParts) {
@@ -171,14 +171,19 @@ export class SnapshotReceiving implements SnapshotPort {
     }
   }
 
-  /** The old segments stay until the new ones and their checkpoint are saved. @throws Shortage */
+  /**
+   * Checks that the snapshot fits on disk beside the old segments, which stay until the new ones
+   * and their checkpoint are saved.
+   *
+   * @throws Shortage
+   */
   async #checkRoom(checkpoint: Checkpoint, incoming: IncomingSegments): Promise<void> {
     const { disk, clock } = this.#parts;
     const lacking = allSegments(checkpoint).filter(
       (ref) => isLocal(ref) && (incoming.has(ref) || !isSame(ref, this.#ownOf(ref))),
     );
     this.#checkpointBytes = await this.#roomFor(checkpoint);
-    // During the install, one tail at a time is on the disk twice.
+    // The install copies one tail at a time, so it needs extra space for that copy.
     const tailBytes = incoming
       .tails()
       .reduce((most, { ref, own }) => Math.max(most, ref.bytes - own.bytes), 0);
@@ -190,7 +195,10 @@ export class SnapshotReceiving implements SnapshotPort {
     if (this.shortage !== undefined) throw this.shortage;
   }
 
-  /** Twice the size of its text, because the store writes a row to its log and to a table. */
+  /**
+   * Estimates the disk space for a checkpoint as twice its serialized size, because the checkpoint
+   * store writes each row both to its log and to a table.
+   */
   async #roomFor(checkpoint: Checkpoint): Promise<number> {
     let [bytes, pausedBytes] = [0, 0];
     for (const text of checkpointTexts(checkpoint)) {
@@ -215,7 +223,7 @@ export class SnapshotReceiving implements SnapshotPort {
       throw new Error("segments of the snapshot differ from those on this node");
   }
 
-  /** Sealed segments of the logs in force, which need not be fetched again. */
+  /** Sealed segments of this node's current logs, which need not be fetched again. */
   #ownSealed(): SegmentRef[] {
     return this.#parts.logs.all().flatMap((log) => this.#ownSealedOf(log));
   }

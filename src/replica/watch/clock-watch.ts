@@ -37,7 +37,10 @@ export class ClockWatch {
     this.time = new ClusterTime(parts);
   }
 
-  /** Call this when the members change. That may change the time, so all are told it again. */
+  /**
+   * Call this when the members change. The cluster's time may change too, so it's sent to all peers
+   * again.
+   */
   setOthers(voters: readonly NodeId[], learners: readonly NodeId[]): void {
     this.time.setOthers(voters, learners);
     this.#told.clear();

@@ -1,12 +1,12 @@
 /**
- * The one clock for decisions. Timestamps, delays, retention and expiry all take "now" from here
+ * The cluster's shared clock. Timestamps, delays, retention and expiry all take "now" from here
  * (ADR-0036). These are its rules:
  *
  * 1. A node ignores a jump of its wall clock, in either direction, until the jump has lasted more
- *    than a minute. Meanwhile it counts on with its monotonic clock.
+ *    than a minute. Meanwhile it keeps time with its monotonic clock.
  * 2. The leader takes the median of the voters' times, so a minority of wrong clocks changes
- *    nothing. If there is no single median, it stays as close as it can to the time so far, unless
- *    that is before the newest record, or seems to come from a delayed message.
+ *    nothing. If there is no single median, it stays as close as it can to the previously agreed
+ *    time, unless that is before the newest record, or seems to come from a delayed message.
  * 3. Other nodes take the leader's time.
  *
  * Times are kept as offsets: the wall time minus this node's monotonic time. That time includes
@@ -18,9 +18,9 @@ import { ElapsedTime } from "./elapsed-time.js";
 
 /** Times that are this close count as the same, because messages take time to arrive. */
 const toleranceMs = 1000;
-/** A message that was held up makes its sender's time look earlier, but not for this long. */
+/** The longest expected message delay. A delay makes the sender's clock seem to be behind. */
 const delayMsMax = 5000;
-/** No message arrives after one that was sent this much later. */
+/** Messages are assumed never to be reordered by more than this time. */
 const overtakenMsMax = 60_000;
 
 export interface ClusterTimeParts {
@@ -37,15 +37,15 @@ export class ClusterTime {
   readonly #elapsed: ElapsedTime;
   readonly #own: SteadyOffset;
   /**
-   * The times of the members that have answered this node since it last followed a leader. That of
-   * a learner counts from the moment of its promotion.
+   * The times of the members that have answered this node since it last followed a leader. A
+   * learner's time is only used once it's promoted.
    */
   readonly #members = new Map<NodeId, SteadyOffset>();
   #otherVoters: readonly NodeId[] = [];
   #others: readonly NodeId[] = [];
-  /** The cluster's time so far. undefined until this node has heard the time of another one. */
+  /** The last agreed cluster time. Undefined until this node has received another node's time. */
   #agreed: SteadyOffset | undefined;
-  /** The same object as `#agreed`, as long as only a voter has told it. */
+  /** The same object as `#agreed` while that time comes only from a voter (`hearAgreed`). */
   #fromVoter: SteadyOffset | undefined;
   #hasHeardLeader = false;
 
@@ -56,13 +56,13 @@ export class ClusterTime {
     this.#own = new SteadyOffset(parts.clock.wallNow() - now, now);
   }
 
-  /** The cluster's time, in whole milliseconds since 1970. It falls only if it has been wrong. */
+  /** The cluster's time, in whole milliseconds since 1970. Only a correction moves it back. */
   nowMs(): number {
     const now = this.#elapsed.now();
     const own = this.#ownOffset(now);
     const common =
       (this.#parts.isLeader() ? this.#median(own, now) : this.#agreed?.offsetMs) ?? own;
-    // The node's own clock is more exact than what it hears.
+    // Prefer the local clock if it's close, because times from peers include network delay.
     return Math.round(now + (isNear(own, common) ? own : common));
   }
 
@@ -72,7 +72,7 @@ export class ClusterTime {
     return Math.round(now + this.#ownOffset(now));
   }
 
-  /** The cluster's time so far, which this node tells a candidate; undefined if it knows none. */
+  /** The last agreed cluster time, which this node sends to candidates. Undefined if unknown. */
   agreedMs(): number | undefined {
     return this.#agreed && Math.round(this.#elapsed.now() + this.#agreed.offsetMs);
   }
@@ -126,7 +126,10 @@ export class ClusterTime {
     return this.#own.offsetMs;
   }
 
-  /** undefined if no other voter tells its time. Releases before 0.4.0 don't. */
+  /**
+   * Returns the median of the voters' offsets, or undefined if no other voter reports its time.
+   * Releases before 0.4.0 don't report it.
+   */
   #median(own: number, now: number): number | undefined {
     const offsets = [own];
     for (const id of this.#otherVoters) {
@@ -139,9 +142,9 @@ export class ClusterTime {
     const half = Math.min((this.#otherVoters.length + 1) >> 1, offsets.length - 1);
     const low = offsets[offsets.length - 1 - half] ?? own;
     const high = offsets[half] ?? own;
-    // Without a time so far, the earlier one is safer: it fires and deletes nothing too soon.
+    // With no agreed time yet, the earlier bound is safer: nothing runs or expires too soon.
     const median = Math.min(Math.max(this.#offsetSoFar(offsets) ?? low, low), high);
-    // But a time before the newest record is wrong, or else the record's time was.
+    // If the median is before the newest record, one of them is wrong. Prefer a later clock.
     const least = this.#parts.timestampMs() - now - toleranceMs;
     const later = offsets.find((offset) => median < least && least <= offset && offset <= high);
     this.#agreed = new SteadyOffset(later ?? median, now);
@@ -149,9 +152,9 @@ export class ClusterTime {
   }
 
   /**
-   * A leader repeats its time, which corrects a delayed message. A vote comes only once, so its
-   * delay would stay in the cluster's time. If no clock agrees with such a time, a slightly later
-   * clock replaces it.
+   * Returns the offset of the last agreed time, corrected for message delay. A leader resends its
+   * time, so a delay corrects itself. But a vote is sent only once, so its delay would persist. If
+   * a time from a vote matches no voter's clock, a slightly later clock is used instead.
    *
    * @param clocks The voters' offsets, in ascending order.
    */
@@ -163,10 +166,10 @@ export class ClusterTime {
   }
 }
 
-/** An offset that follows small changes at once, and a jump only when the jump has lasted. */
+/** A clock offset that accepts small changes at once, but a jump only after it has persisted. */
 class SteadyOffset {
   offsetMs: number;
-  /** The last time that was believed. */
+  /** The most recent time that was accepted as correct. */
   believedMs: number;
   /** Where the offset has jumped to, and since when, by the monotonic clock. */
   #jump: { readonly offsetMs: number; readonly since: number } | undefined;

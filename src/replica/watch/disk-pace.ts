@@ -6,7 +6,7 @@ import type { Clock } from "../../common/clock.js";
 
 /** A write that waits longer than this is late. */
 const lateMs = 200;
-/** About this much of the past counts. */
+/** The approximate length of the window over which late writes are measured. */
 const windowMs = 10_000;
 /** The disk is slow if writes are late for more than this share of the time. */
 const lateShareMax = 0.5;

@@ -1,7 +1,7 @@
 /**
  * Tests the disk of a follower whose leader is failing (raft/fitness.ts). An idle follower reads
- * nothing, and measures its free space only once a second. It would look better than the leader
- * although all disks are equally slow or full.
+ * nothing, and measures its free space only once a second. Without this test, it would look
+ * healthier than the leader even if all disks are equally slow or full.
  */
 import type { RaftLogStore } from "../../storage/raft-log/raft-log.js";
 import type { DiskWatch } from "./disk-watch.js";
@@ -28,7 +28,7 @@ export class DiskTest {
     const { raftLog, diskWatch, pauseTicks } = this.#parts;
     this.#ticksLeft = Infinity;
     diskWatch.refresh();
-    // Only the time of the read matters. Its file may be deleted meanwhile.
+    // Ignore errors: only the read's duration matters, and its file may be deleted meanwhile.
     const end = (): void => void (this.#ticksLeft = pauseTicks);
     raftLog.readAnything().then(end, end);
   }

@@ -56,7 +56,7 @@ export class DiskWatch {
     return Number.isFinite(this.#freeBytes) ? this.#freeBytes : undefined;
   }
 
-  /** What the disk can take before it is low. */
+  /** How many bytes can be written before disk space is low. */
   get spareBytes(): number {
     return Math.max(0, this.#marginBytes);
   }

@@ -2,16 +2,17 @@
  * A monotonic time that goes on while the machine sleeps (ADR-0058). Linux's monotonic clock stands
  * still then, so a sleep would look like a jump of the wall clock.
  *
- * Invariant: time counts as slept only as far as both the wall clock and the uptime have gained it.
+ * Invariant: time counts as sleep only if both the wall clock and the uptime have advanced by that
+ * much more than the monotonic clock.
  */
 import type { Clock } from "../../common/clock.js";
 
-/** Some systems count their uptime in whole seconds, so a smaller gain means nothing. */
+/** The shortest sleep that can be detected, because some systems count uptime in whole seconds. */
 const sleepMsMin = 1000;
 /** The clocks are compared this often, so that their drift never adds up to a sleep. */
 const compareMs = 60_000;
 
-/** How far the other two clocks were ahead of the monotonic clock at the time `now`. */
+/** How far the wall clock and the uptime were ahead of the monotonic clock at the time `now`. */
 interface Reading {
   readonly now: number;
   readonly wallOffsetMs: number;

@@ -1,6 +1,6 @@
 /**
- * How well leaders do: how long commits wait, and which members have recently failed as the leader.
- * Such a member is passed over by `--leader-zone`, but can still win an election.
+ * Tracks the health of leaders: how long commits wait, and which members have recently failed as
+ * the leader. Such a member is passed over by `--leader-zone`, but can still win an election.
  *
  * A node knows why it has stepped down. A crash erases that memory, so the voters also note each
  * leader that they replace without a handover.
@@ -8,7 +8,10 @@
 import type { Clock } from "../../common/clock.js";
 import type { Message, NodeId, Raft, RoleCause } from "../../raft/index.js";
 
-/** The wait doubles with each failure. It starts again after `maxMs` without one. */
+/**
+ * How long a failed leader is avoided. It doubles per failure, and resets after `maxMs` without
+ * one.
+ */
 const avoidance = { firstMs: 60_000, maxMs: 3_600_000 };
 const failures: ReadonlySet<RoleCause> = new Set<RoleCause>([
   "leader-silent",
@@ -53,7 +56,7 @@ export class LeadWatch {
     return { waitMs: commitWaitTicks * this.#parts.options.tickMs, slowLeaderCount };
   }
 
-  /** Undefined unless the member is passed over now. */
+  /** Returns the member's failure as leader, or undefined if it isn't being avoided now. */
   failureOf(id: NodeId): LeadFailure | undefined {
     const noted = this.#noted.get(id);
     const leftMs = (noted?.untilMs ?? -Infinity) - this.#parts.clock.now();

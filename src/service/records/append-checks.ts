@@ -100,8 +100,8 @@ export function jobStepOf(
 }
 
 /**
- * Returns a read to run before `jobStepOf`, if one is needed. The event of a job that an earlier
- * leader leased needs the job's record.
+ * Returns a read to run before `jobStepOf`, if one is needed. If an earlier leader leased the job,
+ * its record must be read to build its event.
  */
 export function jobReadOf(
   { jobs }: ReplicatedLogParts,

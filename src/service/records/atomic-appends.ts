@@ -1,9 +1,9 @@
 /**
  * Checks and proposes atomic appends, on the leader (ADR-0066).
  *
- * Invariants: a retry gets the result of the first try, whatever has changed since. Before the
- * leader refuses an append because of its own state, it confirms that it still leads. A part is
- * only appended to a log with the name in the request, because permissions were checked by name.
+ * Invariants: a retry returns the original result, even if the state has changed since. The leader
+ * confirms its leadership before it rejects an append based on its local state. Each part's log
+ * must have the name given in the request, because permissions were checked against that name.
  */
 import { setMaxListeners } from "node:events";
 
@@ -37,7 +37,7 @@ import type { ProducerSequence } from "./producer.js";
 import { addStages, appendAttributes } from "./record-span.js";
 import { checkRepeated } from "./repeated-append.js";
 
-/** A checked request. */
+/** A request that has passed validation. */
 interface Call
   extends Pick<AtomicRequest, "parts" | "cursor" | "job">, Pick<ReadOptions, "signal" | "span"> {
   readonly producer: ProducerSequence | undefined;
@@ -63,7 +63,10 @@ export class AtomicAppends {
     this.#guard = guard;
   }
 
-  /** @throws ProglogError as for a plain append; `unsafe-change` while a member is too old. */
+  /**
+   * @throws ProglogError with the same codes as a plain append, or `unsafe-change` if a member's
+   *   release doesn't support atomic appends.
+   */
   async produce(request: AtomicRequest, { signal, span }: ReadOptions): Promise<AtomicReceipt> {
     const { replica, clock, options, onAppend } = this.#parts;
     const producer = producerFrom(request, namedProducer);
@@ -94,7 +97,7 @@ export class AtomicAppends {
     calls: readonly AtomicRequest[],
     signal?: AbortSignal,
   ): Promise<AtomicAnswer[]> {
-    // Each call may listen to the signal while it waits for its keys, so lift the listener limit.
+    // Each call may add an abort listener while it waits for its keys, so lift Node's limit.
     if (signal !== undefined && calls.length > 1) setMaxListeners(0, signal);
     const asAnswer = (error: unknown): ProglogError => {
       if (error instanceof ProglogError) return error;
@@ -150,7 +153,7 @@ export class AtomicAppends {
     return call.parts.map(({ log: name, logId, records, count, expectedOffset, ifUnchanged }) => {
       const log = logId ?? this.#parts.replica.state.logTable.find(name) ?? noLog;
       const handle = new LogHandle(this.#parts, log, name);
-      // With a producer, a part without records would be a void append.
+      // Omit the producer from an empty part, or it would use up the sequence in that log.
       const producer = count > 0 ? call.producer : undefined;
       return {
         log,
@@ -191,12 +194,15 @@ export class AtomicAppends {
     await confirmLead(this.#parts.replica, this.#defaultLog.confirm(signal));
   }
 
-  /** Brings this leader up to date, so that it can refuse an append without proposing it. */
+  /**
+   * Confirms leadership and catches up, so that the local state is current enough to reject the
+   * append without proposing it.
+   */
   async #settle(call: Call): Promise<void> {
     await this.#confirm(call);
     await jobReadOf(this.#parts, call)?.();
     if (call.producer === undefined) return;
-    // A first try may still wait for its commit. No append to any log overtakes an atomic one.
+    // The first attempt may be uncommitted. An append to any log queues behind it, so await one.
     await awaitEarlier(this.#parts.replica, this.#defaultLog, call.timeoutMs);
   }
 
@@ -230,7 +236,11 @@ export class AtomicAppends {
   }
 }
 
-/** @throws ProglogError `sequence-reused` if a log has other records under this sequence. */
+/**
+ * Checks that a retry has the same records as the original append, in every part.
+ *
+ * @throws ProglogError `sequence-reused` if they differ.
+ */
 async function checkAllRepeated(parts: readonly Found[], first: Appended): Promise<void> {
   for (const [part, found] of parts.entries()) {
     const original = first.parts?.[part];

@@ -1,8 +1,9 @@
 /**
  * Reads a few records of a key with one look-up, for `last()` and `update()` (ADR-0098).
  *
- * It has no rules of its own. It gives up if the index lags, if a record is removed, evicted or
- * damaged, or if the log is trimmed or rewritten meanwhile. A stream then knows what to do.
+ * This is only a fast path. It gives up if the index lags, if a record is removed, evicted or
+ * damaged, or if the log is trimmed or rewritten meanwhile. The caller then falls back to a stream,
+ * which handles those cases.
  */
 import type { KeyReadRequest } from "../../common/api/keys.js";
 import { rawKeyAt } from "../../common/api/record-match.js";
@@ -12,7 +13,7 @@ import type { KeyIndex } from "../../storage/keys/key-index.js";
 import type { FoundKey } from "../api.js";
 import type { LogHandle } from "./log-handle.js";
 
-/** Each record is read by itself. A stream reads neighbours together. */
+/** The limit of the fast path, which reads records one by one. A stream batches adjacent reads. */
 const countMax = 8;
 
 /** @throws ProglogError as `LogHandle.records` does; DiskError */
@@ -39,7 +40,7 @@ export async function findFew(
       const record = batch.records.subarray(0, nextRecordPosition(batch.records, 0));
       bytes += record.length;
       if (bytes > bytesMax) break;
-      // A view would keep all that was read with it in memory.
+      // Copy the record, because a view would keep the whole read buffer in memory.
       const records = Buffer.from(record);
       batches.push({ offset, count: 1, timestampMs: batch.timestampMs, records });
     }

@@ -148,7 +148,10 @@ export class GaplessAppends {
     return this.append({ held: [...held, ...again.held], rest: again.rest }, span);
   }
 
-  /** Finds or appends the first records of a batch. Undefined if their sequence is free. */
+  /**
+   * Resolves the batch's leading records, by finding them in the log or appending them. Returns
+   * undefined if their sequence is unused.
+   */
   async #settleStart(batch: GaplessBatch): Promise<Appended | undefined> {
     const { appends } = this.#replica.state.standingOf(batch.producer, batch.log);
     const into = ({ sequence }: Remembered): number =>

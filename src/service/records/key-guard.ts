@@ -247,7 +247,7 @@ export class KeyGuard {
     const taken: TakenId[] = [];
     for (const { rawKey, key, lastOffset, unique } of conditions) {
       const last = index.lastOffset(rawKey);
-      // The key's newest record may be among those that can't be read.
+      // The key's newest record may be in an unreadable part of the log.
       if (last === null && index !== whole) return whole.follow();
       if (last === undefined) unknown.push(rawKey);
       if (last === undefined || last === lastOffset) continue;
@@ -297,7 +297,7 @@ export class KeyGuard {
     }
   }
 
-  /** What to wait for before a log is tracked; undefined if it is. */
+  /** Returns a promise that resolves once the log is tracked, or undefined if it already is. */
   #untilTracked(log: number): Promise<void> | undefined {
     const settings = settingsOf(this.#replica, log);
     if (this.#tracked.get(log) === settings) return undefined;

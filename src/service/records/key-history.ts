@@ -1,6 +1,6 @@
 /**
- * A page of one key's records, newest first. The index names their offsets, so neither the length
- * of the history nor the place of the page in it costs anything.
+ * A page of one key's records, newest first. The index provides their offsets, so the cost doesn't
+ * depend on the history's length, or on where the page starts.
  *
  * Invariant: a page has no record from before an erasure of its key, even if it's still stored.
  */
@@ -44,7 +44,7 @@ async function* stepsOf(
   const pending = source.erasuresFrom(before).filter(({ removed }) => removed === undefined);
   const tombstones = pending.map(({ offset }) => offset);
   if (await hasOneOf(tombstones, async (to) => (await newest(1, to))[0])) return;
-  // One more shows whether anything follows. But a stand-in answers only if it has all of them.
+  // An extra offset reveals a next page. Skip it for a stuck index, whose stand-in may lack it.
   let count = index.isStuck ? limit : limit + 1;
   for (let to = Math.min(before, moment.to); ; count = Math.min(2 * count, pageLimit.maximum)) {
     const offsets = await newest(count, to);
@@ -60,8 +60,8 @@ async function* stepsOf(
 }
 
 /**
- * True if the key has a record at one of these ascending offsets. Each look-up passes at least one
- * of them and one record of the key, so it's quick if either are few.
+ * True if the key has a record at one of these ascending offsets. Each look-up skips at least one
+ * offset and one record of the key, so this is fast if either list is short.
  *
  * @param newestBelow Finds the key's newest offset below an offset.
  */

@@ -1,9 +1,9 @@
 /**
  * A page with the newest record of each key, in the order of the keys' bytes.
  *
- * The index has the keys in that order, except for long ones, of which it has the start and a hash.
- * The keys with the same start form a group, and are neighbours in both orders. When the listing
- * enters a group, it reads the group's long keys from their records, and sorts them in (ADR-0109).
+ * The index is sorted that way too, but stores a long key only as a prefix and a hash. Keys that
+ * share such a prefix form a group, which is contiguous in both orders. When the listing reaches a
+ * group, it reads the full keys from their records, and merges them into the order (ADR-0109).
  *
  * All keys here are raw (`rawKeyOf`), because JavaScript doesn't sort text like its UTF-8 bytes.
  */
@@ -26,11 +26,11 @@ import { RecordsAt } from "./records-at.js";
 /** Maximum number of long keys in a group. */
 export const longKeysMax = 10_000;
 
-/** A key that the listing comes to. */
+/** A key that the listing visits. */
 interface Entry {
-  /** Undefined for a long key that is alone in its group, so that nothing had to be sorted. */
+  /** The full key. Undefined for a long key that is alone in its group, which needs no sorting. */
   readonly key: string | undefined;
-  /** Of its newest record. Undefined if the key is already known to be left out. */
+  /** The offset of the key's newest record. Undefined if the key is already known to be omitted. */
   readonly offset: number | undefined;
   readonly endsPage?: boolean;
 }
@@ -45,7 +45,7 @@ export async function keysPage(
   const { keyPrefix = "", after = "", reverse = false } = request;
   let { low, high } = rangeOf(rawKeyOf(keyPrefix));
   const rawAfter = rawKeyOf(after);
-  // A zero byte makes the first key that follows. Without `after`, that leaves out the empty key.
+  // Appending a zero byte gives the next possible key. Without `after`, this skips the empty key.
   const lowest = reverse ? "\0" : `${rawAfter}\0`;
   if (lowest > low) low = lowest;
   if (reverse && after !== "" && rawAfter < high) high = rawAfter;
@@ -82,12 +82,12 @@ class Listing {
     }
   }
 
-  /** Yields the keys in order, some at a time. It reads a group only once it's the group's turn. */
+  /** Yields the keys in order, in batches. A group's long keys are read only when it's reached. */
   async *#entries(limit: number): AsyncGenerator<readonly Entry[], void, undefined> {
     const { low, high, reverse } = this.#range;
     // A listing may start inside a group, whose long keys can be anywhere in the group's rows.
     let group = groupOf(reverse ? high.slice(0, -1) : low);
-    /** The long keys of `group` that are still to come, the next one last. */
+    /** The remaining long keys of `group`, in reverse order for `pop()`. */
     let waiting = group === undefined ? [] : await this.#sorted(await this.#hashedIn(group));
     for await (const { rows, isLast } of this.#rows(limit)) {
       let entries: Entry[] = [];
@@ -124,7 +124,7 @@ class Listing {
   /** Yields the rows of the range in the order of the index. */
   async *#rows(limit: number): AsyncGenerator<{ rows: KeyRow[]; isLast: boolean }, void> {
     let walk = { ...this.#range, to: this.#moment.to };
-    // One more row shows whether anything follows.
+    // Fetch one extra row, to find out whether there is a next page.
     for (let count = limit + 1; ; count = Math.min(2 * count, pageLimit.maximum)) {
       const rows = await this.#ask(async () => this.#source.index.firstKeys(walk, count));
       const last = rows[count - 1]?.key;
@@ -144,7 +144,7 @@ class Listing {
     throw new ProglogError("invalid-request", detail);
   }
 
-  /** Reads the long keys of a group. @returns Those within the range, the first one last. */
+  /** Reads the long keys of a group. @returns Those within the range, in reverse order. */
   async #sorted(rows: readonly KeyRow[]): Promise<LongKey[]> {
     const nearest = new NearestKeys(this.#range);
     const offsets = rows.map(({ offset }) => offset).sort((one, other) => one - other);
@@ -176,7 +176,7 @@ class Listing {
   }
 }
 
-/** Sorts the long keys within a range. If they take more than a page, it keeps only the first. */
+/** Sorts the long keys within a range, and keeps only the first page's worth of them. */
 class NearestKeys {
   readonly #reverse: boolean;
   #range: KeyRange;
@@ -206,7 +206,7 @@ class NearestKeys {
   }
 }
 
-/** Undefined if the key is too short to have the same start as a long key. */
+/** Returns the prefix that identifies the key's group, or undefined if the key is too short. */
 function groupOf(key: string | undefined): string | undefined {
   return key === undefined || key.length < keyStartBytes ? undefined : key.slice(0, keyStartBytes);
 }
@@ -240,7 +240,7 @@ function isRawText(rawKey: string): boolean {
   return isAscii(rawKey) || isUtf8(Buffer.from(rawKey, "latin1"));
 }
 
-/** False if no key with this start is UTF-8. The start may end inside a character. */
+/** False if no valid UTF-8 key can have this prefix. The prefix may end inside a character. */
 function mayBeText(start: string): boolean {
   return [0, 1, 2, 3].some((cut) => isRawText(start.slice(0, start.length - cut)));
 }

@@ -18,7 +18,7 @@ import type { LogHandle } from "./log-handle.js";
 import type { IndexWait } from "./newest-of-key.js";
 import type { RecordSource, SizedRecord } from "./records-at.js";
 
-/** A page ends early at `bytesMax`, or `ms` after it has passed its first key or offset. */
+/** A page ends early at `bytesMax`, or `ms` milliseconds after visiting its first key or offset. */
 export const pageEnd = { bytesMax: 4 * 1024 * 1024, ms: 500 };
 
 /** The parts of a log that a page uses. The leader has confirmed the log's end. */
@@ -32,7 +32,7 @@ export interface PageSource extends RecordSource {
   readonly erasuresFrom: (offset: number) => readonly ErasureRow[];
 }
 
-/** The log as a page shows it. */
+/** The point-in-time view of the log that a page is built from. */
 export interface Moment {
   readonly from: number;
   readonly to: number;
@@ -40,20 +40,20 @@ export interface Moment {
   readonly check: () => void;
 }
 
-/** One key or offset that a page passes. */
+/** One key or offset that is visited while a page is filled. */
 export interface Step<Next> {
-  /** What `next` is if the page ends after this step. Undefined if it can't end here. */
+  /** The page's `next` value if it ends after this step. Undefined if it can't end here. */
   readonly place: Next | undefined;
   /** Undefined if the page leaves this key or offset out. */
   readonly found: SizedRecord | undefined;
-  /** True if more follows, but only another page can have it. */
+  /** True if more follows, but must go into the next page. */
   readonly endsPage?: boolean | undefined;
 }
 
 /** Yields the steps from the start of a page on, and ends if nothing follows. */
 type Walk<Next> = (moment: Moment, limit: number) => AsyncIterable<Step<Next>>;
 
-/** A longer `next` may not fit into the headers of an HTTP request. */
+/** The preferred maximum length of `next`. A longer one may exceed HTTP's header size limit. */
 const handyLengthMax = 1024;
 
 class LogChanged extends Error {}
@@ -70,7 +70,7 @@ export async function fillPage<Next extends string | number>(
   }
   const { clock, timeoutMs, signal } = source.wait;
   const giveUpMs = clock.now() + timeoutMs;
-  // Sorting long keys may take longer than a page has. If that counted, a page would have one key.
+  // Start timing at the first key. Otherwise a slow sort of long keys would give one-key pages.
   let endMs: number | undefined;
   const isLate = (): boolean => clock.now() >= (endMs ??= clock.now() + pageEnd.ms);
   for (;;) {
@@ -86,7 +86,7 @@ export async function fillPage<Next extends string | number>(
       return { records: page.records, next: null };
     } catch (error) {
       signal?.throwIfAborted();
-      // A full page only reads on to see whether anything follows. The next page meets the error.
+      // If the page is full, the error came from looking ahead. Leave it to the next page.
       if (!(error instanceof LogChanged)) {
         if (page.isFull) return page.end();
         throw error;

@@ -1,10 +1,10 @@
 /**
- * Lets the followers of keys share one stream of a log, so that an append wakes only those whose
- * key it has (ADR-0069).
+ * Lets readers that follow keys share one stream of the log, called the tail. An append then wakes
+ * only the followers of its keys (ADR-0069).
  *
  * Every follower starts with a stream of its own, which makes all checks and catches up by the
  * index. Meanwhile the log's tail collects its new matches. Once the follower has reached the
- * offset at which that began, it closes its own stream.
+ * offset where the tail started collecting, it closes its own stream.
  *
  * Invariants: a follower gets every match once and in order, and no other record. The tail never
  * waits for a follower: one that falls behind goes back to a stream of its own. A tail without
@@ -25,18 +25,21 @@ import type { Lane } from "../../common/work-budget.js";
 import type { LogService, StreamRequest } from "../api.js";
 import { pickMatches, progressTo, scanCount } from "./match-reader.js";
 
-/** Fewer followers keep their own streams, because a tail brings the whole log to a gateway. */
+/** The minimum number of followers for a tail, which makes a gateway receive the whole log. */
 const followersMin = 8;
-/** A follower leaves the tail once the batches with its waiting matches are this much. */
+/** A follower leaves the tail once the batches queued for it reach one of these limits. */
 const behindMax = { bytes: 4 * 1024 * 1024, batches: 256 };
-/** How long it then reads alone. On a gateway, each move opens or closes a stream to a member. */
+/**
+ * How long a follower that fell behind stays on its own stream. On a gateway, each switch opens or
+ * closes a stream to a member.
+ */
 const aloneMs = 1000;
 /**
- * Followers hear of their progress in turns. With the default limit of streams, each has its turn
- * within three seconds, after which our clients would look for a better node.
+ * Progress reports go to the followers round-robin. With the default stream limit, each gets one
+ * within three seconds. After a longer silence, our clients would look for a better node.
  */
 const progress = { everyMs: 1000, followersMax: 400 };
-/** These errors may concern only other keys. A follower's own stream finds out. */
+/** Errors of the tail that may not affect a follower's key, so it retries on its own stream. */
 const doubtfulCodes: ReadonlySet<string> = new Set(["offset-trimmed", "data-damaged"]);
 
 type KeyRequest = StreamRequest & { readonly match: KeyMatch };
@@ -60,7 +63,9 @@ class Follower {
   queuedTo: number;
   /** Set once the tail collects no more. */
   end: { readonly error?: unknown } | undefined;
-  /** A number says that there are no further matches before this offset. */
+  /**
+   * The undelivered matches. A number is a progress marker: there are no more matches before it.
+   */
   #queue: (Found | number)[] = [];
   #bytes = 0;
   #wake: (() => void) | undefined;
@@ -116,19 +121,19 @@ class Follower {
   }
 }
 
-/** An idle follower may keep its last records, which must not keep a large batch in memory. */
+/** Detaches records from a large buffer, which an idle follower would otherwise keep in memory. */
 function detached(batch: RecordBatch): RecordBatch {
   const { records } = batch;
   const isSmallPart = 8 * records.length < records.buffer.byteLength;
   return isSmallPart ? { ...batch, records: Buffer.from(records) } : batch;
 }
 
-/** The followers of keys, or those of prefixes. */
+/** A set of followers of one kind: either of exact keys, or of prefixes. */
 class Followers {
-  /** In the order in which they hear of their progress. */
+  /** All followers, in the order in which they get progress reports. */
   readonly all = new Set<Follower>();
   readonly byText = new Map<string, Set<Follower>>();
-  /** How many followers have a text of each length. */
+  /** The number of followers for each length of key or prefix. */
   readonly lengths = new Map<number, number>();
 
   add(follower: Follower): void {
@@ -153,7 +158,7 @@ class Followers {
     else this.lengths.set(length, count);
   }
 
-  /** Tells the next followers how far the log is. @returns True if others still wait for that. */
+  /** Reports progress to the next followers in line. @returns True if others are still waiting. */
   report(offset: number): boolean {
     let left = progress.followersMax;
     for (const follower of this.all) {
@@ -175,7 +180,9 @@ function textOf(match: KeyMatch): string {
 class KeyTail {
   readonly #parts: TailParts;
   readonly #ofKeys = new Followers();
-  /** These have turns of their own, because a table may wait for its progress. */
+  /**
+   * Prefix followers get progress reports separately, because a client's table may wait for one.
+   */
   readonly #ofPrefixes = new Followers();
   readonly #stop = new AbortController();
   /** All matches before this offset have been handed out. */
@@ -235,7 +242,7 @@ class KeyTail {
     }
   }
 
-  /** Only a follower's own stream checks whether it has missed a tombstone. */
+  /** Handles removed records. Only a follower's own stream can check if it missed a tombstone. */
   #skip(removed: RecordBatch): void {
     for (const one of this.#all) if (one.request.purgeCount !== undefined) this.leave(one);
     this.#next = endOffsetOf(removed);
@@ -300,7 +307,7 @@ export class KeyTails {
     this.#parts = parts;
   }
 
-  /** Yields the same records as `log.stream(request)`. @param id Tells the log from others. */
+  /** Yields the same records as `log.stream(request)`. @param id Identifies the log. */
   async *follow(
     id: string,
     log: LogService,
@@ -354,7 +361,7 @@ async function* until(
   return undefined;
 }
 
-/** @returns Where the follower must go on alone. @throws the error that has ended the tail. */
+/** @returns The offset to resume from. @throws the error that has ended the tail. */
 async function* fromTail(
   follower: Follower,
   from: number,

@@ -1,13 +1,13 @@
 /**
- * Waits of a leader for callers that use many logs in one request. None of them polls, and each
- * ends when the node stops leading.
+ * Lets a request that spans many logs wait on the leader, for new records or for append capacity.
+ * No wait polls, and each ends when the node loses leadership.
  */
 import type { Clock } from "../../common/clock.js";
 import type { Replica } from "../../replica/replica.js";
 import { waitForCall } from "../waiting.js";
 import type { WaitEnd, WaitLimits } from "../waiting.js";
 
-/** More than what an append adds to the pending bytes besides its records. */
+/** An upper bound on what an append adds to the pending bytes, apart from its records. */
 const overheadBytes = 1024;
 
 export class LogWaits {
@@ -37,7 +37,7 @@ export class LogWaits {
     return this.#wait([undefined], () => this.hasRoom(bytes), limits);
   }
 
-  /** @param logs Undefined stands for every entry. */
+  /** @param logs The logs to watch. An undefined item watches every applied entry. */
   async #wait(
     logs: readonly (number | undefined)[],
     isOver: () => boolean,

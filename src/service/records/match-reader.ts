@@ -4,8 +4,8 @@
  * The index says where to look. But the reader scans every record of a range if no index covers the
  * range, if it looks only for a text, or if so many records match that a scan is faster.
  *
- * Invariant: the reader passes an offset only if it has seen the record, or if the index covers the
- * offset and doesn't name it. So it never passes a matching record that has been trimmed.
+ * Invariant: the reader skips an offset only if it has seen the record, or if the index covers the
+ * offset and doesn't list it. So it never silently skips a match that has been trimmed.
  */
 import { deltaBytes } from "../../common/api/gapped-batch.js";
 import type { GappedBatch } from "../../common/api/gapped-batch.js";
@@ -30,7 +30,10 @@ export interface MatchReaderParts {
 
 /** If more than 1 / `denseShare` of the records match, the whole range is read. */
 const denseShare = 8;
-/** Up to `count` matches among `span` records are read in pieces, and more in whole batches. */
+/**
+ * With at most `count` matches in `span` records, only the pieces that contain them are read
+ * (piece-table.ts). With more, whole batches are read.
+ */
 const few = { count: 32, span: 4096 };
 /** Number of records that one call reads with the help of the index. */
 const readsMax = 8;

@@ -1,7 +1,7 @@
 /**
  * Finds the newest records of a key, for a read with `last` and for a page of its history.
  *
- * It reads only the index, from its newest part backwards, so the key's history costs nothing.
+ * It reads only the index, from its newest part backwards, so a long history doesn't slow it down.
  */
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
@@ -36,7 +36,7 @@ export async function newestOffsets(
   { clock, timeoutMs, signal, later }: IndexWait,
 ): Promise<number[]> {
   const deadline = clock.now() + timeoutMs;
-  /** @returns The answer, if the records after the unreadable ones are enough for it. */
+  /** Waits for the index. If it's stuck, returns the stand-in's offsets if there are enough. */
   const reach = async (): Promise<number[] | undefined> => {
     const wasStuck = index.isStuck;
     const standIn = wasStuck ? await later?.({ from: index.to, to: range.to }) : undefined;

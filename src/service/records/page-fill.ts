@@ -15,12 +15,12 @@ import { pieceBytes } from "../../storage/record-cuts.js";
 import type { ListRequest } from "../api.js";
 
 const sliceCount = 1024;
-/** A page of up to this many records is read in pieces, as long as it has few bytes. */
+/** A page with at most this many records and few bytes reads pieces instead of whole frames. */
 const fewCount = 32;
 
 export class PageFill {
   readonly records: LogRecord[] = [];
-  /** The offset after the last record or hole that was added, or that of a later empty batch. */
+  /** Where the next page starts: after the last record or hole, or at a later progress marker. */
   next: number | undefined;
   readonly #limits: Pick<ListRequest, "limit" | "bytesMax">;
   #bytesLeft: number;
@@ -30,7 +30,7 @@ export class PageFill {
     this.#bytesLeft = limits.bytesMax;
   }
 
-  /** How much is worth reading next. */
+  /** How many bytes the next read should ask for. */
   get wantedBytes(): number {
     const { limit, bytesMax } = this.#limits;
     const isSmall = limit <= fewCount && bytesMax - this.#bytesLeft <= 2 * pieceBytes;

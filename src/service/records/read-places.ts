@@ -1,6 +1,6 @@
 /**
- * Places for reads that may wait for the bucket. They are apart from the places of other reads, so
- * that a slow bucket delays no read of local records.
+ * Limits how many reads may wait for the bucket at once. Each holds a "place", which is a permit of
+ * a semaphore. Local reads have a separate limit, so a slow bucket never delays them.
  */
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
@@ -8,7 +8,7 @@ import { Semaphore } from "../../common/semaphore.js";
 import type { SemaphoreLimits } from "../../common/semaphore.js";
 import type { ReadOptions } from "../api.js";
 
-/** How long a read waits for a place. The reads before it may each wait as long for the bucket. */
+/** How long a read waits for a place. Each read ahead of it may wait this long for the bucket. */
 const patienceMs = 5000;
 
 function tooManyWait(): ProglogError {
@@ -41,8 +41,8 @@ export class ColdPlaces {
   }
 
   /**
-   * Starts work in a place for local reads. If it calls `beforeCold` (see `ReadOptions`), it leaves
-   * that place, and goes on in one of these.
+   * Runs work under the limit for local reads. If the work calls `beforeCold` (see `ReadOptions`),
+   * it releases its local place, and takes a place for bucket reads instead.
    */
   async runFrom<Result>(
     local: Semaphore,
@@ -63,7 +63,10 @@ export class ColdPlaces {
     }
   }
 
-  /** @returns undefined if the answer comes first. It may have been late for another reason. */
+  /**
+   * Waits for a place, but returns undefined if `late` settles first. That read may have been slow
+   * for a reason other than the bucket.
+   */
   async #takeBefore(
     late: Promise<unknown>,
     signal: AbortSignal,

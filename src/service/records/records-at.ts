@@ -2,7 +2,7 @@
  * Reads the records at given offsets, in the order of those offsets, for a page of keys or of a
  * history. Offsets that are close together share a read, and several reads run at once.
  *
- * Invariant: the error of a read is thrown only when the caller asks for the record that has it.
+ * Invariant: the error of a read is thrown only when the caller asks for the affected record.
  */
 import { countBefore } from "../../common/count-before.js";
 import { batchWork, decodeFrom, isHole, nextRecordPosition } from "../../common/record.js";
@@ -17,26 +17,26 @@ export interface RecordSource {
 }
 
 export interface SizedRecord {
-  /** It shares its memory with no other record. */
+  /** A copy of the record, which doesn't keep a larger buffer in memory. */
   readonly record: LogRecord;
   /** Size of the encoded record. */
   readonly bytes: number;
 }
 
-/** One read, which starts at `low` because of the offset `first`, and perhaps because of others. */
+/** A read planned for the offset `first`. It starts at `low`, and may serve nearby offsets too. */
 interface Read {
   readonly first: number;
   low: number;
   isShared: boolean;
 }
 
-/** Number of reads at once, and of the coming offsets among which they are chosen. */
+/** The read-ahead limits: concurrent reads, and upcoming offsets to consider for them. */
 const ahead = { reads: 8, offsets: 256 };
 /** Offsets that are less than this far apart may be in one piece of a segment. */
 const nearCount = 128;
 /** Nothing is read ahead while this many bytes wait for the caller. */
 const heldBytesMax = 256 * 1024;
-/** Only this many records of a large batch are looked at, because each one has to be passed. */
+/** The maximum number of records to scan in a large batch, which has no random access. */
 const walkedMax = 4096;
 /** The cost of a read, in the units of `WorkBudget`. */
 const readWork = 10;
@@ -52,7 +52,7 @@ export class RecordsAt {
   #takenCount = 0;
   #hasFailed = false;
 
-  /** @param offsets No two are equal. */
+  /** @param offsets Must not contain duplicates. */
   constructor(source: RecordSource, offsets: readonly number[]) {
     this.#source = source;
     this.#offsets = offsets;
@@ -114,7 +114,7 @@ export class RecordsAt {
       if (offset >= end || (offset !== low && this.#heldBytes >= heldBytesMax)) return;
       if (!this.#unread.delete(offset) || isHole(batch)) continue;
       for (; passed < offset; passed += 1) position = nextRecordPosition(records, position);
-      // A view would keep all that was read with it in memory.
+      // Copy the record, because a view would keep the whole read buffer in memory.
       const own = Buffer.from(records.subarray(position, nextRecordPosition(records, position)));
       this.#held.set(offset, { offset, count: 1, timestampMs, records: own });
       this.#heldBytes += own.length;

@@ -1,5 +1,6 @@
 /**
- * The digest of some records, which tells a retry from other records under the same sequence.
+ * Computes a digest of records, to distinguish a retry from a different append that reuses its
+ * sequence.
  *
  * It covers keys, values and headers. It leaves out the producer's times, because clients may give
  * a retry new ones. Digests are stored (format 4), so the result must never change.

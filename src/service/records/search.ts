@@ -20,12 +20,12 @@ import type {
 import { progressTo } from "./match-reader.js";
 import { PageFill } from "./page-fill.js";
 
-/** A page ends at the first news of its stream after this time. */
+/** After this time, a page ends as soon as its stream yields a match or a progress report. */
 const pageMs = 400;
 const latest = { kind: "latest" } as const;
 
 export interface SearchPage extends ListPage {
-  /** The range that was asked for, as offsets. It ends before `to`, and with the log. */
+  /** The requested range as offsets. `to` is exclusive, and is capped at the end of the log. */
   readonly range: { readonly from: number; readonly to: number };
   /** The end that the caller chose, if the page has reached it. */
   readonly cutAt: number | undefined;
@@ -56,7 +56,7 @@ export async function* streamTo(
     }
     const part = batch.offset < to ? cutOut(batch, batch.offset, to) : undefined;
     if (part !== undefined) yield part;
-    // A range that ends before its start must not send the reader back.
+    // If `to` is before the start, the progress report must not move the reader backwards.
     const start = request.from.kind === "offset" ? request.from.offset : 0;
     if (request.match !== undefined) yield progressTo(Math.max(start, to));
     return;
@@ -88,7 +88,7 @@ export async function searchPage(
     if (isStopped) break;
   }
   const { records, next = from } = page;
-  // Only the end of that stream shows that nothing was replaced.
+  // The stream was stopped early, so compaction may have moved keys past `to`. Recheck the end.
   if (isStopped && next >= to && next < wanted) to = await findEnd();
   const range = { from, to: Math.max(to, next) };
   return { records, next, ...log.bounds(), range, cutAt: next >= wanted ? wanted : undefined };

@@ -1,8 +1,8 @@
 /**
  * Limits the open streams of a server, and tells the operator when it refuses some.
  *
- * Each kind has a limit of its own. So followers, who never leave by themselves, can't crowd out
- * the reads of an update, and the followers of keys can't crowd out those of whole logs.
+ * Each kind has a limit of its own. So long-lived followers can't crowd out the short reads of
+ * `update()`, and followers of keys can't crowd out followers of whole logs.
  */
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
@@ -57,7 +57,7 @@ export class StreamPlaces {
     this.#followersMax = followersMax;
   }
 
-  /** Takes a place until `free` is called. @returns The error for the caller, if there is none. */
+  /** Counts a stream as open until `free` is called. @returns An error if a limit is reached. */
   take(kind: StreamKind, max: number): ProglogError | undefined {
     const open = this.#open;
     const followers = kind.endsWith("followers") ? open.followers + open["filtered followers"] : 0;

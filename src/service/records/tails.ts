@@ -1,16 +1,16 @@
 /**
- * Lets the readers that follow the end of a log share one stream of it (ADR-0032).
+ * Lets the readers that follow the end of a log share one stream of it, called the tail (ADR-0032).
  *
  * Every reader starts with a stream of its own, which makes all checks and catches up. If a log has
  * several readers, those at its end then move to the log's tail. The tail hands out new batches in
  * rounds: all its readers get the same `Round`, so it's encoded once, and each reader writes it at
- * once. After a round, the tail rests in proportion to what the round cost, and records that
+ * once. After a round, the tail pauses in proportion to what the round cost, and records that
  * arrive meanwhile share the next round.
  *
  * Invariants: a reader gets every record once and in order. The tail never waits for a reader: one
- * that falls behind goes back to a stream of its own. A tail without readers is closed. So is one
- * that meets removed records, because only a reader's own stream checks its `purgeCount`. So a
- * round never has a hole.
+ * that falls behind goes back to a stream of its own. A tail without readers is closed. A tail also
+ * closes if it meets removed records, because only a reader's own stream checks its `purgeCount`. A
+ * round therefore never has a hole.
  */
 import type { Clock, Timer } from "../../common/clock.js";
 import type { Steps, Lane } from "../../common/work-budget.js";
@@ -21,19 +21,22 @@ import type { LogService, StreamRequest } from "../api.js";
 import type { LogFields } from "../log-sources.js";
 import { KeyTails } from "./key-tails.js";
 
-/** A tail rests this many times as long as a round took. */
+/** After a round, a tail pauses for this multiple of the round's duration. */
 const restFactor = 4;
 /**
- * The limits of a rest. The measured time may include other work, or miss writes that had to wait
- * for a later turn. A rest below a millisecond is left out.
+ * Bounds the pause per reader, because a round's measured duration may include other work, or miss
+ * deferred writes. A pause of less than a millisecond is skipped.
  */
 const restMsPerReader = { min: 0.1, max: 0.4 };
 const restMsMax = 100;
 /** The largest round. Each reader encodes a larger batch for itself, at its own pace. */
 const roundMax = { bytes: 512 * 1024, count: 4096 };
-/** A reader leaves the tail once this much waits for it. */
+/** A reader leaves the tail once its backlog reaches one of these limits. */
 const behindMax = { bytes: 4 * 1024 * 1024, rounds: 64 };
-/** How long it then reads alone. On a gateway, each move opens or closes a stream to a member. */
+/**
+ * How long a reader that fell behind stays on its own stream. On a gateway, each switch opens or
+ * closes a stream to a member.
+ */
 const aloneMs = 1000;
 /** How many records a reader may be ahead of the tail that it joins. */
 const aheadMax = 1000;
@@ -181,7 +184,7 @@ class Tail {
     }
     this.#handOut();
     this.#close();
-    // The error may not concern a reader that is ahead. Its own stream finds out.
+    // The error may not affect a reader that is ahead, so that one retries on its own stream.
     for (const member of this.#members) member.end(member.next === this.#pending.to ? how : {});
   }
 
@@ -194,7 +197,7 @@ class Tail {
     pending.to += batch.count;
     pending.bytes += batch.records.length;
     if (pending.batches.length > 1) return;
-    // By then the producer has its answer, and the cost of the last round is known.
+    // Defer the round until the producer has its response, and the last round's cost is known.
     this.#clock.defer(() => {
       if (this.#pending !== pending || this.isClosed) return;
       const restMs = Math.floor(this.#restsUntilMs - this.#clock.now());

@@ -85,7 +85,7 @@ export class UnderwayKeys {
     return earlier && untilSettled(earlier);
   }
 
-  /** What to wait for; undefined if it's certain that no append under way has one of the keys. */
+  /** Returns what to wait for, or undefined if no in-flight append can have any of these keys. */
   blockerOf(log: number, rawKeys: readonly string[]): Blocker | undefined {
     for (const rawKey of rawKeys) {
       const [append] = this.#byKey.get(nameOf(log, rawKey)) ?? [];

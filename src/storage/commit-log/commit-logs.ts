@@ -293,7 +293,7 @@ export class CommitLogs {
     this.#onRecords.push(listener);
   }
 
-  /** Called with the records of each append, after they were added. */
+  /** Notifies the listeners. Called with the records of each append, after they were added. */
   recorded(log: number, batch: RecordBatch): void {
     this.#appendedBytes += batch.records.length;
     for (const listener of this.#onRecords) listener(log, batch);

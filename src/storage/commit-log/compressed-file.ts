@@ -35,28 +35,28 @@ const magic = Buffer.from("PLBROTLI");
 const version = 1;
 const headerBytes = 24;
 const rowBytes = 8;
-/** The usual and smallest block. A read of one record decompresses it, in about 0.1 ms. */
+/** The default and minimum block size. Reading one record decompresses a block, in about 0.1 ms. */
 export const blockBytes = 32 * 1024;
-/** For records that repeat each other only over long distances. */
+/** The block size for data whose repetitions are too far apart for a small block. */
 const largeBlockBytes = 4 * blockBytes;
-/** Small blocks may take this many times the room of large ones. */
+/** Small blocks are used unless their output is larger than that of large blocks by this factor. */
 const growthMax = 1.15;
 /** Maximum plain bytes that are decompressed in one turn of the event loop. */
 const bytesAtOnce = 1024 * 1024;
 /** Readers ask for overlapping ranges, so each open file keeps its last few blocks. */
 const cachedBytesMax = 768 * 1024;
-/** One large sync would delay the syncs of the Raft log. */
+/** Sync after this many bytes, because one large sync would delay the syncs of the Raft log. */
 const syncBytes = 4 * 1024 * 1024;
 
 /** Compresses a block, and makes sure that the result gives the same bytes back. */
 export type CompressBlock = (plain: Buffer) => Promise<Buffer>;
 
-/** With room for the whole result, a block takes only one trip to the thread pool. */
+/** Sizes the output buffer for the whole result, so a block needs one trip to the thread pool. */
 function optionsFor(plainBytes: number): BrotliOptions {
   return {
     chunkSize: plainBytes + 1024,
     params: {
-      // The higher quality makes up for what a small block loses.
+      // Small blocks compress less well, so they get a higher quality setting.
       [constants.BROTLI_PARAM_QUALITY]: plainBytes > blockBytes ? 1 : 2,
       [constants.BROTLI_PARAM_LGWIN]: 18,
       [constants.BROTLI_PARAM_SIZE_HINT]: plainBytes,
@@ -94,7 +94,7 @@ async function blocksOf(plain: Buffer, size: number, compress: CompressBlock): P
   return blocks;
 }
 
-/** Compresses the start of a segment both ways, to choose the size of all its blocks. */
+/** Chooses a segment's block size by compressing its start with both sizes. */
 async function chooseBlocks(
   start: Buffer,
   compress: CompressBlock,
@@ -150,7 +150,7 @@ export async function isCompressed(file: StoredBytes): Promise<boolean> {
 interface Head {
   readonly blockBytes: number;
   readonly plainBytes: number;
-  /** With its checksum, so the first block follows it. */
+  /** The block table, including its checksum. The first block starts right after it. */
   readonly table: Buffer;
 }
 

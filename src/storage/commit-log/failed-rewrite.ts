@@ -1,6 +1,6 @@
 /**
- * Saves what it can if a rewrite meets damage on a node that nobody can repair. The old segments
- * have left the log by then, and their files will be deleted.
+ * Salvages the intact records if a rewrite finds damage that no other member can repair. The old
+ * segments have left the log by then, and their files will be deleted.
  *
  * Invariant: the result has no frame for the offsets that couldn't be read. So it counts as damaged
  * until an operator gives those up (ADR-0063). It has every other record, and may therefore be

@@ -2,13 +2,14 @@
  * Owns the files that wait for deletion: those of trimmed and rewritten segments, those of deleted
  * logs, and what a crash or a snapshot has left behind.
  *
- * A file goes once a durable checkpoint has given it up. A snapshot or a backup that is being sent
- * puts a hold on the checkpoint of its start. Files then go only as far as the oldest held
- * checkpoint allows, so holds that overlap delay a deletion, but never prevent it.
+ * A file is deleted once the durable checkpoint no longer references it. A snapshot or a backup
+ * that is being sent puts a hold on the checkpoint that it started from. Files are then deleted
+ * only as far as the oldest held checkpoint allows, so holds that overlap delay a deletion, but
+ * never prevent it.
  *
  * Invariants: no file is deleted that the durable checkpoint or any later one names. So a removal
  * may run while the next checkpoint is being saved, but not while a snapshot is being installed. A
- * removal needs no room on the disk.
+ * removal needs no free disk space.
  */
 import type { Clock } from "../../common/clock.js";
 import type { Checkpoint } from "../checkpoint/checkpoint.js";
@@ -23,37 +24,38 @@ export interface FileRemovalParts {
   readonly clock: Pick<Clock, "now">;
   readonly defaultLog: CommitLog;
   readonly has: (log: number) => boolean;
-  /** A named log, unless it rests. One with files that wait for deletion never does. */
+  /** Returns a named log, unless it's resting. A log with files to delete never rests. */
   readonly awake: (log: number) => CommitLog | undefined;
   readonly onFailed: (error: Error) => void;
 }
 
 /**
- * A snapshot can go on from a newer checkpoint. So its hold has a time limit, and doesn't keep what
- * the default log has trimmed. A backup would have to start again.
+ * Who holds a checkpoint. A snapshot transfer can resume from a newer checkpoint, so its hold
+ * expires, and doesn't protect the default log's trimmed files. A backup's hold has neither limit,
+ * because the backup would have to start over.
  */
 export type Holder = "snapshot" | "backup";
 
 const snapshotHoldMsMax = 10 * 60_000;
 
 export class FileRemoval {
-  /** No file that the checkpoint with this index has left behind can come back (`sweepSoon`). */
+  /** The index of the last checkpoint whose obsolete files are durably deleted (`sweepSoon`). */
   sweptIndex = 0;
-  /** The last checkpoint whose files are gone, as far as no hold keeps them. */
+  /** The index of the last checkpoint whose obsolete files are deleted, except for held ones. */
   followedIndex = 0;
-  /** Rises when holds have been ended for lack of room. */
+  /** Incremented when holds are cancelled to free disk space. */
   brokenCount = 0;
   readonly #parts: FileRemovalParts;
   /** Named logs with files of trimmed or rewritten segments. */
   readonly #trimmed = new Set<number>();
   /** Deleted logs whose directories still exist. */
   readonly #deleted = new Map<number, CommitLog>();
-  /** Oldest first. */
+  /** The active holds, oldest first. */
   readonly #holds = new Set<{ readonly holder: Holder; readonly checkpoint: Checkpoint }>();
-  /** Since when snapshots have been sent without a pause. */
+  /** The start of the current period in which at least one snapshot transfer has been running. */
   #snapshotsSinceMs = 0;
   #durable: Checkpoint;
-  /** True if files may be left that `#durable` has given up. */
+  /** True if files that `#durable` no longer references may still need deleting. */
   #isOwed: boolean;
   /** True if there may be files that no log knows of. */
   #hasLeftovers: boolean;
@@ -94,7 +96,11 @@ export class FileRemoval {
     return this.#deleted;
   }
 
-  /** Keeps the files of the durable checkpoint and of all later ones. @returns The release. */
+  /**
+   * Keeps the files of the durable checkpoint and of all later ones.
+   *
+   * @returns A function that releases the hold.
+   */
   hold(holder: Holder): () => void {
     if (holder === "snapshot" && !this.#isHeldBy(holder))
       this.#snapshotsSinceMs = this.#parts.clock.now();
@@ -117,13 +123,13 @@ export class FileRemoval {
     return [...this.#holds].some((hold) => hold.holder === holder);
   }
 
-  /** Makes the removal that covers this entry look at every directory, and sync it. */
+  /** Requests a sweep: once a checkpoint covers `index`, every directory is scanned and synced. */
   sweepSoon(index: number): void {
     this.#wantedSweepIndex = index;
   }
 
   /**
-   * Deletes the files that a checkpoint has given up.
+   * Deletes the files that a checkpoint no longer references.
    *
    * @param checkpoint It must be durable. After this call, no older one can be used.
    * @throws DiskError; `retry` deletes the remaining files.
@@ -134,7 +140,8 @@ export class FileRemoval {
   }
 
   /**
-   * Deletes what a hold, a fault or a crash has left, without a new checkpoint, which needs room.
+   * Deletes the files that remain after a hold, an error or a crash. It doesn't need a new
+   * checkpoint, which would take disk space.
    *
    * @param needsRoom True to end all holds. Their transfers fail when they miss a file.
    * @throws DiskError
@@ -220,7 +227,7 @@ export class FileRemoval {
     await this.#parts.disk.syncDirectory(directory).catch((error: unknown) => {
       const fault = error instanceof DiskError ? error.fault : undefined;
       if (fault === "not-found") return;
-      // After a failed sync, nobody knows what isn't durable (ADR-0004).
+      // A failed sync is fatal, because it's unknown which changes were lost (ADR-0004).
       if (fault !== "full") this.#parts.onFailed(error as Error);
       throw error;
     });

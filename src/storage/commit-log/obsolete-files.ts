@@ -1,5 +1,5 @@
 /**
- * Finds the files of segments that a durable checkpoint has left behind, by a trim or a rewrite.
+ * Finds the files of trimmed or rewritten segments that a durable checkpoint no longer references.
  *
  * Invariant: no later entry and no later snapshot creates a file with such a name again, because
  * base offsets of new segments rise, and so do generations. So the files can go at any time.

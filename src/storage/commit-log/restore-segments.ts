@@ -1,5 +1,5 @@
 /**
- * Opens the segments of a commit log as a checkpoint describes them: at a start, and when a
+ * Opens the segments of a commit log as a checkpoint describes them: at startup, and when a
  * snapshot replaces the log.
  *
  * This code checks everything that the checkpoint names before it changes anything. Then it cuts

@@ -4,8 +4,9 @@
  * All copies have the same frames at the same positions. So each further copy is read only where
  * the earlier ones have left gaps. The whole segment is in memory.
  *
- * Invariant: `batchesAround` gives the same batches for every copy that has all surviving frames,
- * whatever it has in place of the lost ones. Changing them needs a new disk format (ADR-0063).
+ * Invariant: `batchesAround` returns the same batches for any copy that has all surviving frames,
+ * regardless of the bytes in the damaged ranges. Changing its output needs a new disk format
+ * (ADR-0063).
  */
 import { holeOf } from "../../common/holes.js";
 import type { RecordBatch } from "../../common/record.js";
@@ -24,7 +25,7 @@ export type Stretch = Readonly<Record<"from" | "to" | "position" | "endPosition"
 
 /** What a rewrite says about lost records. */
 export interface Loss {
-  /** As `removedBy` takes them. Each run consists of whole frames. */
+  /** The lost offsets, in the format of `removedBy`. Each run consists of whole frames. */
   readonly runs: readonly number[];
   /** The timestamp of a hole at the start of the segment. */
   readonly firstMs: number;
@@ -34,7 +35,7 @@ export function wholeOf(ref: SegmentRef, bytes = ref.bytes): Stretch {
   return { from: ref.baseOffset, to: ref.endOffset, position: 0, endPosition: bytes };
 }
 
-/** For the `catch` of a `ReadCopy`. */
+/** A `catch` handler for a `ReadCopy`, which turns damage into undefined. */
 export function unlessDamage(error: unknown): undefined {
   if (!isDamage(error)) throw error;
   return undefined;
@@ -51,7 +52,7 @@ export async function readInto(plain: Buffer, read: ReadCopy, stretch: Stretch):
   }
 }
 
-/** The longest readable start of a range in which a copy may end. */
+/** Finds the longest readable prefix of a range by binary search, for a copy that ends early. */
 async function readStart(read: ReadCopy, position: number, tooMany: number): ReturnType<ReadCopy> {
   let longest = await read(position, 1);
   for (let high = tooMany; longest !== undefined && longest.length + 1 < high;) {

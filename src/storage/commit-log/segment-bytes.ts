@@ -1,8 +1,10 @@
 /**
- * Where a segment's bytes are. Readers get the plain bytes by range, however they are stored.
+ * The interface for reading a segment's bytes. Readers get the plain bytes by range, however they
+ * are stored.
  *
- * Positions, checksums, repair and snapshots speak only of the plain bytes. So each node decides
- * alone how it stores a sealed segment: as a plain file, or compressed (compressed-file.ts).
+ * Positions, checksums, repair and snapshots always refer to the plain (uncompressed) bytes. So
+ * each node decides alone how it stores a sealed segment: as a plain file, or compressed
+ * (compressed-file.ts).
  */
 export interface SegmentBytes {
   /**

@@ -83,15 +83,15 @@ export async function checkFrames(
 }
 
 /**
- * A start reads the newest segments of named logs up to this many bytes in all, so that it stays
+ * Startup reads the newest segments of named logs up to this many bytes in all, so that it stays
  * quick. The scrub reads the rest.
  */
 const startBytesMax = 512 * 1024 * 1024;
-/** Number of files that a start checks at the same time. */
+/** Number of files that startup checks at the same time. */
 const startFilesMax = 8;
 
 /**
- * Checks named logs at a start, as `restoreSegments` checks the default log: all files must exist
+ * Checks named logs at startup, as `restoreSegments` checks the default log: all files must exist
  * and be long enough, and the newest segment of each log must be intact.
  *
  * @param accept Called for each damaged segment. If it throws, the check ends with that error.

@@ -3,8 +3,9 @@
  *
  * A sealed segment has the same bytes on every node. So a valid frame at the expected position and
  * offset is correct, whichever copy it comes from. Valid frames of the local copy are used first,
- * and only the rest comes from other nodes. The result is accepted only if it has the checksum that
- * the segment must have. Nothing but the draft is written.
+ * and only the rest comes from other nodes. The result is accepted only if it has the segment's
+ * expected checksum. This module only writes to the draft, a temporary file that will replace the
+ * segment.
  */
 import { DamageError } from "../damage.js";
 import { writeAll } from "../disk/disk.js";
@@ -32,9 +33,9 @@ export interface SegmentCopy {
 }
 
 /**
- * A copy that takes each block from the first copy that can read it. A compressed copy loses a
- * whole block to one flipped bit, and fails every read that touches the block. So a frame may be
- * whole in no copy, although each of its bytes is in one.
+ * Combines several copies into one, taking each block from the first copy that can read it. In a
+ * compressed copy, one flipped bit makes a whole block unreadable. A frame that spans blocks can
+ * therefore be damaged in every copy, and still be recoverable block by block.
  */
 export function combinedCopy(copies: readonly SegmentCopy[]): SegmentCopy {
   const readPart = async (position: number, bytes: number): Promise<Buffer | undefined> => {
@@ -64,20 +65,20 @@ export interface RebuildParts {
   /** Describes the segment to rebuild. */
   readonly ref: SegmentRef;
   readonly draft: Pick<DiskFile, "write">;
-  /** Each frame comes from the first of these copies in which it is valid. */
+  /** The copies in order of preference. Each frame is taken from the first that has it intact. */
   readonly copies: readonly SegmentCopy[];
-  /** Called with the number of bytes written, and awaited, to limit the rate. */
+  /** Throttles the rebuild. It's called with the number of bytes written, and is awaited. */
   readonly pace: (bytes: number) => Promise<void>;
   readonly signal: AbortSignal;
 }
 
 export interface Rebuilt {
   readonly index: SparseIndex;
-  /** Bytes of frames from each copy, by its name. */
+  /** How many bytes each copy has contributed, by the copy's name. */
   readonly bytesOf: ReadonlyMap<string, number>;
 }
 
-/** Every frame is valid, but together they don't have the segment's checksum or end offset. */
+/** Thrown if all frames are valid, but the result has the wrong checksum or end offset. */
 export class SegmentDiffersError extends Error {
   override readonly name = "SegmentDiffersError";
 }
@@ -154,7 +155,7 @@ async function findFrame(
 
 /** A read buffer for one copy of the segment. Reading small frames one by one would be slow. */
 class Window {
-  /** Why the copy isn't read any more. */
+  /** The error message of a failed read. Once it's set, this copy isn't read again. */
   fault: string | undefined;
   readonly #copy: SegmentCopy;
   readonly #ref: SegmentRef;
@@ -172,7 +173,7 @@ class Window {
     return this.#copy.name;
   }
 
-  /** The frame at a place, if this copy has a valid one that belongs there. */
+  /** Returns the frame at `position`, if it's intact in this copy and starts at `offset`. */
   async frame({ position, offset }: Place): Promise<FoundFrame | undefined> {
     const { bytes, endOffset } = this.#ref;
     const header = readHeader(await this.#read(position, frameHeaderBytes), 0);

@@ -6,8 +6,8 @@
  * entry is applied again, and the old segments are still there.
  *
  * If an old segment is damaged, the new one counts as damaged, and is fetched from other members. A
- * single node keeps the intact records in it. A full disk only causes a delay. Any other fault
- * is final.
+ * node without peers salvages the intact records instead. A full disk only causes a delay. Any
+ * other error is fatal.
  */
 import { sleep } from "../../common/clock.js";
 import type { Clock } from "../../common/clock.js";
@@ -31,10 +31,10 @@ import type { WriteBehindOptions, WriteLoad } from "./write-behind.js";
 export interface Rewrite {
   /** The base offset and the generation of each old segment. */
   readonly inputs: readonly (readonly [baseOffset: number, generation: number])[];
-  /** As `removedBy` takes them. */
+  /** The offsets to keep and to remove, in the format of `removedBy`. */
   readonly runs: readonly number[];
   readonly result: Required<Pick<SegmentRef, "generation" | "bytes" | "checksum">>;
-  /** Only if the old segments are evicted: the object of the new one, which no node writes. */
+  /** The new segment's object, if the old segments are evicted. Nodes then write no local file. */
   readonly stored?: StoredSegment | undefined;
   /** Only if the removed records can't be read (format 5). There is one input then. */
   readonly lost?: { readonly firstMs: number } | undefined;
@@ -58,7 +58,7 @@ export interface SegmentRewritesParts {
   readonly load: WriteLoad;
   /** Resolves when the old segments are in their files. */
   readonly prepare: () => Promise<void>;
-  /** Called when a segment needn't be waited for any more. If this throws, the fault is final. */
+  /** Called when a rewrite has finished or found damage. If this throws, the error is fatal. */
   readonly onEnd: (output: Segment, damage: DamageError | undefined) => void;
   readonly onFailed: (error: Error) => void;
 }
@@ -72,7 +72,7 @@ export class SegmentRewrites {
   readonly #parts: SegmentRewritesParts;
   readonly #jobs: Job[] = [];
   readonly #closing = new AbortController();
-  /** The last try of the first job. It stays rejected until the next one starts. */
+  /** The latest attempt at the first queued job. If it fails, it stays rejected until the retry. */
   #attempt: Promise<void> = Promise.resolve();
   #isFull = false;
   #running: Promise<void> | undefined;
@@ -85,7 +85,11 @@ export class SegmentRewrites {
     return this.#jobs.length > 0;
   }
 
-  /** @param ref What the job's output, which is a new object, has to become. */
+  /**
+   * Queues a rewrite.
+   *
+   * @param ref The expected result for `job.output`, which is a new `Segment`.
+   */
   add(job: Job, ref: SegmentRef): void {
     job.output.rewriteAs(ref, async () =>
       this.#until(job).catch((cause: unknown) => {
@@ -187,7 +191,7 @@ export class SegmentRewrites {
     }
   }
 
-  /** A compressed segment stays compressed. It would otherwise need far more room. */
+  /** Writes the new segment. Compressed input gives compressed output, to save disk space. */
   async #write(job: Job, file: DiskFile): Promise<SparseIndex> {
     const { inputs, output, runs } = job;
     const { compress } = this.#parts.options;
@@ -267,7 +271,7 @@ async function writeChunksCompressed(
   }
 }
 
-/** Blames the entry for a failure, unless the disk or an old segment has caused it. */
+/** Adds the Raft entry to an error, unless the disk or an old segment caused the error. */
 function withEntry({ index, output }: Job, error: unknown): unknown {
   const isOfInput = error instanceof DamageError && error.file !== output.path;
   const isOutside = isOfInput || error instanceof DiskError || error instanceof ProglogError;

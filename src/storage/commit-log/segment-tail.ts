@@ -43,7 +43,7 @@ export async function addTail(disk: Disk, tail: SegmentTail, held: SegmentRef): 
       checksum = crc32(data, checksum);
       await writeAll(await segment.file(), position, data);
     }
-    // The tail was never synced, so only this shows whether the disk has lost it.
+    // The tail was never synced, so only the checksum shows whether the disk has lost data.
     if (checksum !== ref.checksum)
       throw new DiskError("io", "read", path, new Error("the file's checksum is wrong"));
     await segment.sync();

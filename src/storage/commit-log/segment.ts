@@ -548,7 +548,7 @@ export class Segment {
   }
 
   /**
-   * Like `size`, but capped at `bytes`. It doesn't read the file if that is at least `bytes` long.
+   * Like `size`, but capped at `bytes`. It skips reading the file if the file is that long already.
    */
   async sizeUpTo(bytes: number): Promise<number> {
     const stored = await this.#reading(async (file) => file.size());
@@ -841,7 +841,7 @@ export class Segment {
     return new DamageError(this.path, bytes, "the file is shorter than what was written");
   }
 
-  /** Bytes that the disk can't read count as damaged. */
+  /** Reads from the segment, and reports unreadable bytes as damage. */
   async #read(
     file: StoredBytes,
     position: number,

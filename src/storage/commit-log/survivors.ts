@@ -30,7 +30,7 @@ import { SparseIndex } from "./sparse-index.js";
 export const spanMax = 2 ** 32 - 1;
 /** The body of a frame in which no record survives. */
 export const noSurvivors = Buffer.alloc(4);
-/** A frame ends with the record that brings it to this size. A read of one record reads it all. */
+/** A frame is closed once it reaches this size. Reading one record reads its whole frame. */
 const targetBytes = 16 * 1024;
 
 /** The batches in a frame of either kind, from the one that has the offset `from`. */
@@ -74,9 +74,9 @@ export function* batchesIn(
 export type IsRemoved = (offset: number, records: Buffer, position: number) => boolean;
 
 /**
- * Follows a list of removals.
+ * Returns a predicate that says which offsets `runs` removes.
  *
- * @param runs From `baseOffset` on, in turn: a number of offsets to keep, and a number to remove.
+ * @param runs Alternating counts of offsets to keep and to remove, starting at `baseOffset`.
  */
 export function removedBy(baseOffset: number, runs: readonly number[]): IsRemoved {
   let [at, from, to] = [0, baseOffset, baseOffset];
@@ -94,7 +94,7 @@ export function removedBy(baseOffset: number, runs: readonly number[]): IsRemove
 interface OpenFrame {
   readonly offset: number;
   readonly timestampMs: number;
-  /** Of the runs before the last one. */
+  /** The table's numbers for all runs but the last. */
   readonly table: number[];
   /** The last run, as the table will have it. */
   readonly run: Record<"removed" | "count" | "bytes" | "laterMs", number>;
@@ -104,7 +104,7 @@ interface OpenFrame {
   recordBytes: number;
 }
 
-/** Adds a record to a frame's runs. @returns About the size of the frame's body. */
+/** Adds a record to a frame's runs. @returns The approximate size of the frame's body. */
 function keep(frame: OpenFrame, offset: number, bytes: number, timestampMs: number): number {
   const { run } = frame;
   if (offset !== frame.runEnd || timestampMs !== frame.runMs) {
@@ -133,7 +133,7 @@ function endRun({ table, run }: OpenFrame): void {
 
 /** Makes the frames of a rewritten segment from the batches of the segments that it replaces. */
 export class SurvivorFrames {
-  /** Of the frames so far. */
+  /** The total size of the frames so far. */
   bytes = 0;
   checksum = 0;
   readonly index = new SparseIndex();
@@ -152,7 +152,7 @@ export class SurvivorFrames {
     this.#endOffset = id.baseOffset;
   }
 
-  /** A batch gives the same frames whether it's added whole or in parts. */
+  /** Adds a batch. The resulting frames are the same whether it's added whole or in parts. */
   add(batch: RecordBatch): void {
     const { records, timestampMs } = batch;
     assert(batch.offset === this.#endOffset, "the batches of a rewrite have no gaps");

@@ -76,7 +76,7 @@ interface Rewrite {
 }
 
 interface Waiter {
-  /** The wait ends once this many writes have reached their files, or for a sync, are durable. */
+  /** The number of writes that must reach their files, or be durable if this waits for a sync. */
   readonly count: number;
   readonly resolve: () => void;
   readonly reject: (error: Error) => void;

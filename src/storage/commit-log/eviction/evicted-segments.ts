@@ -20,9 +20,9 @@ export interface EvictedSegmentsParts {
   readonly directory: string;
   readonly open: OpenSegments;
   readonly replacer: SegmentReplacer;
-  /** The log's list as it is now. A segment that loses its file is replaced in it. */
+  /** Returns the log's live array of segments. An item is replaced when its file is dropped. */
   readonly segments: () => Segment[];
-  /** Runs a read of a segment, so that the log counts its file and learns of damage. */
+  /** Runs a read of a segment, counting it towards the open-file limit and reporting any damage. */
   readonly watched: <T>(segment: Segment, read: () => Promise<T>) => Promise<T>;
 }
 
@@ -73,7 +73,7 @@ export class EvictedSegments {
     for (const name of filesOf(id)) await removeIfThere(disk, `${directory}/${name}`);
   }
 
-  /** From now on, readers of the segment get its object. */
+  /** Switches the segment's readers from its local file to its object in the bucket. */
   leaveFile(segment: Segment): void {
     const segments = this.#parts.segments();
     const ordinal = ordinalFrom(segments, segment.baseOffset);

@@ -1,6 +1,6 @@
 /**
- * Where the bytes of an evicted segment are: in an object, which a commit log only knows as bytes
- * that can be read. storage/bucket implements this.
+ * The interface through which a commit log reads evicted segments from their objects.
+ * storage/bucket implements it.
  */
 import type { ByteRange } from "../../bucket/bucket.js";
 import type { StoredBytes } from "../segment-bytes.js";

@@ -1,15 +1,15 @@
 /**
  * Builds missing tables of pieces in the background, for one segment of a node at a time.
  *
- * A build reads the whole segment. So reads start one only after they have wasted a good part of
- * that on whole frames, and each failure doubles that part.
+ * A build reads the whole segment. So it starts only after reads without a table have wasted a
+ * sizeable fraction of that cost. Each failed build doubles the threshold.
  */
 import { ProglogError } from "../../../common/errors.js";
 import { DamageError } from "../../damage.js";
 import { DiskError } from "../../disk/disk.js";
 import type { Segment } from "../segment.js";
 
-/** Each read without a table pays for this much of a build: eight batches of a default client. */
+/** A build is due after one miss per this many bytes, the size of eight default client batches. */
 const bytesPerMiss = 2 * 1024 * 1024;
 
 export class PieceBuilds {

@@ -10,7 +10,7 @@
  *     32  directory, for each page: u32 its first relative offset, u32 its CRC-32
  *         rows. Page n is the 129 rows from row 128 n on, so it has the end of its last piece
  *
- * The file only saves time. So it isn't synced, and no fault of it is an error.
+ * The file is only a cache, so it isn't synced, and its errors are ignored.
  */
 import { crc32 } from "node:zlib";
 
@@ -26,7 +26,7 @@ const identityBytes = 24;
 const headerBytes = 32;
 const entryBytes = 8;
 const strideBytes = 128 * rowBytes;
-/** Far more than the largest segment has. It limits the read for a damaged count. */
+/** Bounds the read if the page count is corrupt. The largest segment has far fewer pages. */
 const pageCountMax = 65_536;
 
 export class PieceFile {

@@ -41,7 +41,7 @@ function batchesFrom(
       break;
     if (bytes > 0 ? header.key !== next : header.key > next) break;
     for (const batch of batchesIn({ header, bytes: frames.subarray(at) }, offset)) {
-      // A hole counts too, or a read of one batch would return many.
+      // Count a hole as one byte. Otherwise a request for one batch could return many holes.
       bytes += Math.max(1, batch.records.length);
       if (batches.length > 0 && bytes > bytesMax) return batches;
       batches.push(batch);

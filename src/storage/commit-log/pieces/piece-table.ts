@@ -2,8 +2,8 @@
  * Divides a segment into pieces, which can be read and checked by themselves (ADR-0084).
  *
  * A piece is either whole frames, which have their own checksums, or some records of a large frame.
- * For those, the table has the values that the CRC-32 of the frame's body passes through. It keeps
- * them only if they end in the checksum that the frame was written with.
+ * For the second kind, the table stores the running CRC-32 of the frame's body at each boundary. It
+ * keeps these values only if the final one matches the frame's own checksum.
  *
  *     Row, big-endian. A piece ends where the next row starts
  *      0  u32  first offset, relative to the segment's base
@@ -38,9 +38,9 @@ export interface Piece {
 export interface AddedFrame {
   readonly count: number;
   readonly bytes: number;
-  /** That of the segment with this frame. */
+  /** The segment's checksum, up to and including this frame. */
   readonly checksum: number;
-  /** Only if nothing but records follows the header. */
+  /** Set only if the frame's body consists of nothing but records. */
   readonly body?: Body | undefined;
 }
 
@@ -58,7 +58,7 @@ export class PieceTable {
   readonly #pieceBytes: number;
   #rows = noRows;
   #usedBytes = 0;
-  /** A frame that ends by this position joins the last piece. */
+  /** A new frame is merged into the last piece if it ends at or before this position. */
   #joinsUpTo = 0;
 
   constructor(bytesMax = pieceBytes) {
@@ -94,7 +94,7 @@ export class PieceTable {
     this.add({ count, bytes, checksum, body: { records, recordsCrc, timestampMs } });
   }
 
-  /** @returns False, and adds nothing, if the records aren't those that their frame describes. */
+  /** Splits a frame into pieces. @returns False, and adds none, if its records fail the checks. */
   #cut({ records, recordsCrc, timestampMs }: Body, count: number): boolean {
     const cuts = cutsOf(records, { count, crc: recordsCrc }, this.#pieceBytes);
     if (cuts === undefined) return false;
@@ -121,7 +121,9 @@ export class PieceTable {
     this.#usedBytes = this.#rows.writeDoubleBE(timestampMs, at + 12);
   }
 
-  /** The rows, and one that ends the last piece. The view is valid until a frame is added. */
+  /**
+   * Returns the rows, plus an end marker for the last piece. Adding a frame invalidates the view.
+   */
   rows(): Buffer {
     this.#push(this.count, this.bytes, 0, wholeFrames);
     this.#usedBytes -= rowBytes;
@@ -129,7 +131,9 @@ export class PieceTable {
   }
 }
 
-/** Where the last entry starts whose first u32 is at most `value`; negative if there is none. */
+/**
+ * Returns the position of the last entry whose first u32 is at most `value`, or a negative number.
+ */
 export function entryUpTo(entries: Buffer, entryBytes: number, value: number): number {
   let low = 0;
   let high = entries.length / entryBytes;
