@@ -3,7 +3,8 @@
  * each index is opened, extended and closed.
  *
  * An index is built in the background, and never delays an append. It stays open as long as its log
- * keeps it, so that no record is read twice. All indexes share limits on memory and on open files.
+ * has `keys` enabled, so that no record is read twice. All indexes share limits on memory and on
+ * open files.
  */
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";

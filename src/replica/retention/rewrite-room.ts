@@ -3,8 +3,8 @@
  * longer references it, and that checkpoint must wait until all new segments are written. So
  * rewrites must not get far ahead of the checkpoints, however many of them are committed.
  *
- * Invariant: a rewrite waits only for a checkpoint of earlier entries, which doesn't need disk
- * space for that rewrite.
+ * Invariant: this wait can't deadlock. A rewrite waits only for a checkpoint of earlier entries,
+ * and that checkpoint doesn't depend on the rewrite.
  */
 import type { CleaningChange } from "../../machine/cleaning-table.js";
 import { decodeCommand } from "../../machine/command.js";

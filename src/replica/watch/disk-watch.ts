@@ -61,7 +61,7 @@ export class DiskWatch {
     return Math.max(0, this.#marginBytes);
   }
 
-  /** Counts accepted records, which both logs will store. */
+  /** Counts accepted records, which take space in both the Raft log and the commit log. */
   take(bytes: number): void {
     this.#takenBytes += bytes;
     const { freeBytesMin } = this.#parts;

@@ -174,7 +174,7 @@ export class CompressedFile implements SegmentBytes {
   }
 
   async read(position: number, bytes: number, isFresh = false): Promise<Buffer> {
-    // A check of the whole segment starts at 0, and must cover the head too.
+    // A damage check starts at position 0. It must reread the header and block table too.
     const known = isFresh && position === 0 ? undefined : this.#head;
     const head = known ?? (await this.#readHead());
     const end = Math.min(position + bytes, head.plainBytes);
