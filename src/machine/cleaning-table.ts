@@ -80,7 +80,7 @@ const noErasures: ReadonlyMap<number, ErasureRow> = new Map();
 export const inheritCleaning: Inherit = (saved) => saved;
 
 export class CleaningTable {
-  /** Called when an erasure starts or a log changes. When a wipe starts, `log` is undefined. */
+  /** Called when an erasure starts or a log changes, and without `log` when a wipe is requested. */
   onChange: ((log?: number) => void) | undefined;
   /** The number of erasures that aren't done, in all logs. */
   unfinishedCount = 0;

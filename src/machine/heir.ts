@@ -14,7 +14,10 @@ export type Inherited = Checkpoint & { readonly named: NamedLogs; readonly floor
 export interface Skip {
   /** Advances a counter of row numbers. */
   readonly number: (counter: number) => number;
-  /** Advances an epoch or a generation. Restoring the same state again gives a higher value. */
+  /**
+   * Advances an epoch or a generation. The result has a minimum that grows with the wall clock, so
+   * restoring the same state again later gives a higher value.
+   */
   readonly epoch: (counter: number) => number;
 }
 

@@ -42,7 +42,7 @@ const digestWords = keyDigestLength / 4;
 
 export class KeyPages implements Repeats {
   readonly countMax: number;
-  /** The counter that checkpoints store as `Floors.keys`. */
+  /** An older format may have forgotten keys below this position. Stored as `Floors.keys`. */
   floor: number;
   readonly #clock: Pick<Clock, "now">;
   readonly #startMs: number;
@@ -229,7 +229,7 @@ export class KeyPages implements Repeats {
     return present(this.#parsed.appends[key % keysPerPage], "a remembered key has an append");
   }
 
-  /** Returns the hash bucket of the digest that starts at `at` in `scratch`. */
+  /** Returns the hash bucket of a digest in `scratch`. `at` counts digests, not bytes. */
   #bucketOf(at: number): number {
     let sum = 0;
     for (let word = 0; word < digestWords; word += 1)

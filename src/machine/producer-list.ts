@@ -28,7 +28,10 @@ export interface Oldest {
 export interface Repeats {
   readonly size: number;
   readonly countMax: number;
-  /** Every forgotten producer last appended below this position. It's 0 if none was forgotten. */
+  /**
+   * Every forgotten producer last appended below this position. It's 0 if none can have been
+   * forgotten yet.
+   */
   readonly forgottenBelow: number;
   /** When this node learnt of the newest forgotten append that this producer may have made. */
   forgottenMs(id?: string): number;

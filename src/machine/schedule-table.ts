@@ -48,7 +48,10 @@ export interface ScheduleAnswer {
   readonly row: ScheduleRow | undefined;
 }
 
-/** A restored cluster keeps its schedules. Clients never see their numbers, so none are skipped. */
+/**
+ * A restored cluster keeps its schedules. Their counter needn't skip ahead, because clients never
+ * see schedule numbers.
+ */
 export const inheritSchedules: Inherit = (saved) => {
   const schedule = highest(saved.schedules, "schedule", saved.floors.schedule);
   const floors = { ...saved.floors, ...(schedule > 0 && { schedule }) };

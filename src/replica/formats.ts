@@ -70,7 +70,7 @@ export class Formats {
    * @throws ProglogError `unsafe-change` if a member might not know such entries.
    */
   require(format: number): void {
-    // The first entry that uses format 2 activates it. Later formats need an explicit upgrade.
+    // The first entry that uses format 2 activates it. Later formats need the entry from `raise`.
     if ((format === formatFor.logs ? this.needed : this.applied) >= format) return;
     const refusal = this.#refusal(format);
     if (refusal !== undefined) throw refusal;

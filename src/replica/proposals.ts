@@ -478,7 +478,10 @@ function partsOf(group: readonly Pending[]): Part[] {
   return parts;
 }
 
-/** The error for an unknown outcome. An append with a producer is safe to retry. */
+/**
+ * The error for an unknown outcome. An append with a producer is safe to retry, because it's
+ * applied at most once.
+ */
 function unknownOutcome({ append }: Pending): ProglogError {
   return new ProglogError(
     "outcome-unknown",

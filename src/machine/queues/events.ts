@@ -16,7 +16,10 @@ import type { CleaningTable } from "../cleaning-table.js";
 import type { LogTable } from "../log-table.js";
 import type { Ending, Queue, QueueTable } from "./queue-table.js";
 
-/** Replaces the error in an event without the job's key, because an erasure couldn't find it. */
+/**
+ * Replaces the error text in an event that lacks the job's key. Erasures find events by key, so
+ * they could never remove that text.
+ */
 const withheldError = "The error isn't stored, because the event can't have the job's key.";
 /** The maximum size of an event's record, excluding its key and its value. */
 const framingBytesMax = 64;
@@ -26,7 +29,7 @@ type Logs = Pick<LogTable, "find" | "nameOf" | "settingsOf" | "sourceOf" | "even
 /** Why a log can't take events. */
 export type EventsFault = "unknown-log" | "own-log" | "no-keys" | "taken" | "chained";
 
-/** Looks up the log `name`, and checks that it can store the job events of `jobsLog`. */
+/** Returns the number of the log `name`, or why it can't store the job events of `jobsLog`. */
 export function eventLogFor(table: Logs, jobsLog: number, name: string): number | EventsFault {
   const log = table.find(name);
   if (log === undefined) return "unknown-log";

@@ -53,7 +53,7 @@ export interface Ending {
   readonly offset: number;
   readonly attempt: number;
   readonly facts: AttemptFacts;
-  /** The job's new state, if the attempt failed. */
+  /** The job's new state, if the attempt failed or was postponed. */
   readonly failed?: ParkedJob;
   readonly result?: { readonly log: number; readonly offset: number } | undefined;
 }
@@ -245,7 +245,7 @@ export class QueueTable {
     for (const queue of this.#queues.values()) this.#count(queue, 1);
   }
 
-  /** Adds a queue's job counts to the table's totals, or subtracts them. */
+  /** Adds a queue's parked jobs and pages to the table's totals, or subtracts them. */
   #count({ jobs }: Queue, sign: 1 | -1): void {
     this.parkedCount += sign * jobs.parkedCount;
     this.pageCount += sign * jobs.pageCount;

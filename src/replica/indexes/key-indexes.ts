@@ -57,7 +57,8 @@ const memoryFactor = 8;
 /** Maximum number of open files of all indexes, apart from those that are being read. */
 const openRunsMax = 256;
 /**
- * An index is reported as building only if it lags by this many records. Less is caught up fast.
+ * An index is reported as building once it lags by this many records, or by `#memoryMax` if that is
+ * less. A smaller lag lasts only a moment.
  */
 const buildingCountMin = 100_000;
 /**

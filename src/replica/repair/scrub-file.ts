@@ -15,7 +15,10 @@ export interface ScrubPass {
   /** The log that is being read, and the lowest offset at which its next segment can start. */
   log: number;
   offset: number;
-  /** The log's end when the pass reached it. The pass stops there, or a busy log would trap it. */
+  /**
+   * The log's end when the pass reached it. The pass stops there. Otherwise it might never finish a
+   * busy log.
+   */
   endOffset?: number | undefined;
   /** Set if a segment couldn't be read, so that the pass doesn't count as complete. */
   hasFailed?: true;

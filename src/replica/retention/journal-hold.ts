@@ -57,8 +57,8 @@ export class JournalHold {
   }
 
   /**
-   * True if the journal no longer needs the entries that a wipe wants to drop. Each wipe makes the
-   * leader record how far it has uploaded.
+   * True if a wipe may drop its stale entries, because they are uploaded or are no longer kept for
+   * the journal. Each wipe makes the leader record how far it has uploaded.
    */
   allowsWipe(wipeIndex: number, staleIndex: number): boolean {
     const { droppableIndex } = this;

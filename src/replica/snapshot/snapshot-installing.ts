@@ -196,7 +196,7 @@ export class SnapshotInstalling {
     await this.#append({ hardState, frames: [] });
     // A running checkpoint may wait for entries to be durable. They were persisted before, so they
     // are durable now. But the core has already replaced its log, and doesn't report them as
-    // durable until the snapshot is installed. Otherwise, the checkpoint would wait forever.
+    // durable until the snapshot is installed. Without this call, the checkpoint would hang.
     durable.setAllDurable(true);
     await checkpointer.pause();
     durable.setAllDurable(false);

@@ -18,7 +18,7 @@ import { ElapsedTime } from "./elapsed-time.js";
 
 /** Times that are this close count as the same, because messages take time to arrive. */
 const toleranceMs = 1000;
-/** The longest expected message delay. A delay makes the sender's clock seem to be behind. */
+/** A delayed message makes its sender's clock seem behind. This is how long that may last. */
 const delayMsMax = 5000;
 /** Messages are assumed never to be reordered by more than this time. */
 const overtakenMsMax = 60_000;

@@ -9,8 +9,8 @@ import type { Clock } from "../../common/clock.js";
 import type { Message, NodeId, Raft, RoleCause } from "../../raft/index.js";
 
 /**
- * How long a failed leader is avoided. It doubles per failure, and resets after `maxMs` without
- * one.
+ * How long a failed leader is avoided. The time doubles with each failure, up to `maxMs`. It resets
+ * once the member hasn't been avoided for `maxMs`.
  */
 const avoidance = { firstMs: 60_000, maxMs: 3_600_000 };
 const failures: ReadonlySet<RoleCause> = new Set<RoleCause>([

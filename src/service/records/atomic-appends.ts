@@ -202,7 +202,7 @@ export class AtomicAppends {
     await this.#confirm(call);
     await jobReadOf(this.#parts, call)?.();
     if (call.producer === undefined) return;
-    // The first attempt may be uncommitted. An append to any log queues behind it, so await one.
+    // Wait for a first attempt to commit. Any log will do, as no append overtakes an atomic one.
     await awaitEarlier(this.#parts.replica, this.#defaultLog, call.timeoutMs);
   }
 

@@ -25,7 +25,7 @@ import type { Lane } from "../../common/work-budget.js";
 import type { LogService, StreamRequest } from "../api.js";
 import { pickMatches, progressTo, scanCount } from "./match-reader.js";
 
-/** The minimum number of followers for a tail, which makes a gateway receive the whole log. */
+/** Fewer followers keep their own streams, because a tail makes a gateway receive the whole log. */
 const followersMin = 8;
 /** A follower leaves the tail once the batches queued for it reach one of these limits. */
 const behindMax = { bytes: 4 * 1024 * 1024, batches: 256 };
@@ -39,7 +39,9 @@ const aloneMs = 1000;
  * within three seconds. After a longer silence, our clients would look for a better node.
  */
 const progress = { everyMs: 1000, followersMax: 400 };
-/** Errors of the tail that may not affect a follower's key, so it retries on its own stream. */
+/**
+ * These errors of the tail may concern only other keys, so followers retry on their own streams.
+ */
 const doubtfulCodes: ReadonlySet<string> = new Set(["offset-trimmed", "data-damaged"]);
 
 type KeyRequest = StreamRequest & { readonly match: KeyMatch };
@@ -361,7 +363,7 @@ async function* until(
   return undefined;
 }
 
-/** @returns The offset to resume from. @throws the error that has ended the tail. */
+/** @returns Where the follower's own stream resumes. @throws the error that has ended the tail. */
 async function* fromTail(
   follower: Follower,
   from: number,

@@ -191,7 +191,10 @@ export class SegmentRewrites {
     }
   }
 
-  /** Writes the new segment. Compressed input gives compressed output, to save disk space. */
+  /**
+   * Writes the new segment. If the largest input is compressed, so is the output, which would
+   * otherwise need far more space. A salvaged segment is written uncompressed.
+   */
   async #write(job: Job, file: DiskFile): Promise<SparseIndex> {
     const { inputs, output, runs } = job;
     const { compress } = this.#parts.options;

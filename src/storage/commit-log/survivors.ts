@@ -94,7 +94,7 @@ export function removedBy(baseOffset: number, runs: readonly number[]): IsRemove
 interface OpenFrame {
   readonly offset: number;
   readonly timestampMs: number;
-  /** The table's numbers for all runs but the last. */
+  /** The table's bytes (varints) for all runs but the last. */
   readonly table: number[];
   /** The last run, as the table will have it. */
   readonly run: Record<"removed" | "count" | "bytes" | "laterMs", number>;

@@ -9,7 +9,10 @@ import { DamageError } from "../../damage.js";
 import { DiskError } from "../../disk/disk.js";
 import type { Segment } from "../segment.js";
 
-/** A build is due after one miss per this many bytes, the size of eight default client batches. */
+/**
+ * A build is due after (bytes to scan / `bytesPerMiss`) reads have found no piece. The value is the
+ * size of eight default client batches.
+ */
 const bytesPerMiss = 2 * 1024 * 1024;
 
 export class PieceBuilds {
