@@ -58,7 +58,10 @@ test("a gateway reads a small record without a call of its own", async () => {
 test("polls at the end of the log share the stream, and get the same error", async () => {
   const { read, untilShared, unary } = await start();
   const poll = async () =>
-    read(2).catch((error: ProglogError) => [error.code, error.message, error.fields]);
+    read(2).catch((error: unknown) => {
+      const { code, message, fields } = error as ProglogError;
+      return [code, message, fields];
+    });
   const before = await poll();
   await untilShared(2);
   expect(await poll()).toEqual(before);

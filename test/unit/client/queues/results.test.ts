@@ -100,7 +100,8 @@ test("a record that is older than a job without a key isn't its result", async (
   queue.work((job) => job.text());
   await queue.add("first");
   // A copy of another cluster's results can have the name of the next job.
-  const name = (await queue.result(0, wait)).record!.key!.replace(/0$/, "1");
+  const { record: first } = await queue.result(0, wait);
+  const name = first?.key?.replace(/0$/, "1") ?? expect.unreachable();
   await results.produce("copied", { key: name, headers: { "proglog-job": name } });
   await cluster.advance(1000);
   await queue.add("second");

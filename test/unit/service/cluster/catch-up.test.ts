@@ -73,7 +73,8 @@ test("a restarted node without a leader lists nothing, but its records can be fo
 
 test("a follower that has missed a deletion never gives a new client the former log", async () => {
   await TestCluster.run({ nodes: 3, seed: 1 }, async (cluster) => {
-    const [leader, follower] = [cluster.leader()!, cluster.followers()[0]!];
+    const leader = cluster.leader() ?? expect.unreachable();
+    const follower = cluster.followers()[0] ?? expect.unreachable();
     const admin = cluster.client({ servers: [leader.rpcAddr], discovery: false });
     await admin.createLog("t");
     await cluster.settle();
@@ -82,7 +83,7 @@ test("a follower that has missed a deletion never gives a new client the former 
     await admin.createLog("t");
     cluster.heal();
     const client = cluster.client({ servers: [follower.rpcAddr], discovery: false });
-    const { call } = follower.life!.core;
+    const { call } = follower.life?.core ?? expect.unreachable();
     const stale = await call("findLog", { log: "t" }, anybody);
     const confirming = call("findLog", { log: "t", confirm: true }, anybody);
     expect(await client.log("t").produce("x")).toMatchObject({ offset: 0 });
