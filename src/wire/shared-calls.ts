@@ -96,7 +96,8 @@ export class SharedCalls {
     if (this.#parts.isGateway !== true || !this.#features.has("sharedReads")) return unary(terms);
     // A node declines large records, and before 0.9.0 all reads. Each time, the stream ends.
     const onDeclined = (): void => this.#features.refused("sharedReads");
-    return this.#share({ path, message, decode, onDeclined }, terms, unary);
+    // A large record is read again, so the unary call needs the whole time of a try.
+    return this.#share({ path, message, decode, onDeclined }, terms, async () => unary(terms));
   }
 
   async #share<T>(

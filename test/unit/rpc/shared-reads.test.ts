@@ -87,7 +87,7 @@ test("a large record gets a call of its own, and its first read frees its memory
   const { read, untilShared, metered, unary } = await start();
   await untilShared();
   expect(large.equals((await read(1)).value)).toBe(true);
-  expect(unary).toHaveBeenCalledTimes(1);
+  expect(unary.mock.calls.map(([, , { timeoutMs }]) => timeoutMs)).toEqual([60_000]);
   expect(metered.mock.calls[0]?.[0].signal.aborted).toBe(true);
 });
 
