@@ -125,7 +125,8 @@ interface Failing {
   /** From this tick on, the leader says that it's failing. */
   readonly fromTick: number;
   /**
-   * Index of the no-op that tests the followers' disks. Set only while the leader itself is unfit.
+   * An unfit leader (fitness.ts) appends a no-op, so that idle followers have to show that their
+   * disks work. This is the index of that entry. It is cleared when the leader is fit again.
    */
   testIndex?: number | undefined;
   /** Tick since which the other voters have looked able to serve (loyal-voters.ts). */

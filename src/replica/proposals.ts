@@ -397,8 +397,9 @@ export class Proposals {
       if (pending.deadline <= now) this.#finish(pending, error(pending));
       else if (!pending.isDone) next = Math.min(next, pending.deadline);
     };
-    // If a producer's append times out, later appends with a producer to the same log fail too.
-    // Otherwise the rest of a series could overtake its first append, which times out just before.
+    // When a waiting append with a producer id times out, also fail the later ones for that log,
+    // whichever producer id they have. The first append of a series times out slightly before the
+    // others, which could otherwise overtake it.
     const brokenLogs = new Set<number>();
     for (const pending of this.#waiting.filter(({ isDone }) => !isDone)) {
       const { log, producer } = pending.append;

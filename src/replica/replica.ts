@@ -276,8 +276,8 @@ export class Replica {
    * remembers only a limited number of producers.
    */
   get mayForgetUnapplied(): boolean {
-    // The count doesn't include entries of earlier terms, so it's only valid once those are all
-    // applied.
+    // `unappliedCount` ignores entries of earlier terms, so assume the worst until all of those
+    // have been applied.
     const { proposals, raft, applier } = this.#loop;
     if (!this.hasAppliedInTerm) return true;
     return proposals.unappliedCount(raft.term) >= applier.machine.producerCountMin;
@@ -471,7 +471,11 @@ export class Replica {
       .map(({ id }) => id);
   }
 
-  /** The best successor that isn't outvoted; undefined if the core can choose any. */
+  /**
+   * Chooses the best voter to lead next, excluding members that have stopped serving (serving.ts).
+   * Returns undefined, which leaves the choice to the core, if all other members are serving or no
+   * voter qualifies.
+   */
   #servingVoter(): NodeId | undefined {
     if (this.serving.outvotedIds.size === 0) return undefined;
     const { configuration, followers } = this.status();

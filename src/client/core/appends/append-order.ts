@@ -99,7 +99,10 @@ export class AppendOrder {
    */
   readonly moving: OpenAppends;
   readonly all: readonly OpenAppends[];
-  /** The consumer that last entered `moving`, and a gate behind the calls of other consumers. */
+  /**
+   * The consumer that made the latest append in `moving`. Its gate opens when the earlier appends
+   * of all other consumers have settled.
+   */
   #newest: { readonly loop: object; readonly gate: Gate | undefined } | undefined;
 
   constructor(busy?: FewSet<OpenAppends>) {
@@ -108,7 +111,11 @@ export class AppendOrder {
     this.all = [this.plain, this.moving];
   }
 
-  /** Records which consumer is appending. Call this before its call enters `moving`. */
+  /**
+   * Records which consumer makes the next append. If the consumer has changed, a gate separates its
+   * appends from the earlier ones. Call this before `moving.enter()`, so that the append doesn't
+   * wait for itself.
+   */
   turnTo(loop: object): void {
     if (this.#newest?.loop !== loop) this.#newest = { loop, gate: this.moving.gate() };
   }

@@ -391,9 +391,9 @@ export class Batches<Call extends AppendCall> {
   }
 
   /**
-   * If the failed head of a chain can't have been applied, returns the rest of the chain to the
-   * backlog. The head gets a new sequence. Its old one is then never applied, so neither are the
-   * tries that were chained to it.
+   * Breaks up a chain whose first batch has failed and can't have been applied. The first batch
+   * gets a new sequence, and the others return to the backlog. This is safe even if they are in
+   * flight: they depend on the first batch's old sequence, which will never be applied.
    */
   #unchain(first: Batch<Call>): void {
     if (first !== this.#line[0] || first.delivery.mayBeApplied) return;

@@ -108,8 +108,9 @@ export class Delivery {
   }
 
   /**
-   * A record position that the cluster had reached before any try that may be applied was sent. The
-   * cluster uses it to tell whether it may have forgotten the append (known-position.ts).
+   * A record position that the cluster had already reached before the client sent the first try
+   * that may be applied. The cluster uses it to tell whether it may have forgotten the append
+   * (known-position.ts).
    */
   get since(): number {
     return this.#since;

@@ -57,8 +57,8 @@ export class Lane {
   readonly #parts: LaneParts;
   readonly #workload = new Workload();
   /**
-   * The previous call's write concern or cursor turn, from which `#sharesCommit` predicts whether
-   * the next call can share its commit. Undefined if no call can.
+   * The previous call's write concern or cursor turn. `#sharesCommit` uses it to predict whether
+   * the next call can be committed together with that call. Undefined if no call can be.
    */
   #lastKind: string | Turn | undefined;
   #lastPlace: Place | undefined;

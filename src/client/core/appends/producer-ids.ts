@@ -15,9 +15,9 @@ import type { AppendName, Delivery } from "./delivery.js";
 import { outcomeOf } from "./fence.js";
 
 /**
- * How long to keep asking a leader older than release 0.7.0, which can't fence an id that it may
- * have forgotten. If it still can't after this time, it has forgotten newer ids too. It then
- * refuses the abandoned request anyway, because that request's `since` is too old.
+ * How long to retry a fence on a leader older than release 0.7.0. Such a leader can't fence an id
+ * that it may have forgotten. If fencing still fails after this time, the leader has forgotten
+ * newer ids too, and will reject the abandoned request because its `since` is too old.
  */
 const certaintyMs = 10 * 60 * 1000;
 
@@ -32,8 +32,9 @@ export class ProducerIds {
   #ids: (string | undefined)[] = [];
   #idCount = 0;
   /**
-   * For each id, the abandoned request with the highest sequence. The map stays small, because each
-   * entry blocks appends with other ids.
+   * The abandoned requests that still need fencing, by producer id. Only an id's highest sequence
+   * is kept, because fencing it also fences the lower ones. The map stays small: while an id is in
+   * it, appends with other ids have to wait, so they can't add entries.
    */
   readonly #abandoned = new Map<string, Abandoned>();
 
@@ -58,7 +59,8 @@ export class ProducerIds {
   }
 
   abandon({ id, sequence }: AppendName): void {
-    // Keep the log's handle, and with it this producer. A new one couldn't fence the request.
+    // Retain the log's handle to keep this producer alive. A new producer wouldn't know about the
+    // request, and so couldn't fence it.
     if (this.isFenced) this.#log.retain(1);
     if (sequence > (this.#abandoned.get(id)?.sequence ?? -1))
       this.#abandoned.set(id, { id, sequence });

@@ -52,7 +52,10 @@ export interface LoopTerms {
 const claimMs = 30_000;
 /** A claim is renewed after this time, or after a quarter of a shorter lease. */
 const renewMsMax = 5000;
-/** How long a claim request waits on the node for the cursor, and the extra time for its answer. */
+/**
+ * How long the node may hold a claim request until the cursor is free, and how much longer the
+ * client waits for the response.
+ */
 const [claimWaitMs, answerMs] = [30_000, 5000];
 /** The timeout of the changes that the client makes by itself: releases and skips. */
 const ownChangeMs = 2000;
@@ -99,7 +102,9 @@ export class CursorLoop {
   #createdAt = 0;
   /** The last record that the program got. */
   #newest: Mark | undefined;
-  /** The last time at which the log was known not to have been replaced, as by a restore. */
+  /**
+   * When the consumer last verified that the log hadn't been replaced, for example by a restore.
+   */
   #logVerifiedMs = -Infinity;
   /** The error that says that the log was replaced. */
   #replaced: ProglogError | undefined;
@@ -316,8 +321,9 @@ export class CursorLoop {
     const { clock } = this.#calls.parts;
     for (;;) {
       const found = await this.#findOrCreate({ signal, deadlineMs: clock.now() + patienceMs });
-      // An earlier try may have succeeded although its answer was lost. Only a random holder name
-      // proves that, because two consumers may have been given the same name.
+      // If the cursor already has our holder name, an earlier try succeeded and its answer was
+      // lost. This is certain only for a random name: a program may give two consumers the same
+      // name.
       if (found.holder === holder && this.#parts.holder === undefined) return found;
       // Claim a newly created cursor without waiting, to learn whether another consumer got it
       // first. In that case, the cursor must no longer follow the start of the log.

@@ -61,9 +61,12 @@ export interface Turn {
   readonly nth: number;
   /** The offset after the append's input record. */
   readonly offset: number;
-  /** Set when the turn starts, or when the append joins the one before it. It never changes. */
+  /**
+   * How the append moves the cursor. It is set once: when the turn starts, or earlier if the append
+   * joins the previous append's batch.
+   */
   move: Stretch | undefined;
-  /** True if the append has joined the one before it, or is part of a shared one. */
+  /** True if the append has joined the previous append's batch, or is part of a shared append. */
   isJoined: boolean;
   hasEnded: boolean;
 }
@@ -95,7 +98,10 @@ export class CursorMoves {
   #gap: Stretch = { from: 0, to: 0 };
   /** Resolves when all turns so far are over. */
   #last: Promise<unknown> = Promise.resolve();
-  /** The commit that later commits can join. Undefined once it is sent, or another move follows. */
+  /**
+   * The unsent commit at the end of the queue. Further `commit()` calls are merged into it. The
+   * field is cleared when that commit is sent, or when another move is queued behind it.
+   */
   #next: Commit | undefined;
   #turnCount = 0;
   #failureCount = 0;
@@ -283,9 +289,10 @@ export class CursorMoves {
   }
 
   /**
-   * Stores an append's offer, so that it can be combined with adjacent calls in a shared append.
+   * Makes an append available for combining with adjacent calls into a shared append.
    *
-   * @returns The fraction of a commit that the append is expected to take, for `ready()`.
+   * @returns The append's estimated cost, which `ready()` uses for back-pressure: 1 if it needs a
+   *   Raft commit of its own, or a fraction if it will probably share one.
    */
   offer({ nth }: Turn, offer: Offer): number {
     const step = this.#open.get(nth);

@@ -10,8 +10,8 @@ import type { AfterStep } from "../options/append-options.js";
 import type { Turn } from "./cursor-moves.js";
 
 /**
- * The promise of a call's step: the cursor move or job completion that its `after` asks for. It
- * resolves when the call may be sent. Only a cursor move has a `turn`.
+ * A "step" is the cursor move or job completion that a call requests with `after`. This promise
+ * resolves with the step when the call may be sent. Only a cursor move has a `turn`.
  */
 export interface PendingStep extends Promise<AfterStep> {
   readonly turn?: Turn | undefined;

@@ -25,7 +25,10 @@ export interface Offer {
     readonly isSettled: boolean;
     readonly deadlineMs: number;
     readonly traceparent: string | undefined;
-    /** While the call is in a shared append, that append's delivery, which decides the outcome. */
+    /**
+     * Tracks whether the call may have been applied. While the call is part of a shared append,
+     * this is the shared append's `Delivery`, so the call has the same outcome.
+     */
     delivery: typeof unsent;
   };
   /** Identifies the producer. Calls of one producer can share a batch instead (joined-moves.ts). */
@@ -34,7 +37,8 @@ export interface Offer {
   /** The fraction of a full request that the call fills. */
   readonly share: number;
   /**
-   * Gates behind the earlier appends that the call must not overtake, except its consumer's own.
+   * These gates open when the earlier appends that this call must not overtake have settled. They
+   * don't cover appends of the same consumer, which `CursorMoves` keeps in order.
    */
   readonly gates: readonly { readonly isOpen: boolean }[];
   isReady(): boolean;

@@ -43,7 +43,10 @@ export class SharedMoves implements Sharing {
     this.#moveOf = moveOf;
   }
 
-  /** True if the last shared append was applied. Only then does `ready()` expect calls to share. */
+  /**
+   * True if the last shared append was applied. Only then does the back-pressure estimate for
+   * `ready()` assume that later calls will be combined too.
+   */
   get hasWorked(): boolean {
     return this.#hasWorked;
   }

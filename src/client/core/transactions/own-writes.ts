@@ -30,7 +30,10 @@ export interface OwnWrite {
 export class OwnWrites {
   readonly #wire: Pick<AtomicWire<unknown>, "decode">;
   readonly #byKey = new Map<string, OwnWrite[]>();
-  /** Callbacks that replace each throwing getter from `#defer` with its value after the commit. */
+  /**
+   * Callbacks to run after the commit. Each fills in one field, such as a record's offset, whose
+   * getter throws until then (see `#defer`).
+   */
   readonly #settlers: ((receipt: AtomicReceipt) => void)[] = [];
 
   constructor(wire: Pick<AtomicWire<unknown>, "decode">) {

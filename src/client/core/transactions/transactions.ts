@@ -98,7 +98,8 @@ class TransactionCall<Records extends Sized> {
   readonly #timeoutMs: number;
   readonly #deadlineMs: number;
   /**
-   * Its signal aborts every step except the commit, because that would leave the outcome unknown.
+   * The signal of this call aborts every step except the commit. Aborting the commit would leave
+   * its outcome unknown.
    */
   readonly #open: OpenCall;
   #conflict: ProglogError | undefined;
@@ -209,8 +210,8 @@ class TransactionCall<Records extends Sized> {
 
   /** Locks keys. @param runMs The duration of the previous run, if the locks are for a retry. */
   async #lock(keys: readonly SeenKey[], runMs?: number): Promise<void> {
-    // Release the old locks first. A lock that was held across runs would expire, and let in more
-    // and more competing transactions.
+    // Release the previous run's locks first. Locks have a timeout, so one that was held across
+    // runs would expire. Each expiry would let one more transaction compete for the key.
     this.#unlock();
     const terms = { signal: this.#open.signal, waitMs: this.#timeoutMs, runMs };
     this.#unlock = await KeyLock.takeAll(keys, terms);
