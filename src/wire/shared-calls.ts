@@ -96,8 +96,12 @@ export class SharedCalls {
     if (this.#parts.isGateway !== true || !this.#features.has("sharedReads")) return unary(terms);
     // A node declines large records, and before 0.9.0 all reads. Each time, the stream ends.
     const onDeclined = (): void => this.#features.refused("sharedReads");
-    // A large record is read again, so the unary call needs the whole time of a try.
-    return this.#share({ path, message, decode, onDeclined }, terms, async () => unary(terms));
+    // A large record is read again, so the unary call gets a whole try, up to the deadline.
+    const wholeTry = async (): Promise<T> => {
+      const leftMs = (terms.deadlineMs ?? Infinity) - this.#parts.clock.now();
+      return unary({ ...terms, timeoutMs: Math.min(terms.timeoutMs, Math.max(1, leftMs)) });
+    };
+    return this.#share({ path, message, decode, onDeclined }, terms, wholeTry);
   }
 
   async #share<T>(

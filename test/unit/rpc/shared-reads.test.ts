@@ -35,10 +35,10 @@ async function start(isGateway = true) {
     for (const spy of [shared, unary, metered]) spy.mockRestore();
     await channels.close();
   });
-  const read = async (offset: number, signal?: AbortSignal) =>
+  const read = async (offset: number, limits = {}) =>
     channels
       .to(node.address)
-      .read({ offset, consistency: "linearizable" }, { timeoutMs: 60_000, signal });
+      .read({ offset, consistency: "linearizable" }, { timeoutMs: 60_000, ...limits });
   const untilShared = async (offset = 0) => {
     for (let nth = 0; nth < 200 && shared.mock.calls.length === 0; nth += 1)
       await read(offset).catch(() => undefined);
@@ -91,11 +91,18 @@ test("a large record gets a call of its own, and its first read frees its memory
   expect(metered.mock.calls[0]?.[0].signal.aborted).toBe(true);
 });
 
+test("the second read of a large record doesn't outlast the request", async () => {
+  const { read, untilShared, unary } = await start();
+  await untilShared();
+  await read(1, { deadlineMs: systemClock.now() + 60_000 });
+  expect(unary.mock.calls[0]?.[2].timeoutMs).toBeLessThan(60_000);
+});
+
 test("a read on the stream ends when its signal aborts", async () => {
   const { read, untilShared, unary } = await start();
   await untilShared();
   const [gone, reason] = [new AbortController(), new Error("The reader has left.")];
-  const reading = read(1, gone.signal);
+  const reading = read(1, { signal: gone.signal });
   gone.abort(reason);
   await expect(reading).rejects.toBe(reason);
   expect(unary).not.toHaveBeenCalled();
