@@ -192,7 +192,7 @@ function rowOf(schedule: ListedSchedule, lengthMax = Infinity): string[] {
 function setStep(split: SplitArguments, name: string): Step {
   const { value: text } = split;
   if (typeof text !== "string") {
-    throw new UsageError("schedules set needs a name, and then the value of the records.");
+    throw new UsageError("schedules set needs a name, and the value to append on each run.");
   }
   if (isOn(split, "value-json") && !isJson(text)) {
     throw new UsageError(`${JSON.stringify(text)} isn't JSON, which --value-json needs.`);

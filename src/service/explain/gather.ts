@@ -349,7 +349,7 @@ function cutOff({ node, leader }: Explanation): Finding {
     code: "cut-off",
     severity: "warning",
     member: { id: node.id, name: node.name },
-    detail: `${node.name} answers, but ${whom}: the leader's messages don't arrive in time.`,
+    detail: `${node.name} answers, but ${whom}. It isn't getting the leader's messages in time.`,
     action:
       `Check the network from the leader to ${node.name}, in both directions, and whether ` +
       "both have the same access file.",

@@ -111,10 +111,11 @@ export class SharedStream extends BatchStream {
     const [largest] = [...this.#sent.values()].sort((one, other) => other.bytes - one.bytes);
     const producers = [...this.#producers];
     this.#producers.clear();
+    const detail = "The stream was closed because another append on it was too large.";
     for (const one of producers) {
       if (error.code !== "record-too-large" || one === largest?.producer)
         one.ended(error, isUntaken);
-      else one.ended(new ProglogError("outcome-unknown", "Another append was too large."), false);
+      else one.ended(new ProglogError("outcome-unknown", detail), false);
     }
   }
 }
