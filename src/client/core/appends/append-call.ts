@@ -74,13 +74,18 @@ export abstract class AppendCall {
   /** True if the call needs a batch of its own. */
   isAlone = false;
   /**
-   * False if the call can't be sent in a series (one request with several batches). A series only
-   * speeds up calls with `isAlone`, because other calls can share a batch.
+   * False if the call can't be sent in a series (one request with several batches). A series is
+   * used only if one of its calls has `isAlone`. Otherwise the calls can simply share a batch.
    */
   fitsSeries = true;
-  /** True if no later call may share its request (split.ts). */
+  /**
+   * True if the call must be the last one in its request. Set when a request is split (split.ts).
+   */
   endsBatch = false;
-  /** The delivery state of the call's batch, or of the shared append that carries it (`Offer`). */
+  /**
+   * Tracks whether the call may have been applied. This is the `Delivery` of the call's batch, or
+   * of the shared append that carries the call (cursors/offers.ts).
+   */
   delivery = unsent;
   place: Place | undefined;
   onSettled: (() => void)[] | undefined;
@@ -124,7 +129,7 @@ export abstract class AppendCall {
   /** Resolves or rejects the promise that the program holds. */
   tell(result: BatchReceipt | ProglogError): void {
     this.delivery.told(result instanceof ProglogError ? result.outcome : "applied");
-    // `#resolve` and `#toResult` were stored together, and agree on a type that the class omits.
+    // The cast is safe: `promise()` set `#resolve` and `#toResult` with the same `Result` type.
     if (result instanceof ProglogError) this.#reject?.(result);
     else this.#resolve?.(this.#toResult?.(result) as never);
     if (this.onSettled !== undefined) for (const tell of this.onSettled) tell();
@@ -135,15 +140,19 @@ export abstract class AppendCall {
 export class Batch<Call extends AppendCall> {
   state: "series" | "single" | "fencing" | "done" = "single";
   calls: readonly Call[];
-  /** The first call's options. All calls of a batch agree on those that the request carries. */
+  /**
+   * The first call's options. Any option that is sent in the request has the same value for all
+   * calls of the batch.
+   */
   readonly terms: CallTerms;
   readonly delivery: Delivery;
   name: AppendName;
   /** The batch's number within its producer. Unlike sequences, ordinals have no gaps. */
   ordinal: number;
   /**
-   * True if the latest try may only be applied right after the previous sequence (see
-   * `ProducerSequence`). False for the head of such a chain, and undefined outside a chain.
+   * The batch's role in a chain: pipelined batches that the cluster must apply in order. True if
+   * the latest try may only be applied right after the previous sequence (see `ProducerSequence`).
+   * False for the chain's first batch, and undefined outside a chain.
    */
   isChained: boolean | undefined;
   /** How many times the batch was sent, not counting tries in a series. */
@@ -178,8 +187,9 @@ export class Batch<Call extends AppendCall> {
   }
 
   /**
-   * The deadline for the node: normally the latest among the unsettled calls. With `w`, it's the
-   * earliest, so that each call learns its offset before it times out.
+   * The deadline to send to the node. Normally, it's the latest deadline of the unsettled calls.
+   * With a write concern (`w`), it's the earliest: the node then stops waiting for copies early
+   * enough for every call to learn its offset before it times out.
    */
   get deadlineMs(): number {
     const open = this.calls.filter(({ isSettled }) => !isSettled);

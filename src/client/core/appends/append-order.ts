@@ -32,7 +32,8 @@ export class Gate {
 
   fail(cause: ProglogError): void {
     const detail = "Nothing was appended, because an earlier append to the log wasn't delivered.";
-    // Repeating only this call would leave out the earlier records.
+    // The error isn't retryable, because a retry of this call alone would append its records
+    // without those of the earlier append.
     const options = { cause, retryable: false };
     this.#reject?.(new ProglogError("unavailable", `${detail} ${cause.message}`, options));
   }
@@ -52,7 +53,7 @@ export class OpenAppends {
   #last: Group | undefined;
   readonly #busy: FewSet<OpenAppends> | undefined;
 
-  /** @param busy A set that this object belongs to for as long as it has open appends. */
+  /** @param busy This object adds itself to that set while it has unsettled appends. */
   constructor(busy?: FewSet<OpenAppends>) {
     this.#busy = busy;
   }
@@ -69,12 +70,18 @@ export class OpenAppends {
     return this.#last;
   }
 
-  /** Removes a settled append. @param loss If set, the gates behind it fail with this cause. */
+  /**
+   * Removes a settled append from its group.
+   *
+   * @param loss The append's error, if it couldn't be delivered. All gates that wait for the append
+   *   then fail with this cause.
+   */
   leave(group: Group, loss: ProglogError | undefined): void {
     group.openCount -= 1;
     for (let one: Group | undefined = group; loss && one; one = one.next) {
       one.gate?.fail(loss);
-      // Later calls get a new gate, because the program already knows of this failure by then.
+      // Drop the failed gate, so that future calls get a new one. They needn't fail, because the
+      // program already knows of this failure when it makes them.
       one.gate = undefined;
     }
     for (; this.#first?.openCount === 0; this.#first = this.#first.next) this.#first.gate?.open();
@@ -94,8 +101,8 @@ export class AppendOrder {
   /** The appends without `after`. */
   readonly plain: OpenAppends;
   /**
-   * The appends that move a cursor. They are tracked separately because the appends of one consumer
-   * can share a commit, so no gate may make them wait for each other.
+   * The appends that move a cursor. They are tracked separately from `plain`, because the appends
+   * of one consumer can share a Raft commit. A gate between them would prevent that.
    */
   readonly moving: OpenAppends;
   readonly all: readonly OpenAppends[];
@@ -130,12 +137,15 @@ export class AppendOrder {
   }
 }
 
-/** Returns a step that resolves only after the appends now open in `earlier` have settled. */
+/**
+ * Delays a call's step (its cursor move or job completion). The returned promise resolves only
+ * after all appends that are now in `earlier` have settled.
+ */
 export function behind(step: PendingStep, earlier: readonly OpenAppends[]): PendingStep {
   const gates = earlier.map((appends) => appends.gate()).filter((gate) => gate !== undefined);
   if (gates.length === 0) return step;
   const later = Promise.all(gates.map(async ({ opened }) => opened)).then(async () => step);
-  // If the call fails early, nothing awaits its step.
+  // Prevent an unhandled rejection: if the call fails early, nothing awaits `later`.
   later.catch(() => undefined);
   return Object.assign(later, { turn: step.turn, gates });
 }

@@ -162,16 +162,19 @@ export class AppendQueue<Call extends AppendCall> {
     const { expectedOffset, idempotencyKey, timeoutMs } = options;
     const w = options.w === "majority" ? undefined : options.w;
     const sequence = idempotencyKey === undefined ? sequenceOf?.(options.sequence) : 0;
-    // An idempotency key can't contain a line feed, so the two kinds of names never collide.
+    // `name` is either an idempotency key, or a producer id and a sequence joined by a line feed.
+    // The two forms never collide, because an idempotency key can't contain a line feed.
     const name = sequence === undefined ? undefined : (idempotencyKey ?? `${id()}\n${sequence}`);
     const named = namedIn([log], name, this.#calls.unknownOutcomes);
     return { expectedOffset, ifUnchanged, w, idempotencyKey, sequence, named, timeoutMs };
   }
 
   /**
-   * Builds the offer that lets a call be sent in a shared append (cursors/offers.ts). Returns
-   * undefined for a producer from `client.producer()`, because it orders all its calls, even those
-   * that the log's gates don't cover.
+   * Builds the offer that lets a call be sent in a shared append (cursors/offers.ts).
+   *
+   * Returns undefined for a producer from `client.producer()`. Such a producer must keep all its
+   * calls in order. A shared append waits only for the log's gates (append-order.ts), which may not
+   * cover all those calls.
    */
   #offerOf(call: Call): OwnOffer | undefined {
     const { lane, log } = this.#parts;
@@ -205,8 +208,9 @@ export class AppendQueue<Call extends AppendCall> {
       // A call that has joined the previous call's batch may already be in flight.
       const refusal = notApplied(error);
       const result = call.delivery.mayBeApplied ? unsure(refusal) : refusal;
-      // A check retries until the call's deadline. So if the call is undelivered, it has timed out,
-      // which is the program's own choice if it passed `timeoutMs`.
+      // A check is retried until the call's deadline, so a delivery failure here means that the
+      // call has timed out. If the program set `timeoutMs` itself, pass `isOwnChoice`, so that the
+      // timeout doesn't fail the calls that wait for this one.
       this.#settle(call, result, call.terms.timeoutMs !== undefined);
     }
   }

@@ -14,9 +14,10 @@ import type { AppendCall } from "./append-call.js";
 /** Maximum number of calls that wait for buffer space. */
 const waitingMax = 65_536;
 /**
- * Once this many calls are unanswered, `isFull` is true, although the buffer still accepts more. A
- * call needs much more memory than a small record. This many small records fill two batches: the
- * one in flight, and the next. More would only add work for the garbage collector.
+ * Once this many calls are unanswered, `isFull` is true, although the buffer still accepts more.
+ * Calls are limited as well as bytes, because a call needs much more memory than a small record.
+ * The limit allows two full batches of small records: the one in flight, and the next. More calls
+ * would only add work for the garbage collector.
  */
 const highWaterCount = 4096;
 const fullTexts = {
@@ -34,7 +35,7 @@ export interface Encoder<Call> {
   check(call: Call): void;
   /** @throws ProglogError */
   encode(call: Call): void;
-  /** True if a batch with both calls would have to copy their records. */
+  /** True if the calls were encoded into different buffers, so a batch with both needs a copy. */
   areApart(one: Call, other: Call): boolean;
   /** Called when the queue becomes empty, so that the encoder can free its memory. */
   rest(): void;
@@ -74,7 +75,9 @@ export class Backlog<Call extends AppendCall> {
   readonly #onRoom = new Set<() => void>();
   #isWaking = false;
   #isClosed = false;
-  /** The calls that count towards the buffer, and how much of it they take. */
+  /**
+   * The number of this producer's calls that use buffer space, and the total space that they use.
+   */
   #count = 0;
   #used = 0;
   /** The most buffer space that any one call has needed so far. */
@@ -100,7 +103,11 @@ export class Backlog<Call extends AppendCall> {
     return this.#waiting.size > 0 || !hasRoom || this.#count >= highWaterCount;
   }
 
-  /** A held call can't use the buffer's reserve, which the append that it waits for may need. */
+  /**
+   * True if the call fits into the buffer. If the limit is in bytes, a held call can't use the
+   * buffer's reserve (shared-buffer.ts). The call may be waiting for another append, which could
+   * need the reserve in order to be sent.
+   */
   #hasRoomFor(call: Call): boolean {
     if (call.isHeld && this.#parts.bufferUnit === "bytes") return this.#buffer.fits(call.size);
     return this.#buffer.hasRoom(this.amountOf(call), { own: this.#used });
@@ -162,7 +169,7 @@ export class Backlog<Call extends AppendCall> {
     if (this.#parts.bufferUnit === "bytes") this.#free(calls);
   }
 
-  /** Frees the space of calls, which moves waiting calls into the buffer. */
+  /** Frees the buffer space of these calls. The shared buffer then admits waiting calls. */
   #free(calls: readonly Call[]): void {
     if (this.#isClosed) return;
     let amount = 0;
@@ -357,8 +364,9 @@ function join(
   { before, first }: Record<"before" | "first", AppendCall>,
 ): boolean {
   if (call.isAlone || call.terms.w !== first.terms.w) return false;
-  // With `w`, the node waits for copies only until the batch's earliest deadline. So calls share a
-  // batch only if their deadlines differ by at most 5 % of the timeout.
+  // With a write concern (`w`), the node waits for copies only until the batch's earliest deadline,
+  // so a call with a later deadline loses part of its timeout. Calls therefore share a batch only
+  // if their deadlines differ by at most 5 % of the timeout.
   const lossMs = call.terms.w === undefined ? 0 : Math.abs(call.deadlineMs - first.deadlineMs);
   if (lossMs > (call.deadlineMs - call.startMs) / 20) return false;
   if (call.move === undefined && before.move === undefined) return !call.isHeld;

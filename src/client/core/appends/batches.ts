@@ -51,7 +51,10 @@ export interface BatchesParts {
 interface Owner<Call> {
   /** Does nothing if the call has already settled. */
   settle(call: Call, result: BatchReceipt | ProglogError): void;
-  /** Fails the calls that have timed out. Another try would only make their outcome unknown. */
+  /**
+   * Fails the calls that have timed out. This runs before each try, because sending such calls
+   * would only make their outcome unknown.
+   */
   expire(): void;
 }
 
@@ -123,8 +126,9 @@ export class Batches<Call extends AppendCall> {
     if (this.#mustWait()) return [];
     if (this.#due === undefined && (!this.#form() || this.#mustWait())) return [];
     const batch = present(this.#due, "a batch is due");
-    // A call that has already failed must be left out. Rebuild the batch, or it would move the
-    // cursor past that call's input record without appending its result.
+    // If a call of this batch has already failed, its records must not be sent. Rebuild the batch
+    // without that call. Dropping only the records would still move the cursor past the record in
+    // the call's `after`.
     if (batch.step && !batch.delivery.mayBeApplied && batch.calls.some((call) => call.isSettled)) {
       this.#putBack(batch);
       return this.next();
@@ -146,7 +150,9 @@ export class Batches<Call extends AppendCall> {
     });
   }
 
-  /** False if series were refused, as they are by servers of release 0.4.0 and by some proxies. */
+  /**
+   * False if a series request was refused. Servers of release 0.4.0 and some proxies refuse them.
+   */
   get #hasSeries(): boolean {
     return this.#parts.log.calls.features.has("series", this.#parts.log.name);
   }
@@ -154,7 +160,8 @@ export class Batches<Call extends AppendCall> {
   #mustWait(): boolean {
     const { log, transport } = this.#parts;
     if (this.#isWaiting || (this.isEmpty && this.#backlog.isEmpty)) return true;
-    // This client is creating a job queue on the log, and the queue must not miss these records.
+    // `log.hold` is set while this client creates a job queue on the log. Wait for it, so that the
+    // new queue doesn't miss these records.
     if (log.hold !== undefined) return this.#waitFor(log.hold);
     if (this.ids.isFenced) return false;
     const used = this.#line.filter(({ delivery }) => !delivery.isNamed).map(({ name }) => name.id);
@@ -188,7 +195,10 @@ export class Batches<Call extends AppendCall> {
     return batches;
   }
 
-  /** Removes settled calls from a batch. They may have reported `not_applied`, which is final. */
+  /**
+   * Removes settled calls from a batch. The program may have been told that they weren't applied,
+   * so their records must not be sent again.
+   */
   #dropSettled(batch: Batch<Call>): void {
     const settled = batch.calls.filter(({ isSettled }) => isSettled);
     if (settled.length === 0) return;
@@ -228,9 +238,9 @@ export class Batches<Call extends AppendCall> {
       batch.state = "series";
       left -= batch.calls.length;
       if (batch.delivery.isNamed) continue;
-      // This batch's higher sequence fences an abandoned request with the same id. End the series
-      // here, because a batch with another id would have to wait for the leader to fence that
-      // request.
+      // End the series here if an abandoned request still needs fencing (producer-ids.ts). This
+      // batch fences that request automatically, because it has the same id and a higher sequence.
+      // The next batch would have another id, and so would have to wait for the leader to fence it.
       if (!this.ids.isFenced) break;
       nth += 1;
     }
@@ -244,7 +254,10 @@ export class Batches<Call extends AppendCall> {
     return batch;
   }
 
-  /** True if the call can follow a chain whose batches are all in flight (ADR-0097). */
+  /**
+   * True if the call can be added to the current chain as a new batch. All batches of the chain
+   * must be in flight (ADR-0097).
+   */
   #continuesChain(call: Call): boolean {
     if (!this.#fitsChain(call) || this.#line.at(-1)?.name.sequence !== this.#nextSequence - 1)
       return false;
@@ -289,8 +302,8 @@ export class Batches<Call extends AppendCall> {
   failed(batch: Batch<Call>, error: ProglogError): boolean {
     if (batch.isChained !== true) return this.#refuse(batch, error);
     // An earlier batch of the chain may have caused the error, so this batch doesn't fail yet.
-    // `sequence-too-old` always means that this try wasn't applied; its outcome refers to earlier
-    // tries.
+    // After `sequence-too-old`, ignore `error.outcome`, which describes earlier tries. This try
+    // certainly wasn't applied.
     batch.delivery.ended(error.code === "sequence-too-old" ? "not_applied" : error.outcome);
     this.lastError ??= error.retryable ? error : undefined;
     return false;
@@ -308,7 +321,7 @@ export class Batches<Call extends AppendCall> {
       split(calls, error);
       this.#putBack(batch);
     } else {
-      // The error is about this append alone, so it says nothing about the others.
+      // The error concerns only this append, so other calls that time out must not report it.
       this.lastError = undefined;
       if (verdict === "fence") void this.#fence(batch, error);
       else this.#fail(batch, verdict);
@@ -316,7 +329,7 @@ export class Batches<Call extends AppendCall> {
     return false;
   }
 
-  /** Handles the answer to a series. If it's an error, its outcome applies to every batch. */
+  /** Handles the answer to a series. If the whole request failed, all batches share its outcome. */
   seriesEnded(
     batches: readonly Batch<Call>[],
     answer: readonly SeriesResult[] | ProglogError,
@@ -333,8 +346,9 @@ export class Batches<Call extends AppendCall> {
       batch.delivery.ended(result.outcome);
       if (result.outcome === "applied") this.applied(batch, result);
       else if (isMixed && result.code === "sequence-too-old" && nth < lastTaken) {
-        // A later batch may have been applied, so a retry would break the order. The cluster evicts
-        // idempotency keys and producer ids separately, and the leader can't always predict that.
+        // Fail this batch: a later one may have been applied, so a retry would break the order.
+        // This can happen because the cluster evicts idempotency keys and producer ids separately,
+        // and the leader can't always predict an eviction.
         const detail =
           "The cluster forgets appends too quickly to retry this one in order, because its " +
           "deduplication window is full. Use fewer idempotency keys or producers.";

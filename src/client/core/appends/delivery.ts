@@ -59,11 +59,11 @@ export type Ending =
   | { readonly type: "closed"; readonly what: "client" | "producer" }
   | { readonly type: "late"; readonly waitedMs: number; readonly last: ProglogError | undefined };
 
-/** Errors that a single call can cause for all calls in its request. */
+/** Errors that reject a whole request, even if only one of its calls is at fault. */
 const ownFaults: ReadonlySet<string> = new Set(["record-too-large", "invalid-request"]);
 /**
- * Codes that `unsure` doesn't replace with `outcome-unknown`, because consumers, workers and
- * producers with an id act on them.
+ * `unsure()` normally changes an error's code to `outcome-unknown`. It keeps these codes, because
+ * they are handled by consumers, by workers, and by producers that have an id.
  */
 const keptCodes: ReadonlySet<string> = new Set([
   "cursor-moved",
@@ -93,13 +93,19 @@ export class Delivery {
     return this.#terms.named !== undefined;
   }
 
-  /** The `since` of an earlier call with the same name, if its outcome is unknown. */
+  /**
+   * If this append repeats an earlier call whose outcome is unknown, returns that call's `since`.
+   * Only a named append can be a repeat (see `DeliveryTerms.named`).
+   */
   get #earlierSince(): number | undefined {
     const { named } = this.#terms;
     return named?.outcomes.sinceOf(named.names);
   }
 
-  /** Records the outcome that the program gets, in case it repeats a named append. */
+  /**
+   * Records the outcome that was reported to the program. If a named append's outcome is unknown,
+   * its `since` is saved, so that a repeat of the append can reuse it (unknown-outcomes.ts).
+   */
   told(outcome: Outcome | null): void {
     const { named } = this.#terms;
     if (outcome === "applied") named?.outcomes.forget(named.names);
@@ -136,7 +142,10 @@ export class Delivery {
     this.#isUnderWay = true;
   }
 
-  /** Ends a try without a verdict, for example if it was part of a series or its stream broke. */
+  /**
+   * Records a try's outcome without deciding what to do next, unlike `failed`. Used, for example,
+   * if the try was part of a series or its stream broke.
+   */
   ended(outcome: Outcome | null): void {
     if (this.#isUnderWay && outcome === "unknown") this.#unsureCount += 1;
     this.#isUnderWay = false;
@@ -153,12 +162,13 @@ export class Delivery {
     const isOvertaken =
       error.code === "sequence-too-old" && !this.isNamed && newestSince !== undefined;
     if (isForgotten || isOvertaken) {
-      // This try wasn't applied. The error's outcome refers to earlier tries, which the client
-      // tracks more precisely.
+      // This try wasn't applied. Ignore `error.outcome`: it describes earlier tries, and
+      // `#unsureCount` tracks those more precisely.
       this.ended("not_applied");
       // `sequence-too-old` has two possible causes: a later batch was applied first, or the cluster
-      // has forgotten the producer. The second can be ruled out only if the newest batch has the
-      // same `since` as this one, because a newer `since` can register a forgotten producer again.
+      // has forgotten the producer. Even if the error doesn't say so, the cluster may have
+      // forgotten the producer, and then registered it again for a batch with a newer `since`. That
+      // is ruled out only if the newest batch has the same `since` as this one.
       const isRemembered = !isForgotten && newestSince === this.#since;
       const isRepeat = this.#earlierSince !== undefined;
       if (!isRemembered && (this.mayBeApplied || isRepeat)) return forgottenError(error);
@@ -169,7 +179,7 @@ export class Delivery {
     if (error.retryable || error.code === "outcome-unknown") return "retry";
     if (error.outcome === "applied") return error;
     if (!this.mayBeApplied || this.#isPermanent(error)) return notApplied(error);
-    // A named append is never fenced, because the program may use its name again.
+    // Never fence a named append: the program may reuse its idempotency key or sequence.
     return error.code === "key-changed" && !this.isNamed ? "fence" : unsure(error);
   }
 
@@ -180,13 +190,15 @@ export class Delivery {
   #isPermanent({ code, fields }: ProglogError): boolean {
     const { expectedOffset, ifUnchanged } = this.#terms.parts[Number(fields["part"] ?? 0)] ?? {};
     if (code === "expected-offset-mismatch") return isAbove(fields["actualOffset"], expectedOffset);
-    // `lastOffset: null` can hold again, because an erasure or a trim can remove a key's records.
+    // A failed `lastOffset: null` ("the key has no records") is never permanent, because an erasure
+    // or a trim can remove the key's records.
     const condition = ifUnchanged?.find(({ key }) => key === fields["key"]);
     return code === "key-changed" && isAbove(fields["lastOffset"], condition?.lastOffset);
   }
 
   /**
-   * Returns the call's error after the verdict `fence`. Its outcome is unknown if fencing failed.
+   * Returns the call's error after an attempt to fence its earlier tries. If fencing failed, the
+   * error has the outcome `unknown`.
    */
   errorAfterFence(error: ProglogError, isFenced: boolean): ProglogError {
     return isFenced ? error : unsure(error);
@@ -211,7 +223,8 @@ export class Delivery {
     const last = ending.type === "late" ? ending.last : undefined;
     const cause = ending.type === "aborted" ? ending.reason : last;
     const detail = `${whyOf(ending)}${last ? ` Last error: ${last.message}` : ""}`;
-    // After an unknown outcome, only a caller who has named the append can retry safely.
+    // After an unknown outcome, a retry is safe only if the program chose an idempotency key or a
+    // sequence, by which the cluster can detect the duplicate.
     const retryable = ending.type !== "closed" && (!this.mayBeApplied || this.isNamed);
     if (this.mayBeApplied) return new ProglogError("outcome-unknown", detail, { retryable, cause });
     const { code = "unavailable", fields = {} } = last?.outcome === "not_applied" ? last : {};
@@ -224,8 +237,8 @@ export const unsent: Readonly<Pick<Delivery, "givenUp" | "mayBeApplied" | "told"
   new Delivery({ parts: [] });
 
 /**
- * Returns the record position that a `sequence-too-old` error carries if the cluster may have
- * forgotten the producer.
+ * Returns the record position in a `sequence-too-old` error, or undefined. The error has a position
+ * only if the cluster may have forgotten the producer.
  */
 export function positionIn({ code, fields: { position } }: ProglogError): number | undefined {
   return code === "sequence-too-old" && typeof position === "number" ? position : undefined;

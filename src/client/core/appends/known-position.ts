@@ -2,9 +2,10 @@
  * Tracks the highest record position that a client has seen. The position is the number of records
  * in all logs of the cluster, and serves as a logical clock for deduplication.
  *
- * Each append carries it as `since`. The cluster remembers only a limited number of appends. If it
- * has forgotten any from `since` on, it refuses an append that it doesn't recognize, which could be
- * a duplicate. So the newer the position, the longer an unanswered append can be retried.
+ * Each append carries the position as `since`. The cluster remembers only a limited number of
+ * appends. If it has forgotten an append at or after `since`, it can't tell whether an unrecognized
+ * append is new or a duplicate, and refuses it. So the newer the position, the longer an unanswered
+ * append can be retried.
  *
  * Invariant: the position of one cluster is never used for another.
  */
@@ -12,7 +13,10 @@ import type { Clock } from "../../../common/clock.js";
 import type { ProglogError } from "../../../common/errors.js";
 import { positionIn } from "./delivery.js";
 
-/** How long a position stays fresh. A busy cluster forgets an idempotency key within seconds. */
+/**
+ * How long a reported position counts as fresh (see `isStale`). The time is short, because a busy
+ * cluster forgets an idempotency key within seconds.
+ */
 const freshMs = 2000;
 /** The timeout for asking one server for its position. */
 const askMs = 500;

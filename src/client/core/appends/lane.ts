@@ -18,7 +18,8 @@ import type { Readiness } from "./workload.js";
  * Which calls a producer carries:
  * - `ordered`: calls that must reach the log in call order.
  * - `apart`: calls that are sent separately, so that they don't delay the ordered ones.
- * - `update`: the appends of `update()` with `after`, which has already waited for its turn.
+ * - `update`: the appends that `update()` makes with `after`. They don't wait for earlier appends,
+ *   because `update()` has already waited for its turn.
  */
 export type LaneRole = "ordered" | "apart" | "update";
 
@@ -26,7 +27,7 @@ export interface LaneParts {
   readonly role: LaneRole;
   readonly order: AppendOrder;
   readonly readiness: Readiness;
-  /** A workload that several producers share. Each call adds its `amount` to it. */
+  /** A workload that several producers share. Each call adds the buffer space that it uses. */
   readonly shared?: Workload | undefined;
 }
 
@@ -73,7 +74,10 @@ export class Lane {
     return this.#parts.role === "ordered";
   }
 
-  /** Makes the step of a call with `after` wait for the earlier appends to the log. */
+  /**
+   * Delays the step (cursor move or job completion) of a call with `after` until the earlier
+   * appends to the log have settled.
+   */
   behindEarlier(step: PendingStep): PendingStep {
     const { role, order } = this.#parts;
     if (role === "update") return step;
@@ -130,8 +134,8 @@ export class Lane {
   /**
    * Undoes `enter` when a call settles.
    *
-   * @param result The receipt or error. Undefined if its own `signal` or `timeoutMs` ended the
-   *   call.
+   * @param result The receipt or error. Undefined if the call was ended by its own `signal` or
+   *   `timeoutMs`.
    */
   leave({ weight, amount, group, loop }: Place, result: unknown): void {
     const { order, shared } = this.#parts;
@@ -139,7 +143,8 @@ export class Lane {
     loop?.remove(weight);
     shared?.remove(amount);
     if (group === undefined) return;
-    // A failed cursor move doesn't fail any gate. It only stops its own consumer's cursor.
+    // If an append that moves a cursor fails, the calls that wait for it at a gate still proceed.
+    // The failure only keeps that consumer's cursor from advancing.
     if (loop !== undefined) order.moving.leave(group, undefined);
     else order.plain.leave(group, isUndelivered(result) ? result : undefined);
   }

@@ -66,7 +66,10 @@ export class ProducerIds {
       this.#abandoned.set(id, { id, sequence });
   }
 
-  /** Abandons the shared append of a failed call, if there is one and it may still be applied. */
+  /**
+   * Called with the delivery of a failed call. If the call was sent in a shared append
+   * (cursors/shared-moves.ts) that may still be applied, marks that append as needing a fence.
+   */
   abandonShared(shared: Pick<Delivery, "takeName" | "mayBeApplied">): void {
     if (shared.takeName !== undefined && shared.mayBeApplied) this.abandon(shared.takeName());
   }
@@ -92,7 +95,8 @@ export class ProducerIds {
     const others = [...this.#abandoned.values()].filter(({ id }) => id !== nextId);
     this.#ids = this.#ids.map((own) => (others.some(({ id }) => id === own) ? undefined : own));
     try {
-      // Fence one request before the rest, so that only one is pending during an outage.
+      // Fence the first request alone, and then the rest in parallel. During an outage, the client
+      // then has only one fence request pending.
       for (const some of [others.slice(0, 1), others.slice(1)])
         await Promise.all(some.map(async (request) => this.#fence(request)));
       return undefined;
@@ -114,7 +118,8 @@ export class ProducerIds {
     // so a leader can fence it even if it has forgotten the id.
     if ((await isOpen(request.sequence)) && (await isOpen(Number.MAX_SAFE_INTEGER))) {
       const nowMs = this.#log.calls.parts.clock.now();
-      // Start the wait for all abandoned requests at once, because all have already been sent.
+      // Start the `certaintyMs` period for every abandoned request now, not just for this one. They
+      // have all been sent already, so their periods can run concurrently.
       for (const each of this.#abandoned.values()) each.doubtedMs ??= nowMs;
       if (nowMs - (request.doubtedMs ?? -Infinity) < certaintyMs) {
         const detail = "With a leader older than release 0.7.0, that can take ten minutes.";

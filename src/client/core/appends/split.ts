@@ -22,8 +22,8 @@ export function split(calls: readonly Suspect[], { fields }: ProglogError): void
 }
 
 /**
- * Adapts a batch's `write-concern-timeout` error to one of its calls, so that it reports that
- * call's offset and count. `before` is the number of records in front of the call.
+ * Adapts a batch's `write-concern-timeout` error to report the offset and record count of one call.
+ * `before` is the number of records in the batch that precede the call's own.
  */
 export function ownError(
   error: ProglogError,

@@ -1,8 +1,8 @@
 /**
  * Implements back-pressure through `ready()`. A call's timeout runs while the call is queued, so a
  * program must not get too far ahead of the cluster. A limit on the number of calls wouldn't work:
- * 4096 calls finish quickly if they share a commit, but time out if each needs its own. So each
- * call is weighted by its share of a commit.
+ * 4096 calls finish quickly if they share a Raft commit, but time out if each needs its own. So
+ * each call is weighted by its share of a Raft commit.
  *
  * Invariant: a full workload blocks only `ready()`, never an append.
  */
@@ -10,9 +10,9 @@ import { onAbort, signalOf } from "../../../common/abort.js";
 import { FewSet } from "../../../common/few.js";
 import { refuseUnknownOptions } from "../options/known-options.js";
 
-/** The weight of a call that takes a commit of its own. The lightest call weighs 1. */
+/** The weight of a call that needs a Raft commit of its own. The lightest call weighs 1. */
 export const commitWeight = 256;
-/** The default limit of a workload: a backlog of 16 commits. */
+/** The default limit of a workload: a backlog of 16 Raft commits. */
 export const fullWeight = 16 * commitWeight;
 
 /** Options of `ready`. */
@@ -57,7 +57,10 @@ export class Workload implements Room {
     this.throttle(user);
   }
 
-  /** Makes `user`'s `ready()` wait whenever this workload is full, until the workload is empty. */
+  /**
+   * Makes the `ready()` of a log or producer wait whenever this workload is full. The registration
+   * is removed when the workload becomes empty.
+   */
   throttle(user: Readiness): void {
     if (this.#users.has(user)) return;
     this.#users.add(user);

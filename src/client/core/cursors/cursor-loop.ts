@@ -50,14 +50,19 @@ export interface LoopTerms {
 
 /** How long a claim lasts without a renewal, by default. */
 const claimMs = 30_000;
-/** A claim is renewed after this time, or after a quarter of a shorter lease. */
+/**
+ * The longest pause between renewals of a claim. A quarter of the lease is used if that is less.
+ */
 const renewMsMax = 5000;
 /**
  * How long the node may hold a claim request until the cursor is free, and how much longer the
  * client waits for the response.
  */
 const [claimWaitMs, answerMs] = [30_000, 5000];
-/** The timeout of the changes that the client makes by itself: releases and skips. */
+/**
+ * The timeout of cursor changes that the program didn't ask for: releasing a claim, and moving past
+ * filtered records.
+ */
 const ownChangeMs = 2000;
 /** How a release is retried during an outage. The tries span an hour or more. */
 const lateRelease = { pauseMs: 1000, triesMax: 3600 };
@@ -69,7 +74,7 @@ const skipMs = 1000;
 /** Errors which say that another reader has the cursor now, or that the cursor was deleted. */
 const losses: ReadonlySet<string> = new Set(["cursor-taken", "cursor-moved", "unknown-cursor"]);
 
-/** The parts of its consumer that a record uses. */
+/** The members of `CursorLoop` that a record needs for `epoch`, `commit()` and `after`. */
 export type RecordsLoop = Pick<CursorLoop, "epoch" | "commit"> & AfterLoop;
 
 export class CursorLoop {
@@ -94,8 +99,9 @@ export class CursorLoop {
   /** The offset after the last record that the program got, or where the consumer started. */
   #nextOffset = 0;
   /**
-   * The log's end offset when this consumer created the cursor, or 0 if the cursor isn't new. A new
-   * cursor follows the start of the log if retention deletes records before the first read.
+   * The log's end offset when this consumer created the cursor, or 0 if the cursor isn't new. If
+   * retention deletes records before the first read, a new cursor is moved to the log's new start,
+   * provided that the start isn't beyond this offset.
    */
   #createdAtEnd = 0;
   /** The offset at which this consumer has placed its new cursor. */
@@ -300,7 +306,8 @@ export class CursorLoop {
       const start = await this.#parts.findStart?.(limits);
       const to = Math.max(start ?? 0, await this.#log.startOffset(limits));
       try {
-        // With `from`, the put never moves a cursor that another reader has just created.
+        // Pass `from`, so that this request can't move a cursor that another reader has just
+        // created.
         const created = await this.#put({ from: to, to }, limits);
         this.#createdAt = to;
         const end = to + (created.deleted ?? 0) + created.lag;
@@ -325,8 +332,9 @@ export class CursorLoop {
       // lost. This is certain only for a random name: a program may give two consumers the same
       // name.
       if (found.holder === holder && this.#parts.holder === undefined) return found;
-      // Claim a newly created cursor without waiting, to learn whether another consumer got it
-      // first. In that case, the cursor must no longer follow the start of the log.
+      // If this consumer has just created the cursor, claim it without waiting, to learn whether
+      // another consumer claimed it first. If so, the cursor no longer counts as new, and must not
+      // skip records that retention deletes (see `#createdAtEnd`).
       const waitMs = this.#createdAtEnd > 0 ? 0 : claimWaitMs;
       const claim = { id: found.id, holder, waitMs, leaseMs: this.#parts.leaseMs };
       const request = { type: "claim", ...this.#place, ...claim } as const;
@@ -337,7 +345,7 @@ export class CursorLoop {
         signal.throwIfAborted();
         if (!(error instanceof ProglogError)) throw error;
         this.#createdAtEnd = 0;
-        // Somebody may have deleted the cursor.
+        // Try again if the cursor is still taken, or if it was deleted and has to be recreated.
         const mayPass = error.code === "cursor-taken" || error.code === "unknown-cursor";
         if (!mayPass && error.outcome !== "unknown") throw error;
       }
@@ -378,8 +386,9 @@ export class CursorLoop {
   }
 
   /**
-   * Returns the epoch to send with a move. A release adds 1 to the cursor's epoch. So after the
-   * consumer has ended, the cluster accepts its moves only if nobody has claimed the cursor since.
+   * Returns the epoch to send with a move. Releasing a claim adds 1 to the cursor's epoch, so a
+   * move after the release uses the claim's epoch plus 1. The cluster accepts such a move only if
+   * nobody has claimed the cursor since.
    */
   async #epochNow(limits: Deadline): Promise<number> {
     if (this.#release === "sent") await beforeChange(this.#sendRelease(limits));
@@ -388,7 +397,7 @@ export class CursorLoop {
 
   /**
    * Checks, before a move, that the log wasn't replaced while the program worked on its records. A
-   * claim needs no such check, because a restore ends it.
+   * consumer with a claim skips the check, because a restore would have ended the claim.
    *
    * @throws ProglogError whose outcome is `not_applied`.
    */
@@ -419,8 +428,9 @@ export class CursorLoop {
       ...(from > 0 && { from }),
     } as const;
     const cursor = await this.#change(put, limits);
-    // A restore takes at least `restoreMsMin`, so an answer within that time comes from the same
-    // log. A consumer that keeps committing therefore never needs the read in `#checkLog`.
+    // A restore takes at least `restoreMsMin`. If the log was verified more recently than that,
+    // this answer came from the same log, and counts as a new verification. So a consumer that
+    // commits its cursor often never needs the read in `#checkLog`.
     if (clock.now() - this.#logVerifiedMs < restoreMsMin)
       this.#logVerifiedMs = Math.max(this.#logVerifiedMs, sentMs);
     return cursor;
@@ -475,7 +485,7 @@ export class CursorLoop {
       const move = moveOf(stretch).catch((error: unknown) =>
         Promise.reject(errorIn(this.#log.owned(notApplied(error)), this.context)),
       );
-      // If the append fails early, nothing awaits the move, so nothing else handles its error.
+      // Prevent an unhandled rejection: if the append fails early, nothing awaits `move`.
       move.catch(() => undefined);
       const call = produce(Object.assign(move, { turn }));
       call.catch((error: unknown) => {
@@ -528,9 +538,9 @@ export class CursorLoop {
   }
 
   /**
-   * Releases the claim. Only the first try is awaited. Retries continue in the background, because
-   * a new leader restarts each claim's lease, which would keep the next consumer waiting. Never
-   * rejects: if all tries fail, the claim expires.
+   * Releases the claim. Only the first try is awaited, and retries continue in the background. Just
+   * letting the claim expire would keep the next consumer waiting, because a new leader restarts
+   * every lease. Never rejects: if all tries fail, the claim does expire.
    */
   async #tryRelease(triesLeft: number): Promise<void> {
     if (this.#release === "done") return;

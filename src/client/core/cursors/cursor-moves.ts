@@ -30,7 +30,7 @@ export interface Stretch {
   readonly to: number;
 }
 
-/** Moves the cursor forward to `to`, unless it's below `from`. @throws ProglogError */
+/** Moves the cursor forward to `to`, unless the cursor is below `from`. @throws ProglogError */
 export type Put = (move: Stretch) => Promise<void>;
 
 /** Combines cursor commits and calls of different producers into one append (shared-moves.ts). */
@@ -40,7 +40,7 @@ export interface Sharing {
   send(run: Run, stretch: Stretch, ended: Promise<unknown>): Promise<Outcome>;
 }
 
-/** Commits that are sent together. */
+/** Consecutive `commit()` calls, merged into one cursor move. */
 interface Commit {
   offset: number;
   readonly done: Promise<void>;
@@ -92,11 +92,13 @@ export class CursorMoves {
   #confirmed = 0;
   /** The offset that the cursor would have if no append had failed. */
   #expected = 0;
-  /** The highest offset of a put whose outcome is unknown. */
+  /**
+   * The highest offset that a cursor-only request (`Put`) asked for without learning the outcome.
+   */
   #unconfirmed = 0;
   /** The latest range of records that the filter has left out. */
   #gap: Stretch = { from: 0, to: 0 };
-  /** Resolves when all turns so far are over. */
+  /** Resolves when all moves that were queued so far have finished. */
   #last: Promise<unknown> = Promise.resolve();
   /**
    * The unsent commit at the end of the queue. Further `commit()` calls are merged into it. The
@@ -107,25 +109,27 @@ export class CursorMoves {
   #failureCount = 0;
   #toldCount = 0;
   readonly #nextTask: () => Promise<void>;
-  /** The newest failure among the appends whose turns are over. */
+  /** The latest failure of an append. A failure is stored here when the append's turn ends. */
   #failure: Failure | undefined;
   /**
-   * The moves of failed appends, keyed by the offset after the input record.
+   * The cursor moves of failed appends, keyed by `Turn.offset`.
    *
-   * If the program repeats such an append, the repeat makes the same move. So if the first try was
-   * applied after all, the cluster refuses the repeat. If the first try wasn't applied, the cluster
-   * refuses appends for later records until the repeat succeeds, because they would skip the failed
-   * append's input record.
+   * If the program repeats a failed append, the repeat reuses the stored move. There are two cases:
+   * - The failed append was applied after all. The cursor has moved, so the cluster refuses the
+   *   repeat.
+   * - It wasn't applied. Until the repeat succeeds, the cluster refuses appends for later records,
+   *   because they would skip the record in the failed append's `after`.
    */
   readonly #failed = new Map<number, Stretch>();
   /**
-   * The latest `cursor-moved` error from the cluster. Appends that were already queued, and would
-   * get the same error, fail with it without being sent.
+   * The latest `cursor-moved` error from the cluster, and the value of `#turnCount` at that time.
+   * An append that was already queued then fails without being sent, if it would get the same
+   * error.
    */
   #refusal: { readonly error: ProglogError; readonly turnCount: number } | undefined;
 
   readonly #shared: Sharing;
-  /** The appends and commits whose turns aren't over, by the number of the turn. */
+  /** The appends and cursor commits that are queued or running, keyed by turn number. */
   readonly #open = new FewMap<number, Step | Commit>();
   /** Turns with a lower number are skipped, because a shared append has done their work. */
   #sharedUntil = 0;
@@ -164,7 +168,10 @@ export class CursorMoves {
     return this.#expected === this.#confirmed && this.#targetOf(this.#expected) > this.#expected;
   }
 
-  /** Runs a function when all earlier turns are over. Later turns wait for it. */
+  /**
+   * Adds a function to the queue of cursor moves. It runs when all earlier entries have finished,
+   * and later entries wait for it.
+   */
   inTurn<T>(run: () => Promise<T>): Promise<T> {
     this.#next = undefined;
     const nth = this.#turnCount++;
@@ -175,7 +182,7 @@ export class CursorMoves {
     return done;
   }
 
-  /** Moves the cursor past records that were left out, if it can. Call this only in a turn. */
+  /** Moves the cursor past filtered records, if possible. Call this only inside `inTurn`. */
   async skip(put: Put): Promise<void> {
     if (this.canSkip) await this.#send(this.#targetOf(this.#expected), put);
   }
@@ -259,9 +266,9 @@ export class CursorMoves {
         const error = refusalIn(thrown, this.#context);
         const isApplied = error instanceof ProglogError && error.outcome === "applied";
         end(isApplied || { error, nth: this.#failureCount++ });
-        // A rejection takes several microtasks to reach the program, which could call `commit()` in
-        // between. So reject in a separate task, where nothing else runs until the error has
-        // arrived.
+        // `#toldCount` must count only failures that the program has seen. A rejection takes
+        // several microtasks to reach the program, which could call `commit()` in between. So count
+        // and reject in a new event loop task, where nothing else runs until the error has arrived.
         await this.#nextTask();
         if (!isApplied) this.#toldCount += 1;
         throw error;
@@ -304,8 +311,8 @@ export class CursorMoves {
   }
 
   /**
-   * Sends the calls from this turn on as one shared append. Returns undefined if that isn't
-   * possible, or if one producer can batch them by itself.
+   * Sends this turn's call and the calls queued behind it as one shared append. Returns undefined
+   * if that isn't possible, or if they all belong to one producer, which can batch them itself.
    */
   #share({ nth, isJoined }: Turn, from: number): Promise<void> | undefined {
     const isSure = this.#failed.size === 0 && this.#unconfirmed <= this.#confirmed;
@@ -325,9 +332,10 @@ export class CursorMoves {
   }
 
   /**
-   * Adds consecutive offers to a run, starting at turn `nth`.
+   * Collects the calls for a shared append in `run`, taking consecutive turns from `nth` on.
    *
-   * @returns The run's appends, its number of turns including commits, and the cursor's new offset.
+   * @returns `steps` are the collected appends. `count` is the number of turns covered, including
+   *   cursor commits. `to` is the cursor's new offset.
    */
   #gather(
     run: Run,
@@ -344,7 +352,8 @@ export class CursorMoves {
         to = this.#targetOf(turn.offset);
       } else {
         if ((this.#failure?.nth ?? -1) >= next.knownCount) break;
-        // Keep later commits from joining this one, because the shared append won't cover them.
+        // Stop merging later `commit()` calls into this cursor commit, because the shared append
+        // won't include their offsets.
         if (this.#next === next) this.#next = undefined;
         to = Math.max(to, this.#targetOf(next.offset));
       }
@@ -356,8 +365,8 @@ export class CursorMoves {
   async #step({ turn, ended, start, refuse }: Step): Promise<void> {
     const { offset, nth } = turn;
     if (nth < this.#sharedUntil) return;
-    // An append must state the cursor's exact offset. So first repeat any put with an unknown
-    // outcome.
+    // An append must state the cursor's exact offset. If an earlier request to move the cursor had
+    // an unknown outcome, that offset is uncertain, so repeat that request first.
     if (this.#unconfirmed > this.#confirmed) {
       await this.#send(this.#unconfirmed, this.#put).catch((error: unknown) => {
         refuse(notApplied(error));
@@ -381,8 +390,8 @@ export class CursorMoves {
     const isDoomed =
       nth < turnCount && from > this.#confirmed && from !== refusal?.fields["offset"];
     if (refusal !== undefined && isDoomed) refuse(notApplied(refusal));
-    // Don't start a joined call that has already settled. Starting may read the log, and there can
-    // be thousands of such calls.
+    // Skip `start` if the call was sent together with an earlier one, and has already settled.
+    // `start` may cause a read of the log, and there can be thousands of such calls.
     else if (!turn.isJoined || !turn.hasEnded) start(move);
     const result = await ended;
     if (result === true) this.reach(move.to);

@@ -1,10 +1,11 @@
 /**
- * Lets calls with `after` share one batch, which moves the cursor past all their input records
- * (ADR-0070). Calls can be joined only if they are consecutive, both in their consumer and in their
- * producer. The first call's turn (cursor-moves.ts) must have started.
+ * Lets calls with `after` share one batch, which moves the cursor past all their `after` records
+ * (ADR-0070). Calls can be joined only if they are consecutive, both in their consumer's queue of
+ * cursor moves (cursor-moves.ts) and in their producer's queue. The first call must have reached
+ * the front of the consumer's queue.
  *
- * Invariant: an append carries all of its joined calls, or isn't sent. Without one of them, it
- * would move the cursor past a record whose result is missing.
+ * Invariant: an append carries all of its joined calls, or isn't sent. If a call were left out, the
+ * append would move the cursor past a record whose result is missing.
  */
 import type { AfterStep } from "../options/append-options.js";
 import type { Turn } from "./cursor-moves.js";
@@ -19,7 +20,12 @@ export interface PendingStep extends Promise<AfterStep> {
   readonly gates?: readonly { readonly isOpen: boolean }[];
 }
 
-/** Joins a call to the append of the call before it. @returns False if it must wait instead. */
+/**
+ * Merges the cursor move of the call `next` with that of the call `before`, so that both can be
+ * sent in one batch.
+ *
+ * @returns False if `next` must wait for a later batch instead.
+ */
 export function joinMove(calls: {
   readonly before: PendingStep | undefined;
   readonly next: PendingStep | undefined;

@@ -16,9 +16,9 @@ interface OfferedLog {
 }
 
 /**
- * A producer's permission for a consumer to send one of its calls in a shared append. The call
- * stays queued in the producer, which sends it if the offer isn't taken. Calls with conditions are
- * never offered.
+ * Lets a consumer send a call in a shared append, on behalf of the call's producer. The call stays
+ * in the producer's queue, and the producer sends it if the consumer doesn't. Calls with conditions
+ * are never offered.
  */
 export interface Offer {
   readonly call: {

@@ -56,7 +56,10 @@ export class SharedMoves implements Sharing {
     return this.#calls.features.has("sharedMoves") ? new Run(this.#countMax) : undefined;
   }
 
-  /** Sends a shared append, and settles its calls unless it's `not_applied`. Never rejects. */
+  /**
+   * Sends a shared append, and settles its calls. If the outcome is `not_applied`, the calls stay
+   * queued in their producers instead. Never rejects.
+   */
   async send({ offers }: Run, stretch: Stretch, ended: Promise<unknown>): Promise<Outcome> {
     const delivery = new Delivery({ parts: [] });
     const calls = offers.map(({ call }) => call);

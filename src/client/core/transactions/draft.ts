@@ -2,8 +2,9 @@
  * One run of a transaction's function. A draft implements `tx`, buffers the writes, and builds the
  * atomic append that commits them.
  *
- * Invariants: a write is encoded at its call, so later changes to its value have no effect. Each
- * log has one part, however many handles the function uses for it.
+ * Invariants: a write is encoded as soon as it's made, so later changes to its value have no
+ * effect. The atomic append has one part per log, even if the function uses several handles for the
+ * same log.
  */
 import { atomicPartsMax } from "../../../common/api/atomic.js";
 import { hasRules, ruleNames } from "../../../common/api/job-options.js";
@@ -56,7 +57,7 @@ export class Draft<Records> {
   hasWrites = false;
   readonly #calls: Calls;
   readonly #wire: AtomicWire<Records>;
-  /** The parts of the commit, by log name. */
+  /** The parts of the atomic append that commits the transaction, by log name. */
   readonly #parts = new Map<string, Part>();
   readonly #lookups = new Set<LogLookup>();
   /** Jobs whose queues must first be found or created. */
@@ -136,7 +137,8 @@ export class Draft<Records> {
       const stream = log.stream(key) as KeyPlace["stream"];
       return { lookup, key, keyLock, stream, addData: transport.addData };
     } catch (error) {
-      // Fail the run even if the function ignores this error, or the commit would lack a condition.
+      // Fail the run even if the function catches this error. Otherwise the transaction would
+      // commit without checking that this key is unchanged.
       this.reads.failure ??= { error };
       throw error;
     }
@@ -205,7 +207,7 @@ export class Draft<Records> {
     }
   }
 
-  /** Makes the parts of the commit, and creates missing queues. @throws ProglogError */
+  /** Builds the parts of the atomic append, and creates missing queues. @throws ProglogError */
   async toParts(limits: Deadline): Promise<CheckedPart<Records>[]> {
     const { keys } = this.reads;
     // If `tx` was used after the function ended, the commit would contain only part of the work.

@@ -1,9 +1,10 @@
 /**
- * A transaction's input: the cursor's record or the job in its `after` option.
+ * A transaction's input: the record or job that was passed as its `after` option.
  *
- * Invariant: all runs of a transaction share one turn (cursors/cursor-moves.ts), and the input is
- * finished within that turn. So a conflict doesn't count as a failed append, and the cursor never
- * passes an earlier failure.
+ * Invariant: a transaction takes one turn in its consumer's queue of cursor moves
+ * (cursors/cursor-moves.ts). All runs of its function, and the final cursor move or job completion,
+ * happen within that turn. So a conflict doesn't count as a failed append, and the cursor never
+ * passes a record whose append failed earlier.
  */
 import { present } from "../../../common/assert.js";
 import { ProglogError } from "../../../common/errors.js";
@@ -17,14 +18,14 @@ import type { AnyJob, Held } from "../queues/job.js";
 import type { Deadline } from "../retries.js";
 
 export class Input {
-  /** Resolves when the transaction has its turn. */
+  /** Resolves with the cursor move or job completion, once the transaction may start. */
   readonly step: Promise<AfterStep>;
   readonly #calls: Calls;
   readonly #held: Held<AnyJob> | undefined;
   /**
-   * Gates behind the appends that were open when `transaction()` was called. They cover all logs,
-   * because it isn't known yet which logs the function uses. The transaction must not wait for
-   * later appends, which may be waiting for it.
+   * Gates that wait for the appends that were unsettled when `transaction()` was called. They are
+   * created at once, so that they exclude later appends, which may be waiting for this transaction.
+   * They cover all logs, because it isn't known yet which logs the function will use.
    */
   readonly #earlier = new Map<OpenAppends, Gate | undefined>();
   /** The earlier calls with the same job in `after`. Only one of them may succeed. */
@@ -36,7 +37,8 @@ export class Input {
     this.#held = heldOf(after);
     this.#rivals = [...(this.#held?.appends ?? [])];
     for (const appends of calls.openAppends) this.#earlier.set(appends, appends.gate());
-    // A failed gate matters only if the transaction uses that log, which `prepare` checks.
+    // Ignore rejections here. A failed gate matters only if the transaction uses the gate's log,
+    // and `prepare` awaits those gates.
     for (const gate of this.#earlier.values()) gate?.opened.catch(() => undefined);
   }
 
@@ -44,10 +46,11 @@ export class Input {
   async prepare(parts: readonly { readonly lookup: LogLookup }[]): Promise<void> {
     for (const appends of parts.flatMap(({ lookup }) => lookup.order.all))
       await this.#earlier.get(appends)?.opened;
-    // Wait for earlier calls with the same job. The leader can't tell two calls under one lease
-    // apart, unless both append records.
+    // Wait for earlier calls that have the same job in `after`, because only one may succeed. The
+    // client has to enforce this: the calls use the same lease, so the leader can tell them apart
+    // only if both append records.
     await Promise.allSettled(this.#rivals);
-    // An empty append checks that the worker still has the job.
+    // This sends nothing. It only throws if the worker no longer holds the job.
     await this.#held?.append(0, this.#calls, async () => undefined);
   }
 

@@ -1,9 +1,12 @@
 /**
  * Implements read-your-writes within one run of a transaction.
  *
- * Invariants: each read decodes the bytes that the commit sends, so it shares no object with the
- * write or with another read. Only the commit assigns offsets and a time. Until then, these fields
- * throw, because a placeholder could end up in another record (ADR-0110).
+ * Invariants:
+ * - Each read decodes the write's encoded bytes again, so its result shares no object with the
+ *   written value or with another read.
+ * - A record gets its offset and timestamp only when the transaction commits. Until then, reading
+ *   those fields throws, because the program could copy a placeholder into another record
+ *   (ADR-0110).
  */
 import type { AtomicReceipt } from "../../../common/api/atomic.js";
 import { present } from "../../../common/assert.js";
@@ -21,7 +24,7 @@ type Place = Pick<KeyPlace, "lookup" | "key">;
 export interface OwnWrite {
   /** The encoded record. */
   readonly piece: unknown;
-  /** The index of the commit's part that contains the record. */
+  /** The index of the record's part in the atomic append, which has one part per log. */
   readonly part: number;
   /** The record's index within that part. */
   readonly nth: number;
@@ -61,7 +64,11 @@ export class OwnWrites {
     return undefined;
   }
 
-  /** Adds writes to the stored records of their key. @throws ProglogError `invalid-value` */
+  /**
+   * Returns a key's stored records, followed by the transaction's own writes to that key.
+   *
+   * @throws ProglogError `invalid-value`
+   */
   after(stored: KeyState<object>, place: KeyPlace, writes: readonly OwnWrite[]): KeyState<object> {
     const newest = writes.at(-1);
     if (newest === undefined) return stored;
@@ -76,7 +83,10 @@ export class OwnWrites {
     for (const settle of this.#settlers) settle(receipt);
   }
 
-  /** Decodes a write. Returns undefined for a copied erasure tombstone, which typed reads skip. */
+  /**
+   * Decodes a buffered write into a record. For a typed log, returns undefined if the write is a
+   * copy of an erasure's tombstone, because typed reads skip tombstones.
+   */
   #recordOf(place: KeyPlace, write: OwnWrite): object | undefined {
     const record = this.#wire.decode(write.piece);
     if (place.addData !== undefined && tellsOfErasure(record)) return undefined;
@@ -106,7 +116,8 @@ export class OwnWrites {
     Object.defineProperty(target, name, { get, enumerable: false });
     this.#settlers.push((receipt) => {
       value = valueIn(receipt);
-      // If the program has frozen the object, this does nothing, and the getter has the value.
+      // Replace the getter with a plain value. If the program has frozen the object, this does
+      // nothing, but the getter now returns the value.
       Reflect.defineProperty(target, name, { value, enumerable: true, writable: true });
     });
   }

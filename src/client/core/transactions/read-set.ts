@@ -48,15 +48,17 @@ export class ReadSet {
   /** Set if two reads of a key have differed. */
   conflict: ProglogError | undefined;
   /**
-   * The error of a read that didn't learn its key's version. It fails the run even if the function
-   * catches it, because the commit couldn't validate that read.
+   * The error of a read that failed before it got its key's version. Without the version, the
+   * commit can't check that the key is unchanged. So the run fails even if the transaction's
+   * function catches the error.
    */
   failure: { readonly error: unknown } | undefined;
   readonly #options: KeyReadOptions;
   readonly #seen = new Map<string, SeenKey>();
   /**
-   * The key whose read began after all other keys were read, if any. That read serves as the moment
-   * of the snapshot, so only the other keys are read again.
+   * The key whose read began after the reads of all other keys had finished, if there is one.
+   * `checkSnapshot` doesn't read this key again: if the other keys are still unchanged, all values
+   * were current at the moment when this key was read.
    */
   #latest: SeenKey | undefined;
 
@@ -102,9 +104,10 @@ export class ReadSet {
    * Sets `conflict` if a restore has replaced records that the run has read. The commit can't
    * detect that, because it compares only offsets, which a restored log reuses.
    *
-   * Reads are grouped by log, into time windows of `restoreMsMin`, which are too short for a
-   * restore. A restore keeps a prefix of each log. So if the record with a group's highest offset
-   * is still there, the others are too.
+   * To save requests, reads are grouped by log and by time window, and only one key per group is
+   * read again. A window lasts `restoreMsMin`, too short for a restore to happen within it. A
+   * restore keeps a prefix of each log. So if the record with a group's highest offset is still
+   * there, the group's other records are too.
    */
   async checkOldReads(nowMs: number): Promise<void> {
     const highest = new Map<string, SeenKey>();

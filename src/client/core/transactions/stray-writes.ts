@@ -20,7 +20,10 @@ interface Run {
   readonly calls: Calls;
 }
 
-/** An `AsyncLocalStorage` that holds the runs enclosing the current code, across all clients. */
+/**
+ * An `AsyncLocalStorage`. Its value lists the transaction runs, of any client, from within which
+ * the current code was called.
+ */
 interface Storage {
   run<T>(runs: readonly Run[], work: () => T): T;
   getStore(): readonly Run[] | undefined;

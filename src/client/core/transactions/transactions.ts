@@ -49,7 +49,7 @@ export class Transactions<Records extends Sized> {
   readonly #workload = new Workload();
   #count = 0;
 
-  /** @param client The default log, whose `ready()` is the client's. */
+  /** @param client The default log. Its back-pressure state is the one behind `client.ready()`. */
   constructor(client: LogLookup, atomic: AtomicProducer<Records>) {
     this.#client = client;
     this.#atomic = atomic;
@@ -61,7 +61,8 @@ export class Transactions<Records extends Sized> {
     warnOfStrayWrite(calls, "transaction");
     const watch = ++this.#count <= watchedTransactionsMax ? new StrayWriteWatch(calls) : undefined;
     let value: T | undefined;
-    // Validate inside this callback, so that bad input counts as a failed result for `after`.
+    // Validate the arguments inside this callback, so that an invalid call counts as a failed
+    // append for the record or job in `after`.
     const inTurn = async (step?: PendingStep): Promise<true | undefined> => {
       if (typeof fn !== "function") throw invalid("A transaction needs a function.");
       const input = after && step && new Input(calls, after, step);
@@ -70,8 +71,8 @@ export class Transactions<Records extends Sized> {
       const [workload, weight] = loop ? [loop, commitWeight] : [this.#workload, sideBySideWeight];
       workload.add(weight, readiness);
       value = await call.run(fn, watch).finally(() => workload.remove(weight));
-      // For a job, undefined means that nothing was appended. The worker then keeps the job until
-      // the leader knows that it's done.
+      // If `after` is a job, returning undefined tells the worker that nothing was appended. The
+      // worker then keeps the job until the leader knows that the job is done.
       return call.hasAppended || loop !== undefined ? true : undefined;
     };
     const ended =
@@ -88,7 +89,7 @@ export class Transactions<Records extends Sized> {
   }
 }
 
-/** One call, with all runs of its function. */
+/** One call of `transaction()`, including all retries of its function. */
 class TransactionCall<Records extends Sized> {
   hasAppended = false;
   readonly #calls: Calls;
@@ -104,7 +105,10 @@ class TransactionCall<Records extends Sized> {
   readonly #open: OpenCall;
   #conflict: ProglogError | undefined;
   #draft: Draft<Records> | undefined;
-  /** A timeout after this time is reported as a slow run, instead of as the last conflict. */
+  /**
+   * The time after which the current run counts as stuck. If the transaction times out after that,
+   * its error reports a slow run instead of the last conflict.
+   */
   #stuckAtMs = Infinity;
   #runs = 0;
   /** Releases the keys that are locked. */
@@ -136,8 +140,8 @@ class TransactionCall<Records extends Sized> {
         const draft = new Draft(this.#calls, this.#atomic.wire, new ReadSet({ signal, timeoutMs }));
         this.#draft = draft;
         this.#runs += 1;
-        // Don't use `calls.attend` here: simulated time must stand still while the function does
-        // real I/O.
+        // Don't use `calls.attend` here, because it lets a simulated clock advance. The function
+        // may do real I/O, and simulated time must stand still meanwhile.
         const result = await beforeChange(unlessAborted(draft.fill(fn, watch), signal));
         this.#conflict = await this.#settle(draft, result);
         if (this.#conflict === undefined) {
@@ -149,12 +153,14 @@ class TransactionCall<Records extends Sized> {
         const baseMs = Math.max(pause.baseMs, clock.now() - startMs);
         const maxMs = Math.min(pause.maxMs, pause.runs * baseMs);
         await this.#wait(sleep(clock, backoffMs(random, tries, { baseMs, maxMs }), signal));
-        // The first retry locks only the keys that it updates. Otherwise, one change to a key that
-        // all transactions read would serialize them all.
+        // The first retry locks only the keys that the previous run both read and wrote. If it
+        // locked read-only keys too, one change to a key that all transactions read would make them
+        // all run one at a time.
         await this.#wait(this.#lock(tries === 0 ? draft.updated : draft.reads.keys, baseMs));
         const dueMs = clock.now() + baseMs + Math.min(baseMs, lastTryMs);
-        // If this run probably can't finish in time, release its locks. Under overload, each
-        // transaction would otherwise get them too late, and make the next one late too.
+        // If the next run probably can't finish before the deadline, run it without locks.
+        // Otherwise, under overload, each transaction would get its locks too late to finish, and
+        // would hold them long enough to make the next transaction late too.
         if (dueMs >= this.#deadlineMs) this.#unlock();
         this.#stuckAtMs = dueMs + Math.max(lastTryMs, timeoutMs / 2);
       }
@@ -175,8 +181,8 @@ class TransactionCall<Records extends Sized> {
   async #settle(draft: Draft<Records>, result: Result<unknown>): Promise<ProglogError | undefined> {
     if (this.#conflict === undefined && "value" in result) {
       const { updated } = draft;
-      // A locked key counts as a conflict. The commit would either fail, or overtake the
-      // transactions that are queued for the key.
+      // If another call has locked a key that this run updates, treat that as a conflict.
+      // Committing now would either fail, or overtake the transactions that are queued for the key.
       const busy = updated.find(({ keyLock, key }) => keyLock.isTaken(key));
       if (busy !== undefined) return conflictAt(busy);
       await beforeChange(this.#lock(updated));
