@@ -55,8 +55,8 @@ const headerBytesMax = 16 * 1024;
  */
 const pipelinedMax = 1024;
 /**
- * A connection may always stay idle for this long. After that, it's closed if the server reaches
- * its connection limit.
+ * When the server reaches its connection limit, it closes the connections that have been idle for
+ * longer than this.
  */
 const quietMsMin = 10_000;
 
@@ -113,8 +113,8 @@ export class HttpServer {
       keepAlive: true,
       keepAliveInitialDelay: 30_000,
       noDelay: true,
-      // The server itself refuses requests without a Host header, so that they get a problem
-      // document.
+      // Turn off the check in Node.js. `#handle` refuses requests without a Host header instead, so
+      // that the error is a JSON problem document like all others.
       requireHostHeader: false,
     });
     server.maxConnections = options.connectionsMax;
@@ -224,8 +224,8 @@ export class HttpServer {
   }
 
   async #close(timeoutMs: number): Promise<void> {
-    // The code below needs `#closed` to be set, which marks the server as closing. `close()` can
-    // set it only after this function has returned its promise.
+    // Yield once, so that `close()` can store this function's promise in `#closed`. That field
+    // marks the server as closing, which the code below relies on.
     await Promise.resolve();
     // This class closes idle connections itself. If Node.js did that, it would also cut connections
     // whose clients are still reading their last answer.
@@ -330,9 +330,11 @@ export class HttpServer {
   }
 
   /**
-   * Replaces a redirect with `no-leader` if the leader's address is unknown, or is this node's own
-   * address. It also does so for a chunked request, which must never be redirected (see
-   * `isStreamed`). That case arises if the leader changes while the request is being relayed.
+   * Turns `not-leader`, which would redirect the client, into `no-leader` in two cases:
+   *
+   * - The leader's address is unknown, or is this node's own address.
+   * - The request is chunked, and so must never be redirected (see `isStreamed`). Such a request is
+   *   relayed to the leader, but can still get `not-leader` if the leader changes meanwhile.
    */
   #redirectable(error: ProglogError, exchange: Exchange): ProglogError {
     if (error.code !== "not-leader") return error;

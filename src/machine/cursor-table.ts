@@ -54,9 +54,9 @@ export type CursorChange =
   | Look;
 
 /**
- * Records that the leader has checked for expired cursors of groups (format 4). A gap of more than
- * `gapMsMax` since the previous check doesn't count towards expiry, because no group could have
- * used its cursors during that gap.
+ * Records that the leader has checked for expired cursors of consumer groups (format 4). If the
+ * previous check was more than `gapMsMax` ago, the gap is treated as downtime, in which no group
+ * could use its cursors. Their expiry is then postponed by the length of the gap.
  */
 interface Look {
   readonly type: "look";
@@ -118,7 +118,8 @@ interface SavedCursors extends Pick<Checkpoint, "cursors" | "floors"> {
 
 /** In a restored cluster, cursors keep their numbers, but all claims are released. */
 export const inheritCursors: Inherit = (saved, skip) => {
-  // Dropping `lookedMs` restarts the expiry period of the groups' offsets.
+  // Without `lookedMs`, the next expiry check (`Look`) marks all cursors of consumer groups as just
+  // used, so their expiry period starts again.
   const { lookedMs: _, ...floors } = saved.floors;
   const released = (row: CursorRow): CursorRow =>
     row.holder === "" ? row : { ...row, holder: "", epoch: row.epoch + 1 };
@@ -259,9 +260,10 @@ export class CursorTable {
     }
     if (row.usedMs === undefined && !canMoveAny) return "foreign";
     if (row.holder !== "") return "taken";
-    // Committing the same offset again isn't a move, or a stuck consumer would look active.
+    // Keep `movedMs` if the offset is unchanged. Otherwise a stuck consumer would look active.
     const movedMs = offset === row.offset ? row.movedMs : nowMs;
-    // If the clock was set back temporarily, the commit must not look old enough to expire.
+    // Never date the commit before the last expiry check. If the clock was set back temporarily,
+    // the cursor could otherwise look old enough to expire once the clock is corrected.
     const usedMs = Math.max(nowMs, this.lookedMs ?? 0);
     this.#set({ ...used(row, usedMs), offset, movedMs, commit: { offset: sent, note } });
     return undefined;

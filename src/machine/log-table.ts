@@ -34,8 +34,8 @@ export interface LogChanges {
 }
 
 /**
- * A log and the first offset to keep. Records from `forcedOffset` on are also kept if a queue still
- * needs them. `forcedOffset` defaults to `startOffset`.
+ * Trims a log to `startOffset`, or less far if a queue still needs the records. Records below
+ * `forcedOffset` are dropped even if a queue needs them. `forcedOffset` defaults to `startOffset`.
  */
 export type LogTrim = readonly [log: number, startOffset: number, forcedOffset?: number];
 
@@ -102,7 +102,7 @@ export class LogTable {
     this.#numbers.set(row.name, row.log);
   }
 
-  /** The numbers of a topic's logs, by partition. Empty if the log isn't the first of a topic. */
+  /** The log numbers of a topic's partitions, in order. Empty unless `log` is partition 0. */
   partitionsOf(log: number): number[] {
     if (log === 0) return [0];
     const row = this.#rows.get(log);
@@ -118,7 +118,8 @@ export class LogTable {
   }
 
   /**
-   * For an event log: the log whose queues send it their events. Undefined if that log is deleted.
+   * If `log` receives queue events, returns the log that those queues belong to. Undefined if that
+   * source log has been deleted.
    */
   sourceOf(log: number): number | undefined {
     const source = this.settingsOf(log)?.eventsOf;

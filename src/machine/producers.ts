@@ -39,11 +39,12 @@ export interface ProducerSequence {
   /** From 0 to 2^53-1. It rises with each append, and gaps are allowed unless `isGapless`. */
   readonly sequence: number;
   /**
-   * A record position that the cluster had reached before the append was first sent, or 0. If this
-   * is set, the append is refused if the cluster may have applied and forgotten it.
+   * A position (a count of the records in all logs) that the cluster had reached before the append
+   * was first sent, or 0. The cluster uses it to tell whether it may have applied an earlier try
+   * and then forgotten the producer. If so, it refuses the append instead of risking a duplicate.
    */
   readonly since?: number | undefined;
-  /** Only for a gapless producer, from format 4 on: the digest of the append's records. */
+  /** The digest of the append's records. Only for Kafka's producers, from format 4 on. */
   readonly digest?: number | undefined;
   /**
    * Allows a gap before this sequence, because a restore may have lost the appends in between. Used
@@ -51,8 +52,9 @@ export interface ProducerSequence {
    */
   readonly maySkip?: boolean | undefined;
   /**
-   * If true, the append is refused unless the producer's previous sequence added records to the log
-   * (ADR-0097, format 7). An explicit false only asks the leader whether it supports chaining.
+   * If true, the append is refused unless the producer's append with the previous sequence added
+   * records to the log (ADR-0097, format 7). False sets no condition, but unlike undefined, it asks
+   * the leader to say in its receipt whether it supports chaining.
    */
   readonly isChained?: boolean | undefined;
 }
@@ -117,9 +119,11 @@ export const producerLimits: ProducerLimits = Object.freeze({
   keys: keyCountMax,
 });
 /**
- * An append that isn't remembered may have been applied and then forgotten. A node rules that out
- * only if it still remembers every producer that has appended in the last `certaintyMs`, by its own
- * clock. So a client must ask for the outcome of an append within this time.
+ * How long after an append a client may still ask for its outcome.
+ *
+ * If a node has no record of an append, the append either wasn't applied, or was applied and then
+ * forgotten. The node rules out the second case only if it still remembers every producer that has
+ * appended within this time, measured by its own clock.
  */
 export const certaintyMs = 10 * 60 * 1000;
 
@@ -158,7 +162,7 @@ export type Repeat =
   /** Its producer may have been forgotten since the first try. */
   | { readonly type: "forgotten"; readonly position: number };
 
-/** What is known about a gapless producer. */
+/** What the state machine knows about one of Kafka's producers (see `gaplessPrefix`). */
 export interface Standing {
   /** Its remembered appends, oldest first. */
   readonly appends: readonly Remembered[];
@@ -177,7 +181,7 @@ export interface KeyMemory {
   readonly countMax: number;
   /** Age of the oldest key, or 0 if there are no keys. */
   readonly oldestAgeMs: number;
-  /** True if new keys have pushed out old ones, or may have before this node started. */
+  /** True if old keys were evicted for new ones, or may have been before this node started. */
   readonly hasForgotten: boolean;
 }
 
@@ -191,8 +195,9 @@ export class Producers {
   #clients: ProducerList | undefined;
   readonly #gapless: ProducerList;
   /**
-   * The logs that each gapless producer has appended to. This is maintained and used only until
-   * `#gapless` is full.
+   * The logs that each Kafka producer has appended to, for `#mayStartAnywhere`. Once `#gapless` is
+   * full, any unknown producer may start with any sequence, so this map is no longer updated or
+   * used.
    */
   readonly #logsOf = new Map<string, number[]>();
   #floor: number;
@@ -239,7 +244,8 @@ export class Producers {
 
   /** Starts format 3, which moves client-generated ids to a separate list. */
   separateClients(): void {
-    // Save how much the combined list has forgotten, because the two shorter lists won't show it.
+    // Save the position below which producers may have been forgotten. A list reports that position
+    // only while it is full, and after the split, the two lists may no longer be full.
     this.#floor = this.#named.forgottenBelow;
     const all = this.#named;
     this.#named = all.part((id) => !clientPattern.test(id), this.#limits.named);
@@ -296,8 +302,9 @@ export class Producers {
   keyMemory(nowMs: number): KeyMemory {
     const keys = this.#keys;
     const oldest = keys.oldest();
-    // Use the larger of two ages. The record's timestamp survives a restart, while this node's own
-    // clock is right even if timestamps are in the future.
+    // Measure the oldest key's age in two ways, and use the larger result. The age by the record's
+    // timestamp is too low if timestamps are in the future. The time since this node learnt of the
+    // key is too low after a restart.
     const agesMs = oldest ? [nowMs - oldest.timestampMs, this.#clock.now() - oldest.learntMs] : [0];
     return {
       count: keys.size,
@@ -308,8 +315,8 @@ export class Producers {
   }
 
   /**
-   * True if an append that counts as new may in fact have been applied and forgotten. This can be
-   * detected only if the append has `since`.
+   * True if the append may look new only because its producer was forgotten after an earlier try
+   * was applied. This can be detected only if the append has `since`.
    *
    * @param position The position of the next record.
    */
@@ -340,7 +347,10 @@ export class Producers {
     return last === undefined ? 0 : last.sequence + (isGapless(id) ? last.count : 1);
   }
 
-  /** True if a new append that is chained or gapless doesn't follow its producer's last one. */
+  /**
+   * True if a new append must directly follow its producer's last append, but doesn't. This is
+   * required only of chained appends (`isChained`) and of Kafka's producers (`isGapless`).
+   */
   leavesGap(producer: ProducerSequence, isDeleted: (log: number) => boolean): boolean {
     const { id, sequence, digest, maySkip = false } = producer;
     if (producer.isChained === true) {
@@ -352,14 +362,15 @@ export class Producers {
     const isStart = sequence % epochSequences === 0;
     if (digest === undefined || epochOf(sequence) !== epochOf(next))
       return !isStart && sequence !== next;
-    // kafkajs wraps one sequence too early.
+    // kafkajs wraps around to 0 one step early, where the next sequence should be 2^31 - 1.
     if (isStart && next % epochSequences === wrapSequence - 1) return false;
     return distance({ from: next, to: sequence }) !== 0;
   }
 
   /**
-   * True if an unknown producer may start with any sequence. Either it may have been forgotten, or
-   * it is continuing its sequence from a deleted log of the same name.
+   * True if this Kafka producer is unknown in the log, but its first sequence doesn't have to be 0.
+   * There are two cases: the producer may have been forgotten, or it has appended to a log that was
+   * deleted since, and may be continuing its sequence in a new log of the same name.
    */
   #mayStartAnywhere(id: string, isDeleted: (log: number) => boolean): boolean {
     if (this.#gapless.has(id)) return false;

@@ -70,8 +70,8 @@ export type Input =
     };
 
 /**
- * An append that was committed but added no records, because its sequence or a condition failed the
- * check.
+ * An append that was committed but added no records, because the state machine rejected its
+ * producer's sequence or one of its conditions.
  */
 export interface Dropped {
   readonly firstRecord: number;
@@ -82,10 +82,12 @@ export interface Dropped {
         /** The offset that its first record would have got. */
         readonly actualOffset: number;
       }
-    /** Its cursor is at another offset, or may not be moved with this epoch. */
+    /**
+     * The append's cursor isn't at the expected offset, or may not be moved with the given epoch.
+     */
     | { readonly type: "cursor"; readonly answer: CursorAnswer }
     | { readonly type: "job"; readonly fault: JobFault }
-    /** Its schedule has run for this time already, or was changed. */
+    /** The schedule that made the append has already completed this run, or has been changed. */
     | { readonly type: "schedule" }
     | Repeat;
 }
@@ -146,8 +148,8 @@ export class StateMachine {
   readonly #events: Events;
   readonly #tables: Tables;
   /**
-   * Number of records that were added to all logs together. undefined until the first change of
-   * logs or cursors, because until then it equals the end of the default log.
+   * The total number of records ever added to all logs. It is undefined until `#enableNamedLogs` is
+   * first called. Until then, only the default log exists, so the total is that log's end offset.
    */
   #position: number | undefined;
   #format: number;
@@ -230,8 +232,9 @@ export class StateMachine {
   }
 
   /**
-   * Indexes the idempotency keys in short steps. Otherwise the first entries would have to do it
-   * all at once, and block the event loop.
+   * Builds the index of idempotency keys ahead of time, yielding to the event loop between steps.
+   * Otherwise the whole index would be built while the first entries are applied, which would block
+   * the event loop.
    */
   async prepare(clock: Pick<Clock, "defer">): Promise<this> {
     while (this.#producers.keyPages?.index(keyPagesPerTurn) === true) await nextTurn(clock);
@@ -531,8 +534,8 @@ export class StateMachine {
   }
 
   /**
-   * Raises the disk format to 2 (named logs). No `format` entry announces that format. It starts
-   * with the first change to a log or a table.
+   * Raises the disk format to at least 2 (named logs). Unlike later formats, format 2 has no
+   * `format` entry. It takes effect with the first entry that changes a log or a table.
    */
   #enableNamedLogs(): void {
     this.#position ??= this.#logs.default.endOffset;
@@ -634,7 +637,8 @@ export class StateMachine {
     }
     for (const [log, startOffset, forcedOffset = startOffset] of changes.trim ?? []) {
       if (!this.#logs.has(log)) continue;
-      // The commit log clamps the offset to its own range, which depends only on earlier entries.
+      // The offset may be outside the log, in which case `trim` clamps it. The result is the same
+      // on every node, because the log's start and end depend only on earlier entries.
       this.#logs.trim(
         log,
         Math.max(forcedOffset, Math.min(startOffset, this.#queues.firstKept(log))),
@@ -679,8 +683,8 @@ export class StateMachine {
   }
 
   /**
-   * The position, among the records of all logs, that a record gets if `ordinal` other records are
-   * added before it.
+   * The position of a record that will be added after `ordinal` more records. A position is like an
+   * offset, but counts the records of all logs together.
    */
   #positionAt(ordinal: number): number | undefined {
     return this.#position === undefined ? undefined : this.#position + ordinal;
@@ -755,7 +759,7 @@ export class StateMachine {
   }
 }
 
-/** The producer, with the id that it has in the table that all logs share. */
+/** Adds the log's number to the producer's id, because all logs share one table of producers. */
 function producerIn(log: number, producer: ProducerSequence): ProducerSequence {
   return { ...producer, id: idIn(log, producer.id) };
 }

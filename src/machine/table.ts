@@ -47,7 +47,10 @@ export interface Table<Change, Answer> {
 
 export type Tables = { readonly [Name in TableName]: Table<ChangeOf<Name>, AnswerOf<Name>> };
 
-/** The kind of each table's entries, and the disk format that every member must know for them. */
+/**
+ * For each table: the frame kind of its entries, and the disk format that all members must support
+ * before such an entry is proposed.
+ */
 export const tableEntries: Readonly<
   Record<TableName, { readonly kind: FrameKind; readonly format: number }>
 > = {

@@ -36,8 +36,9 @@ export function handleChange(state: RaftState, id: number, change: Configuration
   state.emit({ type: "accepted", id, index, term });
   followConfiguration(state);
   broadcastAppend(state);
-  // The new quorum may be smaller, and may already have answered the read round. This must be
-  // checked now: the next answer may never come, because the leader may be the only voter left.
+  // The new configuration may have a smaller quorum, which may already have answered the heartbeats
+  // that pending reads wait for (read-index.ts). Check that now instead of at the next response: if
+  // the leader is the only voter left, there may never be another response.
   maybeConfirmRound(state);
 }
 
@@ -110,9 +111,9 @@ function changed(
     case "update": {
       const { member } = change;
       if (!isIn([...voters, ...learners], member.id)) return "unknown-member";
-      // Addresses are hints. If another member is still listed at this address, that member has
-      // moved, and will report its new address. If this update were refused, two nodes that swap
-      // addresses would wait for each other.
+      // Unlike `addLearner`, an update may use an address that is listed for another member. Listed
+      // addresses can be outdated: that member has moved, and will report its new address. If the
+      // update were refused, two nodes that swap addresses would wait for each other.
       const update = (old: Member): Member =>
         old.id === member.id ? withStandby(member, old.isStandby === true) : old;
       return { voters: voters.map(update), learners: learners.map(update) };

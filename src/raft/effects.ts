@@ -34,7 +34,7 @@ export type Refusal =
   | "lagging"
   | "is-leader"
   | "transfer-aborted"
-  /** The target was asked to campaign, and may still win. */
+  /** The leadership transfer ended after TimeoutNow was sent, so its target may still win. */
   | "transfer-unconfirmed"
   | "superseded"
   | "leadership-lost";

@@ -30,10 +30,11 @@ export function isLoyal(state: RaftState): boolean {
 }
 
 /**
- * True if this node is a voter in its newest configuration, or in an older one that may still be in
- * force. Until the newest configuration is committed, the other voters may not have it. A voter
- * that the newest configuration leaves out may then be the only node that can win an election
- * (thesis §4.2.2).
+ * True if this node is a voter in the last committed configuration, or in any later one.
+ *
+ * So a voter may still campaign while its own removal is uncommitted. The other voters may not have
+ * that entry yet, in which case this node may be the only one that can win an election (thesis
+ * §4.2.2).
  */
 function mayCampaign(state: RaftState): boolean {
   return state.configurations.some(({ configuration }) => isIn(configuration.voters, state.id));
@@ -66,7 +67,7 @@ export function tickElection(state: RaftState): void {
     campaign(state, false);
     return;
   }
-  // A node that doesn't campaign still mustn't send clients to a dead leader.
+  // Forget a silent leader even without campaigning, so that clients aren't redirected to it.
   if (state.leaderId !== null && !hearsLeader(state)) becomeFollower(state, state.term, null);
   if (!waits) state.resetElectionTimer();
 }
@@ -94,7 +95,8 @@ function campaign(state: RaftState, isTransfer: boolean): void {
   assert(mayCampaign(state), "only a voter campaigns");
   assert(state.role !== "leader", "a leader does not campaign");
   state.transferCampaign = isTransfer;
-  // A node keeps following a failing leader during the pre-vote, because it may never win.
+  // If this node still hears the leader, it is trying to replace a failing one (fitness.ts). It
+  // keeps following that leader during the pre-vote, because the pre-vote may never succeed.
   if (!hearsLeader(state)) forgetLeader(state);
   state.preVotes.clear();
   state.preVotes.set(state.id, true);
@@ -173,8 +175,8 @@ function becomeLeader(state: RaftState): void {
 }
 
 /**
- * Counts the candidate's own vote once it is durable. The vote requests have waited for the same
- * sync, so the election timeout restarts here.
+ * Counts the candidate's own vote once it is durable. The candidate's vote requests aren't sent
+ * until then, so the election timeout restarts here to give the voters time to answer.
  */
 export function noteOwnVoteDurable(state: RaftState): void {
   if (state.role !== "candidate" || state.ownVoteToken > state.durableToken) return;
@@ -191,9 +193,10 @@ export function noteOwnVoteDurable(state: RaftState): void {
 export function handleVoteRequest(state: RaftState, request: VoteRequest): void {
   const isCurrent = state.log.isUpToDate(request.lastIndex, request.lastTerm);
   if (request.preVote) {
-    // A failing leader keeps appending while the pre-vote is in flight, so the requester's log
-    // can't look up to date. In that case, only the last terms are compared. This is safe: the
-    // pre-vote only ends that leader's term, and the real vote still compares the logs.
+    // If this node still hears the leader, the pre-vote is about replacing a failing leader
+    // (fitness.ts). That leader keeps appending, so the request's `lastIndex` is already outdated
+    // when it arrives. Compare only the terms of the last entries in that case. This is safe:
+    // winning the pre-vote only ends the leader's term, and the real vote still compares the logs.
     const isGoodEnough = hearsLeader(state)
       ? request.isUnfit !== true && request.lastTerm >= state.log.lastTerm
       : isCurrent;
@@ -249,8 +252,9 @@ export function handleVoteResponse(state: RaftState, response: VoteResponse): vo
     else becomeLeader(state);
     return;
   }
-  // A rejected pre-vote only matters to a pre-candidate. A candidate ignores it, because the voter
-  // may still be syncing its vote for that candidate. A follower just keeps its leader.
+  // Only a pre-candidate acts on a rejected pre-vote. A candidate may also run a pre-vote, for the
+  // next term, but a voter may reject it just because it is still syncing its vote for this very
+  // candidate. A follower that tried to replace a failing leader just keeps that leader.
   if (response.granted || (response.preVote && state.role !== "preCandidate")) return;
   const isLost = hasQuorum(state.configuration.voters, (id) => answers.get(id) === false);
   if (isLost) becomeFollower(state, state.term, null);

@@ -36,15 +36,16 @@ const timeouts = {
    */
   leaderRead: 2,
   /**
-   * How long a follower stays loyal to a failing leader. This gives it time to test its own disk.
+   * How long a fit follower waits before it helps to replace a failing leader. The follower uses
+   * this time to test its own disk.
    */
   loyalty: 1.5,
   /**
-   * If a replaced leader is elected and fails again, it waits this long before it sets `isFailing`.
-   * The delay roughly doubles with each replacement.
+   * Backoff for a node that was replaced as a failing leader, is elected again, and fails again. It
+   * waits this long before it sets `isFailing`. The delay roughly doubles with each replacement.
    */
   relapse: 2,
-  /** A node's count of replacements is reset once it hasn't been failing for this long. */
+  /** The `relapse` backoff is reset once the node hasn't been a failing leader for this long. */
   recent: 100,
 } as const;
 const relapsesMax = 4;
@@ -84,8 +85,8 @@ function symptomOf(state: RaftState, readTicks: number): Fitness {
 export function tickFitness(state: RaftState, readTicks: number): void {
   const { tickCount: tick, options, applyWaits, appliedIndex, commitIndex } = state;
   while ((applyWaits[0]?.index ?? Infinity) <= appliedIndex) applyWaits.shift();
-  // The list is capped, because applying may be stuck for days. Samples beyond the longest allowed
-  // lag wouldn't change the result.
+  // Cap `applyWaits`, which can grow at every tick while applying is stuck, possibly for days. When
+  // the list is full, it already shows more than the allowed lag, so more samples aren't needed.
   const hasRoom = applyWaits.length <= 2 * timeouts.leaderLag * options.electionTicks;
   if (hasRoom && commitIndex > (applyWaits.at(-1)?.index ?? appliedIndex))
     applyWaits.push({ index: commitIndex, tick });
@@ -103,7 +104,8 @@ export function hearsLeader({ leaderId, tickCount, leaderTick, options }: RaftSt
 
 /**
  * Follower: notes a message from the leader, and restarts the election timer. If the leader has
- * been failing for a while and this node is fit, the timer keeps running instead.
+ * been failing for a while and this node is fit, the timer isn't restarted, so that it expires and
+ * this node starts a pre-vote.
  */
 export function hearLeader(state: RaftState): void {
   const { tickCount, loyalTick, options } = state;
@@ -145,8 +147,9 @@ function hasFitMajority(state: RaftState): boolean {
   const { progress, configuration } = state;
   const isUnserved = (id: NodeId): boolean =>
     isLate(state, id) && progress.get(id)?.hasLostEntries === true;
-  // A snapshot can take a long time, which is no reason to replace the leader. So a voter that
-  // waits for one counts towards the majority, unless entries to a responding voter are being lost.
+  // A responding voter that waits for a snapshot counts towards the majority, because a slow
+  // snapshot is no reason to replace the leader. The exception is if any responding voter is
+  // "unserved": it makes no progress, and entries that this leader sent to it were lost.
   const isAnyUnserved = configuration.voters.some(({ id }) => state.isHeard(id) && isUnserved(id));
   const counts = (id: NodeId): boolean =>
     progress.get(id)?.state === "snapshot"
@@ -189,9 +192,10 @@ export function isFailing(state: RaftState): boolean {
 }
 
 /**
- * Leader: called when another node takes over. If this node was failing, it lets the others
- * campaign first. It also waits longer before it next reports that it is failing, in case the
- * replacement didn't help.
+ * Leader: called when another node takes over. Returns the reason why this node no longer leads.
+ *
+ * If the node is replaced because it was failing, it lets the other nodes campaign first. The
+ * replacement may not help, so if the node leads again, it waits longer before it sets `isFailing`.
  */
 export function noteReplaced(state: RaftState): RoleCause {
   const { tickCount: tick, term, replaced, fitness } = state;

@@ -1,12 +1,15 @@
 /**
- * Makes a failing leader step down if its followers can't vote it out, because one of them stays
- * loyal to it (rule R-E13). fitness.ts defines "failing", and election.ts defines "loyal".
+ * Makes a failing leader (fitness.ts) step down by itself if its followers can't vote it out (rule
+ * R-E13). That happens if a voter stays "loyal": it refuses to vote for another node as long as it
+ * hears the leader (election.ts). Two kinds of voters stay loyal to a failing leader:
  *
- * Voters that run a release before 0.9.0 always stay loyal. So do unfit voters, although they may
- * still store entries, while a leader with a full or stalled disk can't serve at all. The leader
- * then has to step down by itself, and guess that silent voters are up. It does so only for
- * problems that it can also observe on the other voters: a full disk, and entries that aren't being
- * stored.
+ * - Voters that run a release before 0.9.0.
+ * - Unfit voters. They may still be able to store entries, so they can be better off than a leader
+ *   with a full or stalled disk, which can't serve at all.
+ *
+ * The leader has to judge whether the others would do better, and guess that silent voters are up.
+ * So it steps down only for problems that it can also observe on the other voters: a full disk, and
+ * entries that aren't being stored.
  */
 import { isDiskStalled, isFailing, isLate, noteReplaced } from "./fitness.js";
 import type { NodeId } from "./message.js";
@@ -24,7 +27,8 @@ const patience = 2;
 
 function staysLoyal(state: RaftState, id: NodeId): boolean {
   const progress = state.progress.get(id);
-  // A voter that has become silent may still hear this leader.
+  // Consider every voter that has answered in this term, even if it is silent now. It may still
+  // receive this leader's messages, and so stay loyal.
   if (progress?.hasAnswered !== true) return false;
   if (progress.fitness === undefined) return true;
   const servesNothing = state.fitness === "disk-full" || state.fitness === "writes-stuck";
@@ -48,8 +52,9 @@ function stores(state: RaftState, id: NodeId): boolean {
 function couldStore(state: RaftState, id: NodeId): boolean {
   const progress = state.progress.get(id);
   if (progress === undefined) return false;
-  // Other nodes may still reach a silent voter, but don't rely on that if disks are full. If the
-  // voter is really down, the rest couldn't elect a leader, and reads would stop too.
+  // Assume that other nodes can reach a silent voter, unless full disks are blocking commits. Then
+  // a wrong guess costs too much: if the voter is really down, the others couldn't elect a new
+  // leader, and the cluster would stop serving reads as well as writes.
   if (!state.isHeard(id)) return blockingVoters(state).length === 0;
   return stores(state, id) || progress.hasLostEntries || progress.loading;
 }

@@ -64,7 +64,7 @@ export const fitnesses = [
   "writes-stuck",
   "reads-stuck",
   "applying-stuck",
-  /** The node gave a reason that only a later release knows. */
+  /** The sender runs a newer release, and is unfit for a reason that this release doesn't know. */
   "unfit",
 ] as const;
 export type Fitness = (typeof fitnesses)[number];
@@ -127,7 +127,10 @@ export interface AppendEntriesRequest extends Addressed {
   readonly prevTerm: number;
   readonly entries: readonly Entry[];
   readonly commitIndex: number;
-  /** The leader's latest read round, which the response repeats (thesis §6.4). */
+  /**
+   * The number of the leader's latest round of heartbeats for ReadIndex (thesis §6.4). The follower
+   * echoes it in its response.
+   */
   readonly round: number;
   /** The leader can't serve, so a fit majority may replace it (fitness.ts). */
   readonly isFailing?: true;

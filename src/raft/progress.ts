@@ -48,14 +48,15 @@ export class Progress {
   /** The fitness in the peer's last response. Releases before 0.9.0 don't report it. */
   fitness: Fitness | undefined;
   /**
-   * Latest tick at which the peer acknowledged new entries, or wasn't expected to acknowledge any.
+   * The last tick at which the peer acknowledged new entries. It is also updated while the peer has
+   * nothing to acknowledge, because it has all entries or is waiting for a snapshot.
    */
   advancedTick: number;
   /** True if entries have been lost on their way since `advancedTick`. */
   hasLostEntries = false;
   /**
-   * Tick of the last message that counts as a heartbeat. An append counts if it wasn't queued
-   * behind other appends.
+   * Tick at which the leader last sent the peer a heartbeat, or an append that serves as one. An
+   * append that is queued behind other appends doesn't serve as one, because it may arrive late.
    */
   sentTick = 0;
   /** Tick at which the wait for the next acknowledgement started. */
@@ -70,8 +71,8 @@ export class Progress {
   /** Latest read round that the peer has answered. */
   round = 0;
   /**
-   * A lap measures how fast the peer catches up. It ends when the peer holds everything that the
-   * log held when the lap started.
+   * A "lap" measures how fast the peer catches up, like a round in thesis §4.2.1. It starts by
+   * recording the leader's last index, and ends when the peer has acknowledged that index.
    */
   #lap = { lastIndex: 0, startTick: -Infinity };
   /** Duration of the last complete lap. */
@@ -130,15 +131,17 @@ export class Progress {
   }
 
   /**
-   * True if the peer needs at most `ticksMax` for a lap (thesis §4.2.1). The number of missing
-   * entries doesn't show this, because many entries are always in flight on a slow link.
+   * True if neither the peer's last catch-up round (`#lap`) nor its current one has taken more than
+   * `ticksMax` (thesis §4.2.1). Time is a better measure than the number of missing entries,
+   * because on a slow link many entries are always in flight, even to a peer that keeps up.
    */
   keepsUp(ticksMax: number, tick: number): boolean {
     return Math.max(this.#lapTicks, tick - this.#lap.startTick) <= ticksMax;
   }
 
   /**
-   * True if the peer has been refusing entries that it had acknowledged, for at least `ticksMin`.
+   * True if the peer seems to have lost entries: for at least `ticksMin`, it has been rejecting
+   * appends at indexes that it had already acknowledged.
    */
   hasForgotten(ticksMin: number, tick: number): boolean {
     return tick - (this.forgetTick ?? tick) >= ticksMin;

@@ -149,7 +149,10 @@ export class Raft {
     return tickCount - (pendingPersists[0]?.tick ?? tickCount);
   }
 
-  /** True while this follower's leader says that it's failing. The host then tests the disk. */
+  /**
+   * True while this follower's leader reports that it is failing (fitness.ts). The host then tests
+   * this node's own disk, to find out whether this node is fit to take over.
+   */
   get isLeaderFailing(): boolean {
     return this.#state.isLeaderFailing;
   }
@@ -355,7 +358,8 @@ export class Raft {
 
   #applied(index: number): void {
     const state = this.#state;
-    // A snapshot may have overtaken the entries that the host was applying.
+    // Never lower `appliedIndex`. A snapshot may have been installed at a higher index while the
+    // host was still applying older entries.
     state.appliedIndex = Math.max(state.appliedIndex, index);
     state.appliedTick = state.tickCount;
     this.#evict();

@@ -43,9 +43,12 @@ export function handleReadIndexRequest(state: RaftState, request: ReadIndexReque
 }
 
 /**
- * True if the leader and the requesting follower form a quorum. A round only proves that a quorum
- * was still in this term after the read began. The request already proves that for the follower,
- * however late it arrives, and the leader knows its own term.
+ * True if the read can be confirmed without a round of heartbeats, because the leader and the
+ * requesting follower form a quorum.
+ *
+ * The purpose of a round is to prove that a quorum was still in this term after the read began. The
+ * follower sent its request after the read began, so the request's term proves this for the
+ * follower, however late the request arrives. The leader knows its own term.
  */
 function needsNoRound(state: RaftState, { from, term }: ReadIndexRequest): boolean {
   assert(term === state.term, "a read is asked for in the current term");
@@ -61,8 +64,9 @@ export function handleReadIndexResponse(state: RaftState, response: ReadIndexRes
     state.emit({ type: "readRejected", readId });
     return;
   }
-  // The leader has committed an entry of its term at this index. If this log has that entry, the
-  // logs match up to it, and the read needn't wait for a heartbeat.
+  // The read index is always a committed entry of the leader's term. If this node has that entry,
+  // the two logs match up to there. So commit it now, instead of making the read wait for the next
+  // heartbeat to raise commitIndex.
   if (state.log.termAt(index) === response.term) commitTo(state, index);
   state.emit({ type: "readReady", readId, index });
 }
@@ -87,8 +91,8 @@ function addRead(state: RaftState, readId: number, from: NodeId | null): void {
 }
 
 /**
- * Starts a round for the waiting reads, once this term has a commit. While earlier rounds are
- * unanswered, at most one starts in each tick.
+ * Starts a round of heartbeats for the waiting reads, once the leader has committed an entry of its
+ * term. While earlier rounds are unanswered, at most one new round starts per tick.
  */
 export function maybeStartRound(state: RaftState): void {
   if (state.role !== "leader" || state.waitingReads.length === 0) return;

@@ -153,9 +153,9 @@ export function tickHeartbeat(state: RaftState): void {
 }
 
 /**
- * If appends stay unanswered for an election timeout, sends an empty one behind them. The follower
- * refuses it if any of them was lost. Resending the entries instead would only congest a slow link
- * further.
+ * Detects lost appends. If the appends in flight stay unanswered for an election timeout, the
+ * leader sends an empty append that follows the last of them. The follower rejects it if any of
+ * them was lost. Resending the entries instead would only congest a slow link further.
  *
  * Heartbeats don't reveal a loss: they are sent at matchIndex, so the follower accepts them even if
  * it lacks the entries after that index.
@@ -293,9 +293,9 @@ export function handleAppendResponse(state: RaftState, response: AppendEntriesRe
   progress.probeSent = false;
   const meets = progress.matchIndex >= state.log.snapshotIndex;
   const isFound = hasGrown || progress.matchIndex === progress.nextIndex - 1;
-  // If this log still has the entries after the acknowledged one, the leader can send them. So the
-  // leader stops probing, or stops waiting for the follower to install the offered snapshot. The
-  // follower may have installed an older snapshot than the offered one (rule R-S5).
+  // Resume normal replication once the leader knows where the logs match (`isFound`) and still has
+  // the entries after that point (`meets`). This ends a probe, or the wait for a snapshot, even if
+  // the follower installed an older snapshot than the one offered (rule R-S5).
   if (progress.state !== "replicate" && meets && isFound) progress.becomeReplicate();
   maybeAppend(state, response.from);
   maybeNotifyCommit(state, response.from, progress);

@@ -33,7 +33,7 @@ export function blockingVoters(state: RaftState, neededBytes: NeededBytes = () =
     const spare = spareBytes.get(id) ?? Infinity;
     if (spare === Infinity) return false;
     const peer = progress.get(id);
-    // While a peer is probed, the leader doesn't know which entries the peer lacks.
+    // Outside `replicate`, the leader may not know which entries the peer lacks, so assume none.
     return spare <= neededBytes(peer?.state === "replicate" ? peer.matchIndex : log.lastIndex);
   };
   const stores = (id: NodeId): boolean =>

@@ -25,8 +25,10 @@ export function isYielding({ tickCount, yielded, options }: RaftState): boolean 
 }
 
 /**
- * Asks a member to campaign if it is still responding to this node's appends long after this node
- * stepped down. On a slow link, old appends keep arriving and resetting its election timer.
+ * Called when a former leader receives an append response. If this node stepped down more than an
+ * election timeout ago and no new term has started, it asks the responding member to campaign. The
+ * member may not time out by itself: on a slow link, this node's old appends keep arriving and
+ * resetting the member's election timer.
  */
 export function maybeAskToCampaign(state: RaftState, id: NodeId): void {
   const { term, tick } = state.yielded;
@@ -44,8 +46,8 @@ function pauseTicks({ slowLeaders, options }: RaftState): number {
 }
 
 /**
- * The number of recent handovers in a row that slow commits caused. It returns to 0 if there is no
- * further handover for twice the current pause plus `commitTicksMax`.
+ * How many leaders in a row have recently stepped down because of slow commits. The result returns
+ * to 0 once there has been no such handover for `2 * pauseTicks + commitTicksMax`.
  */
 export function slowLeaderCount(state: RaftState): number {
   const { tick, count } = state.slowLeaders;
@@ -53,7 +55,11 @@ export function slowLeaderCount(state: RaftState): number {
   return state.tickCount - tick < recentTicks ? count : 0;
 }
 
-/** Adopts a voter's count of handovers if it is higher, even if the election is already over. */
+/**
+ * Takes over `slowLeaders` from a vote response if it is higher than this node's own count, so that
+ * a new leader continues the backoff between handovers. A response that arrives after the election
+ * is used too.
+ */
 export function adoptSlowLeaderCount(
   state: RaftState,
   { slowLeaders: count = 0 }: VoteResponse,
@@ -71,15 +77,17 @@ export function checkCommits(state: RaftState): void {
   const timelyTicks = Math.floor(options.commitTicksMax / 2);
   if (waitTicks <= timelyTicks) state.timelyTick = tick;
   if (waitTicks <= options.commitTicksMax) return;
-  // This measures how long commits have been slow, not the wait of one entry. Clients send less to
-  // a slow leader, so its commits can stay slow without getting any slower.
+  // `slowTicks` is how long commits have been slow without a break. The wait of a single entry
+  // wouldn't show a lasting problem: clients send less to a slow leader, so that wait can level
+  // off.
   const slowTicks = timelyTicks + tick - state.timelyTick;
   if (tick - state.slowLeaders.tick < pauseTicks(state)) return;
-  // Keep leading if disks are full. They might be unable to store votes or a new leader's first
-  // entry, and then reads would stop too.
+  // Keep leading if voters with full disks are blocking commits. They might be unable to store a
+  // vote or a new leader's first entry, and the cluster would then stop serving reads too.
   if (blockingVoters(state).length > 0) return;
   const lastResortTicks = options.slowTimeoutsMax * options.electionTicks;
-  // A voter that this leader doesn't hear is probably down, but the others may still reach it.
+  // Normally, hand over only if the other voters that respond form a quorum, because a silent voter
+  // is probably down. As a last resort, hand over anyway: the other nodes may still reach it.
   const isLastResort = slowTicks > lastResortTicks;
   if (!isLastResort && !hasQuorum(state.configuration.voters, (id) => state.isHeard(id))) return;
   const successor = nextVoter(state) ?? furthestVoter(state);

@@ -32,8 +32,9 @@ export interface RaftOptions {
   /** Ticks between heartbeats; at most a fifth of `electionTicks`. */
   readonly heartbeatTicks: number;
   /**
-   * How long a leader waits for disks and links that may only be slow, in election timeouts. After
-   * that, it lets another node try.
+   * How long a leader tolerates slow commits, in election timeouts, if too few other voters respond
+   * to elect a successor. Disks and links may only be slow, so it waits. After this time, it steps
+   * down anyway to let another node try (slow-commits.ts).
    */
   readonly slowTimeoutsMax: number;
   /** A leader lets another node try if a commit takes longer than this (slow-commits.ts). */
@@ -165,7 +166,7 @@ export class RaftState {
   readonly votes = new Map<NodeId, boolean>();
   /** Responses to the current pre-vote, including this node's own. Empty if none is running. */
   readonly preVotes = new Map<NodeId, boolean>();
-  /** Token under which this candidate's own vote becomes durable. */
+  /** Token of the persist that contains this candidate's vote for itself. */
   ownVoteToken = 0;
   /** True if a leadership transfer started this campaign. */
   transferCampaign = false;
@@ -178,7 +179,10 @@ export class RaftState {
   termStartIndex = 0;
   uncommittedBytes = 0;
   transfer: Transfer | null = null;
-  /** When this node was last a failing leader, and how often it was recently replaced for that. */
+  /**
+   * `tick` is when this node was last a failing leader (fitness.ts). `count` is how often it has
+   * recently been replaced because it was failing.
+   */
   readonly replaced = { tick: -Infinity, count: 0 };
   /** When, and in which term, this node last stepped down to let another one try. */
   yielded = { tick: -Infinity, term: -1 };
@@ -196,7 +200,10 @@ export class RaftState {
    * long commits take.
    */
   commitWaits: { readonly index: number; readonly tick: number }[] = [];
-  /** Leader only: the last tick at which no entry had waited for half of `commitTicksMax`. */
+  /**
+   * Leader only: the last tick at which commits were on time, meaning that no uncommitted entry had
+   * been waiting for more than half of `commitTicksMax`.
+   */
   timelyTick = 0;
   /** Leader only: set while this node doesn't belong to a majority of fit voters (fitness.ts). */
   failing: Failing | undefined;
@@ -360,10 +367,11 @@ export class RaftState {
   }
 
   /**
-   * The entries from this index on were truncated, so they no longer count as durable. Persists
-   * under way may still contain them. When such a persist ends, it doesn't make the new entries at
-   * the same indexes durable. This is the ABA problem, and the reason why durability is tracked by
-   * token, not by index.
+   * Stops counting the entries from this index on as durable, because they were truncated.
+   *
+   * A pending persist may still contain the truncated entries, so its `lastIndex` is lowered too.
+   * Otherwise its completion would mark new entries at the same indexes as durable before they are.
+   * This ABA problem is the reason why durability is tracked by token, not by index.
    */
   #forgetDurable(from: number): void {
     this.durableIndex = Math.min(this.durableIndex, from - 1);
@@ -413,8 +421,9 @@ export class RaftState {
    * Called after a split vote, and when the node starts. The node then campaigns after a random
    * wait of ¼ to ¾ of electionTicks, and at the latest when the current timeout ends.
    *
-   * The wait is never shortened twice in a row. Otherwise a single voter with a longer log could
-   * cut every campaign short, before other voters have synced their votes to slow disks.
+   * The wait is never shortened in two consecutive terms. One rejected vote is enough to shorten
+   * it, and a voter with a longer log rejects every request. That voter could otherwise cut every
+   * campaign short, before the other voters have synced their votes to slow disks.
    */
   shortenElectionTimer(): void {
     if (this.term <= this.#shortenedTerm + 1) return;

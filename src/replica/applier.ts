@@ -125,7 +125,7 @@ export class Applier {
   async #applyFromDisk(): Promise<void> {
     this.#isReading = true;
     const machine = this.#machine;
-    // A snapshot may replace what is being read.
+    // If a snapshot is installed during the read, ignore the read's entries and any error.
     const isCurrent = (): boolean => !this.#isPaused && this.#machine === machine;
     try {
       const entries = await this.#parts.read(machine.appliedIndex + 1, readBytesMax);

@@ -37,8 +37,8 @@ interface CheckpointerParts {
 }
 
 /**
- * The fraction of `checkpointBytes` that must be applied before a failed checkpoint is tried again.
- * It is used only for a checkpoint that frees disk space.
+ * If a checkpoint that would free disk space fails, it is retried after this fraction of
+ * `checkpointBytes` has been applied. Other failed checkpoints aren't retried early.
  */
 const retryShare = 1 / 16;
 /**
@@ -92,8 +92,9 @@ export class Checkpointer {
   }
 
   /**
-   * Deletes files concurrently with checkpoints, because a checkpoint may be waiting for the space.
-   * Like a checkpoint, the deletion never runs while a snapshot is being installed.
+   * Runs `remove`, which deletes files, without waiting for a running checkpoint. That checkpoint
+   * may itself be waiting for the disk space. Does nothing while checkpoints are paused, so that no
+   * files are deleted while a snapshot is being installed.
    */
   free(remove: () => Promise<void>): void {
     if (this.#isPaused) return;
@@ -149,7 +150,8 @@ export class Checkpointer {
   }
 
   /**
-   * Drops Raft log entries that were kept for a follower or the journal, once they aren't needed.
+   * Continues a compaction of the Raft log that stopped early, because a follower or the journal
+   * (the Raft log's copy in the bucket) still needed the entries.
    */
   shortenLog(): void {
     if (this.#isHeld && !this.#isPaused) this.#shorten(this.#droppedIndex);
@@ -188,13 +190,15 @@ export class Checkpointer {
    */
   async atLeast(index: number): Promise<Checkpoint | undefined> {
     await this.#ended();
-    // A checkpoint can't be sent if it names segments of the default log that have been trimmed
-    // since. Trimmed segments of named logs can still be sent (`FileRemoval.hold`).
+    // Take a new checkpoint if the default log was trimmed after the saved one, because the trimmed
+    // segments can't be sent. Named logs need no such check: their trimmed segments can still be
+    // sent (`FileRemoval.hold`).
     const { startOffset } = this.#parts.logs.default;
     const saved = this.#saved;
     if (saved === undefined || saved.appliedIndex < index || saved.startOffset < startOffset) {
       if (this.#isPaused) return undefined;
-      // A checkpoint that is already running started after this call, so it is recent enough.
+      // `#start` does nothing if another checkpoint is running by now. That checkpoint started
+      // during the wait above, so it is recent enough.
       this.#start();
       await this.#ended();
     }

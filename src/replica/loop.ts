@@ -103,7 +103,7 @@ export class ReplicaLoop {
   readonly diskPace: DiskPace;
   readonly clockWatch: ClockWatch;
   readonly leadWatch: LeadWatch;
-  /** Appends that wait for more durable copies than their commit needed. */
+  /** Committed appends that wait for their write concern, which asks for more than a majority. */
   readonly copies: CopyWaits;
   /** How far this node is behind its leader. */
   readonly lag: Lag;
@@ -163,8 +163,8 @@ export class ReplicaLoop {
       ...parts,
       intervalMs: parts.options.diskCheckMs,
       freeBytesMin: parts.options.diskFreeBytesMin,
-      // DiskWatch counts each pending byte twice, once for each log. Unwritten records are already
-      // in the Raft log, so they must count only once.
+      // DiskWatch doubles this number, because a record goes to both the Raft log and a commit log.
+      // `unwrittenBytes` are already in the Raft log, so halve them to count them only once.
       pendingBytes: () =>
         this.proposals.pendingBytes + Math.ceil(parts.logs.unwrittenBytes / copies),
       onFailed: this.#onFailed,
@@ -400,7 +400,10 @@ export class ReplicaLoop {
     this.installing.persist(append, persist);
   }
 
-  /** Many appends share a sync: the core is told once for all of them. */
+  /**
+   * Called for each persist that has become durable. One sync often completes many persists, so
+   * they are reported to the core in a single `persisted` event.
+   */
   #persisted(token: number): void {
     this.#durableToken = Math.max(this.#durableToken, token);
     if (this.#isPersistedDue) return;
@@ -409,7 +412,8 @@ export class ReplicaLoop {
       this.#isPersistedDue = false;
       const event = { type: "persisted", token: this.#durableToken } as const;
       if (this.#isStopped) {
-        // Nothing is sent after the stop, but the last checkpoint may wait for durable entries.
+        // The loop has stopped, so the core's effects are ignored and nothing is sent. The core
+        // must still update `durableIndex`, because the final checkpoint may be waiting for it.
         this.raft.step(event);
       } else {
         this.#outbox.release(this.#durableToken);
@@ -430,7 +434,8 @@ export class ReplicaLoop {
   #transmit(message: Message): void {
     if (this.#isStopped) return;
     if (this.#parts.transport.send(this.clockWatch.timed(this.#withSpareBytes(message)))) return;
-    // A dropped append leaves a gap: the core must find out again where the logs match.
+    // The transport dropped the message. A dropped append leaves a gap in the peer's entries, so
+    // report the peer as unreachable, which makes the core probe for where the logs match.
     if (message.type !== "appendRequest" || !isBulk(message)) return;
     const peer = message.to;
     this.#parts.clock.defer(() => {
@@ -444,7 +449,8 @@ export class ReplicaLoop {
     try {
       entries = await this.#readEntries(from, bytesMax);
     } catch (error) {
-      // It isn't damage if the entry is gone: an erasure may have deleted the file during the read.
+      // Report damage only if the Raft log still has the entry. Otherwise the read may have failed
+      // just because an erasure deleted the file in the meantime.
       if (this.#parts.raftLog.places.at(from) !== undefined)
         this.#parts.logger.error({ from, error: (error as Error).message }, "raft-log-damaged");
       this.dispatch({ type: "loadFailed", peer });
@@ -516,7 +522,8 @@ export class ReplicaLoop {
 
   /** Stops the loop permanently and reports why. */
   fail(error: Error): void {
-    // Reported even during a stop, so that nothing waits for the disk forever.
+    // Resolve `failed` even if the loop has already stopped. Otherwise a shutdown could wait
+    // forever for a disk that has failed.
     this.#reportFailure(error);
     if (this.#isStopped) return;
     this.#parts.logger.error({ error: error.message, stack: error.stack }, "replica-failed");
@@ -549,7 +556,8 @@ export class ReplicaLoop {
     const hasFailed = this.#isStopped;
     this.#halt();
     await this.installing.whenFetched();
-    // After a failure, the Raft log never calls back, so an install that waits for it never ends.
+    // Don't wait for a snapshot installation once the replica has failed. A failed Raft log never
+    // completes its writes, so the installation would never end.
     const { raftLog } = this.#parts;
     if (!hasFailed && !raftLog.isFull) {
       await Promise.race([this.installing.whenInstalled(), this.failed]);

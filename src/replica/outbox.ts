@@ -19,8 +19,9 @@ import type {
 } from "../raft/index.js";
 
 /**
- * How long a heartbeat that announces a commit is delayed. This is short, because readers on the
- * follower are waiting for the commit, but under load the next append still comes first.
+ * How long a heartbeat that announces a commit is delayed, in the hope that an append replaces it.
+ * The delay is short, because readers on the follower are waiting for the commit. Under load, it is
+ * still long enough for the next append to be sent first.
  */
 const commitDelayMs = 2;
 

@@ -74,7 +74,7 @@ interface Pending {
   readonly onDurable: (() => void) | undefined;
   readonly arrivedMs: number;
   deadline: number;
-  /** Ordinal of its first record in the entry, or in its part of the entry. */
+  /** The number of records before this append in its entry, counting only those of the same log. */
   firstRecord: number;
   isDone: boolean;
 }
@@ -112,9 +112,9 @@ export class Proposals {
   /** The earliest time at which an append can time out. */
   #nextDeadline = Infinity;
   #nextId = 1;
-  /** Passed to the core, but without a place in the log yet. */
+  /** Entries that were proposed to the core but have no index yet, by proposal id. */
   readonly #proposed = new Map<number, Group>();
-  /** In the log, by index. */
+  /** Entries that are in the Raft log but aren't applied yet, by index. */
   readonly #placed = new Map<number, Group>();
   /** Entries that this node's disk doesn't have yet, in the order of the log. */
   #awaitingDisk: Group[] = [];
@@ -134,11 +134,12 @@ export class Proposals {
   }
 
   /**
-   * The number of appends, answered or not, that a leader may still apply. Each part of an atomic
-   * append counts, because each can make the state machine forget a producer.
+   * The number of appends that this leader may still apply, including those already answered with a
+   * timeout. Each part of an atomic append counts separately, because each part can push one
+   * producer out of the state machine's limited table of producers.
    *
-   * @param term The leader's term. Entries that it proposed in an earlier term may have been
-   *   truncated.
+   * @param term The leader's term. Entries from earlier terms aren't counted, because they may have
+   *   been truncated.
    */
   unappliedCount(term: number): number {
     let count = partCountOf(this.#waiting);
@@ -252,9 +253,9 @@ export class Proposals {
       if (pending.append.log !== log) conditionBytes += partBytes;
       log = pending.append.log;
       const isFull = bytes > this.#limits.entryBytesMax || conditionBytes > conditionBytesMax;
-      // An entry's appends are identified by their first record. A void append
-      // (machine/producers.ts) has no records, so it gets an entry of its own.
-      // So does an atomic one.
+      // Atomic appends and void appends (machine/producers.ts) each get an entry of their own. A
+      // void append can't share one because it has no records, and the appends within an entry are
+      // identified by their first record.
       const isAlone = pending.append.count === 0 || pending.atomic !== undefined;
       if (group.length > 0 && (isFull || isAlone)) break;
       group.push(pending);
@@ -282,9 +283,9 @@ export class Proposals {
   }
 
   /**
-   * Called when this node's log is durable up to an index, but only while the node leads. Once it
-   * has lost leadership, other entries may take the same indexes, so `leadershipLost` drops the
-   * groups that wait.
+   * Called on the leader when its own Raft log is durable up to `index`. It must not be called on a
+   * former leader, whose entries may have been replaced by others at the same indexes. For the same
+   * reason, `leadershipLost` clears `#awaitingDisk`.
    */
   durable(index: number): void {
     while (this.#awaitingDisk[0] !== undefined && this.#awaitingDisk[0].index <= index) {
@@ -370,13 +371,14 @@ export class Proposals {
   }
 
   /**
-   * Leadership is lost. The next leader may still commit what is in the log, and this node would
-   * see that commit. So appends keep waiting for a short time, after which their outcome is
-   * unknown.
+   * Called when this node stops leading. Appends that are already in the Raft log keep waiting for
+   * up to `graceMs`, because the next leader may still commit them, and this node could then answer
+   * them normally. After that, they fail with `outcome-unknown`.
    */
   leadershipLost(graceMs: number): void {
-    // If the node leads again soon, the waiting appends must not get into an entry of its new term:
-    // conditions that were checked before may not hold any more.
+    // Refuse the appends that aren't proposed yet. Otherwise, if this node is elected again soon,
+    // it would propose them in its new term, when the conditions that it checked may no longer
+    // hold.
     for (const pending of this.#waiting) this.#finish(pending, refusalError("leadership-lost"));
     this.#waiting = [];
     this.#awaitingDisk = [];
@@ -448,8 +450,8 @@ function firstWithRecords<One extends { readonly count: number }>(
 }
 
 /**
- * Sorts appends by log, but never moves one across an atomic append. Such a move could change a key
- * that the leader has already checked.
+ * Sorts appends by log, but never moves one across an atomic append. The leader has checked the key
+ * conditions for the original order, and such a move could change a key that a check relied on.
  */
 function sortedByLog(waiting: Pending[]): Pending[] {
   const byLog = (one: Pending, other: Pending): number => one.append.log - other.append.log;
@@ -498,7 +500,8 @@ function superseded(): ProglogError {
 }
 
 /**
- * The result of an append that the state machine dropped: an error, or the original of a duplicate.
+ * The result of an append that the state machine dropped. A duplicate gets the result of the
+ * original append. Any other dropped append gets an error.
  */
 function answerOf(append: Append, { why }: Pick<Dropped, "why">): Appended | ProglogError {
   switch (why.type) {

@@ -31,7 +31,8 @@ export class Reads {
   #confirmed: Confirmed[] = [];
 
   constructor(random: Random) {
-    // Ids from before a restart of this node must not be used again (effects.ts, `read`).
+    // Start at a random id, so that ids from before a restart aren't reused. A late response to an
+    // old id could otherwise confirm a new read (raft/effects.ts, `read`).
     this.#nextId = Math.floor(random.next() * 2 ** 31) * 2 ** 20 + 1;
   }
 

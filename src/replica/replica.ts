@@ -76,7 +76,7 @@ export class Replica {
   readonly serving = new Serving(() => this.#stopServing());
   /** Resolves if the node must stop: the disk has failed, or an invariant is broken. */
   readonly failed: Promise<Error>;
-  /** Appends that wait for more durable copies than their commit needed. */
+  /** Committed appends that wait for their write concern, which asks for more than a majority. */
   readonly copies: CopyWaits;
   /** How far this node is behind its leader. */
   readonly lag: Lag;
@@ -99,18 +99,20 @@ export class Replica {
   /** The number of appends that have arrived since the last proposal. */
   #appendsSinceProposal = 0;
   /**
-   * True if the next append may be proposed without waiting for the end of the event loop's turn:
-   * the last append was alone, so the next one probably will be too. False if the last append was
-   * refused at once, so that a caller that retries without a pause can't block the event loop.
+   * True if the next append may be proposed without waiting for others in the same turn of the
+   * event loop. It is set if the last proposal had only one append, because the next append will
+   * probably be alone too. It isn't set if that append was refused at once: a caller that retries
+   * without a pause could then block the event loop.
    */
   #canProposeImmediately = false;
   /** The changes of each table that aren't proposed yet. */
   readonly #batches = new Map<TableName, Batch>();
-  /** The changes of logs that wait for their answer. */
+  /** The arguments of the `changeLogs` calls that are still in progress. */
   readonly #logChanges = new Set<LogChanges>();
   /**
-   * Set when `changeLogs` fails, because its entry may still be applied in this term. If there is
-   * such an entry, it is at or below `index`.
+   * The term and the Raft log's last index when `changeLogs` last failed. The failed call may have
+   * left an entry that is still applied later. So `isSettled` returns false until this index is
+   * applied or the term changes.
    */
   #unresolvedLogChange = { term: 0, index: 0 };
 
@@ -220,13 +222,17 @@ export class Replica {
   }
 
   /**
-   * True while a snapshot is being installed. It replaces the records first, and then the tables.
+   * True while a snapshot is being installed. The installation replaces the commit logs before the
+   * state machine's tables, so the tables can be older than the records.
    */
   get areTablesBehind(): boolean {
     return this.#loop.installing.areTablesBehind;
   }
 
-  /** True if no entry in this leader's log will still change the settings of a log. */
+  /**
+   * Leader: true if no change to the settings of this commit log can still be pending, either in a
+   * running `changeLogs` call or in an unapplied Raft entry.
+   */
   isSettled(log: number): boolean {
     const { term, index } = this.#unresolvedLogChange;
     const isResolved = term !== this.term || this.appliedIndex >= index;
@@ -271,9 +277,9 @@ export class Replica {
   }
 
   /**
-   * True if so many appends are pending that the state machine could apply one of them, and forget
-   * its producer again, before it reaches an append that is proposed now. The state machine
-   * remembers only a limited number of producers.
+   * True if a pending append could be both applied and forgotten before an append that is proposed
+   * now is applied. The state machine remembers only a limited number of producers, so this can
+   * happen once the number of pending appends reaches that limit.
    */
   get mayForgetUnapplied(): boolean {
     // `unappliedCount` ignores entries of earlier terms, so assume the worst until all of those
@@ -294,7 +300,8 @@ export class Replica {
   }
 
   /**
-   * How far the newest timestamp is ahead of this leader's time; 0 if the difference is normal.
+   * How far the newest record's timestamp is in the future, by this leader's time. It is 0 if the
+   * difference is small enough to be normal.
    */
   get timestampsAheadMs(): number {
     return this.#loop.clockWatch.aheadMs;
@@ -370,8 +377,8 @@ export class Replica {
     }
     const { pendingBytes, isEmpty: isAlone } = this.#loop.proposals;
     const isFirst = this.#loop.proposals.add(append, timeoutMs, done, onDurable);
-    // Only an accepted append needs space on the disk. If it was accepted, `pendingBytes` has
-    // grown.
+    // Count the append against the free disk space, unless `add` refused it. A refused append
+    // leaves `pendingBytes` unchanged.
     if (this.#loop.proposals.pendingBytes > pendingBytes)
       this.#loop.diskWatch.take(recordBytesOf(append));
     this.#appendsSinceProposal += 1;
@@ -391,9 +398,10 @@ export class Replica {
   #proposeWaiting(): void {
     try {
       if (this.formats.applied < formatFor.separateProducers && this.#loop.proposals.hasSince) {
-        // The current disk format doesn't support `since`, but an unapplied entry of an earlier
-        // term may still raise the format. Dropping `since` could then apply an append twice. So
-        // wait until those entries are applied. All appends wait, to keep their order.
+        // The disk format in force can't store `producer.since`, so the field must be dropped. But
+        // a new leader first waits until the entries of earlier terms are applied, because one of
+        // them may raise the format. In the newer format, an append that has lost its `since` could
+        // be applied twice. Appends without `since` wait too, so that all keep their order.
         if (this.isLeader && !this.hasAppliedInTerm) {
           const end = this.onApplied(() => {
             end();

@@ -191,9 +191,9 @@ async function serveAtomic(exchange: Exchange): Promise<void> {
 /**
  * True if a follower must relay the append to the leader instead of redirecting the caller.
  *
- * For some callers, the leader's address may be unreachable, or may belong to another cluster: web
- * pages, `HttpClient` (which sends its cluster's id), and callers behind a proxy. And a caller with
- * a chunked body may be unable to send that body again.
+ * Web pages, `HttpClient` (recognized by its cluster id header) and callers behind a proxy aren't
+ * redirected, because from their network, the leader's address may be unreachable or may lead to
+ * another cluster. Nor is a caller with a chunked body, which it may be unable to send again.
  */
 function needsRelay({ request: { headers }, isStreamed }: Exchange): boolean {
   const namesCluster = "x-proglog-cluster-id" in headers;
@@ -281,7 +281,8 @@ function withAdvice(thrown: unknown, isRepeatable: boolean): unknown {
   if (!(thrown instanceof ProglogError)) return thrown;
   const { message, outcome, retryable, fields, cause } = thrown;
   if (outcome !== "unknown" && outcome !== "applied") return thrown;
-  // The cluster may have forgotten the append, so a repeat would get the same answer.
+  // Give no advice for these two errors. They mean that the cluster may have forgotten the append,
+  // so sending it again would only return the same error.
   if (thrown.code === "sequence-too-old" || thrown.code === "sequence-reused") return thrown;
   const advice = !isRepeatable
     ? "Don't repeat it blindly: without an Idempotency-Key, a repeat can add it twice."

@@ -79,7 +79,7 @@ export class LogAppends {
     const { signal } = options;
     const timeoutMs = this.#timeoutMs(request);
     const startMs = this.#parts.clock.now();
-    // A repeat gets the result of its first attempt, whatever has changed since.
+    // A retry of an applied append gets the original result, even if it would be refused now.
     let repeat = this.#repeatOf(request);
     if (repeat === undefined && this.#needsFreshState(request)) {
       await this.#refreshState(request, options);
@@ -123,7 +123,7 @@ export class LogAppends {
       const propose = (whenDone: AppendDone): void => {
         this.#replica.propose(append, timeoutMs, whenDone, onDurable);
       };
-      // If `keys` was turned off since the check above, the key guard refuses any conditions.
+      // The key guard also refuses `ifUnchanged` if the log's `keys` setting was just turned off.
       if (ifUnchanged === undefined && !keepsKeys(this.#replica, log)) {
         propose(done);
         return;
@@ -152,16 +152,19 @@ export class LogAppends {
   }
 
   /**
-   * True if the leader must raise the disk format for records with Kafka's details
-   * (common/record.ts). An import can bring such records to a cluster that no Kafka client has
-   * used.
+   * True if the records have Kafka-specific fields ("details", common/record.ts), and the leader
+   * must raise the disk format to store them. This can happen if such records are imported into a
+   * cluster that no Kafka client has used.
    */
   #needsNewerFormat({ hasDetails }: AppendRequest): boolean {
     const { formats, isLeader } = this.#replica;
     return hasDetails === true && isLeader && formats.applied < formatFor.details;
   }
 
-  /** The result for a repeat; undefined if the applied entries don't show that it is one. */
+  /**
+   * If the applied entries show that the append's sequence isn't new, returns the answer for it:
+   * the original result or an error. Otherwise returns undefined.
+   */
   #repeatOf({ producer }: AppendRequest): Appended | ProglogError | undefined {
     if (producer === undefined || this.#log.isOther) return undefined;
     const repeat = this.#replica.state.repeatOf(producer, this.#log.id);
@@ -188,8 +191,9 @@ export class LogAppends {
     const replica = this.#replica;
     await confirmLead(replica, this.#log.confirm(signal));
     await jobReadOf(this.#parts, request)?.();
-    // An earlier attempt of this append may have passed the checks, and not be committed yet. Wait
-    // for it, unless the log is gone, in which case that attempt fails too.
+    // Before refusing the append, wait for any earlier attempt of it that passed the checks but
+    // isn't committed yet. There is no need to wait if the log was deleted, because that attempt
+    // then fails too.
     if (request.producer === undefined || this.#log.isGone) return;
     await awaitEarlier(replica, this.#log, this.#timeoutMs(request));
   }
@@ -215,7 +219,8 @@ export class LogAppends {
   ): Promise<AppendAnswer> {
     const leader = leaderHint(this.#replica);
     if (leader === undefined) throw noLeaderError(this.#replica);
-    // Kafka's producers go to the leader themselves, whatever the node's options say.
+    // `forwardsWrites` doesn't apply to appends from Kafka's producers (`hasDetails`), because
+    // those clients find the leader themselves.
     const mayRelay = relay || (this.#parts.options.forwardsWrites && request.hasDetails !== true);
     if (!mayRelay || request.forwarded === true) throw notLeaderError(leader);
     const timeoutMs = this.#timeoutMs(request);

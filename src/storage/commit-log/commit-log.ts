@@ -94,8 +94,8 @@ export interface CommitLogOptions extends WriteBehindOptions {
   /** Reads evicted segments from the bucket. */
   readonly remote?: RemoteSegments | undefined;
   /**
-   * Overrides the size of pieces (pieces/piece-table.ts), so that a simulation's small frames are
-   * divided too.
+   * Overrides the size of "pieces", the parts of a segment that can be read separately
+   * (pieces/piece-table.ts). Simulations lower it, so that even their small frames have several.
    */
   readonly pieceBytes?: number | undefined;
 }
@@ -397,7 +397,8 @@ export class CommitLog {
         key: offset,
         term,
         fileId: segment.baseOffset,
-        // Frames of the default log have no position, so that they stay as they were in 0.1.0.
+        // Named logs store the first record's position in `barrier`. The default log stores 0, so
+        // that its frames have the same bytes as in release 0.1.0.
         barrier: this.#options.log === 0 ? 0 : (append.position ?? 0),
         timestampMs,
         count,
@@ -450,8 +451,8 @@ export class CommitLog {
   }
 
   /**
-   * Replaces sealed segments with one that lacks some records. Readers see that at once, and wait
-   * until the file is written.
+   * Replaces sealed segments with a single new segment from which some records are removed. The
+   * change takes effect at once, but reads of the new segment wait until its file is written.
    *
    * @returns The new segment; undefined if the log doesn't have exactly these segments any more.
    */
@@ -464,8 +465,9 @@ export class CommitLog {
       inputs[at].isEvicted === (stored !== undefined);
     const endOffset = inputs.at(-1)?.endOffset;
     if (endOffset === undefined || !ids.every(isSame)) return undefined;
-    // Compare with the current segments, not with `#generation`. That field can differ between
-    // nodes, because a log forgets the generations of trimmed segments when it is resumed.
+    // Every node must decide alike, so compare with the current segments, not with `#generation`.
+    // That field can differ between nodes: it includes the generations of trimmed segments, but
+    // only until `resume` recomputes it from the remaining ones.
     if (result.generation <= generationOf(this.state().segments)) return undefined;
     const id = segmentId(this.#options.log, baseOffset, result.generation);
     const evicted = stored && ({ stored, isEvicted: true } as const);
@@ -510,7 +512,7 @@ export class CommitLog {
     return true;
   }
 
-  /** The first offset that every node has on its disk. */
+  /** The first offset that isn't evicted to the bucket, and so is on every node's disk. */
   get localOffset(): number {
     const { baseOffset = 0 } = this.#segments[firstLocalIn(this.#segments)] ?? {};
     return Math.max(this.#startOffset, baseOffset);
@@ -600,8 +602,8 @@ export class CommitLog {
     try {
       await sealed.saveIndex();
     } catch (error) {
-      // The index can't be rebuilt until the segment is repaired. But a repair needs `isSettled`,
-      // so continue without the index.
+      // The segment is damaged, so its index can't be rebuilt until it is repaired. Only a settled
+      // segment can be repaired, so report the damage and settle the segment without an index.
       if (!(error instanceof DamageError)) throw error;
       this.#noteDamage(sealed, error);
     }
@@ -610,9 +612,10 @@ export class CommitLog {
   }
 
   /**
-   * Drops all records below an offset. Readers get `offset-trimmed` for them from now on. Segments
-   * with no remaining records are dropped, but the default log keeps its active segment. So does
-   * any log whose active segment is empty, because the next one would have the same name.
+   * Drops all records below an offset. Readers get `offset-trimmed` for them from now on.
+   *
+   * Segments with no remaining records are dropped. The active segment is kept in two cases: in the
+   * default log, and if it is empty, because its successor would get the same file name.
    *
    * @param startOffset An offset below the current start has no effect. An offset beyond the end
    *   counts as the end.
@@ -626,7 +629,7 @@ export class CommitLog {
     const all = this.#segments.length - (keepsActive ? 1 : 0);
     const count = kept >= 0 ? kept : all;
     if (count <= 0) return;
-    // The next append starts a new segment.
+    // If the active segment is dropped too, seal it. The next append starts a new segment.
     if (count === this.#segments.length) for (const segment of this.#segments) segment.seal();
     // `#segments` gets a new array, so that a running loop over the old array can finish.
     this.#leave(this.#segments.slice(0, count));
@@ -680,14 +683,15 @@ export class CommitLog {
       (old) => old.endOffset <= firstOffset || (!keepsRewritten && isRewrittenIn(named, old)),
     );
     if (leaving.length === 0) return;
-    // A running replacement could still rename its draft to a deleted name, so it must end first.
+    // If a trimmed segment's file is being replaced, wait for that to end. Otherwise the
+    // replacement could rename its new file into place after the old one was deleted.
     if (this.#replacesTrimmed) await this.#replacer.ended();
     for (const segment of leaving) await segment.stopBuild();
     const names = new Set(await this.#disk.list(directory));
     for (const segment of leaving) {
       this.#open.forget(segment);
       segment.retire();
-      // A crash may have left a draft.
+      // Also delete any unfinished replacement file (`draftOf`) that a crash has left.
       for (const name of filesOf(segment).flatMap((file) => [draftOf(file), file])) {
         if (names.has(name)) await removeIfThere(this.#disk, `${directory}/${name}`);
       }
@@ -753,8 +757,8 @@ export class CommitLog {
   #cached(offset: number, bytesMax: number): RecordBatch[] | undefined {
     const cached = this.#tail.read(offset, bytesMax);
     if (cached === undefined || offset >= this.#rewrittenOffset) return cached;
-    // A segment that wasn't rewritten must still come from the cache, because it may not be on disk
-    // yet.
+    // Below `#rewrittenOffset`, bypass the cache only for segments that were rewritten. The others
+    // (generation 0) must still be read from the cache, because they may not be on disk yet.
     const { generation, endOffset } = this.#reader.segmentOf(offset);
     return generation === 0 ? cached.filter((batch) => batch.offset < endOffset) : undefined;
   }
@@ -819,8 +823,9 @@ export class CommitLog {
   #noteDamage(segment: Segment, damage: DamageError): void {
     const { ref } = segment;
     if (isEvicted(ref)) {
-      // Peers can't repair an evicted segment. Drop the local and cached copies instead, because
-      // the object in the bucket may be intact, or the next download may be.
+      // Peers can't repair an evicted segment. Drop its local and cached copies instead, so that
+      // the next read downloads it again. The damage may have been only in a copy or in one
+      // download.
       this.#options.remote?.forget(ref);
       this.evicted.leaveFile(segment);
       return;
@@ -944,7 +949,7 @@ export class CommitLog {
    * @throws The writer's error, DiskError, or ProglogError if the segment can't be replaced now.
    */
   async replaceSegment(ref: SegmentRef, write: SegmentWriter): Promise<void> {
-    // Syncs a segment that isn't durable yet, so that no later sync goes to the replaced file.
+    // Sync the segment first if it isn't durable yet, so that no later sync goes to the old file.
     if (this.#segmentAt(ref.baseOffset)?.isAtRest !== true) await this.sync();
     if (this.#options.log !== 0) await this.#restoreDirectory();
     while (this.#replacer.segment !== undefined) await this.#replacer.ended();
@@ -980,9 +985,9 @@ export class CommitLog {
   /**
    * Replaces the log's segments with those of a snapshot, which are durable in another directory.
    *
-   * If this is interrupted, everything that the older checkpoint names is still there. If the
-   * snapshot replaces the file of a segment, the new file starts with the bytes of the old one. A
-   * segment that the snapshot doesn't name stays until `removeTrimmed` learns that the snapshot's
+   * If this is interrupted, the node can still start from its previous checkpoint, for two reasons.
+   * A file that replaces one of the log's files starts with the same bytes as the old file. And a
+   * segment that isn't in the snapshot is only deleted by `removeTrimmed`, once the snapshot's
    * checkpoint is durable.
    */
   async install(
@@ -1006,8 +1011,9 @@ export class CommitLog {
   ): Promise<void> {
     await this.sync();
     assert(state.startOffset >= this.#startOffset, "the start of a log never falls");
-    // Readers continue in the meantime. The old segments open their files again by name. If a file
-    // has been replaced by then, the new file starts with the same bytes.
+    // Reads continue during the installation, and reopen the files that are closed below. That is
+    // safe even if a file has been replaced by then, because the new file starts with the same
+    // bytes.
     const old = this.#segments;
     const named = new Set(state.segments.flatMap(filesOf));
     const trimmed = [...this.#trimmed, ...old].filter(

@@ -63,7 +63,8 @@ export class SegmentReader {
   }
 
   readonly #readFew: typeof readFrom = async (segment, offset, bytesMax) =>
-    // A file that is being replaced must stay open between the two reads.
+    // Keep the file open from `readPiece` until the fallback `readFrom` has ended, because the file
+    // may be replaced between the two reads.
     segment.whileOpen(async () => {
       const few = await readPiece(segment, offset, bytesMax);
       if (few.length > 0) return trimStart(few, offset);

@@ -54,7 +54,7 @@ export function segmentId(log: number, baseOffset: number, generation = 0): Segm
   return generation === 0 ? { log, baseOffset } : { log, baseOffset, generation };
 }
 
-/** True for a segment that may be only in the bucket. */
+/** True if the segment is evicted: it is in the bucket, and its local file may be gone. */
 export function isEvicted(ref: SegmentRef | undefined): ref is StoredRef {
   return ref?.isEvicted === true;
 }
@@ -114,7 +114,7 @@ export function filesOf({ baseOffset, generation }: Omit<SegmentId, "log">): str
   return [storeName, indexName, piecesName].map((nameOf) => nameOf(baseOffset, generation));
 }
 
-/** The segment that a store, an index or a draft belongs to; undefined for any other name. */
+/** Parses the name of any of a segment's files. Returns undefined for other names. */
 export function segmentOfFile(name: string, log = 0): SegmentId | undefined {
   const [, baseOffset, generation = 0] = /^(\d{20})(?:\.g(\d+))?\./.exec(name) ?? [];
   if (baseOffset === undefined) return undefined;
@@ -200,7 +200,7 @@ export function incomingSegment(name: string): SegmentId | undefined {
   return id && storeName(id.baseOffset, id.generation) === store ? id : undefined;
 }
 
-/** Path of a segment's store in the data directory. */
+/** Path of a segment's `.log` file in the data directory. */
 export function segmentPath({ log, baseOffset, generation }: SegmentId): string {
   return `${logDirectory(log)}/${storeName(baseOffset, generation)}`;
 }
@@ -291,7 +291,7 @@ export class Segment {
     return this.#stage !== "active";
   }
 
-  /** True if the segment is sealed, and its store and its index are completely written. */
+  /** True if the segment is sealed, and its `.log` file and index are completely written. */
   get isSettled(): boolean {
     return this.#stage === "settled";
   }
@@ -425,13 +425,14 @@ export class Segment {
     return this.#index;
   }
 
-  /** The store, if it is open. */
+  /** The segment's `.log` file, if it is open. */
   get openFile(): DiskFile | undefined {
     return this.#file;
   }
 
   /**
-   * Creates the store of a new segment. Starts again if a full disk interrupted an earlier call.
+   * Creates the `.log` file of a new segment. If a full disk interrupted an earlier call, any file
+   * that it left is deleted first.
    */
   async create(): Promise<DiskFile> {
     assert(this.#writtenBytes === 0, "a store with records is never created again");
@@ -548,7 +549,8 @@ export class Segment {
   }
 
   /**
-   * Like `size`, but capped at `bytes`. It skips reading the file if the file is that long already.
+   * The uncompressed size of the file, capped at `bytes`. If the size on disk already reaches
+   * `bytes`, the file's content isn't read.
    */
   async sizeUpTo(bytes: number): Promise<number> {
     const stored = await this.#reading(async (file) => file.size());
@@ -556,9 +558,9 @@ export class Segment {
   }
 
   /**
-   * Decompresses the file, so that it can be written to. Only a node that has lost its newest
-   * checkpoint finds a compressed file at the end of a log. Damaged parts become zeros, for a
-   * repair to fill.
+   * Decompresses the file, so that it can be written to. A log's last segment is normally
+   * uncompressed, so this is only needed if the node has lost its newest checkpoint. Damaged parts
+   * are written as zeros, which a repair replaces later.
    */
   async expand(): Promise<void> {
     if (!(await this.isCompressed())) return;
@@ -655,8 +657,8 @@ export class Segment {
   /** The index: from memory, from its file, or rebuilt from the frames. */
   async #usableIndex(): Promise<SparseIndex> {
     if (this.#index !== undefined) return this.#index;
-    // Don't share this promise. Bucket reads already merge their requests, and each read has its
-    // own timeout.
+    // Concurrent readers of an evicted segment don't share `#indexing`, because each read from the
+    // bucket has its own timeout. Their requests to the bucket are merged anyway.
     if (this.#isEvicted) return this.#findIndex();
     this.#indexing ??= this.#findIndex().finally(() => {
       this.#indexing = undefined;
@@ -706,8 +708,8 @@ export class Segment {
   }
 
   /**
-   * Finds the piece that contains an offset, if the piece table covers it. This doesn't need the
-   * segment's store.
+   * Finds the piece that contains an offset, if the piece table covers it. This doesn't read the
+   * segment's `.log` file.
    */
   async findPiece(offset: number): Promise<Piece | undefined> {
     if (this.isRemote) return undefined;
@@ -747,7 +749,8 @@ export class Segment {
     const isNew = known === undefined || (this.isSettled && known.bytes === 0);
     const table = isNew ? new PieceTable(this.#place.pieceBytes) : known;
     for await (const { header, position, bytes } of this.frames(table.bytes)) {
-      // Once the table has caught up, appends add their frames themselves.
+      // Stop if the table already has this frame. Once the table has reached the end of the
+      // segment, `add` puts each new frame into it.
       if (signal.aborted || position !== table.bytes) return;
       table.addValid(header, bytes);
     }
@@ -756,7 +759,8 @@ export class Segment {
 
   async #savePieces(table: PieceTable): Promise<void> {
     if (await this.#savedPieces.save(table)) this.forgetPieces();
-    // The segment's other files may have been deleted meanwhile.
+    // If the segment was retired during the save, its other files may already have been deleted.
+    // Remove the new file, so that it isn't left behind.
     if (this.#isRetired) await this.#savedPieces.remove();
   }
 
@@ -786,7 +790,8 @@ export class Segment {
       const index = await this.#usableIndex();
       let bytes = 0;
       const plan: ReadPlan = {
-        // End each disk read just past the start of a frame, so that little has to be read twice.
+        // End each disk read just past the start of a frame. A frame that is cut off is read again
+        // from its start, so this keeps the repeated part small.
         bytesAt: (position) => {
           const end = index.positionBelow(position + Math.min(readBytes, bytesMax - bytes));
           return Math.max(0, end - position) + smallReadBytes;
@@ -877,8 +882,9 @@ export class Segment {
   }
 
   /**
-   * Reads frames up to the end of the written bytes. A frame must start at the position. From
-   * position 0, nothing comes from a cache, so that a check of the whole segment finds all damage.
+   * Reads frames from the position `from`, which must be the start of a frame, to the end of the
+   * written bytes. If `from` is 0, caches are bypassed, so that a check of the whole segment finds
+   * all damage.
    */
   async *frames(from: number): AsyncGenerator<LocatedFrame, void, undefined> {
     this.#readerCount += 1;
@@ -922,7 +928,7 @@ export class Segment {
         }
         throw new NewerFormatError(this.path, position, "a frame");
       }
-      // Stored in a variable, because the segment may grow during the read.
+      // Compute the length once, because `#writtenBytes` may grow during the read.
       const readable = Math.min(wanted, this.#writtenBytes - position);
       chunk = await this.#read(file, position, readable, isFresh);
       chunkPosition = position;

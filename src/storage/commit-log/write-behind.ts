@@ -76,7 +76,10 @@ interface Rewrite {
 }
 
 interface Waiter {
-  /** The number of writes that must reach their files, or be durable if this waits for a sync. */
+  /**
+   * The wait ends when `#writtenCount` reaches this value. For a caller of `sync`, those writes
+   * must also have been synced.
+   */
   readonly count: number;
   readonly resolve: () => void;
   readonly reject: (error: Error) => void;
@@ -218,8 +221,8 @@ export class WriteBehind {
       this.#writeAgain(rewrite);
       return;
     }
-    // A sync starts as soon as its data is written. Otherwise, a steady stream of appends could
-    // delay the sync.
+    // Start a requested sync as soon as the writes that it waits for are done, even if more are
+    // queued. Otherwise, a steady stream of appends could keep delaying the sync.
     const isAskedFor = (this.#syncWaiters[0]?.count ?? Infinity) <= this.#writtenCount;
     if (isAskedFor || this.#unsyncedBytes >= this.#parts.options.syncBytes) {
       this.#syncAll();
@@ -306,8 +309,8 @@ export class WriteBehind {
   }
 
   /**
-   * Tries again later if the disk is full, because nothing was promised about the bytes yet. Any
-   * other error is fatal.
+   * Retries the write later if the disk is full. That is safe, because these bytes haven't been
+   * reported as durable yet. Any other error is fatal.
    */
   #onWriteError(error: Error): void {
     if (!(error instanceof DiskError) || error.fault !== "full") {
