@@ -118,8 +118,8 @@ interface SavedCursors extends Pick<Checkpoint, "cursors" | "floors"> {
 
 /** In a restored cluster, cursors keep their numbers, but all claims are released. */
 export const inheritCursors: Inherit = (saved, skip) => {
-  // Without `lookedMs`, the next expiry check (`Look`) marks all cursors of consumer groups as just
-  // used, so their expiry period starts again.
+  // Drop `lookedMs` to restart the expiry period of the consumer groups' cursors. The next expiry
+  // check (`Look`) then marks them all as just used.
   const { lookedMs: _, ...floors } = saved.floors;
   const released = (row: CursorRow): CursorRow =>
     row.holder === "" ? row : { ...row, holder: "", epoch: row.epoch + 1 };

@@ -145,11 +145,11 @@ export function isFitPeer(state: RaftState, id: NodeId): boolean {
  */
 function hasFitMajority(state: RaftState): boolean {
   const { progress, configuration } = state;
+  // A voter is unserved if it makes no progress, and entries that were sent to it got lost.
   const isUnserved = (id: NodeId): boolean =>
     isLate(state, id) && progress.get(id)?.hasLostEntries === true;
-  // A responding voter that waits for a snapshot counts towards the majority, because a slow
-  // snapshot is no reason to replace the leader. The exception is if any responding voter is
-  // "unserved": it makes no progress, and entries that this leader sent to it were lost.
+  // A slow snapshot is no reason to replace the leader, so responding voters that wait for one
+  // count towards the majority. But none of them counts while any responding voter is unserved.
   const isAnyUnserved = configuration.voters.some(({ id }) => state.isHeard(id) && isUnserved(id));
   const counts = (id: NodeId): boolean =>
     progress.get(id)?.state === "snapshot"

@@ -24,7 +24,7 @@ export function watermarkOf(state: RaftState): Watermark {
   return { term, vote, role, commitIndex, lastIndex: state.log.lastIndex };
 }
 
-/** Checks the state by itself. @throws InvariantError */
+/** Checks the invariants of a single state. @throws InvariantError */
 export function checkState(state: RaftState): void {
   const { log } = state;
   assert(log.snapshotIndex <= state.appliedIndex, "snapshotIndex <= appliedIndex");

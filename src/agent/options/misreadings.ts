@@ -65,7 +65,11 @@ export class Misreadings {
     }
     const isInnerBytes = node.tag === "tag:yaml.org,2002:binary" && place.dataDepth > 1;
     if (isInnerBytes || opaqueTags.includes(node.tag ?? ""))
-      this.#refuse(startOf(node), "a tag (!) for a type that JSON lacks", "Remove the tag.");
+      this.#refuse(
+        startOf(node),
+        "a tag (!) for a type that JSON can't represent",
+        "Remove the tag.",
+      );
     if (isScalar(node)) {
       this.#scalar(node, place);
       return;
@@ -135,7 +139,7 @@ export class Misreadings {
     if (style === "json" && dataDepth > 0 && nonJsonPattern.test(source))
       this.#refuse(
         start,
-        "a value that JSON lacks, such as NaN",
+        "a value that JSON can't represent, such as NaN",
         "If it's a string, put it in quotes.",
       );
     if (!commentPattern.test(source)) return;

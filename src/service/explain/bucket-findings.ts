@@ -116,8 +116,8 @@ function explainAddress({ address, clusterAddress, failure, member, isLeader }: 
           `${member.name} has --bucket, but the cluster doesn't use a bucket yet. ` +
           "Nothing is backed up.",
         action:
-          "If this persists, give every node the same --bucket, and upgrade or remove each " +
-          "member that is down or runs a release before 0.4.0.",
+          "If this persists, give every node the same --bucket. Upgrade members that run a " +
+          "release before 0.4.0. Start or remove members that are down.",
       },
     ];
   }

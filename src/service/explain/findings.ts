@@ -378,8 +378,8 @@ function explainCommit({ raft, status, commits, timeouts }: ExplainFacts): Findi
       member: null,
       detail:
         `Not committed yet: ${countedEntries(count)} after index ${String(status.commitIndex)}. ` +
-        `${need} must have the next one on disk, and ${String(held)} ` +
-        `${held === 1 ? "does" : "do"}. It's missing on ${who}.` +
+        `The oldest must be on the disks of ${need}, but is on ${String(held)}. ` +
+        `It's missing on ${who}.` +
         (slowLeaderCount > 0 ? tried : ""),
       action:
         "Look at the findings about these voters. Writes continue once a majority has the entry.",

@@ -164,8 +164,8 @@ export const limitTable: Readonly<Record<string, Row>> = {
       ...idleCursors(replica),
     ],
     action:
-      "Alerts can't see the series beyond the limit. Raise --metrics-series-max, or run " +
-      "proglog cursors delete or proglog queues delete for those that nobody uses.",
+      "Alerts can't see the series beyond the limit. Raise --metrics-series-max, or delete " +
+      "unused cursors and queues (proglog cursors delete, proglog queues delete).",
   }),
 };
 

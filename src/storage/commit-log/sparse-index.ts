@@ -45,7 +45,8 @@ export class SparseIndex {
   }
 
   /**
-   * Adds the segment's next frame, which must have passed its checks, with its pieces.
+   * Adds the segment's next frame to the index and to the piece table. The frame must already have
+   * passed its checks.
    *
    * @returns The segment's checksum so far.
    */

@@ -133,7 +133,9 @@ describe("a cluster of three", () => {
     expect(await after(400)).toBeUndefined();
     const { detail, severity } = (await after(0)) ?? {};
     expect([severity, (await after(0))?.severity]).toEqual(["warning", "error"]);
-    expect(detail).toMatch(/^Not committed yet: 1 entry after index \d+\. 2 of 3 voters must/);
+    expect(detail).toMatch(
+      /^Not committed yet: 1 entry after index \d+\. The oldest .* 2 of 3 voters, but is on 1\./,
+    );
     for (const { name } of cluster.followers()) expect(detail).toContain(name);
     await lost;
   });

@@ -56,7 +56,7 @@ export class ReadSet {
   readonly #options: KeyReadOptions;
   readonly #seen = new Map<string, SeenKey>();
   /**
-   * The key whose read began after the reads of all other keys had finished, if there is one.
+   * The key that was read last. Undefined if its read overlapped with that of another key.
    * `checkSnapshot` doesn't read this key again: if the other keys are still unchanged, all values
    * were current at the moment when this key was read.
    */
