@@ -807,7 +807,9 @@ describe("values", () => {
     const more = ["advertiseRpcAddr", "join", "bootstrap", "config", "accessFile"];
     const tls = ["tls", "tlsCert", "tlsKey", "tlsCa"];
     const kafka = ["kafkaAddr", "advertiseKafkaAddr"];
-    const own = new Set([...ours, ...more, ...kafka, ...formation, ...stopping, ...tls]);
+    // Each pod has a volume of its own, so pods need no slots.
+    const slots = ["slotsDir"];
+    const own = new Set([...ours, ...more, ...kafka, ...formation, ...stopping, ...tls, ...slots]);
     expect(Object.keys(schema.properties.options.properties).sort()).toEqual(
       optionKeys.filter((key) => !own.has(key)).sort(),
     );
