@@ -46,5 +46,7 @@ export const retentionMutants: readonly Mutant[] = [
     file: "src/storage/commit-log/commit-log.ts",
     find: "await this.#restore(state, trimmed.flatMap(filesOf));",
     replace: "await this.#restore(state);",
+    needs: ({ faults, options }) =>
+      faults.has("install-crashes") && options.retentionBytes + options.retentionMs > 0,
   },
 ];
