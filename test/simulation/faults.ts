@@ -807,6 +807,11 @@ export class Faults {
   /** Replaces the node's disk with an empty one. A new node starts under the old name. */
   renew(node: SimulatedNode): void {
     this.#world.inject("wipe", node.name, "comes back as a new node");
+    // The new node replaces a learner with its name and address (raft/configuration.ts). After a
+    // swap of disks, that learner may be running on another host.
+    const status = this.#world.leader()?.life?.core.replica.status();
+    for (const { id, name } of status?.configuration.learners ?? [])
+      if (name === node.name) this.#removals.add(id);
     node.renew(
       this.#world.newDisk(this.#world.diskOwnerOf(node)),
       this.#world.optionsOf(node.name, false),

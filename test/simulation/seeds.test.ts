@@ -64,6 +64,9 @@ const rareCases = {
   "a worker's node is cut off from a new leader": runOf("liveness", 3135),
   "a request to declare a schedule arrives late": runOf("schedules", 1331181201),
   "appends wait for a lookup while their client deletes the log": runOf("pipelines", 791951095),
+  "a new node replaces a learner that has just moved": runOf("pipelines", 17),
+  "a leader is replaced while it waits for copies": runOf("careless", 1852),
+  "the lead returns late to a healthy node in its zone": runOf("liveness", 51),
 };
 
 // One test and one process, because a process takes twice as long for its first ten runs.

@@ -53,7 +53,7 @@ export async function troubleMinority(world: World, clock: SimulatedProcess): Pr
   await sleep(clock, 2000);
   if (load.kind !== "nothing") load.start();
   for (const log of tenants) log.erase("ada").catch(ignoreRefusal);
-  for (const node of minority) afflict(world, node, random, hasBacklog);
+  const troubled = minority.filter((node) => afflict(world, node, random, hasBacklog));
   if (load.kind === "nothing") {
     await sleep(clock, random.between(0, idleMsMax));
     load.start();
@@ -70,7 +70,7 @@ export async function troubleMinority(world: World, clock: SimulatedProcess): Pr
     const node = world.leader();
     const term = node?.life?.core.replica.term ?? 0;
     if (node === undefined || term <= (reign?.term ?? 0)) continue;
-    const movesToZone = node.name === world.plan.options.leaderZone && !minority.includes(node);
+    const movesToZone = node.name === world.plan.options.leaderZone && !troubled.includes(node);
     const isExcused = reign === undefined || excused.delete(reign.node) || movesToZone;
     if (!isExcused && clock.now() > settledMs)
       world.violate("R-E16", "The leadership doesn't settle.");
@@ -89,14 +89,19 @@ async function fillTenants(client: Client): Promise<ReturnType<Client["log"]>[]>
   return logs;
 }
 
+/** @returns False if chance has spared the node, which is then as healthy as the majority. */
 function afflict(
   world: World,
   node: SimulatedNode,
   random: SeededRandom,
   hasBacklog: boolean,
-): void {
+): boolean {
   const { disk } = node;
-  const note = (trouble: string): void => world.inject("lasting-fault", node.name, trouble);
+  let isTroubled = false;
+  const note = (trouble: string): void => {
+    isTroubled = true;
+    world.inject("lasting-fault", node.name, trouble);
+  };
   if (random.chance(0.3)) {
     note("full");
     disk.capacityBytes = disk.fileSystem.usedBytes() + random.pick([0, reserveBytes / 2]);
@@ -122,9 +127,11 @@ function afflict(
       world.network.cut(from.host, to.host);
     }
   }
-  if (!random.chance(0.08)) return;
-  note("down");
-  node.crash("kill");
+  if (random.chance(0.08)) {
+    note("down");
+    node.crash("kill");
+  }
+  return isTroubled;
 }
 
 function ignoreRefusal(error: unknown): void {

@@ -37,6 +37,8 @@ export interface CarelessCall extends Append {
   endedAt: number;
   endedMs: number;
   abortedMs: number;
+  /** True if one leader was in office from the start of the call to its end. */
+  hadOneLeader?: boolean;
   /** One for each part. */
   receipts?: readonly Receipt[];
   /** Set as soon as a program can see it. */
@@ -166,7 +168,10 @@ export class Caller {
       ...(aborting && { signal: aborting.signal }),
     };
     const work = this.#send({ ...append, options });
+    const leaderTerm = (): number | undefined => world.leader()?.life?.core.replica.term;
+    const firstTerm = leaderTerm();
     const end = (result: Pick<CarelessCall, "receipts" | "error">): void => {
+      call.hadOneLeader = firstTerm !== undefined && firstTerm === leaderTerm();
       Object.assign(call, result, { endedAt: ledger.now, endedMs: simulation.nowMs });
     };
     work.then(

@@ -79,9 +79,12 @@ export class Promises {
     if (code === "overloaded" && this.#mayBeFull(call)) return true;
     // A series fails an append rather than reorder it (client/core/appends/batches.ts).
     if (this.#mayForget && error.message.includes("forgets appends too quickly")) return true;
-    // A node stops waiting for copies early, so that its answer arrives in time.
-    if (code === "write-concern-timeout")
-      return call.options.w !== undefined && this.#hasGivenUp(call, 0.7);
+    // A node stops waiting for copies early, so that its answer arrives in time. It also stops if
+    // it loses the lead, because only a leader can count copies.
+    if (code === "write-concern-timeout") {
+      const mayStop = call.hadOneLeader === false || this.#hasGivenUp(call, 0.7);
+      return call.options.w !== undefined && mayStop;
+    }
     if (error.outcome === "unknown" && this.#mayBeUnsure(call)) return true;
     if (!error.retryable && code !== "outcome-unknown" && code !== "unavailable") return false;
     return this.#hasGivenUp(call) || this.#followsLoss(call);
