@@ -19,7 +19,7 @@ import type { Trial } from "./workshop.js";
 const help = `Usage: npm run test:mutants -- [options]
 
   --only A,B       only mutants whose names contain A or B
-  --seeds A..B     seeds to try after the one that worked last time (default 1..2000)
+  --seeds A..B     seeds to try after the one that worked last time (default 1..5000)
   --steps K        steps of a run of the family core (default 20000)
   --seconds S      time limit for each mutant (default 60)
   --jobs N         number of processes (default: one per processor)
@@ -29,7 +29,7 @@ const help = `Usage: npm run test:mutants -- [options]
 const { values: options } = parseArgs({
   options: {
     only: { type: "string", default: "" },
-    seeds: { type: "string", default: "1..2000" },
+    seeds: { type: "string", default: "1..5000" },
     steps: { type: "string", default: "20000" },
     seconds: { type: "string", default: "60" },
     jobs: { type: "string", default: String(availableParallelism()) },
@@ -39,7 +39,7 @@ const { values: options } = parseArgs({
 });
 
 const steps = Number(options.steps);
-const [seedFrom = 1, seedTo = 2000] = options.seeds.split("..").map(Number);
+const [seedFrom = 1, seedTo = 5000] = options.seeds.split("..").map(Number);
 
 /** The result for a mutant. */
 interface Kill {
