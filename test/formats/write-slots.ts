@@ -25,8 +25,8 @@ try {
     dataDir: join(directory, "data"),
   });
   node.start(["--join", node.rpcAddr]);
-  const { leader, clusterId } = await cluster.untilVoters(1);
-  const nodeId = leader?.id;
+  const { node: self, clusterId } = await cluster.untilVoters(1);
+  const nodeId = self.id;
   const { status } = await ask(node.httpAddr, "POST /Data", { message: "in a slot" });
   if (Number(status) >= 300) throw new Error(`The append failed with status ${String(status)}.`);
   const answers = await everything(node.httpAddr);
