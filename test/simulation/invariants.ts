@@ -194,6 +194,7 @@ export class Invariants {
     const known = this.#leaders.get(term);
     if (known === undefined) {
       this.#leaders.set(term, id);
+      this.#world.electedCount += 1;
       this.#leaderTermMax = Math.max(this.#leaderTermMax, term);
     } else if (known !== id) {
       this.#world.violate("I1", `Two leaders in term ${term}: ${known} and ${id}.`);

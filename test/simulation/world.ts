@@ -99,6 +99,7 @@ export class World {
   isRecovering = false;
   /** Called when a node has the records of a snapshot, but not yet its tables. */
   onInstall: (node: SimulatedNode) => void = () => undefined;
+  electedCount = 0;
   repairedCount = 0;
   compressedCount = 0;
   violation: Violation | undefined;
@@ -323,5 +324,11 @@ export class World {
       bestTerm = replica.term;
     }
     return best;
+  }
+
+  /** How often a leader has stepped down or stopped. */
+  get lostLeaderships(): number {
+    const leaders = this.nodes.filter(({ life }) => life?.core.replica.isLeader === true);
+    return this.electedCount - leaders.length;
   }
 }

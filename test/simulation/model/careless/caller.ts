@@ -37,8 +37,8 @@ export interface CarelessCall extends Append {
   endedAt: number;
   endedMs: number;
   abortedMs: number;
-  /** True if one leader was in office from the start of the call to its end. */
-  hadOneLeader?: boolean;
+  /** True if a leader stepped down or stopped during the call. */
+  hasLostLeader?: boolean;
   /** One for each part. */
   receipts?: readonly Receipt[];
   /** Set as soon as a program can see it. */
@@ -168,10 +168,9 @@ export class Caller {
       ...(aborting && { signal: aborting.signal }),
     };
     const work = this.#send({ ...append, options });
-    const leaderTerm = (): number | undefined => world.leader()?.life?.core.replica.term;
-    const firstTerm = leaderTerm();
+    const lostBefore = world.lostLeaderships;
     const end = (result: Pick<CarelessCall, "receipts" | "error">): void => {
-      call.hadOneLeader = firstTerm !== undefined && firstTerm === leaderTerm();
+      call.hasLostLeader = world.lostLeaderships > lostBefore;
       Object.assign(call, result, { endedAt: ledger.now, endedMs: simulation.nowMs });
     };
     work.then(

@@ -82,7 +82,7 @@ export class Promises {
     // A node stops waiting for copies early, so that its answer arrives in time. It also stops if
     // it loses the lead, because only a leader can count copies.
     if (code === "write-concern-timeout") {
-      const mayStop = call.hadOneLeader === false || this.#hasGivenUp(call, 0.7);
+      const mayStop = call.hasLostLeader === true || this.#hasGivenUp(call, 0.7);
       return call.options.w !== undefined && mayStop;
     }
     if (error.outcome === "unknown" && this.#mayBeUnsure(call)) return true;
