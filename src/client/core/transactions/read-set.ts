@@ -56,9 +56,9 @@ export class ReadSet {
   readonly #options: KeyReadOptions;
   readonly #seen = new Map<string, SeenKey>();
   /**
-   * The key that was read last. Undefined if its read overlapped with that of another key.
+   * The newest key in the set. Undefined if its first read overlapped with that of another key.
    * `checkSnapshot` doesn't read this key again: if the other keys are still unchanged, all values
-   * were current at the moment when this key was read.
+   * were current at the moment when this key was first read.
    */
   #latest: SeenKey | undefined;
 
