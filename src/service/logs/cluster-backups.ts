@@ -137,7 +137,7 @@ function tooFull(): ProglogError {
 /**
  * The state as an older command can read it, so that its nightly backups go on after an upgrade.
  */
-function inFormat(formatMax: number, state: Checkpoint): Checkpoint {
+export function inFormat(formatMax: number, state: Checkpoint): Checkpoint {
   if (formatOf(state) <= formatMax) return state;
   // `inFormat3` refuses the limits of format 4, instead of dropping them.
   const format = Math.max(formatMax, formatFor.newerQueues);
@@ -145,15 +145,11 @@ function inFormat(formatMax: number, state: Checkpoint): Checkpoint {
     ...row,
     settings: settingsInFormat(format, row.settings),
   }));
-  const checkpoint = { ...state, queues };
-  if (formatMax === formatFor.queueEvents) return { ...checkpoint, format: formatMax };
-  const quiet = withoutEvents(checkpoint);
-  if (formatMax === formatFor.jobOptions) return { ...quiet, format: formatMax };
-  const plain = withoutPriorities(quiet);
-  if (formatMax === formatFor.jobOutcomes) return { ...plain, format: formatMax };
-  const older = withOlderQueues(plain);
-  if (formatMax === formatFor.statedFormat) return { ...older, format: formatMax };
-  return inFormat3(older);
+  let older: Checkpoint = { ...state, queues, format: formatMax };
+  if (formatMax < formatFor.queueEvents) older = withoutEvents(older);
+  if (formatMax < formatFor.jobOptions) older = withoutPriorities(older);
+  if (formatMax < formatFor.jobOutcomes) older = withOlderQueues(older);
+  return formatMax < formatFor.statedFormat ? inFormat3(older) : older;
 }
 
 /**

@@ -7,8 +7,10 @@ import { expect, test } from "vitest";
 import { recover } from "../../../src/restore/recover.js";
 import { restore } from "../../../src/restore/restore.js";
 import { present } from "../../../src/common/assert.js";
-import { ClusterBackups } from "../../../src/service/logs/cluster-backups.js";
+import { formatFor } from "../../../src/common/formats.js";
+import { ClusterBackups, inFormat } from "../../../src/service/logs/cluster-backups.js";
 import { BackupReader } from "../../../src/storage/backup-file.js";
+import { formatOf, formatVersionMax } from "../../../src/storage/checkpoint/checkpoint.js";
 import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.js";
 import type { Rows } from "../../../src/storage/checkpoint/rows.js";
 import { SeededRandom } from "../../../src/testing/seeded-random.js";
@@ -167,5 +169,27 @@ test.each([
     for (const row of kept) expect.soft(rows, table).toContainEqual(row);
     for (const row of dropped) expect.soft(rows, table).not.toContainEqual(row);
     expect.soft(rows.length, table).toBeGreaterThan(kept.length);
+  }
+});
+
+test("a backup for each older command keeps all that its format can store", async () => {
+  const source = await startSource();
+  const client = source.cluster.client();
+  await client.createLog("events", { keys: true });
+  const log = client.log("jobs", { create: true });
+  const queue = log.queue("q", { priorities: true, events: "events" });
+  await queue.add("job");
+  await queue.cancel({ offsets: [0], state: "any" });
+  // The next release has this format, so today's command is an older one too.
+  const state = { ...(await stateOf(source)), format: formatVersionMax + 1 };
+  for (let format: number = formatFor.queues; format <= formatVersionMax; format += 1) {
+    const older = inFormat(format, state);
+    const { priorities = false, events } = present(older.queues[0], "it has the queue").settings;
+    expect([formatOf(older), older.outcomes.length > 0, priorities, events !== undefined]).toEqual([
+      format,
+      format >= formatFor.jobOutcomes,
+      format >= formatFor.jobOptions,
+      format >= formatFor.queueEvents,
+    ]);
   }
 });
