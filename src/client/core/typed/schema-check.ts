@@ -2,7 +2,8 @@
  * Warns of two kinds of schema that surprise their users, because a log stores a schema's input and
  * runs the schema at each read: one that generates values, and one that drops fields.
  *
- * Only the first values of each log are checked, and the check never fails an append.
+ * Only the first values of each log are checked, and only small ones. The check never fails an
+ * append. It stays silent when in doubt, because a wrong warning makes people delete data.
  */
 import { parseJson } from "../../../common/text/parse-json.js";
 import { messageIn } from "../error-context.js";
@@ -19,8 +20,12 @@ interface Sample {
   readonly output: unknown;
 }
 
-const checkedMax = { values: 8, depth: 16, droppedFields: 4 };
-const remedy = "To store what the schema returns, parse the value before you append it.";
+const checkedMax = { values: 8, characters: 32_768, fields: 10_000, depth: 16 };
+/** Storing the parsed value would be wrong for a schema that also renames or converts a field. */
+const remedies = {
+  generated: "To keep it the same, set it before you append the value.",
+  dropped: "If nobody needs the field, remove it before you append the value.",
+};
 
 export class SchemaCheck {
   readonly #log: Pick<LogLookup, "warn" | "context">;
@@ -38,88 +43,125 @@ export class SchemaCheck {
 
   /** @param sample A value that fits, as JSON, and what the schema has made of it. */
   check(sample: Sample): void {
-    const first = this.#first ?? sample;
+    const isSmall = sample.text.length <= checkedMax.characters;
+    const first = this.#first ?? (isSmall ? sample : undefined);
     this.#valuesLeft -= 1;
     this.#first = this.isDone ? undefined : first;
+    if (!isSmall || first === undefined) return;
     const changed = changeIn(sample) ?? (first === sample ? undefined : changeIn(first));
     if (changed !== undefined) {
       const what = changed.length === 0 ? "value" : changed.join(".");
       const why = "The log stores the schema's input, so each read generates a new value.";
       this.#warn("generated", `The schema returns a different ${what} each time. ${why}`);
     }
-    const dropped = droppedIn(sample, changed === undefined);
+    const dropped = unlessThrown(() => droppedIn(sample));
     if (dropped !== undefined) {
       const why = "but the log still stores it, and other readers get it.";
       this.#warn("dropped", `The schema drops the field ${dropped.join(".")}, ${why}`);
     }
   }
 
-  #warn(topic: string, problem: string): void {
-    this.#log.warn(messageIn(`${problem} ${remedy}`, this.#log.context), topic);
+  #warn(topic: keyof typeof remedies, problem: string): void {
+    this.#log.warn(messageIn(`${problem} ${remedies[topic]}`, this.#log.context), topic);
+  }
+}
+
+/** A schema may refuse a second run, as with a rule like "in the future". A getter may throw. */
+function unlessThrown<T>(find: () => T): T | undefined {
+  try {
+    return find();
+  } catch {
+    return undefined;
   }
 }
 
 /** Where a second run of the schema differs from the first. */
 function changeIn({ parse, text, output }: Sample): Path | undefined {
-  try {
-    return differenceOf(output, parse(parseJson(text)), []);
-  } catch {
-    // A rule such as "in the future" may refuse an older value.
-    return undefined;
-  }
+  const budget = { fields: checkedMax.fields };
+  return unlessThrown(() => differenceOf([output, parse(parseJson(text))], [], budget));
 }
 
-/** A field that the output lacks and doesn't depend on. A renamed field isn't one. */
-function droppedIn({ parse, text, output }: Sample, isStable: boolean): Path | undefined {
-  let triesLeft = checkedMax.droppedFields;
-  try {
-    for (const path of missingIn(parseJson(text), output, [])) {
-      if (isIgnored(path)) return path;
-      if ((triesLeft -= 1) === 0) break;
-    }
-  } catch {
-    // A getter of the output has thrown.
+/** A field that the output lacks, and that the schema never looks at. It reads a renamed one. */
+function droppedIn({ parse, text, output }: Sample): Path | undefined {
+  const input = parseJson(text);
+  const unread = new Set<Path>();
+  for (const { parent, name, path } of [...missingIn(input, output, [])]) {
+    const value = parent[name];
+    unread.add(path);
+    const get = (): unknown => {
+      unread.delete(path);
+      return value;
+    };
+    Object.defineProperty(parent, name, { get });
   }
-  return undefined;
-
-  function isIgnored(path: Path): boolean {
-    const value = parseJson(text) as Fields;
-    const parent = path.slice(0, -1).reduce((part, name) => part[name] as Fields, value);
-    Reflect.deleteProperty(parent, path.at(-1) ?? "");
-    try {
-      const without = parse(value);
-      return !isStable || differenceOf(output, without, []) === undefined;
-    } catch {
-      return false;
-    }
-  }
+  if (unread.size === 0) return undefined;
+  parse(input);
+  // A schema may also use a field's mere presence, or only its name.
+  const [path] = unread;
+  return path && isOptional({ parse, text, output }, path) ? path : undefined;
 }
 
-function* missingIn(input: unknown, output: unknown, path: Path): Generator<Path, void> {
-  if (!isObject(input) || !isObject(output) || path.length === checkedMax.depth) return;
+/** True if the schema returns the same without this field, apart from values that it generates. */
+function isOptional(sample: Sample, path: Path): boolean {
+  const input = parseJson(sample.text) as Fields;
+  const parent = path.slice(0, -1).reduce((part, name) => part[name] as Fields, input);
+  Reflect.deleteProperty(parent, path.at(-1) ?? "");
+  const budget = { fields: checkedMax.fields };
+  const difference = differenceOf([sample.output, sample.parse(input)], [], budget);
+  return budget.fields > 0 && difference?.join() === changeIn(sample)?.join();
+}
+
+interface Field {
+  readonly parent: Fields;
+  readonly name: string;
+  readonly path: Path;
+}
+
+function* missingIn(input: unknown, output: unknown, path: Path): Generator<Field, void> {
+  if (!isPlain(input) || !isPlain(output) || path.length === checkedMax.depth) return;
   for (const [name, part] of Object.entries(input)) {
     if (name in output) yield* missingIn(part, output[name], [...path, name]);
-    else if (!Array.isArray(input)) yield [...path, name];
+    else if (!Array.isArray(input)) yield { parent: input, name, path: [...path, name] };
   }
 }
 
-function differenceOf(one: unknown, other: unknown, path: Path): Path | undefined {
+/** @param budget The fields left to compare. It's 0 afterwards if any part wasn't compared. */
+function differenceOf(
+  [one, other]: readonly [unknown, unknown],
+  path: Path,
+  budget: { fields: number },
+): Path | undefined {
   if (Object.is(one, other) || typeof one === "function") return undefined;
   if (!isObject(one) || !isObject(other)) return path;
   if (one instanceof Date) return Object.is(one.getTime(), Number(other)) ? undefined : path;
-  if (path.length === checkedMax.depth) return undefined;
+  if (ArrayBuffer.isView(one)) return undefined;
+  if (path.length === checkedMax.depth || sizeOf(one) > budget.fields) budget.fields = 0;
+  if (budget.fields === 0) return undefined;
+  budget.fields -= sizeOf(one);
   const [ones, others] = [fieldsOf(one), fieldsOf(other)];
   for (const name of Object.keys({ ...ones, ...others })) {
-    const found = differenceOf(ones[name], others[name], [...path, name]);
-    if (found !== undefined) return found;
+    const found = differenceOf([ones[name], others[name]], [...path, name], budget);
+    if (found !== undefined || budget.fields === 0) return found;
   }
   return undefined;
+}
+
+function sizeOf(value: Fields): number {
+  if (value instanceof Map || value instanceof Set) return value.size;
+  return Array.isArray(value) ? value.length : Object.keys(value).length;
 }
 
 function fieldsOf(value: Fields): Fields {
   return value instanceof Map || value instanceof Set
     ? (Object.assign({}, [...value] as object) as Fields)
     : value;
+}
+
+/** False for an instance of a class, which may keep its input in a private field. */
+function isPlain(value: unknown): value is Fields {
+  if (!isObject(value)) return false;
+  const prototype: unknown = Object.getPrototypeOf(value);
+  return Array.isArray(value) || prototype === null || Object.getPrototypeOf(prototype) === null;
 }
 
 function isObject(value: unknown): value is Fields {

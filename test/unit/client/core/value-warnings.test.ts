@@ -100,6 +100,61 @@ test("each log warns once of a schema that generates or drops fields", async () 
   ]);
 });
 
+const schemaOf = (parse: (input: Record<string, unknown>) => unknown) => ({
+  "~standard": {
+    version: 1 as const,
+    validate: (input: unknown) => ({ value: parse(input as never) }),
+  },
+});
+
+class Wrapper {
+  readonly #input: unknown;
+  constructor(input: unknown) {
+    this.#input = input;
+  }
+  unwrap(): unknown {
+    return this.#input;
+  }
+}
+
+const admin = z.object({ is_admin: z.boolean().nullable().default(false) });
+test.each<[string, StandardSchema<unknown, unknown>]>([
+  ["renames it", admin.transform((given) => ({ isAdmin: given.is_admin ?? false }))],
+  ["looks only at its name", schemaOf((given) => ({ names: Object.keys(given) }))],
+  ["hides it in a class", schemaOf((given) => new Wrapper(given))],
+])("a field isn't reported as dropped if the schema %s", async (_, schema) => {
+  const { client, warnings } = await watched();
+  for (const value of [false, null])
+    await client.log("jobs", { schema }).produce({ is_admin: value });
+  expect(warnings).toEqual([]);
+});
+
+test("no warning advises storing the output of a schema, which may rename fields", async () => {
+  const { client, warnings } = await watched();
+  let id = 0;
+  const schema = admin.transform((given) => ({ isAdmin: given.is_admin, id: (id += 1) }));
+  await client.log("jobs", { schema }).produce({ is_admin: false, secret: "s" } as never);
+  expect(warnings).toEqual([
+    expect.stringMatching(/different id .* set it before/),
+    expect.stringMatching(/drops the field secret, .* remove it before/),
+  ]);
+});
+
+test("the check skips bytes, large values and large outputs", async () => {
+  const { client, warnings } = await watched();
+  let count = 0;
+  const wide = (depth: number): unknown => (depth === 0 ? 0 : Array(9).fill(wide(depth - 1)));
+  const cases: [string, () => unknown][] = [
+    ["", () => Buffer.of((count += 1))],
+    ["x".repeat(40_000), () => (count += 1)],
+    ["", () => Array<number>(20_000).fill((count += 1))],
+    ["", () => [wide(12), (count += 1)]],
+  ];
+  for (const [nth, [value, parse]] of cases.entries())
+    await client.log(`log-${nth}`, { create: true, schema: schemaOf(parse) }).produce(value);
+  expect(warnings).toEqual([]);
+});
+
 test("after a log's first appends, its schema runs once for each", async () => {
   const { client } = await watched();
   const validate = vi.fn((value: unknown) => ({ value }));
