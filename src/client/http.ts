@@ -50,6 +50,7 @@ import { Transactions } from "./core/transactions/transactions.js";
 import { webClock, webRandom } from "./core/web-system.js";
 import { atomicOverFetch } from "./fetch/atomic-wire.js";
 import { logPath } from "./fetch/bindings.js";
+import { KeyReadLimit } from "./fetch/key-read-limit.js";
 import { HttpKeyReads } from "./fetch/key-reads.js";
 import { HttpLog } from "./fetch/log.js";
 import type { HttpKinds, HttpLogParts, HttpTypedLog } from "./fetch/log.js";
@@ -255,6 +256,7 @@ export class HttpClient extends HttpLog {
       ...shared,
       servers,
       keyReads: new HttpKeyReads(transport),
+      keyReadLimit: new KeyReadLimit(),
       pending: new Map<Promise<unknown>, LogLookup>(),
       buffer: new SharedBuffer(appendsWaitingMax),
       // A program may make several calls after each `ready()`.

@@ -8,6 +8,7 @@ import type { Call } from "../common/api/operations.js";
 import { checkScope, passedOn, sharedHandlers } from "../service/handlers.js";
 import type { Context, Handlers, SharedServices } from "../service/handlers.js";
 import type { PeerCalls } from "../service/peer-calls.js";
+import { watchForCold } from "./cold-reads.js";
 import type { GatewayLogs } from "./logs.js";
 import type { GatewayMembers } from "./members.js";
 
@@ -23,13 +24,14 @@ const ownHandlers: Partial<Handlers<SharedServices>> = sharedHandlers;
 export function gatewayCall(parts: GatewayCallParts): Call<Context> {
   const { logs, members, peers } = parts;
   return async (name, request, context) => {
-    const { scope, signal } = context;
+    const { scope, signal, beforeCold } = context;
     checkScope(request, scope);
     const own = ownHandlers[name];
     if (own !== undefined) return own(parts, request, context);
     const passed = passedOn(name, request, scope);
     if (operations[name].at === "any") {
-      return sendUnlessOlder(name, passed, async (...asked) => logs.ask(...asked, signal));
+      const answer = sendUnlessOlder(name, passed, async (...asked) => logs.ask(...asked, signal));
+      return watchForCold(answer, { clock: members.clock, beforeCold });
     }
     return members.onLeader(async ({ rpcAddr }) => {
       const answer = await sendUnlessOlder(name, passed, async (...asked) =>

@@ -43,6 +43,7 @@ import type { PeerCalls } from "../service/peer-calls.js";
 import { PageFill } from "../service/records/page-fill.js";
 import { checkConcern } from "../service/records/write-concern.js";
 import { waitFor, waitForCall } from "../service/waiting.js";
+import { watchForCold } from "./cold-reads.js";
 import type { KnownBounds } from "./known-bounds.js";
 import type { GatewayMembers } from "./members.js";
 
@@ -88,8 +89,6 @@ const quietMs = 1000;
  * After an error, the gateway waits this long before it follows the log or reads a record again.
  */
 const followPauseMs = 100;
-/** A member that is silent for this long may wait for the bucket. A gateway can't know. */
-const coldAfterMs = 50;
 
 const readEnded = new ProglogError("unavailable", "The read has ended.");
 
@@ -120,10 +119,10 @@ export class GatewayLog implements LogService {
   constructor(parts: GatewayLogParts) {
     this.#parts = parts;
     const { members, named, requestTimeoutMs: patienceMs } = parts;
-    const { servers } = members;
+    const { servers, isAnswering } = members;
     if (named === undefined) {
       const holds = (address: string, offset: number) => members.holds(address, offset);
-      const gateway = { holds, quietMs, patienceMs };
+      const gateway = { holds, quietMs, patienceMs, isAnswering };
       this.#bounds = members.bounds;
       this.#reads = new LogReads({ ...parts, servers, gateway });
       this.#keys = new KeysCheck(this.#reads, parts.channels);
@@ -139,7 +138,7 @@ export class GatewayLog implements LogService {
         servers,
         channels,
         checkLog,
-        gateway: { patienceMs },
+        gateway: { patienceMs, isAnswering },
       });
     }
   }
@@ -172,14 +171,15 @@ export class GatewayLog implements LogService {
     offset: number,
     options: ReadOptions & { readonly waitMs?: number } = {},
   ): Promise<LogRecord> {
-    const { waitMs = 0, consistency = "linearizable", signal, span } = options;
+    const { waitMs = 0, consistency = "linearizable", signal, span, beforeCold } = options;
     if (waitMs > 0 && (await this.#waitForRecord(offset, waitMs, signal))) {
       return this.#readAwaited(offset, signal);
     }
     try {
       const [traceparent] = span?.traceparents ?? [];
       const limits = { ...this.#limits(signal), traceparent };
-      const record = await this.#watch(this.#reads.read(offset, consistency, limits), options);
+      const answer = this.#reads.read(offset, consistency, limits);
+      const record = await watchForCold(answer, { clock: this.#parts.clock, beforeCold });
       this.#bounds.noteEnd(offset + 1);
       return record;
     } catch (error) {
@@ -187,22 +187,17 @@ export class GatewayLog implements LogService {
     }
   }
 
-  /** Waits for a member's answer, and calls `beforeCold` if that takes long. */
-  async #watch<T>(answer: Promise<T>, { beforeCold }: ReadOptions): Promise<T> {
-    if (beforeCold === undefined) return answer;
-    const end = await waitFor(this.#parts.clock, answer, { timeoutMs: coldAfterMs });
-    if (end === "timeout") await beforeCold(answer);
-    return answer;
-  }
-
-  /** Reads the batches of a request. Evicted records come first, so only the first is watched. */
-  async *#batches(reader: Reading, options: ReadOptions): AsyncGenerator<RecordBatch, void> {
+  /** Reads the batches of a request. Any of them may wait for the bucket. */
+  async *#batches(reader: Reading, { beforeCold }: ReadOptions): AsyncGenerator<RecordBatch, void> {
     const batches = reader.range.batches();
+    const watch = { clock: this.#parts.clock, beforeCold };
     try {
-      const first = await this.#watch(batches.next(), options);
-      if (first.done === true) return;
-      yield first.value;
-      yield* batches;
+      for (let bytes = 0; ;) {
+        const { done, value } = await watchForCold(batches.next(), watch, bytes);
+        if (done === true) return;
+        bytes += value.records.length;
+        yield value;
+      }
     } finally {
       // Otherwise, `return` would wait for the member.
       reader.stop();
@@ -318,6 +313,7 @@ export class GatewayLog implements LogService {
       }
       const { next } = reader.range;
       if (next > this.#bounds.endOffset) await this.#learnEnd(next, request);
+      else if (page.isFull && next === this.#bounds.endOffset) await this.#lookBeyond(request);
     } catch (error) {
       const isTrimmed = error instanceof ProglogError && error.code === "offset-trimmed";
       // The request for the next page reports that records were trimmed.
@@ -326,6 +322,15 @@ export class GatewayLog implements LogService {
     const last = page.isFull ? page.records.at(-1) : undefined;
     const next = last === undefined ? reader.range.next : last.offset + 1;
     return { records: page.records, next, ...this.bounds() };
+  }
+
+  /**
+   * Learns whether the log continues after a full page. Otherwise, that page would look like the
+   * last one. As at a node, only a read by key needs the leader for that.
+   */
+  async #lookBeyond({ match, consistency = "linearizable", signal }: ListRequest): Promise<void> {
+    const needed = match !== undefined && "key" in match ? consistency : "local";
+    this.#bounds.noteEnd(await this.#reads.end(needed, this.#limits(signal)));
   }
 
   /** Learns where the log ends, after an empty page that starts at `next`. */
@@ -339,9 +344,11 @@ export class GatewayLog implements LogService {
   }
 
   async *stream(request: StreamRequest): AsyncGenerator<RecordBatch, void, undefined> {
+    // At the end of the log, every batch is late.
+    const watched = request.follow ? {} : request;
     try {
       await this.#checkKeys(request);
-      for await (const batch of this.#batches(this.#reader(request), request)) {
+      for await (const batch of this.#batches(this.#reader(request), watched)) {
         this.#noteEnd(batch, request.from);
         yield batch;
       }

@@ -27,8 +27,6 @@ export interface GatewayLogsParts extends Omit<GatewayLogParts, "named" | "lane"
 
 /** How many logs to remember. The members are asked again about a forgotten log. */
 const knownMax = 1000;
-/** How long to wait for the leader before asking other members. */
-const leaderMsMax = 1000;
 
 interface KnownLog {
   readonly name: string | undefined;
@@ -50,7 +48,8 @@ export class GatewayLogs implements LogsService {
     const { members, requestTimeoutMs: patienceMs } = parts;
     this.#parts = { ...parts, lane: parts.budget.lane("gateway-reads") };
     this.default = new GatewayLog(this.#parts);
-    this.#reads = new LogReads({ ...parts, servers: members.servers, gateway: { patienceMs } });
+    const { servers, isAnswering } = members;
+    this.#reads = new LogReads({ ...parts, servers, gateway: { patienceMs, isAnswering } });
   }
 
   records(id: number, name?: string): LogService {
@@ -128,21 +127,11 @@ export class GatewayLogs implements LogsService {
     signal = new AbortController().signal,
   ): Promise<Out<N>> {
     const { members, channels, clock, requestTimeoutMs } = this.#parts;
-    const { leader } = members;
-    const deadlineMs = clock.now() + requestTimeoutMs;
     try {
-      if (leader !== undefined) {
-        const asked = channels
-          .to(leader.rpcAddr)
-          .call(name, request, { timeoutMs: leaderMsMax, signal });
-        const answer = await asked.catch((error: unknown) => {
-          if (!(error instanceof ProglogError) || this.#reads.isFinal(error)) throw error;
-          return undefined;
-        });
-        if (answer !== undefined) return answer;
-      }
-      return await this.#reads.ask({ signal, deadlineMs }, async ({ address }, limits) =>
-        channels.to(address).call(name, request, limits),
+      return await this.#reads.ask(
+        { signal, deadlineMs: clock.now() + requestTimeoutMs },
+        async ({ address }, limits) => channels.to(address).call(name, request, limits),
+        members.leader?.rpcAddr,
       );
     } catch (error) {
       throw members.readFailure(error);

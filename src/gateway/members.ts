@@ -155,6 +155,9 @@ export class GatewayMembers {
     return this.bounds.endOffset;
   }
 
+  /** True if the node at this address has answered the last status request. */
+  readonly isAnswering = (address: string): boolean => this.#answers.has(address);
+
   /** True if a member's last answer shows that it has the record; otherwise undefined (unknown). */
   holds(address: string, offset: number): true | undefined {
     return offset < (this.#answers.get(address)?.endOffset ?? 0) ? true : undefined;

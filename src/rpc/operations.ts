@@ -68,13 +68,17 @@ export function callsHandler(
 // eslint-disable-next-line @typescript-eslint/no-unnecessary-type-parameters -- one row's types
 function served<N extends Name>(name: N, { gate, call, readers }: OperationsParts): ServedMethod {
   const { path, decodeRequest, encodeAnswer } = bindings[name];
-  const handle = async (wire: Buffer, context: CallContext): Promise<Buffer> => {
+  const handle = async (
+    wire: Buffer,
+    context: CallContext,
+    beforeCold?: Context["beforeCold"],
+  ): Promise<Buffer> => {
     const { visit, scope, signal, span, isForwarded, isLocal } = context;
     const request = requireDecoded(tryDecode(decodeRequest, wire))(isLocal);
     // The first server has the call in its audit trail. Anybody can set the header alone.
     const isRelayed = isForwarded && visit.pass.find("node") !== undefined;
     const work = (): Promise<Out<N>> =>
-      call(name, request, { scope, signal, span, isForwarded, readers });
+      call(name, request, { scope, signal, span, isForwarded, readers, beforeCold });
     const run = isRelayed ? work : (): Promise<Out<N>> => visit.run(name, request, work);
     const appendBytes = operations[name].appendBytes?.(request) ?? 0;
     gate.enter(appendBytes, false);
@@ -91,7 +95,7 @@ function served<N extends Name>(name: N, { gate, call, readers }: OperationsPart
   return {
     path,
     handle: async (wire, context) =>
-      readers.answer(context, async () => handle(wire, context), sizeOf),
+      readers.answer(context, async (beforeCold) => handle(wire, context, beforeCold), sizeOf),
   };
 }
 

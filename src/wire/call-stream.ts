@@ -25,7 +25,7 @@ import { cancellationOf, decodeAnswers, encodeCall, joined, sharedMax } from "./
 import type { AnswerItem } from "./calls-codec.js";
 import { describedError, fromProduceError } from "./described-error.js";
 import { lateError, withOvertime } from "./call-terms.js";
-import type { CallTerms } from "./call-terms.js";
+import type { CallTerms, WatchLate } from "./call-terms.js";
 
 /** The part of a grpc-js call that the stream uses. */
 export interface Duplex {
@@ -41,8 +41,7 @@ export interface CallStreamParts {
   readonly address: string;
   readonly clock: Clock;
   readonly call: Duplex;
-  /** For a late call: returns a function that is true while its answer may be on the way. */
-  readonly watchLate: () => () => boolean;
+  readonly watchLate: WatchLate;
 }
 
 /** An open stream keeps a process alive, so it ends after one or two such times without calls. */
@@ -144,6 +143,7 @@ export class CallStream {
       const pending: Pending = { terms, parts: [], resolve, reject, forget, timer };
       this.#pending.set(id, pending);
       this.#post(id, encodeCall({ id, method, request, timeoutMs, traceparent, isForwarded }));
+      terms.onSent?.(watchLate);
       if (this.#pending.size >= sharedMax.calls) this.retire();
     });
   }

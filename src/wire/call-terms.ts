@@ -22,6 +22,9 @@ export interface CallMarks {
   readonly isForAnybody?: boolean | undefined;
 }
 
+/** For a late call: returns a function that is true while its answer may be on the way. */
+export type WatchLate = () => () => boolean;
+
 export interface CallTerms extends CallMarks, Limits {
   /** A write may have been applied even if there is no answer. */
   readonly kind: "read" | "write";
@@ -32,12 +35,14 @@ export interface CallTerms extends CallMarks, Limits {
    * on the way. The node keeps to `timeoutMs` itself.
    */
   readonly deadlineMs?: number | undefined;
+  /** For a caller that takes the call for late before `timeoutMs` has passed. */
+  readonly onSent?: ((watchLate: WatchLate) => void) | undefined;
 }
 
 /** Ends a call that has reached `timeoutMs`: now, or when its answer is no longer on the way. */
 export function withOvertime(
   { clock, isOnItsWay }: { readonly clock: Clock; readonly isOnItsWay: () => boolean },
-  { deadlineMs = -Infinity }: CallTerms,
+  { deadlineMs = -Infinity }: Pick<CallTerms, "deadlineMs">,
   expire: () => void,
 ): Timer {
   let timer: Timer | undefined;

@@ -129,9 +129,18 @@ export class NodeConnection {
   ): Promise<Out<N>> {
     const { path, encodeRequest, decodeAnswer } = bindings[name];
     const { kind } = operations[name];
-    const { timeoutMs, deadlineMs, signal, isForwarded, isForAnybody } = given;
+    const { timeoutMs, deadlineMs, signal, isForwarded, isForAnybody, onSent } = given;
     const traceparent = given.traceparent ?? this.#parts.traceparent?.();
-    const terms = { kind, timeoutMs, deadlineMs, signal, traceparent, isForwarded, isForAnybody };
+    const terms = {
+      kind,
+      timeoutMs,
+      deadlineMs,
+      signal,
+      traceparent,
+      isForwarded,
+      isForAnybody,
+      onSent,
+    };
     const message = encodeRequest(request);
     const unary = async (one: CallTerms): Promise<Out<N>> => {
       const method = { path, requestSerialize: same, responseDeserialize: decodeAnswer };
@@ -148,8 +157,9 @@ export class NodeConnection {
     given: Omit<CallTerms, "kind">,
   ): Promise<Response> {
     const { path, requestSerialize, responseDeserialize: decode } = method;
-    const { timeoutMs, deadlineMs, signal, traceparent = this.#parts.traceparent?.() } = given;
-    const terms = { kind: "read", timeoutMs, deadlineMs, signal, traceparent } as const;
+    const { timeoutMs, deadlineMs, signal, onSent } = given;
+    const traceparent = given.traceparent ?? this.#parts.traceparent?.();
+    const terms = { kind: "read", timeoutMs, deadlineMs, signal, traceparent, onSent } as const;
     const message = requestSerialize(request);
     return this.#shared.read({ path, message, decode }, terms, async (one) =>
       this.ask({ path, requestSerialize: same, responseDeserialize: decode }, message, one),
@@ -183,6 +193,7 @@ export class NodeConnection {
         onDeadline(started, (expire) => {
           overtime = withOvertime({ clock, isOnItsWay: watchLate(started, clock) }, terms, expire);
         });
+        terms.onSent?.(() => watchLate(started, clock));
         return started;
       });
       const abort = (): void => {

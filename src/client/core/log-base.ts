@@ -101,6 +101,8 @@ export interface RecordTransport<Item, Value, Terms extends KeyTerms>
     request: KeyReadRequest,
     limits: Deadline,
   ) => Promise<FirstRecords<object> | undefined>;
+  /** Waits until a read of a key may start. @returns The function to call at its end. */
+  readonly admitKeyRead?: (limits: Deadline) => Promise<() => void>;
   /** Finds the offset at which a loop from there would start. */
   offsetOf(from: From, consistency: Consistency, limits: Deadline): Promise<number>;
   /**
@@ -455,12 +457,13 @@ export class LogBase<
    * ```
    */
   stream(key: string): KeyStream<Item, Value, Terms> {
-    const { readKey } = this.#transport;
+    const { readKey, admitKeyRead } = this.#transport;
     return new KeyStream(key, {
       calls: this.#calls,
       keyLock: this.#keyLock,
       log: this.#log,
       transport: this.#transport,
+      admit: admitKeyRead && (async (options) => this.#log.run(options, [], admitKeyRead)),
       // The stream adds what a typed record has besides.
       readFirst:
         readKey &&

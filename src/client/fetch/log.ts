@@ -30,6 +30,7 @@ import type {
 } from "./appends.js";
 import { dataPath } from "./bindings.js";
 import { HttpConsumer, placeOf } from "./consumer.js";
+import type { KeyReadLimit } from "./key-read-limit.js";
 import type { HttpKeyReads } from "./key-reads.js";
 import { HttpCursorRecord, recordOf } from "./record.js";
 import type { HttpConsumedRecord } from "./record.js";
@@ -60,6 +61,7 @@ export type HttpTypedLog<Input, Output = Input> = TypedView<Input, Output, HttpK
 export interface HttpLogParts extends Omit<HttpAppendsParts, "log"> {
   readonly transport: FetchTransport;
   readonly keyReads: HttpKeyReads;
+  readonly keyReadLimit: KeyReadLimit;
   /** The client's appends that haven't ended, each with its log. */
   readonly pending: Map<Promise<unknown>, LogLookup>;
 }
@@ -97,6 +99,7 @@ export class HttpLog extends LogBase<
         const path = dataPath(log, `offset=${String(offset)}&consistency=${consistency}`);
         return parts.transport.get(path, limits, async (answer) => recordOf(await toJson(answer)));
       },
+      admitKeyRead: async (limits) => parts.keyReadLimit.admit(log, limits),
       readKey: async (request, limits) => parts.keyReads.read(log, request, limits),
       offsetOf: async (...asked) => (await placeOf(own, ...asked)).start,
       records: (range, loop) => new HttpConsumer(own, range).groups(loop),

@@ -11,9 +11,10 @@ import type { LogRecord, RecordBatch } from "../../common/record.js";
 import type { BatchRequest, BatchResponse, Together } from "../../wire/log-codec.js";
 import type { Consistency } from "../core/options/read-options.js";
 import type { TokenSource } from "../core/token.js";
+import type { CallTerms } from "../../wire/call-terms.js";
 
 /** How long a call may take, and a signal that ends it earlier. */
-export interface CallLimits {
+export interface CallLimits extends Pick<CallTerms, "onSent"> {
   readonly timeoutMs: number;
   /** Until this time, the call outlasts `timeoutMs` if its answer is on the way. */
   readonly deadlineMs?: number | undefined;

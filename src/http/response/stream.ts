@@ -153,9 +153,10 @@ function planOf(exchange: Exchange, type: StreamType): StreamPlan {
           host.readerMemory.stream(
             { log, signal: request.signal ?? signal, cut: () => exchange.cut() },
             request,
-            end === undefined
-              ? host.tails.stream({ log: logId, logName }, log, request)
-              : streamTo(log, request, end),
+            (beforeCold) =>
+              end === undefined
+                ? host.tails.stream({ log: logId, logName }, log, { ...request, beforeCold })
+                : streamTo(log, { ...request, beforeCold }, end),
           ),
       };
     },

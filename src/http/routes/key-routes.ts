@@ -93,9 +93,9 @@ async function bodyOf<Next>(
   read: Read<Next>,
   nextOf: NextOf<Next>,
 ): Promise<Buffer> {
-  return host.coldReads.runFrom(host.confirmedPages, signal, async (beforeCold) =>
-    host.lane.run(pageJson(await read(beforeCold), nextOf), signal),
-  );
+  const write = async (beforeCold: ReadOptions["beforeCold"]): Promise<Buffer> =>
+    host.lane.run(pageJson(await read(beforeCold), nextOf), signal);
+  return host.coldReads.runFrom(host.confirmedPages, signal, write, true);
 }
 
 /** Escapes and base64 make records larger, so the JSON may have to end before the page does. */

@@ -261,7 +261,9 @@ async function* batchesFrom(
   const from = { kind: "offset", offset } as const;
   const range = { from, follow, ...terms };
   const reader = { log, signal: terms.signal, cut };
-  yield* parts.memory.stream(reader, range, parts.tails.stream(which, log, range));
+  yield* parts.memory.stream(reader, range, (beforeCold) =>
+    parts.tails.stream(which, log, { ...range, beforeCold }),
+  );
 }
 
 /**

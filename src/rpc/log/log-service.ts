@@ -118,7 +118,9 @@ export async function consume(
     const [record] = (await log.list({ from, limit: 1, bytesMax: 1, ...terms })).records;
     if (record !== undefined) return { record: recordToWire(record) };
   }
-  const record = await memory.record({ log, signal, cut }, offset, () => log.read(offset, terms));
+  const record = await memory.record({ log, signal, cut }, offset, (beforeCold) =>
+    log.read(offset, { beforeCold, ...terms }),
+  );
   return { record: recordToWire(record) };
 }
 

@@ -16,7 +16,7 @@ import { batchWork, decodeBatch } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
 import type { Lane } from "../../common/work-budget.js";
 import { isTrimmedError } from "../../storage/commit-log/trimmed.js";
-import type { LogService, RangeStart } from "../api.js";
+import type { LogService, RangeStart, ReadOptions } from "../api.js";
 import type { ReaderMemory } from "../readers/reader-memory.js";
 import { batchesOf } from "../records/tails.js";
 
@@ -145,9 +145,9 @@ async function* read(
     offset === undefined ? { kind: "timestamp", timestampMs } : { kind: "offset", offset };
   const match = key === undefined ? undefined : { key };
   const range = { from, follow: false, consistency: "local", match, signal } as const;
-  const source = log.stream(range);
-  const metered = signal && readers?.stream({ log, signal, cut: () => undefined }, range, source);
-  for await (const delivery of metered ?? source) yield* batchesOf(delivery);
+  const open = (beforeCold?: ReadOptions["beforeCold"]) => log.stream({ beforeCold, ...range });
+  const metered = signal && readers?.stream({ log, signal, cut: () => undefined }, range, open);
+  for await (const delivery of metered ?? open()) yield* batchesOf(delivery);
   // An aborted stream ends early, without an error.
   signal?.throwIfAborted();
 }

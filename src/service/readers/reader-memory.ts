@@ -5,10 +5,12 @@
  * number of places, and exchanges it for a share of the bytes when its first records are there. It
  * keeps that share until it has caught up. If others need the share of a reader that takes nothing,
  * that reader is cut off. Readers of small records at the end of a log need no share.
+ *
+ * A reader that waits for the bucket loses its place as soon as another reader needs one.
  */
 import type { Clock } from "../../common/clock.js";
 import type { LogRecord, RecordBatch } from "../../common/record.js";
-import type { LogService, StreamRequest } from "../api.js";
+import type { LogService, ReadOptions, StreamRequest } from "../api.js";
 import { Round } from "../records/tails.js";
 import type { Delivery } from "../records/tails.js";
 import { SharePool } from "./share-pool.js";
@@ -32,6 +34,7 @@ export interface MeteredReader {
 }
 
 type Deliveries = AsyncGenerator<Delivery, void, undefined>;
+type Read<T> = (beforeCold?: ReadOptions["beforeCold"]) => T;
 type Range = Pick<StreamRequest, "from" | "follow" | "match">;
 
 export class ReaderMemory {
@@ -52,7 +55,7 @@ export class ReaderMemory {
   async record(
     reader: MeteredReader,
     offset: number,
-    read: () => Promise<LogRecord>,
+    read: Read<Promise<LogRecord>>,
   ): Promise<LogRecord> {
     if (offset >= reader.log.bounds().endOffset) return read();
     return this.answer(reader, read, ({ value }) => value.length);
@@ -61,13 +64,13 @@ export class ReaderMemory {
   /** Makes an answer, and counts it until the call is over. @throws ProglogError `overloaded` */
   async answer<T>(
     { signal, cut }: Omit<MeteredReader, "log">,
-    read: () => Promise<T>,
+    read: Read<Promise<T>>,
     sizeOf: (answer: T) => number,
   ): Promise<T> {
     if (!this.#isLimited) return read();
     const place = await this.#places.take(1, signal);
     try {
-      const answer = await read();
+      const answer = await read(this.#beforeCold(place));
       if (sizeOf(answer) <= freeBytesMax) return answer;
       const share = await this.#take(sizeOf(answer), place, signal);
       share.onLost = cut;
@@ -90,20 +93,20 @@ export class ReaderMemory {
   }
 
   /** Passes a stream on, and counts what it holds. @throws ProglogError `overloaded` */
-  stream(reader: MeteredReader, range: Range, source: Deliveries): Deliveries {
-    return this.#isLimited ? this.#metered(reader, range, source) : source;
+  stream(reader: MeteredReader, range: Range, open: Read<Deliveries>): Deliveries {
+    return this.#isLimited ? this.#metered(reader, range, open) : open();
   }
 
   async *#metered(
     { log, signal, cut }: MeteredReader,
     range: Range,
-    source: Deliveries,
+    open: Read<Deliveries>,
   ): Deliveries {
     const isIdle = startsAtEnd(range, log.bounds().endOffset);
     let place = isIdle ? undefined : await this.#places.take(1, signal);
     let share: Share | undefined;
     try {
-      for await (const delivery of source) {
+      for await (const delivery of open(place && this.#beforeCold(place))) {
         // With a filter, the records ahead say nothing about what the reader will get.
         const endOffset = range.match === undefined ? log.bounds().endOffset : 0;
         const bytes = delivery instanceof Round ? 0 : bytesOf(delivery, endOffset);
@@ -125,6 +128,14 @@ export class ReaderMemory {
       this.#places.give(place);
       this.#bytes.give(share);
     }
+  }
+
+  #beforeCold(place: Share): ReadOptions["beforeCold"] {
+    return async (late) => {
+      // A gateway only guesses. Under load, all its readers would lose their places.
+      if (late === undefined && this.#places.holds(place)) this.#places.yieldToOthers(place);
+      return Promise.resolve();
+    };
   }
 
   /** A slow read may have lost its place. Nothing counts its records then, so it must not wait. */

@@ -56,6 +56,13 @@ export class SharePool {
     this.#amount.give(share.amount);
   }
 
+  /** Lets a share be lost as soon as another reader needs it. */
+  yieldToOthers(share: Share): void {
+    share.movedMs = -Infinity;
+    this.#timer?.cancel();
+    this.#check();
+  }
+
   #check(): void {
     const nowMs = this.#clock.now();
     const stalled = [...this.#shares].filter(({ movedMs }) => nowMs - movedMs >= stalledMs);

@@ -43,18 +43,30 @@ export class ColdPlaces {
   /**
    * Runs work under the limit for local reads. If the work calls `beforeCold` (see `ReadOptions`),
    * it releases its local place, and takes a place for bucket reads instead.
+   *
+   * @param isOneAnswer True if a late answer has all records. They are in memory then, so the work
+   *   finishes without waiting for a place again.
    */
   async runFrom<Result>(
     local: Semaphore,
     signal: AbortSignal,
     work: (beforeCold: ReadOptions["beforeCold"]) => Promise<Result>,
+    isOneAnswer = false,
   ): Promise<Result> {
     let free = await local.acquire(signal);
     let moving: Promise<void> | undefined;
     const move = async (late: Promise<unknown> | undefined): Promise<void> => {
       free();
-      if (late === undefined) free = await this.take(signal);
-      else free = (await this.#takeBefore(late, signal)) ?? (await local.acquire(signal));
+      const cold = await (late === undefined ? this.take(signal) : this.#takeBefore(late, signal));
+      if (cold !== undefined) free = cold;
+      else if (isOneAnswer) {
+        local.force(1);
+        free = () => local.give(1);
+      } else {
+        free = await local.acquire(signal);
+        // The next answer may be late too.
+        moving = undefined;
+      }
     };
     try {
       return await work(async (late) => (moving ??= move(late)));

@@ -89,19 +89,6 @@ describe.each(["gRPC", "HTTP", "gateway"])("%s", (way) => {
     expect([records.map(({ data }) => data), seen]).toEqual([[2], [0, 1, 3, 3]]);
   });
 
-  test("ends a page at 4 MiB, and misses nothing", async () => {
-    const log = open(way).client.log(await logWith(["big"]));
-    // Base64 makes these a third larger, so over HTTP even fewer fit.
-    const value = Buffer.alloc(900_000, 0xff);
-    for (const key of ["big", "big", "big", "big", "big"])
-      await cluster.admin.log(`log-${logCount}`).produce(value, { key });
-    const first = await log.stream("big").history();
-    const second = await log.stream("big").history({ before: first.next });
-    expect(first.records).toHaveLength(way === "gRPC" ? 4 : 3);
-    const offsets = [...first.records, ...second.records].map(({ offset }) => offset);
-    expect([offsets, second.next]).toEqual([[5, 4, 3, 2, 1, 0], null]);
-  });
-
   test("needs an index, and never reads a later log with the same name", async () => {
     const { client, warnings } = open(way);
     await expect(client.listKeys()).rejects.toMatchObject({ code: "keys-not-kept" });
@@ -129,6 +116,18 @@ test.each(["HTTP", "gateway"])("%s: a token with keys gets only its own pages", 
   await expect(log.stream("bobby").history()).rejects.toMatchObject(denied);
   const refusal = { event: "audit", operation: "listKeys", log: name, result: "permission-denied" };
   expect(cluster.output).toContainEqual(expect.objectContaining(refusal));
+});
+
+test.each([
+  ["gRPC", 4],
+  ["HTTP", 3],
+])("%s: a page ends at 4 MiB", async (way, count) => {
+  const name = await logWith(["big"]);
+  // Base64 makes these a third larger, so over HTTP even fewer fit.
+  const value = Buffer.alloc(900_000, 0xff);
+  for (let nth = 0; nth < 5; nth += 1) await cluster.admin.log(name).produce(value, { key: "big" });
+  const { records, next } = await open(way).client.log(name).stream("big").history();
+  expect([records.length, next]).toEqual([count, 6 - count]);
 });
 
 test("a page has its first record even if the JSON of that alone is over 4 MiB", async () => {

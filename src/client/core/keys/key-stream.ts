@@ -131,6 +131,8 @@ export interface KeyStreamParts<Item, Value, Terms extends KeyTerms> {
     options: KeyOptions & KeyReadOptions & { readonly from?: number },
     last?: number,
   ) => AsyncIterable<Item>;
+  /** Waits until a read may start. @returns The function to call at its end. */
+  readonly admit?: ((options: KeyReadOptions) => Promise<() => void>) | undefined;
   /** Gets the start of `consume` in one call, or undefined if that has failed. */
   readonly readFirst?:
     | ((options: KeyReadOptions, last?: number) => Promise<FirstRecords<Item> | undefined>)
@@ -270,13 +272,27 @@ export class KeyStream<Item extends Placed, Value, Terms extends KeyTerms> {
   /** Returns the untyped records since the last erasure. */
   async #read(options: InnerReadOptions, last?: number): Promise<readonly Item[]> {
     refuseUnknownOptions(options, ["signal", "timeoutMs", "onInvalid"]);
-    const all = await this.#readAll({ signal: options.signal, timeoutMs: options.timeoutMs }, last);
+    const { signal, timeoutMs } = options;
+    const all = await this.#readAdmitted({ signal, timeoutMs }, last);
     const records = all.slice(all.findLastIndex(erasesKey) + 1);
     options[onVersion]?.({
       lastOffset: records.at(-1)?.offset ?? null,
       tag: [all.at(-1)?.offset, all.at(-1)?.timestampMs].join(),
     });
     return records;
+  }
+
+  /** Runs `#readAll` within the client's limit on concurrent reads, if it has one. */
+  #readAdmitted(given: KeyReadOptions, last: number | undefined): Promise<Item[]> {
+    const { admit, calls } = this.#parts;
+    if (admit === undefined) return this.#readAll(given, last);
+    const { clock, readTimeoutMs } = calls.parts;
+    const { signal, timeoutMs: wholeMs = readTimeoutMs } = given;
+    const deadlineMs = clock.now() + wholeMs;
+    return admit(given).then(async (release) => {
+      const timeoutMs = Math.round(Math.max(1, wholeMs / 4, deadlineMs - clock.now()));
+      return this.#readAll({ signal, timeoutMs }, last).finally(release);
+    });
   }
 
   /** Returns the untyped records, with the tombstones of erasures. */

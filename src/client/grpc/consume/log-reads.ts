@@ -32,6 +32,7 @@ import type {
 import type { ResolvedOptions } from "../options.js";
 import { Servers } from "../servers.js";
 import { LagCheck } from "./lag-check.js";
+import { withOverlappingTries } from "./overlapping-tries.js";
 
 export interface ReadParts {
   readonly servers: Servers;
@@ -50,9 +51,11 @@ export interface ReadParts {
 
 /** What a gateway does differently, because it reads for others and knows more about members. */
 export interface GatewayReads {
+  /** True if a node has answered the gateway's last request for its status. */
+  readonly isAnswering: (address: string) => boolean;
   /**
-   * Says whether a node has a record, without asking the node; undefined if unknown. Without this
-   * function, the nodes are asked.
+   * Says whether a node has a record, without asking the node; undefined if unknown. Only streams
+   * that follow the log use it. The others ask, because a record in the bucket is slow at any node.
    */
   readonly holds?: (address: string, offset: number) => boolean | undefined;
   /** After this time without data, a stream looks for a node that has more. */
@@ -212,8 +215,6 @@ export class LogReads {
 
   /** Asks a node whether it has a record, or had it before it was trimmed; undefined if unknown. */
   async holds(address: string, offset: number, signal: AbortSignal): Promise<boolean | undefined> {
-    const { gateway } = this.parts;
-    if (gateway?.holds !== undefined) return gateway.holds(address, offset);
     const nowMs = this.parts.clock.now();
     for (const [node, { untilMs }] of this.#lacking)
       if (untilMs <= nowMs) this.#lacking.delete(node);
@@ -265,16 +266,22 @@ export class LogReads {
   /**
    * Asks one node after another, until one answers or refuses permanently.
    *
+   * @param first The node to ask first. By default, reads are spread over the nodes.
    * @throws ProglogError; the signal's reason.
    */
   async ask<T>(
     limits: Deadline,
     ask: (node: RecordCalls, limits: CallLimits) => Promise<T>,
+    first?: string,
   ): Promise<T> {
-    const { channels, clock } = this.parts;
-    return withRetries({ clock, route: this.route(), rules: readRules }, limits, (to, one) =>
-      ask(channels.to(to), one),
-    );
+    const { channels, clock, gateway } = this.parts;
+    const route = this.route(first);
+    const askAt = (to: string, one: CallLimits): Promise<T> => ask(channels.to(to), one);
+    if (gateway === undefined)
+      return withRetries({ clock, route, rules: readRules }, limits, askAt);
+    const { isAnswering } = gateway;
+    const isFinal = (error: ProglogError): boolean => this.isFinal(error);
+    return withOverlappingTries({ clock, route, isAnswering, isFinal }, limits, askAt);
   }
 
   /** Like `ask`, with one long try. */
@@ -287,7 +294,7 @@ export class LogReads {
   }
 
   /** Chooses the nodes for one read. */
-  route(): Route {
+  route(first?: string): Route {
     const { servers, clock, random, gateway } = this.parts;
     let askedMs = 0;
     let asked: string[] = [];
@@ -297,13 +304,14 @@ export class LogReads {
         if (servers.members.length === 0) await servers.learn(limits).catch(() => undefined);
         else if (servers.isStale) void servers.refresh();
         if (!servers.choice.mayCall()) await servers.choice.confirm(limits);
-        const address = servers.readTarget(asked);
+        const address = (asked.length === 0 ? first : undefined) ?? servers.readTarget(asked);
         asked.push(address);
         askedMs = clock.now();
         return address;
       },
       note: (address, error) => {
-        servers.readTimes.note(address, clock.now() - askedMs);
+        // A call for a certain node, such as a look-up, says nothing about its speed for records.
+        if (first === undefined) servers.readTimes.note(address, clock.now() - askedMs);
         if (error === undefined) servers.succeeded(address);
         else if (!this.isFinal(error)) servers.failed(address, error);
       },

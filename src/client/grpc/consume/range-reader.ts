@@ -88,7 +88,10 @@ export class RangeReader {
 
   constructor(reads: LogReads, request: RangeRequest) {
     this.#reads = reads;
-    this.#holders = new RecordFinder(async (...asked) => reads.holds(...asked));
+    const holds = request.follow ? reads.parts.gateway?.holds : undefined;
+    this.#holders = new RecordFinder(async (address, offset, signal) =>
+      holds === undefined ? reads.holds(address, offset, signal) : holds(address, offset),
+    );
     this.#request = request;
     this.#resumption = new Resumption(request);
     this.#to = request.to ?? Infinity;

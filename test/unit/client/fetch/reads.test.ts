@@ -15,8 +15,7 @@ test("a loop gives the same records whatever size the parts of an answer have", 
   for (const size of [1, 2, 7, 50, 100, bytes.length]) {
     const { client, next } = openDesk();
     const read = watch(client.stream("k").read());
-    // The first page isn't whole, so a consumer takes over, and asks where the log starts.
-    await (await next()).answer({ messages: [], next: 0, endOffset: 3 });
+    // The consumer first asks where the log starts.
     await (await next()).answer({ messages: [], next: 0 });
     const stream = await (await next()).stream();
     for (let at = 0; at < bytes.length; at += size)

@@ -1,6 +1,7 @@
 /** Readers share a limited amount of memory. */
 import { expect, test } from "vitest";
 
+import type { ReadOptions } from "../../../../src/service/api.js";
 import { ReaderMemory } from "../../../../src/service/readers/reader-memory.js";
 import { manualClock, settled } from "../../storage/simulated.js";
 
@@ -21,9 +22,7 @@ function stage(endOffset = 100) {
   }
   const open = (name: string, bytes = mebibyte, { signal } = new AbortController()) => {
     const reader = { log, signal, cut: () => void seen.cuts.push(name) };
-    return memory.stream(
-      reader,
-      { from: { kind: "earliest" }, follow: true },
+    return memory.stream(reader, { from: { kind: "earliest" }, follow: true }, () =>
       source(Buffer.alloc(bytes)),
     );
   };
@@ -32,7 +31,7 @@ function stage(endOffset = 100) {
     clock.advance(ms);
     await settled();
   };
-  return { open, pass, seen };
+  return { memory, log, open, pass, seen };
 }
 
 test("a reader that takes nothing is cut off only when another needs its memory", async () => {
@@ -83,4 +82,28 @@ test("readers that wait at the end of the log hold nothing", async () => {
     void reader.next();
   }
   expect(seen).toEqual({ reads: 10, cuts: [] });
+});
+
+test.each([
+  ["a node", undefined, 1],
+  ["a gateway, which only guesses that", Promise.resolve(), 0],
+])("reads wait for the bucket at %s", async (_, late, localCount) => {
+  const { memory, log, open, pass, seen } = stage();
+  const reader = { log, signal: new AbortController().signal, cut: () => undefined };
+  const hang = async (beforeCold: ReadOptions["beforeCold"]): Promise<never> => {
+    await beforeCold?.(late);
+    return new Promise(() => undefined);
+  };
+  for (let nth = 0; nth < 10; nth += 1) {
+    void memory.record(reader, 0, hang);
+    const range = { from: { kind: "earliest" }, follow: false } as const;
+    void memory
+      .stream(reader, range, async function* (beforeCold) {
+        yield await hang(beforeCold);
+      })
+      .next();
+  }
+  void open("local", 10).next();
+  await pass(0);
+  expect(seen.reads, "local reads that have started").toBe(localCount);
 });

@@ -38,3 +38,22 @@ test("a gateway's read whose answer was only late doesn't wait for those that ha
   await cold.runFrom(local, signal, async (beforeCold) => beforeCold?.(settled()));
   expect(hanging).toEqual({ count: 2, failures: [] });
 });
+
+test("a gateway's read gives its local place up again if a later answer is late too", async () => {
+  const { local, cold } = start();
+  void cold.runFrom(local, signal, async (beforeCold) => {
+    await beforeCold?.(Promise.resolve());
+    await beforeCold?.(new Promise(() => undefined));
+  });
+  await settled();
+  expect(local.takenCount).toBe(0);
+});
+
+test("a late answer that has all records counts at once, instead of waiting in memory", async () => {
+  const { local, cold } = start();
+  const work: Parameters<typeof cold.runFrom<number>>[2] = async (beforeCold) => {
+    await beforeCold?.(settled().then(() => local.force(2)));
+    return local.takenCount;
+  };
+  expect([await cold.runFrom(local, signal, work, true), local.takenCount]).toEqual([3, 2]);
+});

@@ -1,0 +1,89 @@
+/**
+ * The tries of a gateway's read. A member that waits for the bucket looks like one whose disk
+ * hangs. So a late try stays open while the next member is asked, and the first answer counts.
+ *
+ * Invariants: each try may last until the read's deadline. No try outlives the read.
+ */
+import { linkedAbort } from "../../../common/abort.js";
+import type { Clock, Timer } from "../../../common/clock.js";
+import { ProglogError } from "../../../common/errors.js";
+import { lateError, withOvertime } from "../../../wire/call-terms.js";
+import type { WatchLate } from "../../../wire/call-terms.js";
+import { readRules, withRetries } from "../../core/retries.js";
+import type { Deadline, Route, Try } from "../../core/retries.js";
+import type { CallLimits } from "../node-calls.js";
+
+export interface OverlapParts {
+  readonly clock: Clock;
+  readonly route: Route;
+  /** False if the member doesn't answer status requests either, so waiting for it is useless. */
+  readonly isAnswering: (address: string) => boolean;
+  /** True if no other try can succeed after this error. */
+  readonly isFinal: (error: ProglogError) => boolean;
+}
+
+type Ask<T> = (address: string, limits: CallLimits) => Promise<T>;
+
+/** Like `withRetries`, but a late try can still win. @throws ProglogError; the signal's reason. */
+export async function withOverlappingTries<T>(
+  { clock, route, isAnswering, isFinal }: OverlapParts,
+  limits: Deadline,
+  ask: Ask<T>,
+): Promise<T> {
+  const read = linkedAbort(limits.signal);
+  /** The answers that late tries still wait for, by member. */
+  const late = new Map<string, Promise<T>>();
+  /** A member's own error explains more than its lateness. */
+  let lateFailure: Error | undefined;
+  let timer: Timer | undefined;
+  const result = new Promise<T>((resolve, reject) => {
+    const keep = (address: string, answer: Promise<T>): void => {
+      late.set(address, answer);
+      answer.then(resolve, (error: unknown) => {
+        late.delete(address);
+        lateFailure = error as Error;
+        // A member that is behind may not know a new log, so the other tries decide that.
+        if (!(error instanceof ProglogError) || (isFinal(error) && error.code !== "unknown-log"))
+          reject(lateFailure);
+      });
+    };
+    const waitForLate = (error: unknown): void => {
+      if (read.signal.aborted || !(error instanceof ProglogError) || isFinal(error)) throw error;
+      const isOnItsWay = (): boolean => [...late.keys()].some(isAnswering);
+      const failure = (): Error => (error.code === "unavailable" ? (lateFailure ?? error) : error);
+      timer = withOvertime({ clock, isOnItsWay }, limits, () => reject(failure()));
+    };
+    withRetries({ clock, route, rules: readRules }, { ...limits, signal: read.signal }, (to, one) =>
+      tryUntilLate({ clock, ask, keep }, to, one),
+    )
+      .then(resolve, waitForLate)
+      .catch(reject);
+  });
+  return result.finally(() => {
+    timer?.cancel();
+    read.end();
+  });
+}
+
+interface TryParts<T> {
+  readonly clock: Clock;
+  readonly ask: Ask<T>;
+  readonly keep: (address: string, answer: Promise<T>) => void;
+}
+
+/** Makes one try. If it's late, this throws, and passes the open call to `keep`. */
+function tryUntilLate<T>({ clock, ask, keep }: TryParts<T>, address: string, one: Try): Promise<T> {
+  let watchLate: WatchLate = () => () => false;
+  const timeoutMs = Math.max(1, one.deadlineMs - clock.now());
+  const answer = ask(address, { ...one, timeoutMs, onSent: (watch) => (watchLate = watch) });
+  return new Promise<T>((resolve, reject) => {
+    let timer = clock.setTimer(one.timeoutMs, () => {
+      // On a thin link, a second answer would only slow the first one down.
+      timer = withOvertime({ clock, isOnItsWay: watchLate() }, one, () => {
+        keep(address, answer);
+        reject(lateError(address, { kind: "read", timeoutMs: one.timeoutMs }));
+      });
+    });
+    void answer.then(resolve, reject).then(() => timer.cancel());
+  });
+}
