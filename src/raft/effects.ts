@@ -88,6 +88,8 @@ export type Event =
   | { readonly type: "loadFailed"; readonly peer: NodeId }
   /** Messages in flight to the peer are lost. */
   | { readonly type: "unreachable"; readonly peer: NodeId }
+  /** The peer's address has refused a connection, so its process has probably ended. */
+  | { readonly type: "peerDown"; readonly peer: NodeId }
   /** Answer to `fetchSnapshot`: the snapshot is durable on this node and ready to install. */
   | {
       readonly type: "snapshotFetched";

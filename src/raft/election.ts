@@ -50,7 +50,7 @@ function canStoreVote(state: RaftState): boolean {
 
 /**
  * Handles a tick on a node that doesn't lead. After an election timeout, the node campaigns or
- * forgets the silent leader.
+ * forgets the silent leader. If the leader seems to have crashed, it also campaigns once earlier.
  */
 export function tickElection(state: RaftState): void {
   const lateTicks = state.tickCount - state.electionTick - state.electionTimeoutTicks;
@@ -58,18 +58,19 @@ export function tickElection(state: RaftState): void {
   // Once it is a candidate, it only waits until its own vote is durable.
   const { voters } = state.configuration;
   const isAlone = state.role === "follower" && state.isVoter && voters.length === 1;
-  if (lateTicks < 0 && !isAlone) return;
+  const isDue = lateTicks >= 0 || isAlone;
+  if (!isDue && state.tickCount !== state.earlyCampaignTick) return;
   // A node that has a problem right now (fitness.ts) waits for one more election timeout, so that
   // healthy voters campaign first.
   const hasTrouble = state.symptomTick === state.tickCount && !isAlone;
   const waits = hasTrouble && lateTicks < state.options.electionTicks;
   if (!waits && mayCampaign(state) && canStoreVote(state) && !isYielding(state)) {
-    campaign(state, false);
+    campaign(state, isDue ? "timeout" : "early");
     return;
   }
   // Forget a silent leader even without campaigning, so that clients aren't redirected to it.
   if (state.leaderId !== null && !hearsLeader(state)) becomeFollower(state, state.term, null);
-  if (!waits) state.resetElectionTimer();
+  if (isDue && !waits) state.resetElectionTimer();
 }
 
 /**
@@ -91,7 +92,8 @@ export function checkLeadership(state: RaftState): void {
 }
 
 /** Starts a campaign, with a pre-vote first unless the leader is handing over (thesis §3.10). */
-function campaign(state: RaftState, isTransfer: boolean): void {
+function campaign(state: RaftState, kind: "timeout" | "early" | "transfer"): void {
+  const isTransfer = kind === "transfer";
   assert(mayCampaign(state), "only a voter campaigns");
   assert(state.role !== "leader", "a leader does not campaign");
   state.transferCampaign = isTransfer;
@@ -100,7 +102,8 @@ function campaign(state: RaftState, isTransfer: boolean): void {
   if (!hearsLeader(state)) forgetLeader(state);
   state.preVotes.clear();
   state.preVotes.set(state.id, true);
-  state.resetElectionTimer();
+  // Voters of older releases refuse an early pre-vote, so the regular one must keep its time.
+  if (kind !== "early") state.resetElectionTimer();
   if (isTransfer || isGranted(state, state.preVotes)) becomeCandidate(state);
   else requestVotes(state, true);
 }
@@ -119,7 +122,7 @@ function forgetLeader(state: RaftState): void {
  */
 export function handleTimeoutNow(state: RaftState, message: TimeoutNow): void {
   if (!state.isVoter || state.role !== "follower" || state.leaderId !== message.from) return;
-  campaign(state, true);
+  campaign(state, "transfer");
 }
 
 function becomeCandidate(state: RaftState): void {

@@ -12,6 +12,7 @@
  * than the leader. It must have had no problem for a while, and an idle follower must first show
  * that its disk works.
  */
+import { leaderSilenceTicks } from "./crashed-leader.js";
 import type { RoleCause } from "./effects.js";
 import type { Fitness, NodeId } from "./message.js";
 import { hasQuorum } from "./quorum.js";
@@ -97,9 +98,9 @@ export function tickFitness(state: RaftState, readTicks: number): void {
   if (state.fitness !== "fit" || !state.isLeaderFailing) state.loyalTick = tick;
 }
 
-/** True if this node has heard from a leader within the minimum election timeout. */
-export function hearsLeader({ leaderId, tickCount, leaderTick, options }: RaftState): boolean {
-  return leaderId !== null && tickCount - leaderTick < options.electionTicks;
+/** True if this node has recently heard from a leader, usually within the election timeout. */
+export function hearsLeader(state: RaftState): boolean {
+  return state.leaderId !== null && state.tickCount - state.leaderTick < leaderSilenceTicks(state);
 }
 
 /**
@@ -110,6 +111,7 @@ export function hearsLeader({ leaderId, tickCount, leaderTick, options }: RaftSt
 export function hearLeader(state: RaftState): void {
   const { tickCount, loyalTick, options } = state;
   state.leaderTick = tickCount;
+  state.earlyCampaignTick = undefined;
   const testTicks = options.electionTicks + options.heartbeatTicks;
   if (state.isLeaderFailing && tickCount - loyalTick > testTicks) return;
   state.preVotes.clear();

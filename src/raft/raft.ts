@@ -11,6 +11,7 @@ import { assertNever } from "../common/assert.js";
 import type { Random } from "../common/random.js";
 import { hasCommittedInTerm, maybeCommit } from "./commit.js";
 import { handleChange, isLagging, maybeStepDown } from "./configuration.js";
+import { handlePeerDown } from "./crashed-leader.js";
 import type { Effect, Event, Proposal } from "./effects.js";
 import {
   checkLeadership,
@@ -274,6 +275,9 @@ export class Raft {
         return;
       case "unreachable":
         handleUnreachable(state, event.peer);
+        return;
+      case "peerDown":
+        handlePeerDown(state, event.peer);
         return;
       case "snapshotFetched":
         handleSnapshotFetched(state, event);

@@ -221,6 +221,8 @@ export class RaftState {
   /** Follower only: when its leader was last heard, and whether it said that it's failing. */
   leaderTick = -Infinity;
   isLeaderFailing = false;
+  /** Set while the leader seems to have crashed: when this node campaigns (crashed-leader.ts). */
+  earlyCampaignTick: number | undefined;
   /**
    * Follower only: the last tick at which this node had no reason to replace its leader, because
    * the leader wasn't failing or this node was unfit.
@@ -414,6 +416,7 @@ export class RaftState {
   resetElectionTimer(): void {
     const { electionTicks } = this.options;
     this.electionTick = this.tickCount;
+    this.earlyCampaignTick = undefined;
     this.electionTimeoutTicks = electionTicks + Math.floor(this.random.next() * electionTicks);
   }
 

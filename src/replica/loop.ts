@@ -267,8 +267,8 @@ export class ReplicaLoop {
       this.lag.hear(message);
       this.leadWatch.hear(message);
     });
-    transport.onUnreachable((peer) => {
-      this.dispatch({ type: "unreachable", peer });
+    transport.onUnreachable((peer, isDown) => {
+      this.dispatch({ type: isDown ? "peerDown" : "unreachable", peer });
     });
     this.followConfiguration();
     const pauseTicks = options.electionTicks / 2;

@@ -57,8 +57,11 @@ export interface Transport {
    * Called for each message that arrives, in order per stream. Set once, when the replica starts.
    */
   onMessage(receive: (message: TimedMessage) => void): void;
-  /** Called when the streams to a peer break. Messages in flight are lost. */
-  onUnreachable(report: (peer: NodeId) => void): void;
+  /**
+   * Called when the streams to a peer break. Messages in flight are lost. With `isDown`, it's called
+   * because a new stream was refused. A peer that is only slow or silent never counts as down.
+   */
+  onUnreachable(report: (peer: NodeId, isDown?: true) => void): void;
   /** Monotonic milliseconds at which the peer was last heard; undefined if never. */
   lastContact(peer: NodeId): number | undefined;
   close(): Promise<void>;

@@ -50,6 +50,7 @@ export class Faults {
   start(): void {
     const { plan } = this.#world;
     if (plan.flipsBits) this.#nextFlip();
+    if (plan.faults.has("partitions")) this.#nextReset(this.#world.randomOfCluster("resets"));
     if (plan.faults.has("usurpers")) this.onceFormed(() => this.#next());
     else if (plan.faults.size > 0) this.#next();
   }
@@ -176,6 +177,20 @@ export class Faults {
     this.#later(random.exponential(plan.link.delayMsMax + 3 * plan.diskLatencyMsMax), () => {
       const kind = random.pick(["kills", "power-cuts", "power-cuts", "usurpers"] as const);
       if (!this.#isOver()) this.#faults[kind](random.pick(nodes));
+    });
+  }
+
+  /** Resets connections between nodes. A refused new one makes a live peer seem to have crashed. */
+  #nextReset(random: SeededRandom): void {
+    const { network, nodes, plan } = this.#world;
+    this.#later(random.exponential(4 * plan.faultMeanMs), () => {
+      if (this.#isOver()) return;
+      const [rate, isRefused] = [random.pick([0.3, 0.7, 1]), random.chance(0.6)];
+      this.#world.inject("reset", "", `a share of ${rate}${isRefused ? ", with refusals" : ""}`);
+      for (const from of nodes)
+        for (const to of nodes)
+          if (from !== to && random.chance(rate)) network.reset(from.host, to.host, { isRefused });
+      this.#nextReset(random);
     });
   }
 

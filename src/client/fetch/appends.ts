@@ -10,7 +10,6 @@ import { onAbort } from "../../common/abort.js";
 import { sleep } from "../../common/clock.js";
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
-import { backoffMs } from "../../common/random.js";
 import type { Random } from "../../common/random.js";
 import { tracesOfCalls } from "../core/active-trace.js";
 import type { BatchReceipt } from "../core/appends/append-call.js";
@@ -31,6 +30,7 @@ import { warnOfLoss } from "../core/options/record-input.js";
 import { warnOfStrayWrite } from "../core/transactions/stray-writes.js";
 import { copyOf, HttpCall, mayFillUrl, newerNames, requestOf } from "./append-request.js";
 import type { HttpBatch } from "./append-request.js";
+import { retryPauseMs } from "./backoff.js";
 import { asError } from "./errors.js";
 import { overdueMs } from "./lookout.js";
 import type { HttpCursorRecord } from "./record.js";
@@ -83,7 +83,6 @@ export interface HttpAppendsParts {
   readonly workload: Workload;
 }
 
-const backoff = { baseMs: 50, maxMs: 1000 };
 const tryMsMax = 12_000;
 /** The assumed upload speed, which decides when a large request counts as overdue. */
 const charsPerMs = 1000;
@@ -172,9 +171,8 @@ export class HttpAppends implements AppendTransport {
     for (let signal = this.#nextSignal(); signal !== undefined; signal = this.#nextSignal()) {
       if (this.#mustPause) {
         this.#mustPause = false;
-        await sleep(clock, backoffMs(random, this.#tries++, backoff), signal).catch(
-          () => undefined,
-        );
+        const pauseMs = retryPauseMs(random, this.#tries++, this.#queue.batches.lastError);
+        await sleep(clock, pauseMs, signal).catch(() => undefined);
       } else if (!log.isSure || !servers.cluster.choice.mayCall()) await this.#find(signal);
       else {
         this.#batch = undefined;

@@ -9,13 +9,13 @@ import { withOptionalFields } from "../../common/api/release-probes.js";
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import type { Random } from "../../common/random.js";
-import { backoffMs } from "../../common/random.js";
 import type { ClientName, Hear, Transport } from "../core/calls.js";
 import { hasCode } from "../core/errors.js";
 import type { Consistency } from "../core/options/read-options.js";
 import { readRules, withRetries } from "../core/retries.js";
 import type { Deadline, Route, Try } from "../core/retries.js";
 import { isServerFault } from "../core/server-faults.js";
+import { retryPauseMs } from "./backoff.js";
 import { bindings, logPath, newerNamesOf, requestOf } from "./bindings.js";
 import { asError, isKeptOut, notOfNode } from "./errors.js";
 import { overdueMs } from "./lookout.js";
@@ -27,8 +27,6 @@ export interface FetchParts {
   readonly clock: Clock;
   readonly random: Random;
 }
-
-const backoff = { baseMs: 50, maxMs: 1000 };
 
 export class FetchTransport implements Transport {
   readonly idleMs = 3000;
@@ -54,14 +52,16 @@ export class FetchTransport implements Transport {
 
   #route(failed: Set<string>): Route {
     const { servers, random } = this.#parts;
+    let last: ProglogError | undefined;
     return {
       isPatient: true,
       next: () => servers.untried(failed),
       note: (server, error) => {
+        last = error;
         if (error?.retryable !== true && error?.outcome !== "unknown") return;
         servers.failed(server, failed);
       },
-      pauseMs: (attempt) => backoffMs(random, attempt, backoff),
+      pauseMs: (attempt) => retryPauseMs(random, attempt, last),
     };
   }
 

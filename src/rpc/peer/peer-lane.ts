@@ -1,9 +1,10 @@
 /**
  * An outgoing stream to a peer, which reconnects until it's closed.
  *
- * The stream opens at once. When it breaks, it opens again after a short random pause. It counts as
- * up when the peer has answered the handshake. Each attempt has a new channel, so that the peer's
- * name is resolved again and nothing is left of the old connection.
+ * If a stable stream breaks, it opens again at once, which shows whether the peer's process has
+ * ended. Further attempts follow after short random pauses. A stream counts as up when the peer has
+ * answered the handshake. Each attempt has a new channel, so that the peer's name is resolved again
+ * and nothing is left of the old connection.
  *
  * Invariants: there is at most one attempt at a time, and `send` never waits. At most
  * `queueBytesMax` bytes wait for the socket.
@@ -47,6 +48,8 @@ export interface LanePort {
   encode(message: Message): Buffer;
   /** Called when a stream that was up breaks. */
   onBroken(peer: Peer): void;
+  /** Called when an attempt to open the stream fails before its timeout. */
+  onRefused(peer: Peer): void;
 }
 
 interface Try {
@@ -58,7 +61,7 @@ interface Try {
   queuedBytes: number;
 }
 
-/** If a stream was up for this long, the next pause is short again. */
+/** A stream that was up for this long is stable. The pauses then start short again. */
 const stableMs = 1000;
 
 const identity = (wire: Buffer): Buffer => wire;
@@ -107,7 +110,7 @@ export class PeerLane {
     return true;
   }
 
-  /** Ends a pause before the next attempt, because the peer has just called. */
+  /** Ends a pause before the next attempt, for example because the peer has just called. */
   hurry(): void {
     if (this.#isClosed || this.#isLooking || this.#try !== undefined) return;
     this.#timer?.cancel();
@@ -166,7 +169,9 @@ export class PeerLane {
       this.#answered(started);
     });
     call.on("error", (error: Error) => {
+      const isRefused = this.#try === started && started.upSinceMs === undefined;
       this.#lost(started, error.message);
+      if (isRefused) this.#port.onRefused(this.#peer);
     });
     call.on("end", () => {
       this.#lost(started, "ended by the peer");
@@ -192,10 +197,10 @@ export class PeerLane {
     started.call.cancel();
     void started.channel.drop();
     const { upSinceMs } = started;
-    if (upSinceMs !== undefined && this.#port.clock.now() - upSinceMs >= stableMs) {
-      this.#failureCount = 0;
-    }
+    const wasStable = upSinceMs !== undefined && this.#port.clock.now() - upSinceMs >= stableMs;
+    if (wasStable) this.#failureCount = 0;
     this.#pause(reason);
+    if (wasStable) this.hurry();
     if (upSinceMs !== undefined) this.#port.onBroken(this.#peer);
   }
 

@@ -106,7 +106,7 @@ export class PeerTransport implements Transport {
   readonly #closing = new AbortController();
   readonly #refusals: LogThrottle;
   #receive: ((message: Message) => void) | undefined;
-  #reportUnreachable: ((peer: NodeId) => void) | undefined;
+  #reportUnreachable: ((peer: NodeId, isDown?: true) => void) | undefined;
   #reportAddress: ((member: Introduction) => void) | undefined;
   #reportInvitation: ((from: Member) => void) | undefined;
 
@@ -127,6 +127,7 @@ export class PeerTransport implements Transport {
       openChannel: (address) => this.#openChannel(address),
       isFound: async (host) => this.#lookups.isFound(host),
       onBroken: (peer) => this.#reportUnreachable?.(peer.id),
+      onRefused: (peer) => this.#reportUnreachable?.(peer.id, true),
     };
   }
 
@@ -134,7 +135,7 @@ export class PeerTransport implements Transport {
     this.#receive = receive;
   }
 
-  onUnreachable(report: (peer: NodeId) => void): void {
+  onUnreachable(report: (peer: NodeId, isDown?: true) => void): void {
     this.#reportUnreachable = report;
   }
 

@@ -115,7 +115,7 @@ export async function whenCopied(
     giveUp = replica.copies.add(index, copies, deadline, ({ isMet, acks }) => {
       signal?.removeEventListener("abort", leave);
       if (isMet) resolve(receipt);
-      else reject(tooFewCopies(copies, Math.max(acks, committedOn), receipt));
+      else reject(tooFewCopies(copies, Math.max(acks, committedOn), receipt, replica.isLeader));
     });
     if (signal?.aborted === true) leave();
   });
@@ -125,12 +125,14 @@ function tooFewCopies(
   copies: CopyCount,
   acks: number,
   receipt: Omit<Appended, "isDuplicate">,
+  isLeader = true,
 ): ProglogError {
   const { offset, count, timestampMs } = receipt;
   const wanted = copies === "all" ? "all members" : `${String(copies)} members`;
-  const detail =
-    `The append is committed at offset ${String(offset)}, ` +
-    `but wasn't on the disks of ${wanted} in time. ${String(acks)} are known to have it.`;
+  const why = isLeader
+    ? `wasn't on the disks of ${wanted} in time`
+    : `the leader changed before ${wanted} had confirmed it`;
+  const detail = `The append is committed at offset ${offset}, but ${why}. ${acks} are known to have it.`;
   const fields = { offset, count, timestampMs, acks };
   return new ProglogError("write-concern-timeout", detail, { fields });
 }

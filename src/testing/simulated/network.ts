@@ -103,9 +103,22 @@ export class SimulatedNetwork {
   attach(host: string, endpoint: Endpoint): void {
     this.#endpoints.set(host, endpoint);
     endpoint.process.onEnd(() => {
-      if (this.#endpoints.get(host) === endpoint) this.#endpoints.delete(host);
-      this.#breakStreams(host);
+      if (this.#endpoints.get(host) === endpoint) this.#detach(host, { isSilent: false });
     });
+  }
+
+  /** Removes a host before its process ends, so that nothing closes its peers' streams. */
+  powerOff(host: string): void {
+    if (this.#endpoints.has(host)) this.#detach(host, { isSilent: true });
+  }
+
+  /** Breaks the stream from one host to another. With `isRefused`, the next attempt fails too. */
+  reset(from: string, to: string, { isRefused }: { readonly isRefused: boolean }): void {
+    this.#break(from, to);
+    const sender = this.#endpoints.get(from);
+    if (!isRefused || sender === undefined || this.isCut(from, to) || this.isCut(to, from)) return;
+    const refuse = (): void => sender.transport.broken(to, true);
+    this.simulation.schedule(2 * this.faults.delayMsMax, refuse, sender.process);
   }
 
   endpoint(host: string): Endpoint | undefined {
@@ -276,14 +289,15 @@ export class SimulatedNetwork {
   }
 
   /**
-   * Called when the process at a host has ended. The other nodes soon notice that their streams to
-   * it are broken. The next process at the host starts with new streams.
+   * Called when the process at a host ends. The other nodes notice that at once or, if the host is
+   * silent, at their next ping. The next process at the host starts with new streams.
    */
-  #breakStreams(host: string): void {
+  #detach(host: string, { isSilent }: { readonly isSilent: boolean }): void {
+    this.#endpoints.delete(host);
     for (const other of this.#endpoints.keys()) {
-      if (other === host) continue;
-      this.simulation.schedule(this.random.between(0, 5), () => {
-        this.#break(other, host);
+      this.simulation.schedule(this.random.between(0, isSilent ? keepAliveMs : 5), () => {
+        const isDown = !this.#endpoints.has(host);
+        if (isDown || !isSilent) this.reset(other, host, { isRefused: isDown && !isSilent });
       });
       this.#link(host, other).isBroken = false;
     }
@@ -424,7 +438,7 @@ export class SimulatedTransport implements Transport {
   readonly #known = new Map<NodeId, Introduction>();
   #peers = new Map<NodeId, Peer>();
   #receive: (message: Message) => void = () => undefined;
-  #unreachable: (peer: NodeId) => void = () => undefined;
+  #unreachable: (peer: NodeId, isDown?: true) => void = () => undefined;
   #heard: (member: Introduction) => void = () => undefined;
   #isClosed = false;
   #isGreeting = false;
@@ -477,7 +491,7 @@ export class SimulatedTransport implements Transport {
     this.#receive = receive;
   }
 
-  onUnreachable(report: (peer: NodeId) => void): void {
+  onUnreachable(report: (peer: NodeId, isDown?: true) => void): void {
     this.#unreachable = report;
   }
 
@@ -499,11 +513,11 @@ export class SimulatedTransport implements Transport {
     this.#receive(message);
   }
 
-  /** Called when the stream to a host has broken. */
-  broken(host: string): void {
+  /** Called when the stream to a host has broken or, with `isDown`, a new one was refused. */
+  broken(host: string, isDown?: true): void {
     if (this.#isClosed) return;
     for (const peer of this.#peers.values()) {
-      if (hostOf(peer.rpcAddr) === host) this.#unreachable(peer.id);
+      if (hostOf(peer.rpcAddr) === host) this.#unreachable(peer.id, isDown);
     }
   }
 

@@ -243,8 +243,12 @@ export class SimulatedNode {
     this.#parts.onFailed(this, error);
   }
 
-  /** Ends the process at once, whatever it is doing. `mode` says what happens to the disk. */
+  /**
+   * Ends the process at once, whatever it is doing. `mode` says what happens to the disk. All modes
+   * but `kill` are power cuts.
+   */
   crash(mode: CrashMode): void {
+    if (mode !== "kill") this.#parts.network.powerOff(this.host);
     this.#process?.end();
     this.#process = undefined;
     this.#life = undefined;

@@ -1,8 +1,7 @@
 /**
  * How long writes fail when the leader is killed or asked to stop.
  *
- * PROGLOG_FAILOVER_ROUNDS sets the number of kills (default 3). The target, a median below 1.5 s,
- * is stated for 10 kills.
+ * PROGLOG_FAILOVER_ROUNDS sets the number of kills (default 3).
  */
 import { performance } from "node:perf_hooks";
 
@@ -72,7 +71,8 @@ async function awayAfterKillsMs(count: number): Promise<number> {
 test(
   `writes succeed again soon after the leader is killed, ${rounds} times`,
   async () => {
-    await inTime("half of the kills", 2 * electionTimeoutMs, () => awayAfterKillsMs(rounds));
+    // Followers that waited for their timeout would never be this quick.
+    await inTime("half of the kills", electionTimeoutMs, () => awayAfterKillsMs(rounds));
   },
   60_000 + rounds * 60_000,
 );

@@ -11,6 +11,7 @@ import type { SimulatedNode } from "../../../src/testing/simulated/node.js";
 import type { SimulatedProcess } from "../../../src/testing/simulated/process.js";
 import type { Plan } from "../plan.js";
 import type { World } from "../world.js";
+import { crashLeader } from "./crashed-leader.js";
 import { steadyClient } from "./steady-work.js";
 
 const promisedMs = 5000;
@@ -39,6 +40,8 @@ export function withTroubledMinority(plan: Plan, random: SeededRandom): Plan {
 
 /** Runs on a cluster that is whole and at rest. */
 export async function troubleMinority(world: World, clock: SimulatedProcess): Promise<void> {
+  // With a zone, the lead may move at any time.
+  if (!world.plan.options.leaderZone) await crashLeader(world, clock);
   const random = world.randomOfCluster("troubled minority");
   const client = steadyClient(world, clock);
   const load = new Load(client, clock, random.pick(loads));

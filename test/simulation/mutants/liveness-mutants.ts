@@ -40,6 +40,23 @@ export const livenessMutants: readonly Mutant[] = [
     needs: ({ troublesMinority, nodeCount }) => troublesMinority === true && nodeCount === 5,
   },
   {
+    ...fitness,
+    name: "crashed-leader-gets-a-whole-timeout",
+    rule: "R-E17",
+    why: "appends pause for an election timeout after a crash",
+    file: "src/raft/crashed-leader.ts",
+    find: "state.leaderId !== peer",
+    replace: "state.leaderId === peer",
+  },
+  {
+    ...fitness,
+    name: "heartbeat-leaves-a-false-alarm-standing",
+    rule: "R-E17",
+    why: "one refused connection deposes a healthy leader",
+    find: "state.earlyCampaignTick = undefined;",
+    replace: "if (state.earlyCampaignTick !== undefined) return void (state.leaderTick = 0);",
+  },
+  {
     name: "only-the-leaders-disk-is-checked",
     rule: "R-E15",
     why: "appends use up the reserve of the followers, so no deletion can commit",

@@ -267,7 +267,7 @@ export class Simulation {
       const left = this.#ids.filter(() => this.#random.next() < 0.5);
       network.partition([left, this.#ids.filter((other) => !left.includes(other))]);
     } else if (dice < 0.95) network.partition([]);
-    else network.step(id, { type: "unreachable", peer: this.#any() });
+    else network.step(id, { type: dice < 0.975 ? "unreachable" : "peerDown", peer: this.#any() });
   }
 
   /** Heals everything, then gives the cluster a limited time to agree. */

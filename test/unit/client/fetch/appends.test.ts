@@ -146,7 +146,15 @@ test("the pauses between the tries of an append grow to a second, and end at a c
   const { client, clock, next, requests } = openDesk();
   const call = watch(client.produce("x"));
   await (await next()).refuse("no-leader");
-  for (const [nth, pauseMs] of [50, 100, 200, 400, 800, 1000, 1000].entries()) {
+  for (const [nth, pauseMs] of [
+    ...Array<number>(13).fill(50),
+    100,
+    200,
+    400,
+    800,
+    1000,
+    1000,
+  ].entries()) {
     await clock.advance(pauseMs - 1);
     expect(requests).toHaveLength(nth + 1);
     await (await next(1)).refuse("no-leader");

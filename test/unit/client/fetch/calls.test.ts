@@ -10,7 +10,7 @@ test("each try of a read gets twice the time of the one before, up to 8 seconds"
   const { client, clock, next } = openDesk();
   watch(client.read(0, { timeoutMs: 60_000 }));
   for (const [nth, tryMs] of [1000, 2000, 4000, 8000, 8000].entries()) {
-    const { init } = await next(nth === 0 ? 0 : 25 * 2 ** nth);
+    const { init } = await next(nth === 0 ? 0 : 50);
     await clock.advance(tryMs - 1);
     expect(init.signal?.aborted).toBe(false);
     await clock.advance(1);

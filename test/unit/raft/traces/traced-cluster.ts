@@ -150,7 +150,8 @@ export class TracedCluster {
         network.offer(first, network.node(options.get("from") ?? "1").checkpoint);
         return;
       case "unreachable":
-        network.step(first, { type: "unreachable", peer: second });
+      case "peerDown":
+        network.step(first, { type: name, peer: second });
         return;
       case "fail":
         network.step(first, { type: "ioFailed" });

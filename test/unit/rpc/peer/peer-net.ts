@@ -55,6 +55,7 @@ export const pause = (ms = 5): Promise<void> =>
 class LoopbackNode implements PeerNode {
   readonly received: PeerNode["received"] = [];
   readonly unreachable: string[] = [];
+  readonly down: string[] = [];
   readonly events: LoggedEvent[] = [];
   readonly addresses: Introduction[] = [];
   readonly id: string;
@@ -100,7 +101,7 @@ class LoopbackNode implements PeerNode {
       ...(options === undefined ? {} : { options }),
     });
     transport.onMessage((message) => this.received.push(message));
-    transport.onUnreachable((peer) => this.unreachable.push(peer));
+    transport.onUnreachable((peer, isDown) => (isDown ? this.down : this.unreachable).push(peer));
     transport.onPeerAddress((member) => this.addresses.push(member));
     const server = new Server(serverChannelOptions());
     addRaftService(server, transport, this.#options.snapshots, this.#options.segments);

@@ -17,6 +17,7 @@ import {
   until,
 } from "../../replica/transport-contract.js";
 import { makePeerNet, pause, startNode, startProxy, testClusterId } from "./peer-net.js";
+import { TcpProxy } from "../../../support/cluster/tcp-proxy.js";
 import type { PeerNodeOptions } from "./peer-net.js";
 
 transportContract("gRPC on loopback", makePeerNet);
@@ -280,6 +281,25 @@ describe("a stream from a peer", () => {
   });
 });
 
+test("a stable stream reconnects without a pause, and only a refusal shows that its peer is down", async () => {
+  const a = await node({ options: { backoffMsMin: 600_000, backoffMsMax: 600_000 } });
+  const b = await node();
+  const proxy = await TcpProxy.listen(0, Number(b.member.rpcAddr.split(":")[1]));
+  cleanups.push(() => proxy.close());
+  a.transport.setPeers([{ ...b.member, rpcAddr: `127.0.0.1:${proxy.port}` }]);
+  const untilStable = async (count: number): Promise<void> => {
+    const ups = () => a.events.filter(({ event }) => event === "peer-stream-up");
+    await until(net, () => ups().length >= count, "both streams are up");
+    await pause(1050);
+  };
+  await untilStable(2);
+  proxy.reset();
+  await untilStable(4);
+  expect([a.unreachable, a.down]).toEqual([[b.id, b.id], []]);
+  await b.stop();
+  await until(net, () => a.down.includes(b.id), "the peer counts as down");
+});
+
 describe("a peer that stops reading", () => {
   test("gets a limited number of bytes, doesn't block other peers, and is reached again once it reads", async () => {
     const a = await node({ options: { queueBytesMax: 2_000_000, messageBytesMax: 1_000_000 } });
@@ -342,6 +362,7 @@ describe("a peer that stops reading", () => {
     await until(net, () => acceptedCount >= 10, "it is dialled again and again");
     expect(a.transport.send({ ...heartbeat(a, a, 1), to: id })).toBe(false);
     expect(sockets.size).toBeLessThanOrEqual(4);
+    expect(a.down).toEqual([]);
     await a.transport.close();
     await until(net, () => sockets.size === 0, "the last ones go too");
   });

@@ -244,9 +244,10 @@ test("a former leader counts a majority of the voters' copies for a committed ap
       return () => undefined;
     },
   };
-  const former = { ...leaderOf(3, 2), appliedIndex: 9, copies };
+  const former = { ...leaderOf(3, 2), isLeader: false, appliedIndex: 9, copies };
   const limits = { deadline: Infinity, signal: undefined };
   const receipt = { offset: 4, count: 1, timestampMs: 1 };
   const waiting = whenCopied(former as unknown as Replica, 4, limits, receipt);
   await expect(waiting).rejects.toMatchObject({ fields: { offset: 4, acks: 2 } });
+  await expect(waiting).rejects.toThrow("the leader changed before 4 members had confirmed it");
 });

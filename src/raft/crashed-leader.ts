@@ -1,0 +1,30 @@
+/**
+ * Shortens a follower's timers if its leader's address refuses connections, as after a crash of
+ * that process (rule R-E17, ADR-0116). The follower then waits for one missed heartbeat instead of
+ * an election timeout.
+ *
+ * The report may be a false alarm, so only timers change. Any message from the leader undoes it,
+ * the early campaign starts with the usual pre-vote, and it doesn't postpone the regular campaign.
+ */
+import type { NodeId } from "./message.js";
+import type { RaftState } from "./state.js";
+
+/** The heartbeat interval. It grows with the election timeout, even if only that was raised. */
+function intervalTicks({ options }: RaftState): number {
+  return Math.max(options.heartbeatTicks, Math.ceil(options.electionTicks / 10));
+}
+
+/** Notes that an attempt to connect to a peer has failed. */
+export function handlePeerDown(state: RaftState, peer: NodeId): void {
+  if (state.role !== "follower" || state.leaderId !== peer) return;
+  // The voters take turns, so that they don't split the vote. The first turn comes half an interval
+  // after `leaderSilenceTicks`, because the others refuse a pre-vote until then.
+  const turn = state.configuration.voters.filter(({ id }) => id !== peer && id < state.id).length;
+  state.earlyCampaignTick ??= state.tickCount + Math.ceil((1.75 + turn) * intervalTicks(state));
+}
+
+/** For how long the leader may be silent before this node stops being loyal to it. */
+export function leaderSilenceTicks(state: RaftState): number {
+  if (state.earlyCampaignTick === undefined) return state.options.electionTicks;
+  return Math.ceil(1.25 * intervalTicks(state));
+}

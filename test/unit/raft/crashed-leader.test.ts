@@ -1,0 +1,108 @@
+/** A follower's timers after its leader's address has refused a connection (rule R-E17). */
+import { expect, test } from "vitest";
+
+import type { RaftOptions } from "../../../src/raft/index.js";
+import { configurationOf, Network } from "./network.js";
+
+/** Node 1 leads. The default timeouts are 40 and 4 ticks, and node N draws 40 + 4N ticks. */
+function start(count = 3, raft: Partial<RaftOptions> = {}, learners: string[] = []) {
+  const voters = Array.from({ length: count }, (_, at) => `${at + 1}`);
+  const network = new Network({
+    ids: [...voters, ...learners],
+    configuration: configurationOf(voters, learners),
+    random: (id) => ({ next: () => Number(id) / 10, uuid: () => id }),
+    raft: { electionTicks: 40, heartbeatTicks: 4, ...raft },
+  });
+  network.campaign("1");
+  network.stabilize();
+  const report = (ids = network.ids.slice(1), peer = "1"): void => {
+    for (const id of ids) network.step(id, { type: "peerDown", peer });
+  };
+  /** The new leader, and the ticks until its election. */
+  const successor = (atEachTick = (): void => undefined) => {
+    const running = network.ids.filter((id) => network.node(id).core !== null);
+    for (let ticks = 1; ticks <= 200; ticks += 1) {
+      atEachTick();
+      for (const id of running) network.tick(id);
+      network.stabilize();
+      const id = running.find((one) => one !== "1" && network.core(one).role === "leader");
+      if (id !== undefined) return { id, ticks, term: network.core(id).term };
+    }
+    return undefined;
+  };
+  return { network, report, successor };
+}
+
+test.each([3, 5])("of %i voters, the first one in turn wins after a missed heartbeat", (count) => {
+  const { network, report, successor } = start(count, {}, ["9"]);
+  network.crash("1");
+  expect(successor(report)).toEqual({ id: "2", ticks: 7, term: 2 });
+});
+
+test("the next voter has its turn if the first one's log is shorter", () => {
+  const { network, report, successor } = start();
+  network.partition([["1", "3"], ["2"]]);
+  network.propose("1", 1, "x");
+  network.stabilize();
+  network.crash("1");
+  network.take({});
+  network.partition([]);
+  expect(successor(report)).toEqual({ id: "3", ticks: 11, term: 2 });
+});
+
+test.each([
+  [{ electionTicks: 400 }, 70],
+  [{ heartbeatTicks: 8 }, 14],
+])("the wait grows with %o", (options, ticks) => {
+  const { network, report, successor } = start(3, options);
+  network.crash("1");
+  expect(successor(report)).toMatchObject({ ticks });
+});
+
+test.each([
+  ["nobody notices the crash", [], "1"],
+  ["the other voter runs an older release", ["2"], "1"],
+  ["the reports are about another node", ["2", "3"], "9"],
+  ["only a learner notices the crash", ["9"], "1"],
+])("the election comes at its usual time if %s", (_, ids, peer) => {
+  const { network, report, successor } = start(3, {}, ["9"]);
+  network.crash("1");
+  expect(successor(() => report(ids, peer))).toEqual({ id: "2", ticks: 48, term: 2 });
+});
+
+test("a voter with a full disk leaves its turn to the next one", () => {
+  const { network, report } = start();
+  network.crash("1");
+  report();
+  for (let tick = 0; tick < 20; tick += 1) network.step("2", { type: "tick", isFull: true });
+  expect(network.core("2").role).toBe("follower");
+});
+
+test("a voter that has just granted its vote skips its turn", () => {
+  const { network, report } = start();
+  network.crash("1");
+  report();
+  network.tick("3", 7);
+  const request = { from: "2", to: "3", term: 2, lastIndex: 1, lastTerm: 1 };
+  const message = { type: "voteRequest", ...request, preVote: false, transfer: false } as const;
+  network.step("3", { type: "receive", message });
+  network.persist("3");
+  network.tick("3", 20);
+  expect(network.core("3").status()).toMatchObject({ role: "follower", vote: "2" });
+});
+
+test("false alarms at all followers change nothing while heartbeats arrive", () => {
+  const { network, report, successor } = start();
+  const alarm = (): void => {
+    for (const id of network.ids) expect(network.core(id).leaderId).toBe("1");
+    report();
+  };
+  expect(successor(alarm)).toBeUndefined();
+});
+
+test("a voter that is cut off from the leader can't win over one that hears it", () => {
+  const { network, report, successor } = start();
+  network.isConnected = (...ends) => ends.includes("3");
+  expect(successor(report)).toBeUndefined();
+  expect(network.core("1").term).toBe(1);
+});
