@@ -572,6 +572,11 @@ export class NodeCore {
       checkpoints: directory.checkpoints,
       source: snapshots,
       producers: this.#parts.limits?.producers,
+      // A voter may use the reserve, because the cluster may need it for a quorum.
+      reserveBytes: () =>
+        replica.status().configuration.voters.some(({ id }) => id === self.id)
+          ? 0
+          : this.#parts.options.diskFreeBytesMin,
       sources: (offering) => {
         const members = this.#membership.members;
         // Start with the member after this node in the list, so that nodes that fetch at the same

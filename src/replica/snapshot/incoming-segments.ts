@@ -88,6 +88,14 @@ export class IncomingSegments {
     }));
   }
 
+  /** The size of all files. */
+  get fileBytes(): number {
+    return [...this.#segments.values()].reduce(
+      (sum, one) => sum + one.bytes - (one.own?.bytes ?? 0),
+      0,
+    );
+  }
+
   has(id: SegmentId): boolean {
     return this.#segments.has(incomingName(id));
   }

@@ -7,6 +7,9 @@
  * but it's the busiest member. So it's asked only if no other member could provide the snapshot
  * (ADR-0018).
  *
+ * Other nodes may share the disk, so the free space is checked throughout the transfer. A snapshot
+ * that doesn't fit is deleted.
+ *
  * Installing a snapshot can safely be interrupted at any point. The bytes that the older checkpoint
  * names are still there, because segments are the same on every node (rule R-S3).
  */
@@ -40,6 +43,8 @@ export interface SnapshotReceivingParts {
   readonly producers?: ProducerLimits | undefined;
   /** The members to ask, at their current addresses, including the one that offers the snapshot. */
   readonly sources: (offering: NodeId) => readonly Member[];
+  /** The free space that a snapshot must leave. Default: none. */
+  readonly reserveBytes?: () => number;
   readonly clock: Clock;
   readonly logger: Logger;
   readonly signal: AbortSignal;
@@ -103,6 +108,7 @@ export class SnapshotReceiving implements SnapshotPort {
       try {
         return await this.#fetchFrom(peer, indexMin, incoming);
       } catch (error) {
+        if (error instanceof Shortage) await disk.removeTree(incomingDirectory);
         // An error of this node's own disk would occur with every member.
         if (error instanceof DiskError || error instanceof Shortage || signal.aborted) throw error;
         const fields = { from: peer.name, error: (error as Error).message };
@@ -148,14 +154,18 @@ export class SnapshotReceiving implements SnapshotPort {
     let checkpoint: Checkpoint | undefined;
     let bytes = 0;
     let isWhole = false;
+    let [keptBytes, neededBytes] = [0, 0];
     try {
       for await (const part of source(peer, { indexMin, held: [...own, ...resumed] }, signal)) {
         if (part.kind === "checkpoint") {
           checkpoint = part.checkpoint;
           this.#doubt(checkpoint, own);
           await incoming.follow(checkpoint);
-          await this.#checkRoom(checkpoint, incoming);
+          keptBytes = incoming.fileBytes;
+          neededBytes = keptBytes + (await this.#missingBytes(checkpoint, incoming));
+          await this.#checkSpace({ neededBytes, receivedBytes: keptBytes });
         } else {
+          await this.#checkSpace({ neededBytes, receivedBytes: keptBytes + bytes });
           bytes += part.chunk.data.length;
           onReceived(part.chunk.data.length);
           await incoming.take(part.chunk);
@@ -172,13 +182,10 @@ export class SnapshotReceiving implements SnapshotPort {
   }
 
   /**
-   * Checks that the snapshot fits on disk beside the old segments, which stay until the new ones
+   * The space that the snapshot still needs beside the old segments, which stay until the new ones
    * and their checkpoint are saved.
-   *
-   * @throws Shortage
    */
-  async #checkRoom(checkpoint: Checkpoint, incoming: IncomingSegments): Promise<void> {
-    const { disk, clock } = this.#parts;
+  async #missingBytes(checkpoint: Checkpoint, incoming: IncomingSegments): Promise<number> {
     const lacking = allSegments(checkpoint).filter(
       (ref) => isLocal(ref) && (incoming.has(ref) || !isSame(ref, this.#ownOf(ref))),
     );
@@ -187,9 +194,14 @@ export class SnapshotReceiving implements SnapshotPort {
     const tailBytes = incoming
       .tails()
       .reduce((most, { ref, own }) => Math.max(most, ref.bytes - own.bytes), 0);
-    const neededBytes =
-      bytesIn(lacking) - bytesIn(incoming.held()) + tailBytes + this.#checkpointBytes;
-    const freeBytes = await disk.freeBytes();
+    return bytesIn(lacking) - bytesIn(incoming.held()) + tailBytes + this.#checkpointBytes;
+  }
+
+  /** @throws Shortage whose figures count the received bytes as free, because they are deleted. */
+  async #checkSpace(snapshot: Record<"neededBytes" | "receivedBytes", number>): Promise<void> {
+    const { disk, clock, reserveBytes } = this.#parts;
+    const neededBytes = snapshot.neededBytes + (reserveBytes?.() ?? 0);
+    const freeBytes = snapshot.receivedBytes + (await disk.freeBytes());
     this.shortage = neededBytes > freeBytes ? new Shortage({ neededBytes, freeBytes }) : undefined;
     this.#askAgainMs = clock.now() + shortageMs;
     if (this.shortage !== undefined) throw this.shortage;

@@ -18,6 +18,7 @@ import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.j
 import { DiskError } from "../../../../src/storage/disk/disk.js";
 import { manualClock, outcomeOf, quickDisk } from "../../storage/simulated.js";
 
+const reserveBytes = 100_000;
 const data = Buffer.from("the bytes of a segment");
 const segments = [
   { log: 0, baseOffset: 0, endOffset: 1, bytes: data.length, checksum: crc32(data) },
@@ -69,6 +70,7 @@ function receiver(...transfers: (readonly (SnapshotPart | Error)[])[]) {
     sources: () => transfers.map((_, at) => ({ id: String(at), name: String(at) })),
     logger: { debug: nothing, info: nothing, warn: nothing, error: nothing },
     onReceived: nothing,
+    reserveBytes: () => reserveBytes,
     onEnd: (_ms: number, isWhole: boolean) => ends.push(isWhole),
   } as unknown as SnapshotReceivingParts;
   const receiving = new SnapshotReceiving(parts);
@@ -118,4 +120,16 @@ test("no other member is asked after a fault of the node's own disk", async () =
   disk.onCall = ({ operation }) => (operation === "write" ? "full" : "ok");
   await expect(fetch()).rejects.toThrow(DiskError);
   expect(held).toHaveLength(1);
+});
+
+test.each([
+  ["before the transfer", 2],
+  ["during the transfer", 4],
+])("a snapshot that would use the reserve %s is deleted, and says why", async (_, shortFrom) => {
+  const { disk, fetch } = receiver([head, chunk(0, 5), chunk(5)]);
+  let checks = 0;
+  // Another node on the same disk takes the space.
+  disk.freeBytes = async () => ((checks += 1) < shortFrom ? 2 : 1) * reserveBytes;
+  await expect(fetch()).rejects.toThrow(/the snapshot needs \d+ free bytes/);
+  expect([checks, await disk.list("incoming")]).toEqual([shortFrom, []]);
 });
