@@ -21,6 +21,7 @@ import { withPeer } from "./peers/peers.js";
 import { versionOf } from "./peers/server.js";
 import { compare, comparisonTable } from "./points/compare.js";
 import { measureCosts } from "./points/costs.js";
+import { measureFailover } from "./points/failover.js";
 import { measurePoints } from "./points/measure-points.js";
 import { clientPoints, pointGroups, selected } from "./points/points.js";
 import { etcdTable, pointTable } from "./points/results.js";
@@ -107,6 +108,7 @@ function describePeer({ peer }: BenchOptions): string | undefined {
 async function measureWanted(options: BenchOptions, say: Say): Promise<object> {
   const { records, logs, isTenfold, within, timing, runInMs, peer } = options;
   if (options.set === "age") return tryAge(options, say);
+  if (options.set === "failover") return measureFailover(options, say);
   if (options.isPaired) return compareClients(options, say);
   if (options.isCloud) return measureCloud(options, say);
   if (options.isLimits) return tryLimits(options, say);

@@ -16,6 +16,7 @@ const help = `npm run bench -- [options]
   --cloud          instead, measure with syncs of 2 ms and round trips of 2 and 40 ms
   --kafka          instead, compare kcat with our own client
   --set costs      other points: idling, memory, tokens, 100 readers, one key, 1000 logs
+  --set failover   instead, measure how long writes pause if the leader is killed or frozen
   --rounds N       the turns of each side of a comparison (default 5)
   --quick          measure fewer points, in rounds of 1 s
   --records N      instead, append N records of 128 B, 1024 in flight, and report the memory
@@ -61,7 +62,7 @@ Paired runs, in which two systems take turns in short slices:
   --profiles DIR   write CPU profiles of the warm leader, gateway and client for each row
 `;
 
-const sets = ["usual", "costs", "age"] as const;
+const sets = ["usual", "costs", "age", "failover"] as const;
 const peers = ["etcd", "nats", "redis", "bullmq"] as const;
 
 const flags = {

@@ -87,6 +87,10 @@ export class EtcdCluster {
     });
   }
 
+  addressOf(at: number): string {
+    return this.#members[at]?.address ?? "";
+  }
+
   /** The last output of all servers. */
   logs(): string {
     return this.#members
