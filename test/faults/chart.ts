@@ -1,7 +1,9 @@
 /**
  * Draws one scenario on real nodes as SVG: a mark for each append at its end and its latency,
- * lines for the faults and the changes of leader, and a band for the longest outage.
+ * lines for the faults and the changes of leader, and bands for the longest outage and the time
+ * without a majority.
  */
+import type { Span } from "../e2e/core/soak/summary.js";
 import type { AppendAttempt } from "../simulation/history/history.js";
 import type { Timeline } from "./real-run.js";
 
@@ -13,7 +15,7 @@ const latencyTicks = { "1 ms": 1, "10 ms": 10, "100 ms": 100, "1 s": 1_000 };
 
 type Scale = (atMs: number) => number;
 
-export function chartOf({ span, outage, appends, diary, elections }: Timeline): string {
+export function chartOf({ span, outage, noMajority, appends, diary, elections }: Timeline): string {
   const { startMs, endMs } = span;
   const xOf: Scale = (atMs) => {
     const share = (atMs - startMs) / Math.max(1, endMs - startMs);
@@ -21,11 +23,11 @@ export function chartOf({ span, outage, appends, diary, elections }: Timeline): 
   };
   const shown = appends.filter(({ returnedAt }) => returnedAt >= startMs && returnedAt <= endMs);
   const isAcknowledged = ({ outcome }: AppendAttempt): boolean => outcome.type === "ok";
-  const [left, right] = [xOf(outage.startMs), xOf(outage.endMs)];
   const changes = elections.filter(({ atMs }) => atMs > startMs && atMs <= endMs);
   return [
     `<svg viewBox="0 0 ${size.width} ${size.height}" role="img" aria-label="Latencies over time">`,
-    `<path class="outage" d="M${left} ${plot.top}H${right}V${plot.bottom}H${left}z"/>`,
+    band("outage", outage, xOf),
+    ...(noMajority === undefined ? [] : [band("down", noMajority, xOf)]),
     ...axes(startMs, endMs, xOf),
     dots(
       "failed",
@@ -38,6 +40,11 @@ export function chartOf({ span, outage, appends, diary, elections }: Timeline): 
     ...changes.map(({ atMs, name }) => marker("leader", `${name} leads`, xOf(atMs), 38)),
     "</svg>",
   ].join("\n");
+}
+
+function band(kind: string, { startMs, endMs }: Span, xOf: Scale): string {
+  const [left, right] = [xOf(startMs), xOf(endMs)];
+  return `<path class="${kind}" d="M${left} ${plot.top}H${right}V${plot.bottom}H${left}z"/>`;
 }
 
 function yOf(ms: number): number {

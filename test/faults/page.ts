@@ -6,7 +6,7 @@ import { figuresOf } from "./report.js";
 import type { Named } from "./scenario.js";
 
 const style = `
-:root { --acknowledged: #1f66b3; --failed: #cf2e2e; --fault: #222; --leader: #0b7a45; --outage: #fbe7b2; }
+:root { --acknowledged: #1f66b3; --failed: #cf2e2e; --fault: #222; --leader: #0b7a45; --outage: #fbe7b2; --down: #e6e6e6; }
 body { max-width: 1240px; margin: 20px auto; padding: 0 20px; font: 14px/1.4 system-ui, sans-serif; color: #222; background: #fff; }
 h1 { margin: 0; font-size: 22px; }
 h2 { margin: 0; font-size: 16px; }
@@ -19,6 +19,7 @@ svg { display: block; width: 100%; font-size: 11px; }
 text { fill: #555; }
 .grid { stroke: #ddd; }
 .outage { fill: var(--outage); }
+.down { fill: var(--down); }
 .acknowledged { stroke: var(--acknowledged); stroke-width: 2.5; stroke-linecap: round; opacity: 0.75; }
 .failed { stroke: var(--failed); stroke-width: 3; stroke-linecap: square; }
 .fault path { stroke: var(--fault); }
@@ -34,6 +35,7 @@ const legend = (
     ["fault", "│", "fault, or its end"],
     ["leader", "┊", "new leader"],
     ["outage", "█", "longest outage"],
+    ["down", "█", "no majority"],
   ] as const
 ).map(([kind, sign, text]) => `<span><b style="color: var(--${kind})">${sign}</b> ${text}</span>`);
 

@@ -7,7 +7,6 @@ import { performance } from "node:perf_hooks";
 import { finalLogs, saveEvidence } from "../e2e/core/soak/evidence.js";
 import { LinkedCluster } from "../e2e/core/soak/peer-links.js";
 import { soakFlags, SoakWorkload } from "../e2e/core/soak/soak-workload.js";
-import { availabilityOf } from "../e2e/core/soak/summary.js";
 import type { Span } from "../e2e/core/soak/summary.js";
 import { Watch } from "../e2e/core/soak/watch.js";
 import type { Election } from "../e2e/core/soak/watch.js";
@@ -17,7 +16,9 @@ import { Chance } from "../simulation/history/random.js";
 import type { DiaryLine } from "../support/cluster/faults.js";
 import type { NodeProcess } from "../support/cluster/harness.js";
 import { briefly } from "../support/cluster/poll.js";
-import { alwaysChecked, Breach, guaranteeOf } from "./guarantees.js";
+import { Breach, guaranteeOf } from "./guarantees.js";
+import { longestOutage } from "./outage.js";
+import type { Periods } from "./outage.js";
 import type { RealScenario } from "./real-scenarios.js";
 import type { Result } from "./scenario.js";
 
@@ -37,8 +38,7 @@ export interface RealSetup {
 }
 
 /** What the picture shows. All times are from `performance.now()`. */
-export interface Timeline {
-  readonly span: Span;
+export interface Timeline extends Periods {
   readonly outage: Span;
   readonly appends: readonly AppendAttempt[];
   readonly diary: readonly DiaryLine[];
@@ -69,6 +69,7 @@ class RealRun {
   readonly #diary: DiaryLine[] = [];
   readonly #breaches: Breach[] = [];
   #startMs = performance.now();
+  #noMajority: Span | undefined;
 
   constructor(linked: LinkedCluster, scenario: RealScenario, setup: RealSetup) {
     this.#linked = linked;
@@ -95,16 +96,16 @@ class RealRun {
       const exit = JSON.stringify(await node.exit());
       this.#add(new Breach("stability", `${node.name} ended by itself with ${exit}`));
     }
-    const { gap: outage } = availabilityOf(ackTimesMs, span);
+    const periods = { span, noMajority: this.#noMajority };
+    const outage = longestOutage(ackTimesMs, periods);
     const { elections } = this.#watch;
     return {
       done: done ?? this.#scenario.title,
       acknowledged: ackTimesMs.length,
-      outageMs: outage.endMs - outage.startMs,
-      checked: [...alwaysChecked, ...(this.#scenario.checks ?? [])],
+      alsoChecked: this.#scenario.checks,
       breaches: this.#breaches,
       hint: this.#keep(history),
-      timeline: { span, outage, appends: history.appends, diary: this.#diary, elections },
+      timeline: { ...periods, outage, appends: history.appends, diary: this.#diary, elections },
     };
   }
 
@@ -123,6 +124,9 @@ class RealRun {
       leader: await linked.cluster.leader(),
       down: this.#down,
       note: (what) => this.#diary.push({ atMs: performance.now(), what }),
+      noteNoMajority: (span) => {
+        this.#noMajority = span;
+      },
     });
     await linked.cluster.untilVoters(nodeCount);
     await Promise.all([briefly(calmMs), workload.untilAcknowledged(50)]);

@@ -10,6 +10,7 @@ import { nameOfMessage } from "../e2e/core/soak/messages.js";
 import type { LinkedCluster } from "../e2e/core/soak/peer-links.js";
 import { soakFlags } from "../e2e/core/soak/soak-workload.js";
 import type { SoakWorkload } from "../e2e/core/soak/soak-workload.js";
+import type { Span } from "../e2e/core/soak/summary.js";
 import type { Watch } from "../e2e/core/soak/watch.js";
 import type { Chance } from "../simulation/history/random.js";
 import { counterOf, flipBit, storesOf } from "../support/cluster/damage.js";
@@ -32,6 +33,8 @@ export interface Scene {
   readonly down: Set<NodeProcess>;
   /** Records that something happens now, in a few words for the picture. */
   readonly note: (what: string) => void;
+  /** Records when a majority of the nodes was down. That time doesn't count as an outage. */
+  readonly noteNoMajority: (span: Span) => void;
 }
 
 export interface RealScenario extends Named {
@@ -119,12 +122,20 @@ async function cutOneWay(scene: Scene): Promise<string> {
 }
 
 async function killAll(scene: Scene): Promise<string> {
-  const { linked, note } = scene;
+  const { linked, note, noteNoMajority } = scene;
+  const startMs = performance.now();
   note("kill all");
   await Promise.all(linked.nodes.map(async (node) => kill(scene, node)));
   await briefly(500);
   note("restart all");
   for (const node of linked.nodes) restart(scene, node);
+  const hasMajority = async (): Promise<true | undefined> => {
+    const answers = await Promise.allSettled(linked.nodes.map(async (node) => node.status(1_000)));
+    const upCount = answers.filter(({ status }) => status === "fulfilled").length;
+    return upCount > answers.length / 2 || undefined;
+  };
+  await until("a majority of the nodes to answer", hasMajority, { everyMs: 20 });
+  noteNoMajority({ startMs, endMs: performance.now() });
   return "Killed all nodes at once with SIGKILL, and restarted them";
 }
 

@@ -1,6 +1,9 @@
 /** Prints the run for a person to read, and counts the scenarios that passed and failed. */
+import type { Span } from "../e2e/core/soak/summary.js";
 import type { Mutant } from "../simulation/mutants/mutant.js";
-import { guarantees } from "./guarantees.js";
+import { alwaysChecked, guarantees } from "./guarantees.js";
+import type { Guarantee } from "./guarantees.js";
+import { lengthMsOf } from "./outage.js";
 import type { Result } from "./scenario.js";
 
 const indent = " ".repeat(6);
@@ -26,8 +29,10 @@ export class Report {
   }
 
   begin(): void {
-    say("Guarantees:");
-    for (const [name, text] of Object.entries(guarantees)) say(`  ${name.padEnd(14)}${text}`);
+    const all = Object.keys(guarantees) as Guarantee[];
+    const others = all.filter((name) => !alwaysChecked.includes(name));
+    list("Every scenario checks these guarantees:", alwaysChecked);
+    list("Some also check:", others);
     if (this.#bug === undefined) return;
     say(`\nThis run should fail. It tests a copy of the code with the bug ${this.#bug.name}:`);
     say(`  ${this.#bug.why}.`);
@@ -38,11 +43,12 @@ export class Report {
   }
 
   add({ name, seed }: { readonly name: string; readonly seed: number }, result: Result): void {
-    const { done, checked, breaches, hint } = result;
+    const { done, alsoChecked, breaches, hint } = result;
     const line = `${name}: ${done}. ${figuresOf(result)}.`;
     if (breaches.length === 0) {
       this.#passed += 1;
-      say(`ok    ${line} Checked ${checked.join(", ")}.`);
+      const also = alsoChecked === undefined ? "" : ` Also checked ${alsoChecked.join(", ")}.`;
+      say(`ok    ${line}${also}`);
       return;
     }
     this.fail(line);
@@ -70,8 +76,24 @@ export class Report {
   }
 }
 
-export function figuresOf({ acknowledged, outageMs }: Result): string {
-  return `${acknowledged} appends acknowledged, longest outage ${(outageMs / 1000).toFixed(1)} s`;
+export function figuresOf({
+  acknowledged,
+  timeline,
+}: Pick<Result, "acknowledged" | "timeline">): string {
+  const appends = `${acknowledged} appends acknowledged`;
+  if (timeline === undefined) return appends;
+  const { outage, noMajority } = timeline;
+  const down = noMajority === undefined ? "" : `, plus ${secondsOf(noMajority)} without a majority`;
+  return `${appends}, longest outage ${secondsOf(outage)}${down}`;
+}
+
+function secondsOf(span: Span): string {
+  return `${(lengthMsOf(span) / 1000).toFixed(1)} s`;
+}
+
+function list(heading: string, names: readonly Guarantee[]): void {
+  say(heading);
+  for (const name of names) say(`  ${name.padEnd(14)}${guarantees[name]}`);
 }
 
 /** On a terminal, wraps the text between words. In a file or a pipe, it stays one line. */

@@ -1,4 +1,5 @@
 /** The types that real and simulated scenarios share. */
+import type { Span } from "../e2e/core/soak/summary.js";
 import type { Breach, Guarantee } from "./guarantees.js";
 
 export interface Named {
@@ -11,9 +12,10 @@ export interface Result {
   /** What was done, as a sentence without its full stop. */
   readonly done: string;
   readonly acknowledged: number;
-  /** The longest time without an acknowledged append. */
-  readonly outageMs: number;
-  readonly checked: readonly Guarantee[];
+  /** Only real nodes have one, because the simulator doesn't record when a majority is healthy. */
+  readonly timeline?: { readonly outage: Span; readonly noMajority: Span | undefined };
+  /** What it checked beyond `alwaysChecked`. */
+  readonly alsoChecked?: readonly Guarantee[] | undefined;
   /** At most one for each guarantee. Empty if the scenario passed. */
   readonly breaches: readonly Breach[];
   /** Where to find out more about a failure. */

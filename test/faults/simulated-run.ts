@@ -8,7 +8,7 @@ import type { Edit } from "../simulation/mutants/mutant.js";
 import { replayCommand } from "../simulation/processes/failure.js";
 import { runMany } from "../simulation/processes/many.js";
 import type { SeedResult } from "../simulation/processes/summary.js";
-import { alwaysChecked, Breach, guaranteeOf } from "./guarantees.js";
+import { Breach, guaranteeOf } from "./guarantees.js";
 import type { Result } from "./scenario.js";
 import type { SimulatedScenario } from "./simulated-scenarios.js";
 
@@ -37,8 +37,6 @@ export async function runSimulated(
     return {
       done: describe(scenario, results),
       acknowledged: results.reduce((sum, { acknowledged }) => sum + acknowledged, 0),
-      outageMs: Math.max(...results.map(({ gapMs }) => gapMs)),
-      checked: alwaysChecked,
       breaches: failed === undefined ? [] : [breachOf(failed)],
       // `npm run sim` can't plant a bug.
       hint:

@@ -83,9 +83,10 @@ export class Suite {
     isOver: () => boolean,
   ): Promise<void> {
     const setup = { seed, edits: this.#edits };
+    const heading = `Simulated clusters, seed ${seed} (often without a healthy majority, so outages aren't timed):`;
     for (const [at, scenario] of scenarios.entries()) {
       if (isOver()) return;
-      if (at === 0) this.#report.heading(`Simulated clusters, in simulated time, seed ${seed}:`);
+      if (at === 0) this.#report.heading(heading);
       // Loading the simulator takes seconds, so runs that don't need it skip that.
       const { runSimulated } = await import("./simulated-run.js");
       await this.#attempt(scenario, seed, async () => runSimulated(scenario, setup));

@@ -31,6 +31,8 @@ describe("npm run faults", { timeout: 900_000 }, () => {
     const names = [...realScenarios, ...simulatedScenarios].map(({ name }) => name);
     expect([code, lines.at(-1)], command.output).toEqual([0, `${names.length} passed, 0 failed`]);
     expect(lines.flatMap((line) => /^ok +([\w-]+):/.exec(line)?.[1] ?? [])).toEqual(names);
+    expect(command.output).toMatch(/^ok +isolate-leader: .* Also checked quorum\.$/m);
+    expect(command.output).toMatch(/^ok +kill-all: .* plus [\d.]+ s without a majority\.$/m);
     expect(command.files).toEqual([]);
   });
 
