@@ -14,7 +14,7 @@ import { check } from "../simulation/history/check.js";
 import type { AppendAttempt, FinalLog, History } from "../simulation/history/history.js";
 import { Chance } from "../simulation/history/random.js";
 import type { DiaryLine } from "../support/cluster/faults.js";
-import type { NodeProcess } from "../support/cluster/harness.js";
+import type { Launch, NodeProcess } from "../support/cluster/harness.js";
 import { briefly } from "../support/cluster/poll.js";
 import { Breach, guaranteeOf } from "./guarantees.js";
 import { longestOutage } from "./outage.js";
@@ -51,12 +51,32 @@ export interface RealResult extends Result {
 
 /** @throws Error if the cluster doesn't start. */
 export async function runReal(scenario: RealScenario, setup: RealSetup): Promise<RealResult> {
-  const linked = await LinkedCluster.start(nodeCount, soakFlags, { checkout: setup.checkout });
+  const launch = { checkout: setup.checkout };
+  const linked = new LinkedCluster(launch);
   try {
+    await startNodes(linked, scenario, launch);
     return await new RealRun(linked, scenario, setup).result();
   } finally {
     await linked.close();
   }
+}
+
+async function startNodes(
+  linked: LinkedCluster,
+  { isDirect = false }: RealScenario,
+  launch: Launch,
+): Promise<void> {
+  const { cluster } = linked;
+  for (let at = 0; at < nodeCount; at += 1) {
+    const node = await (isDirect
+      ? cluster.prepare(soakFlags, { launch })
+      : linked.prepare(soakFlags));
+    node.start();
+  }
+  await cluster.untilVoters(nodeCount).catch((error: unknown) => {
+    process.stderr.write(`${cluster.logs()}\n`);
+    throw error;
+  });
 }
 
 class RealRun {

@@ -40,6 +40,11 @@ export interface Scene {
 export interface RealScenario extends Named {
   /** What it checks beyond `alwaysChecked`. */
   readonly checks?: readonly Guarantee[];
+  /**
+   * Connects the nodes without proxies, so their links can't be cut. The proxies share a process
+   * with the clients, and would delay each message of an election.
+   */
+  readonly isDirect?: boolean;
   /** Runs before the load starts. */
   readonly prepare?: (scene: Pick<Scene, "linked" | "workload">) => Promise<void>;
   /** @returns What was done. */
@@ -47,7 +52,7 @@ export interface RealScenario extends Named {
 }
 
 export const realScenarios: readonly RealScenario[] = [
-  { name: "kill-leader", title: "Kill the leader", run: killLeader },
+  { name: "kill-leader", title: "Kill the leader", isDirect: true, run: killLeader },
   { name: "pause-leader", title: "Pause the leader", run: pauseLeader },
   { name: "isolate-leader", title: "Cut the leader's links", checks: ["quorum"], run: isolate },
   { name: "cut-one-way", title: "Cut links in one direction", run: cutOneWay },
