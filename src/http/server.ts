@@ -66,6 +66,8 @@ export class HttpServer {
   readonly #server: Server;
   readonly #port: TlsListener;
   readonly #connections = new Map<Duplex, Connection>();
+  /** The connections of another port that count towards this server's limit. */
+  #sharedCount = 0;
   #closed: Promise<void> | undefined;
 
   /** @throws ProglogError `invalid-request` if an option is out of its range. */
@@ -138,7 +140,7 @@ export class HttpServer {
       const exchanges = new Set<Exchange>();
       const caller = this.#port.callerOf(socket);
       this.#connections.set(socket, { caller, exchanges, quietSinceMs: this.#host.clock.now() });
-      if (this.#connections.size >= options.connectionsMax) this.#closeIdle();
+      if (this.#connections.size >= server.maxConnections) this.#closeIdle();
       socket.once("close", () => {
         this.#connections.delete(socket);
         // Thousands of connections may close at once, each with a stream or a long poll to end. So
@@ -159,6 +161,33 @@ export class HttpServer {
       this.#refuseBroken(error, socket);
     });
     return server;
+  }
+
+  /**
+   * Counts a connection of another port towards this server's limit, until it closes.
+   *
+   * @returns False if the limit is reached.
+   */
+  async admit(socket: Socket): Promise<boolean> {
+    // Unlike `#connections`, this count includes TLS handshakes.
+    const ownCount = await new Promise<number>((resolve) => {
+      this.#server.getConnections((_, count) => resolve(count));
+    });
+    if (socket.destroyed) return false;
+    if (ownCount >= this.#server.maxConnections) {
+      this.#closeIdle();
+      return false;
+    }
+    this.#addShared(1);
+    socket.once("close", () => this.#addShared(-1));
+    return true;
+  }
+
+  #addShared(count: number): void {
+    this.#sharedCount += count;
+    const left = this.#host.options.connectionsMax - this.#sharedCount;
+    // For Node.js 20, 0 means no limit.
+    this.#server.maxConnections = left > 0 ? left : -1;
   }
 
   /**
