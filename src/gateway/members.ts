@@ -56,6 +56,14 @@ export interface GatewayMembersParts {
   readonly options?: Partial<GatewayMembersOptions>;
 }
 
+/** A member that answers the gateway. A `leaderless` one knows no leader of the newest term. */
+export interface Upstream {
+  readonly rpcAddr: string;
+  readonly role: (typeof upstreamRoles)[number];
+}
+
+const upstreamRoles = ["leader", "follower", "leaderless"] as const;
+
 /** A member that takes longer to report its status counts as silent. */
 const statusMsMax = 1000;
 /**
@@ -197,6 +205,19 @@ export class GatewayMembers {
     if (leader === undefined) return undefined;
     const rpcAddr = this.#addressOf(leader);
     return rpcAddr === undefined ? undefined : { ...leader, rpcAddr };
+  }
+
+  /** The members that answer: first the leader, then its followers, and then the others. */
+  get upstreams(): Upstream[] {
+    const all = this.#members.flatMap((member): Upstream[] => {
+      const rpcAddr = this.#addressOf(member) ?? "";
+      const status = this.#answers.get(rpcAddr);
+      if (status === undefined) return [];
+      const { leader, term } = status;
+      if (leader === null || term < this.#term) return [{ rpcAddr, role: "leaderless" }];
+      return [{ rpcAddr, role: leader.id === member.id ? "leader" : "follower" }];
+    });
+    return upstreamRoles.flatMap((role) => all.filter((one) => one.role === role));
   }
 
   /** The latest status from a member that answers. If no member answers, the last known status. */

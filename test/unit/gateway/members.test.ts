@@ -244,3 +244,17 @@ test("behind a tunnel, a gateway uses the address in join, and not the members' 
     Array(3).fill("cluster:1"),
   );
 });
+
+test("the upstreams start with the leader, end with one of an old term, and lack silent members", async () => {
+  const { world, members, clock } = await begin(5);
+  for (const at of [2, 3]) Object.assign(world.member(at), { term: 2, leaderId: "id-4" });
+  Object.assign(world.member(1), { term: 2, leaderId: null });
+  world.kill(world.member(4));
+  await clock.advance(1000);
+  expect(members.upstreams).toEqual([
+    { rpcAddr: world.member(3).rpcAddr, role: "leader" },
+    { rpcAddr: world.member(2).rpcAddr, role: "follower" },
+    { rpcAddr: world.member(0).rpcAddr, role: "leaderless" },
+    { rpcAddr: world.member(1).rpcAddr, role: "leaderless" },
+  ]);
+});
