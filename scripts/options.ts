@@ -17,10 +17,10 @@ import { environmentNameOf, flagOf } from "../src/agent/options/options.js";
 
 const root = resolve(import.meta.dirname, "..");
 
-/** Options that the chart sets itself, so that its users can't. */
+/** Options that the chart sets itself or has no use for, so that its users can't set them. */
 const chartKeys: ReadonlySet<string> = new Set([
   ...["nodeName", "dataDir", "httpAddr", "rpcAddr", "advertiseHttpAddr", "advertiseRpcAddr"],
-  ...["slotsDir", "kafkaAddr", "advertiseKafkaAddr"],
+  ...["slotsDir", "rpcProxyAddr", "kafkaAddr", "advertiseKafkaAddr"],
   ...["join", "bootstrap", "formation", "formationSettleMs", "leaveOnTerminate"],
   ...["accessFile", "tls", "tlsCert", "tlsKey", "tlsCa", "config"],
 ]);

@@ -1,10 +1,12 @@
 /**
  * Builds and runs a standalone gateway. It has the same HTTP server as a node, but gets all data
- * from the members.
+ * from the members. It can also pass gRPC connections on to them.
  *
  * A gateway has no data directory, no identity and no vote. It starts even if no member answers.
  * `/readyz` says whether it has found the members and the leader.
  */
+import { connect } from "node:net";
+
 import type { Standing } from "../client/core/cluster-rules.js";
 import { Channels } from "../client/grpc/channel.js";
 import type { LeaderHint } from "../common/errors.js";
@@ -14,6 +16,7 @@ import { gatewayCall } from "../gateway/call.js";
 import { GatewayCluster } from "../gateway/cluster.js";
 import { GatewayLogs } from "../gateway/logs.js";
 import { GatewayMembers } from "../gateway/members.js";
+import { RpcProxy } from "../gateway/rpc-proxy.js";
 import { HttpServer } from "../http/server.js";
 import { GatewayMetrics } from "../observability/gateway-metrics.js";
 import type { Logger } from "../observability/logger.js";
@@ -22,9 +25,11 @@ import { MembershipHistory } from "../service/cluster/membership-history.js";
 import type { MembershipView } from "../service/cluster/membership-history.js";
 import { MembershipWatch, remoteView } from "../service/cluster/membership-watch.js";
 import { formatAddress } from "../wire/addresses.js";
+import type { Address } from "../wire/addresses.js";
 import { logEvents } from "./membership-log.js";
 import { appendBytesMax, membershipLookMs } from "./node-core.js";
 import { shareOpenFiles } from "./open-files.js";
+import type { FileShares } from "./open-files.js";
 import { bindable, listenAt } from "./options/addressing.js";
 import { httpOptions } from "./options/gateway-options.js";
 import type { GatewayOptions } from "./options/gateway-options.js";
@@ -46,8 +51,6 @@ const untraced = formatTraceparent({
 });
 /** Maximum bytes that a member sends ahead of a slow reader. */
 const readerWindowBytes = 256 * 1024;
-/** A gateway has no logs, and no other ports. */
-const noFiles = { rpc: 0, kafka: 0, logs: 0 };
 
 /**
  * Starts a gateway. Resolves when it answers requests, which may be before it has found a member.
@@ -59,7 +62,7 @@ export async function startGateway(
   logger: Logger,
 ): Promise<RunningGateway> {
   const [clock, budget] = [systemClock, systemBudget];
-  const files = shareOpenFiles({ ...noFiles, http: options.httpConnectionsMax }, logger);
+  const files = shareOpenFiles(wantedFiles(options), logger);
   const security = openSecurity(options, clock, logger);
   await security.verify();
   const { guard, tls, credentials, accessFacts } = security;
@@ -83,7 +86,8 @@ export async function startGateway(
     const certificateExpiresMs = tls?.validity.toMs;
     const own = { certificateExpiresMs, accessProblemCount: security.accessProblemCount() };
     const hasLeader = leader !== undefined;
-    return { count, answeringCount, hasQuorum, endOffset, hasLeader, ...own };
+    const rpcConnectionCount = proxy.connectionCount;
+    return { count, answeringCount, hasQuorum, endOffset, hasLeader, rpcConnectionCount, ...own };
   });
   const http = new HttpServer({
     ...served.services,
@@ -96,6 +100,14 @@ export async function startGateway(
     tracer,
     options: { ...httpOptions(options), connectionsMax: files.http },
   });
+  const admit = http.admit.bind(http);
+  const proxy: RpcProxy = new RpcProxy({
+    members: () => served.members,
+    admit,
+    connect,
+    clock,
+    logger,
+  });
   const stopWatching = watchCertificate(security, clock, logger);
   const stopAccess = await security.watchAccess();
   let closed: Promise<void> | undefined;
@@ -104,21 +116,32 @@ export async function startGateway(
     // Requests under way still need the connections to the members, so close HTTP first.
     await http.close();
     stopAccess();
-    await Promise.all([served.close(), formerClosed, tracer?.close(lastSpansMs)]);
+    await Promise.all([proxy.close(), served.close(), formerClosed, tracer?.close(lastSpansMs)]);
   };
   try {
-    const at = await bindable(options.httpAddr);
-    const bound = await listenAt("--http-addr", at, async (host, port) => http.listen(host, port));
+    const httpAddr = await listen("--http-addr", http, options.httpAddr);
+    const rpcProxyAddr =
+      options.rpcProxyAddr && (await listen("--rpc-proxy-addr", proxy, options.rpcProxyAddr));
     served.start();
-    return {
-      name: nodeName,
-      httpAddr: formatAddress(bound),
-      close: async () => (closed ??= close()),
-    };
+    return { name: nodeName, httpAddr, rpcProxyAddr, close: async () => (closed ??= close()) };
   } catch (error) {
     await close();
     throw error;
   }
+}
+
+/** A proxied connection takes a second file, for its socket to the member. */
+function wantedFiles({ httpConnectionsMax: http, rpcProxyAddr }: GatewayOptions): FileShares {
+  return { http, rpc: rpcProxyAddr === undefined ? 0 : http, kafka: 0, logs: 0 };
+}
+
+/** Starts a server, and returns its address with the actual port. @throws StartError */
+async function listen(
+  flag: string,
+  server: { listen(host: string, port: number): Promise<Address> },
+  address: string,
+): Promise<string> {
+  return formatAddress(await listenAt(flag, await bindable(address), server.listen.bind(server)));
 }
 
 interface ServingParts extends Pick<Security, "credentials" | "accessFacts"> {

@@ -7,7 +7,11 @@
 import yargs from "yargs";
 import type { Argv } from "yargs";
 
-import { gatewayOptionKeys, gatewayOptions } from "../agent/options/gateway-options.js";
+import {
+  gatewayOptionKeys,
+  gatewayOptions,
+  nodeOptionKeys,
+} from "../agent/options/gateway-options.js";
 import { optionTable } from "../agent/options/option-table.js";
 import { flagOf, optionKeys } from "../agent/options/options.js";
 import { UsageError } from "../common/usage-error.js";
@@ -161,7 +165,7 @@ function addCommands(parser: Argv, { surroundings, choose, isHelpAsked }: Decisi
     .command(
       ["start", "$0"],
       "Run a node",
-      (command) => withNodeFlags(command, isHelpAsked),
+      (command) => withNodeFlags(command, isHelpAsked, nodeOptionKeys),
       (split) => {
         const resolved = optionsFrom(split, surroundings);
         choose(async () => {

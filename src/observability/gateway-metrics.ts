@@ -14,6 +14,7 @@ export interface GatewayReading extends AccessReading {
   readonly hasLeader: boolean;
   readonly hasQuorum: boolean;
   readonly endOffset: number;
+  readonly rpcConnectionCount: number;
   /** Undefined without TLS. */
   readonly certificateExpiresMs: number | undefined;
 }
@@ -48,6 +49,10 @@ export const gatewayGaugeTable: GaugeTable<GatewayReading> = {
   proglog_gateway_end_offset: {
     help: "Offset after the last record that the gateway knows of.",
     read: ({ endOffset }) => endOffset,
+  },
+  proglog_gateway_rpc_connections: {
+    help: "Open connections to the gateway's gRPC port.",
+    read: ({ rpcConnectionCount }) => rpcConnectionCount,
   },
 };
 

@@ -9,7 +9,7 @@ import { kibibyte, mebibyte } from "./option-kinds.js";
 import type { ResolvedOptions } from "./option-sources.js";
 import { optionTable } from "./option-table.js";
 import { optionKeys } from "./options.js";
-import type { NodeOptions } from "./options.js";
+import type { OptionValues } from "./options.js";
 import { UsageError } from "../../common/usage-error.js";
 
 type Table = typeof optionTable;
@@ -17,22 +17,34 @@ type Table = typeof optionTable;
 /** The options of a gateway. */
 export type GatewayOptions = {
   readonly [
-    K in keyof NodeOptions as Table[K] extends { isForGateways: true } ? K : never
-  ]: NodeOptions[K];
+    K in keyof OptionValues as Table[K] extends { isForGateways: true } ? K : never
+  ]: OptionValues[K];
 };
 
 export const gatewayOptionKeys = optionKeys.filter((key) => "isForGateways" in optionTable[key]);
 
-/** @throws UsageError if `--join` is missing. */
+/** A node has no flag for the proxy. It ignores that option in the environment and the file. */
+export const nodeOptionKeys = optionKeys.filter((key) => key !== "rpcProxyAddr");
+
+/** @throws UsageError if `--join` is missing, or the addresses conflict. */
 export function gatewayOptions({ values }: ResolvedOptions): GatewayOptions {
   if (values.join.length === 0) {
     throw new UsageError("A gateway needs --join with the gRPC address of any member.");
+  }
+  const { rpcProxyAddr, httpAddr } = values;
+  if (rpcProxyAddr === httpAddr && !httpAddr.endsWith(":0")) {
+    throw new UsageError(`--http-addr and --rpc-proxy-addr can't both be ${httpAddr}.`);
+  }
+  if (rpcProxyAddr !== undefined && values.join.includes(rpcProxyAddr)) {
+    throw new UsageError(`--join must name members, but ${rpcProxyAddr} is the --rpc-proxy-addr.`);
   }
   return values;
 }
 
 /** The options of the HTTP server, which a node has too. */
-export function httpOptions(options: GatewayOptions): GivenHttpOptions {
+export function httpOptions(
+  options: Omit<GatewayOptions, "config" | "rpcProxyAddr">,
+): GivenHttpOptions {
   // A larger record gets more time, so that it needs no faster link.
   const transferMs = 30_000 * Math.ceil(options.maxRecordBytes / (4 * mebibyte));
   const bodyBytesMax = Math.max(4 * mebibyte, options.maxRecordBytes) + 64 * kibibyte;

@@ -49,6 +49,14 @@ const identity = {
     help: "Address to listen on for gRPC (clients and other nodes). Port 0 takes any free port.",
     default: "127.0.0.1:8400",
   },
+  rpcProxyAddr: {
+    kind: "listenAddress",
+    examplePort: 8400,
+    help: "Address at which a gateway accepts gRPC connections, and passes them to a member.",
+    default: undefined,
+    defaultText: "off",
+    isForGateways: true,
+  },
   kafkaAddr: {
     kind: "listenAddress",
     examplePort: 9092,
@@ -328,7 +336,7 @@ const limits = {
   },
   httpConnectionsMax: {
     kind: "integer",
-    help: "Maximum number of HTTP connections.",
+    help: "Maximum number of HTTP connections. A gateway's gRPC connections count too.",
     default: 4096,
     range: [1, 65_536],
     isForGateways: true,

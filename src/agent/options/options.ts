@@ -15,7 +15,7 @@ import { UsageError } from "../../common/usage-error.js";
 export type OptionValues = ValuesOf<typeof optionTable>;
 
 /** Options that only the command has. A program's node can't use them. */
-export const commandKeys = ["config", "slotsDir"] as const;
+export const commandKeys = ["config", "slotsDir", "rpcProxyAddr"] as const;
 
 /** The options of a node. docs/reference/options.md describes each of them. */
 export type NodeOptions = Omit<OptionValues, (typeof commandKeys)[number]>;

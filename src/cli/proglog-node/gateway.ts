@@ -24,8 +24,11 @@ export async function runGateway(
       warnings,
       start: async (logger) => {
         const gateway = await surroundings.startGateway(options, logger);
-        const { name, httpAddr } = gateway;
-        return { fields: { name, httpAddr, join }, close: async () => gateway.close() };
+        const { name, httpAddr, rpcProxyAddr } = gateway;
+        return {
+          fields: { name, httpAddr, rpcProxyAddr, join },
+          close: async () => gateway.close(),
+        };
       },
     },
     surroundings,

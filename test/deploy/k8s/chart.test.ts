@@ -809,7 +809,9 @@ describe("values", () => {
     const kafka = ["kafkaAddr", "advertiseKafkaAddr"];
     // Each pod has a volume of its own, so pods need no slots.
     const slots = ["slotsDir"];
-    const own = new Set([...ours, ...more, ...kafka, ...formation, ...stopping, ...tls, ...slots]);
+    // gRPC clients use the nodes' Service.
+    const proxy = ["rpcProxyAddr"];
+    const own = new Set([ours, more, kafka, formation, stopping, tls, slots, proxy].flat());
     expect(Object.keys(schema.properties.options.properties).sort()).toEqual(
       optionKeys.filter((key) => !own.has(key)).sort(),
     );

@@ -2,17 +2,30 @@
  * Runs a gateway in front of real nodes. While leaders change and members die, a client must see
  * the same as at a node with `--follower-writes forward`.
  */
+import { once } from "node:events";
+import { connect } from "node:net";
 import { createInterface } from "node:readline";
 import { Readable } from "node:stream";
 
-import { afterAll, afterEach, beforeAll, describe, expect, onTestFailed, test } from "vitest";
+import {
+  afterAll,
+  afterEach,
+  beforeAll,
+  describe,
+  expect,
+  onTestFailed,
+  onTestFinished,
+  test,
+} from "vitest";
 
+import { Client } from "../../../src/client/client.js";
 import { GatewayProcess } from "../../support/cluster/gateway-process.js";
 import { TestCluster } from "../../support/cluster/harness.js";
 import { ask, post, problemOf, produce, readAll } from "../../support/cluster/http-client.js";
 import type { AskOptions, Page } from "../../support/cluster/http-client.js";
 import { handOver } from "../../support/cluster/members.js";
 import { until } from "../../support/cluster/poll.js";
+import { freePort } from "../../support/cluster/ports.js";
 import { hangUp } from "../../support/cluster/secrets.js";
 import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
 
@@ -358,6 +371,53 @@ test("many readers of a log get each record once, and then hear that it was dele
     expect(seen.text.match(/^id: .*$/gm)).toEqual(ids);
     expect(seen.text).toMatch(/event: problem\ndata: .*"unknown-log"/);
   }
+});
+
+describe("the gRPC port", () => {
+  async function startProxy(...flags: string[]) {
+    const port = await freePort();
+    const address = `127.0.0.1:${port}`;
+    const all = ["--rpc-proxy-addr", address, ...flags];
+    const proxy = await GatewayProcess.start(cluster.directory, [cluster.node(0).rpcAddr], all);
+    onTestFinished(async () => proxy.close());
+    await proxy.untilReady();
+    return { proxy, port, address };
+  }
+
+  test("serves a client while its leader hangs, and doesn't keep the gateway from stopping", async () => {
+    const { proxy, address } = await startProxy();
+    const client = new Client({ servers: [address], discovery: false });
+    onTestFinished(async () => client.close());
+    const log = client.log("proxied", { create: true });
+    await log.produce("before");
+    (await cluster.leader()).stop();
+    expect((await log.produce("after")).offset).toBe(1);
+    expect((await log.read(1)).text()).toBe("after");
+    const { text } = await ask(`${proxy.httpUrl}/metrics`);
+    expect(text).toMatch(/^proglog_gateway_rpc_connections [1-9]/m);
+    expect((await proxy.terminate()).code).toBe(0);
+  });
+
+  test("shares the limit of connections with HTTP", async () => {
+    const { proxy, port } = await startProxy("--http-connections-max", "2");
+    hangUp();
+    const httpPort = Number(new URL(proxy.httpUrl).port);
+    /** Resolves with the socket once a server has answered, or with undefined if it's refused. */
+    const open = async (to: number) => {
+      const socket = connect(to, "127.0.0.1");
+      onTestFinished(() => void socket.destroy());
+      const preface = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n";
+      socket.write(to === port ? preface : "GET /livez HTTP/1.1\r\nHost: localhost\r\n\r\n");
+      await Promise.race([once(socket, "data"), once(socket, "close")]).catch(() => undefined);
+      return socket.destroyed ? undefined : socket;
+    };
+    await until("the first connection", async () => open(port));
+    for (const second of [port, httpPort]) {
+      const socket = await until("the second connection", async () => open(second));
+      expect([await open(port), await open(httpPort)]).toEqual([undefined, undefined]);
+      socket.destroy();
+    }
+  });
 });
 
 test("large records and batches arrive unchanged", async () => {

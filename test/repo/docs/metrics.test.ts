@@ -112,7 +112,7 @@ function nodeMetrics(): Metrics {
 
 /** A gateway's metrics. */
 function gatewayMetrics(): GatewayMetrics {
-  const counts = { count: 3, answeringCount: 2, endOffset: 7 };
+  const counts = { count: 3, answeringCount: 2, endOffset: 7, rpcConnectionCount: 4 };
   const reading = { ...counts, hasLeader: true, hasQuorum: true, certificateExpiresMs: undefined };
   return new GatewayMetrics(() => reading);
 }

@@ -1,0 +1,157 @@
+/** A gateway's gRPC port, with real sockets, members that echo, and a clock that the test moves. */
+import { once } from "node:events";
+import { connect, createServer, Socket } from "node:net";
+import type { AddressInfo } from "node:net";
+
+import { expect, onTestFinished, test } from "vitest";
+
+import type { Upstream } from "../../../src/gateway/members.js";
+import { RpcProxy } from "../../../src/gateway/rpc-proxy.js";
+import type { RpcProxyParts } from "../../../src/gateway/rpc-proxy.js";
+import { HandClock } from "../client/hand-clock.js";
+import { eventually } from "../http/harness.js";
+
+/** A member that sends its name, then echoes, and never closes a connection by itself. */
+async function startMember(name: string) {
+  const sockets: Socket[] = [];
+  const server = createServer({ allowHalfOpen: true }, (socket) => {
+    sockets.push(socket.on("error", () => undefined));
+    socket.write(name);
+    socket.pipe(socket, { end: false });
+  });
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  onTestFinished(() => {
+    server.close();
+    for (const socket of sockets) socket.destroy();
+  });
+  const { port } = server.address() as AddressInfo;
+  const as = (role: Upstream["role"]): Upstream => ({ rpcAddr: `127.0.0.1:${port}`, role });
+  return { server, sockets, as };
+}
+
+async function begin(parts: Partial<RpcProxyParts> = {}) {
+  const [a, b] = [await startMember("a"), await startMember("b")];
+  const members = { upstreams: [a.as("leader"), b.as("follower")] };
+  const clock = new HandClock();
+  const events: string[] = [];
+  const proxy = new RpcProxy({
+    members: () => members,
+    admit: async () => true,
+    logger: { warn: (_, event) => void events.push(event) },
+    connect,
+    clock,
+    ...parts,
+  });
+  const address = await proxy.listen("127.0.0.1", 0);
+  onTestFinished(async () => proxy.close());
+  const dial = () => {
+    const socket = connect({ ...address, allowHalfOpen: true }).on("error", () => undefined);
+    onTestFinished(() => void socket.destroy());
+    let text = "";
+    socket.on("data", (data) => (text += String(data)));
+    return {
+      socket,
+      gets: async (all: string) => eventually(() => text === all, "the client gets the bytes"),
+      ends: async () => eventually(() => !socket.readable, "the connection ends"),
+    };
+  };
+  const isEmpty = async () => eventually(() => proxy.connectionCount === 0, "none is left");
+  return { a, b, members, clock, events, proxy, dial, isEmpty };
+}
+
+test("passes all bytes to the first member and back, even after the client has ended its side", async () => {
+  const { dial, b } = await begin();
+  const client = dial();
+  const text = "0123456789".repeat(200_000);
+  client.socket.end(text);
+  await client.gets(`a${text}`);
+  expect(b.sockets).toEqual([]);
+});
+
+test("tries the next member if one refuses the connection", async () => {
+  const { dial, a } = await begin();
+  a.server.close();
+  const client = dial();
+  client.socket.write("early");
+  await client.gets("bearly");
+});
+
+test("tries the next member if one doesn't accept the connection in time", async () => {
+  const stuck = new Socket();
+  let count = 0;
+  const { dial, clock } = await begin({ connect: (to) => (count++ === 0 ? stuck : connect(to)) });
+  const client = dial();
+  await eventually(() => count === 1, "the proxy dials");
+  await clock.advance(2000);
+  await client.gets("b");
+  expect(stuck.destroyed).toBe(true);
+});
+
+test.each(["no member answers", "the limit is reached"])(
+  "closes new connections if %s, and logs that once",
+  async (why) => {
+    const { dial, members, events, a } = await begin({ admit: async () => !why.includes("limit") });
+    if (why.includes("member")) members.upstreams = [];
+    await dial().ends();
+    await dial().ends();
+    expect([events, a.sockets]).toEqual([["rpc-proxy-refused"], []]);
+  },
+);
+
+test.each(["client", "member"])("closes a connection that the %s leaves half-open", async (who) => {
+  const { dial, a, clock, isEmpty } = await begin();
+  const client = dial();
+  await client.gets("a");
+  const sides = [client.socket, ...a.sockets];
+  const [staying, ending] = who === "client" ? sides : sides.reverse();
+  ending?.end();
+  await eventually(() => staying?.readableEnded === true, "the end is passed on");
+  await clock.advance(6000);
+  await isEmpty();
+});
+
+test.each(["client", "member"])("closes the other side after a reset by the %s", async (who) => {
+  const { dial, a, isEmpty } = await begin();
+  const client = dial();
+  await client.gets("a");
+  const sides = [client.socket, ...a.sockets];
+  const [resetting, other] = who === "client" ? sides : sides.reverse();
+  resetting?.resetAndDestroy();
+  await eventually(() => other?.readable === false, "the other side ends");
+  await isEmpty();
+});
+
+test.each(["silent", "cut off"])("moves the clients of a %s member to the leader", async (how) => {
+  const { dial, a, b, members, clock, events } = await begin();
+  const client = dial();
+  await client.gets("a");
+  members.upstreams = [b.as("leader"), ...(how === "silent" ? [] : [a.as("leaderless")])];
+  await clock.advance(2000);
+  await client.ends();
+  await dial().gets("b");
+  expect(events).toEqual(["rpc-proxy-disconnected"]);
+});
+
+test("keeps a connection through a slow leader, a lost quorum, an election and short silences", async () => {
+  const { dial, a, b, members, clock } = await begin();
+  const client = dial();
+  await client.gets("a");
+  const elected = [b.as("leader"), a.as("follower")];
+  for (const lasting of [[], [b.as("follower")], [a.as("leaderless")], elected]) {
+    members.upstreams = lasting;
+    await clock.advance(10_000);
+    members.upstreams = [b.as("leader")];
+    await clock.advance(1000);
+  }
+  client.socket.write("!");
+  await client.gets("a!");
+});
+
+test("closes both sides of its connections when it stops", async () => {
+  const { dial, a, proxy } = await begin();
+  const client = dial();
+  await client.gets("a");
+  await proxy.close();
+  await client.ends();
+  await eventually(() => a.sockets[0]?.readable === false, "the member's side ends");
+});
