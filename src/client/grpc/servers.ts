@@ -6,6 +6,9 @@
  * may be wrong. A wrong list costs only time, because every node relays writes and serves reads.
  * Only lists of the chosen cluster count (core/cluster-choice.ts).
  *
+ * If no seed is a member's address, the seeds may be proxies or published ports, and the members
+ * may be unreachable. A member's address is then used only after it has answered a probe (ADR-0115).
+ *
  * Invariants: the seeds are never forgotten. A list of members is never replaced by an older one of
  * the same cluster. A node that failed is avoided until it answers a probe (core/lookout.ts), and
  * used anyway if all others failed too.
@@ -76,6 +79,8 @@ const askTimeouts = { leastMs: 600, mostMs: 5000 };
  */
 const suspectAskMs = 300;
 const lookBehindMs = 2500;
+/** A reachable member answers its first probe within this time. */
+const verifyMs = 2000;
 const coolDown = { baseMs: 200, maxMs: 5000 };
 
 /** A vote ends its questions itself, long before this time. */
@@ -104,6 +109,9 @@ export class Servers {
   /** Without discovery: the seed that last said that it leads. Others may be unable to relay. */
   #leadingSeed: string | undefined;
   readonly #failing = new Map<string, Failing>();
+  /** The members' addresses that must answer a probe before their first call. */
+  readonly #unverified = new Set<string>();
+  #verifyingUntilMs = -Infinity;
   #refreshing: Promise<boolean> | undefined;
   #refreshedMs: number | undefined;
   #silentRounds = 0;
@@ -174,6 +182,31 @@ export class Servers {
     return this.#parts.discovery ? this.#members.map((member) => member.rpcAddr) : [];
   }
 
+  /** The members' addresses, except those that still have to answer their first probe. */
+  #verified(): string[] {
+    for (const address of this.#unverified) {
+      if (!this.lookout.isOutOfReach(address)) this.#unverified.delete(address);
+    }
+    return this.#told().filter((address) => !this.#unverified.has(address));
+  }
+
+  /** Requires a probe of each new member's address, unless a seed shows that such addresses work. */
+  #verifyNew(known: readonly string[]): void {
+    const { seeds, readsFromMembers = false } = this.#parts;
+    const told = this.#told();
+    if (readsFromMembers || seeds.some((seed) => told.includes(seed))) return;
+    for (const address of told.filter((one) => !known.includes(one))) {
+      this.#unverified.add(address);
+      this.lookout.lose(address);
+      this.#verifyingUntilMs = this.#parts.clock.now() + verifyMs;
+    }
+  }
+
+  /** True if a member may soon answer its first probe, and then serve what the seeds can't. */
+  get isVerifying(): boolean {
+    return this.#unverified.size > 0 && this.#parts.clock.now() < this.#verifyingUntilMs;
+  }
+
   #warnOf({ server, clusterId }: CastBallot): void {
     if (this.#hasWarned) return;
     this.#hasWarned = true;
@@ -224,9 +257,9 @@ export class Servers {
     return this.#newest?.term;
   }
 
-  /** The seeds, and the members' addresses at which no other cluster answers. */
+  /** The seeds, and the members' verified addresses at which no other cluster answers. */
   addresses(): string[] {
-    const members = this.#told().filter((address) => !this.choice.isOutvoted(address));
+    const members = this.#verified().filter((address) => !this.choice.isOutvoted(address));
     return [...new Set([...members, ...this.#parts.seeds])];
   }
 
@@ -319,7 +352,7 @@ export class Servers {
    * count too, because they may be the only way to that member.
    */
   #isMember(address: string): boolean {
-    const told = this.#told();
+    const told = this.#verified();
     if (told.length === 0 || told.includes(address)) return true;
     return told.some((member) => this.choice.isOutvoted(member));
   }
@@ -499,6 +532,7 @@ export class Servers {
     const dialable = list.members.filter((member) => isAddress(member.rpcAddr));
     const isNewer = list.term !== newest?.term || list.commitIndex >= newest.commitIndex;
     if (isNewer && dialable.length > 0) {
+      const known = this.#told();
       this.#newest = list;
       this.#members = dialable
         .slice(0, membersMax)
@@ -507,7 +541,8 @@ export class Servers {
           return { id, name, rpcAddr, httpAddr, voter, isLeader };
         });
       const addresses = new Set([...this.#told(), ...this.#parts.seeds]);
-      for (const address of this.#failing.keys()) {
+      this.#verifyNew(known);
+      for (const address of [...this.#failing.keys(), ...this.#unverified]) {
         if (!addresses.has(address)) this.succeeded(address);
       }
       this.readTimes.keepOnly(addresses);

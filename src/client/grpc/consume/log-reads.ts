@@ -315,7 +315,7 @@ export class LogReads {
         if (error === undefined) servers.succeeded(address);
         else if (!this.isFinal(error)) servers.failed(address, error);
       },
-      areAll: (tried) => servers.haveAllFailed(tried),
+      areAll: (tried) => servers.haveAllFailed(tried) && !servers.isVerifying,
       check: async (error, limits) => this.check(error, limits),
       pauseMs: (attempt) => {
         if (servers.choice.refusal === undefined && !servers.haveAllFailed(asked)) return 0;

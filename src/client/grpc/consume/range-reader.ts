@@ -403,7 +403,7 @@ export class RangeReader {
     this.#failed.push(address);
     this.#checkPatience(failure, openedMs);
     if (!servers.haveAllFailed(this.#failed)) return;
-    if (isOlder) throw failure;
+    if (isOlder && !servers.isVerifying) throw failure;
     this.#failed = [address];
     this.#rounds += 1;
     await sleep(clock, backoffMs(random, this.#rounds, backoff), signal);

@@ -84,7 +84,7 @@ test.each([
   const clock = manualClock();
   const call = vi.fn(async () => new Promise<ServerList>(() => undefined));
   const channels = { to: () => ({ call }) as unknown as NodeCalls };
-  const servers = serversOf({}, { clock, channels });
+  const servers = serversOf({}, { seeds: ["a:1"], clock, channels });
   const list = listOf(["a:1", "b:1", "c:1"], "a:1");
   servers.take(list);
   servers.failed("a:1");
@@ -162,7 +162,7 @@ test.each([
 });
 
 test("addresses that can't be dialled are ignored, and a list without any changes nothing", () => {
-  const servers = serversOf({});
+  const servers = serversOf({}, { seeds: ["a:1"] });
   servers.take(listOf(["a:1", ""], "a:1"));
   servers.take(listOf(["nowhere"], "nowhere", 2));
   servers.learnLeader({ ...member, rpcAddr: "" });
@@ -210,10 +210,11 @@ test.each([
   expect(servers.leader).toBe(leader);
 });
 
-test("reads go neither to a seed that isn't a member nor to a member that has just failed", () => {
+test("reads go neither to a seed that isn't a member nor to a member that has just failed", async () => {
   const servers = serversOf({}, { seeds: ["seed:1"], clock: manualClock() });
   const members = ["a:1", "b:1", "c:1", "d:1"];
   servers.take(listOf(members, "a:1"));
+  await vi.waitFor(() => expect(servers.addresses()).toEqual([...members, "seed:1"]));
   servers.failed("b:1");
   const targets = Array.from({ length: 8 }, () => servers.readTarget());
   expect(new Set(targets)).toEqual(new Set(["c:1", "d:1"]));
@@ -269,4 +270,53 @@ test.each([
   void servers.refresh();
   await expect.poll(() => servers.members).toHaveLength(1);
   expect(servers.leader).toBe(leader);
+});
+
+/** A client that has just learnt of three members. Only those in `reachable` answer probes. */
+function knowingMembers(seed: string) {
+  const clock = manualClock();
+  const list = listOf(["a:1", "b:1", "c:1"], "a:1");
+  const reachable = new Set<string>();
+  const to = (address: string) =>
+    ({
+      call: async () => (reachable.has(address) ? list : new Promise(() => undefined)),
+    }) as unknown as NodeCalls;
+  const servers = serversOf({}, { seeds: [seed], clock, channels: { to } });
+  servers.take(list);
+  /** Lets the probes end, and returns where a write and a read go. */
+  const targetsAfter = async (ms: number): Promise<string[]> => {
+    for (let passedMs = 0; passedMs < ms; passedMs += 500) {
+      servers.addresses();
+      await new Promise(setImmediate);
+      clock.advance(500);
+    }
+    return [servers.writeTarget(), servers.readTarget()];
+  };
+  return { servers, reachable, targetsAfter };
+}
+
+test("behind a proxy, no call goes to a member that has never answered, even if the proxy fails", async () => {
+  const { servers, targetsAfter } = knowingMembers("proxy:1");
+  expect(await targetsAfter(0)).toEqual(["proxy:1", "proxy:1"]);
+  expect(servers.isVerifying).toBe(true);
+  servers.failed("proxy:1");
+  expect(await targetsAfter(0)).toEqual(["proxy:1", "proxy:1"]);
+  expect(servers.readTarget(["proxy:1"])).toBe("proxy:1");
+  expect(servers.haveAllFailed(["proxy:1"])).toBe(true);
+  servers.take(listOf(["b:1", "c:1", "d:1"], "d:1", 2));
+  expect(await targetsAfter(10_000)).toEqual(["proxy:1", "proxy:1"]);
+  expect(servers.isVerifying).toBe(false);
+});
+
+test("behind a proxy, calls go directly to the members that have answered a probe", async () => {
+  const { reachable, targetsAfter } = knowingMembers("proxy:1");
+  await targetsAfter(5000);
+  reachable.add("a:1").add("c:1");
+  expect(await targetsAfter(5000)).toEqual(["a:1", "c:1"]);
+});
+
+test("if a seed is a member's address, the other members need no probe", () => {
+  const { servers } = knowingMembers("b:1");
+  expect(servers.addresses()).toEqual(["a:1", "b:1", "c:1"]);
+  expect(servers.writeTarget()).toBe("a:1");
 });
