@@ -84,7 +84,11 @@ function wasNeverSent({ code, details }: ServiceError): boolean {
  * @param call `write` if the call changes something. If the connection breaks, the outcome of such
  *   a call is unknown, unless it certainly wasn't sent.
  */
-export function fromServiceError(thrown: unknown, call: "read" | "write" = "write"): ProglogError {
+export function fromServiceError(
+  thrown: unknown,
+  call: "read" | "write" = "write",
+  address?: string,
+): ProglogError {
   if (thrown instanceof ProglogError) return thrown;
   const described = describedError(thrown);
   if (described !== undefined) return withoutStranger(described);
@@ -99,7 +103,7 @@ export function fromServiceError(thrown: unknown, call: "read" | "write" = "writ
   }
   const final = finalStatuses[code];
   if (final !== undefined) return new ProglogError(final, details, { cause: thrown });
-  const detail = noAnswerText(details);
+  const detail = noAnswerText(details, address);
   if (call === "read") {
     return new ProglogError("unavailable", detail, { outcome: null, cause: thrown });
   }

@@ -241,7 +241,9 @@ export class CallStream {
   #fail(cause: unknown): void {
     const isRefused = describedError(cause)?.outcome === "not_applied";
     const detail =
-      cause === undefined ? "The node ended the stream." : fromServiceError(cause).message;
+      cause === undefined
+        ? "The node ended the stream."
+        : fromServiceError(cause, "write", this.#parts.address).message;
     this.retire();
     this.#handBack();
     for (const [id, { terms, resolve, reject }] of this.#pending) {

@@ -39,12 +39,13 @@ const textFields: ReadonlySet<string> = new Set(["key", "holder", "log"]);
 export type TextFields = Record<string, string>;
 
 /** Explains why no node answered: the network's error, without the notes that grpc-js adds. */
-export function noAnswerText(details: string): string {
+export function noAnswerText(details: string, address = ""): string {
   const [, why] =
     /^No connection established\. Last error: (?:Error: )?(.+?)\. Res/.exec(details) ?? [];
   const hint = "That may be its HTTP port. Use its gRPC port, 8400 by default.";
   const isOther = details.includes("Protocol error");
-  return `The node did not answer: ${why ?? details}.${isOther ? ` ${hint}` : ""}`;
+  const node = (why ?? details).includes(address) ? "The node" : `The node at ${address}`;
+  return `${node} did not answer: ${why ?? details}.${isOther ? ` ${hint}` : ""}`;
 }
 
 function valueFromText(text: string): string | number | boolean {

@@ -209,7 +209,7 @@ export class NodeConnection {
   }
 
   #failure(thrown: ServiceError | null, terms: CallTerms): ProglogError {
-    const error = fromServiceError(thrown, terms.kind);
+    const error = fromServiceError(thrown, terms.kind, this.address);
     if (thrown !== null && isTimeout(thrown)) {
       const { message } = lateError(this.address, terms);
       return new ProglogError(error.code, message, { outcome: error.outcome });

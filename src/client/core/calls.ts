@@ -15,6 +15,7 @@ import { operations, subjectOf, waitMsOf } from "../../common/api/operations.js"
 import type { In, Name, Out } from "../../common/api/operations.js";
 import { nextTurn } from "../../common/callbacks.js";
 import type { Clock } from "../../common/clock.js";
+import type { ProglogError } from "../../common/errors.js";
 import { FewMap, FewSet } from "../../common/few.js";
 import type { Random } from "../../common/random.js";
 import { Semaphore } from "../../common/semaphore.js";
@@ -62,6 +63,8 @@ export type ClientName = Exclude<
 export interface Transport {
   /** Limits a worker's wait for jobs, if only a missing answer shows that a server has frozen. */
   readonly idleMs?: number | undefined;
+  /** Why the client's last request has failed, unless a later one has succeeded. */
+  readonly lastError?: ProglogError | undefined;
   /** Chooses the servers for one call. Those for a page are the ones for any read of records. */
   route(isPage?: true): Route;
   /** Makes one try. @throws ProglogError; the signal's reason. */
@@ -141,6 +144,12 @@ export class Calls {
 
   get isClosed(): boolean {
     return this.#isClosed;
+  }
+
+  /** Adds the client's last error to the message of a timeout, which would otherwise hide it. */
+  withLastError(message: string): string {
+    const { lastError } = this.parts.transport;
+    return lastError === undefined ? message : `${message} Last error: ${lastError.message}`;
   }
 
   /**

@@ -12,6 +12,7 @@
 import { linkedAbort, unlessAborted } from "../../common/abort.js";
 import type { Clock, Timer } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
+import { withoutUrlSecrets } from "../../common/text/secret-text.js";
 import { movedWarning, verdictOf } from "./cluster-rules.js";
 import type { Ballot, CastBallot, Standing, Verdict } from "./cluster-rules.js";
 import type { Deadline } from "./retries.js";
@@ -200,7 +201,10 @@ export class ClusterChoice<Answer extends Ballot = Ballot> {
     const late = new AbortController();
     const either = linkedAbort(signal, late.signal);
     const leftMs = Math.min(Math.max(0, deadlineMs - clock.now()), 3 * this.#voteMs);
-    const timer = clock.setTimer(leftMs, () => late.abort(this.#refusal ?? lateError()));
+    const timer = clock.setTimer(leftMs, () => {
+      const { open = [] } = this.#underWay?.vote ?? this.#last ?? {};
+      late.abort(this.#refusal ?? lateError(open));
+    });
     const settled = this.settle().then(async () => this.lateAnswerOf(server));
     const vote = this.#isInDoubt ? this.#underWay?.vote : undefined;
     try {
@@ -213,7 +217,7 @@ export class ClusterChoice<Answer extends Ballot = Ballot> {
       if (isUnwanted && vote.isSilent && vote === this.#underWay?.vote) this.close();
     }
     if (this.#refusal !== undefined) throw this.#refusal;
-    if (this.wasLate(server)) throw lateError();
+    if (this.wasLate(server)) throw lateError([{ server }]);
   }
 
   /** Ends the open questions. */
@@ -318,7 +322,7 @@ export class ClusterChoice<Answer extends Ballot = Ballot> {
     // A repeated vote without answers changes nothing.
     if (vote.answers.length === 0 && !this.#isInDoubt) return;
     this.#refusedCount = refusal === undefined ? 0 : this.#refusedCount + 1;
-    this.#refusal = refusal ?? (isLate ? lateError() : undefined);
+    this.#refusal = refusal ?? (isLate ? lateError(vote.open) : undefined);
     this.#isInDoubt = this.#refusal !== undefined;
     this.#last = vote;
     if (this.#isInDoubt) return;
@@ -374,6 +378,8 @@ function isRecovered({ recoveredFrom = [] }: Ballot): boolean {
   return recoveredFrom.length > 0;
 }
 
-function lateError(): ProglogError {
-  return new ProglogError("unavailable", "The servers didn't answer in time.");
+function lateError(questions: Iterable<{ readonly server: string }>): ProglogError {
+  const servers = new Set([...questions].map(({ server }) => withoutUrlSecrets(server)));
+  const which = servers.size === 0 ? "" : `: ${[...servers].join(", ")}`;
+  return new ProglogError("unavailable", `The servers didn't answer in time${which}.`);
 }

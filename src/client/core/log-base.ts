@@ -530,6 +530,7 @@ export class LogBase<
         describe: async (limits) => this.#ask(limits, async (_, one) => this.#log.removals(one)),
         consume: (range, own) => untyped.#loop(range, { ...own, bookmark }),
         run: async (limits, steps) => this.#calls.run(limits, [], steps),
+        withLastError: (message) => this.#calls.withLastError(message),
         clock: this.#calls.parts.clock,
         random: this.#calls.parts.random,
         rowOf: (record) => transport.rowOf(record),

@@ -94,7 +94,7 @@ export class WaitLimit {
     const isRead = cause?.code === "cannot-confirm";
     const what = isRead ? "confirmed that there are no more records" : "returned the records";
     const why = cause === undefined ? "" : ` The last reason: ${cause.message}`;
-    const detail = `No node ${what} ${where} within ${String(timeoutMs)} ms.${why}`;
+    const detail = `No node ${what} ${where} within ${Math.round(timeoutMs)} ms.${why}`;
     const code = isRead ? "cannot-confirm" : "unavailable";
     return new ProglogError(code, detail, { outcome: null, cause });
   }

@@ -47,6 +47,16 @@ export async function problemFrom(response: Response): Promise<ProglogError> {
   });
 }
 
+/** Wraps what `fetch` has thrown, which doesn't name the server. */
+export class FetchError extends Error {
+  readonly server: string;
+
+  constructor(server: string, cause: unknown) {
+    super(cause instanceof Error ? cause.message : "", { cause });
+    this.server = withoutUrlSecrets(server);
+  }
+}
+
 /**
  * Turns what `fetch` threw into a `ProglogError`.
  *
@@ -60,12 +70,15 @@ export function asError(thrown: unknown, outcome: Outcome | null): ProglogError 
   }
   const message = thrown instanceof Error ? thrown.message : "";
   const why = message.replace(/https?:\/\/.*@\S*/, withoutUrlSecrets);
+  const [original, at] =
+    thrown instanceof FetchError ? [thrown.cause, ` at ${thrown.server}`] : [thrown, ""];
+  // Node.js says only "fetch failed". Its cause has a code such as ECONNREFUSED.
+  const { code } = Object(original instanceof Error && original.cause) as { code?: unknown };
+  const reason = typeof code === "string" ? `${why} (${code})` : why;
   // Programs print errors with their causes.
-  const cause = why === message ? thrown : undefined;
-  return new ProglogError("unavailable", `The server can't be reached: ${why}.`, {
-    outcome,
-    cause,
-  });
+  const cause = why === message ? original : undefined;
+  const detail = `The server can't be reached${at}: ${reason}.`;
+  return new ProglogError("unavailable", detail, { outcome, cause });
 }
 
 /** The error for a server that didn't answer in time. */

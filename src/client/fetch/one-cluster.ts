@@ -11,7 +11,7 @@ import { withoutUrlSecrets } from "../../common/text/secret-text.js";
 import { ClusterChoice } from "../core/cluster-choice.js";
 import type { ChoiceParts } from "../core/cluster-choice.js";
 import type { Ballot } from "../core/cluster-rules.js";
-import { problemFrom } from "./errors.js";
+import { asError, FetchError, problemFrom } from "./errors.js";
 
 /** What to send, with the headers as a plain object. */
 export interface PlainInit extends RequestInit {
@@ -22,6 +22,8 @@ const idHeader = "x-proglog-cluster-id";
 
 export class OneCluster {
   readonly choice: ClusterChoice;
+  /** Why the last request has failed, if a retry may succeed. */
+  lastError: ProglogError | undefined;
   readonly #fetch: typeof fetch;
   /**
    * Servers of another origin whose answers don't show the header. A proxy may have CORS rules of
@@ -64,11 +66,15 @@ export class OneCluster {
     const sent = isNamed ? { ...init, headers: { ...init.headers, [idHeader]: id } } : init;
     const response = await this.#fetch(server + path, sent).catch((error: unknown) => {
       choice.noteFailure();
-      throw error;
+      if (error instanceof ProglogError || init.signal?.aborted === true) throw error;
+      const failure = new FetchError(server, error);
+      this.lastError = asError(failure, null);
+      throw failure;
     });
     if (response.status >= 500) choice.noteFailure();
     onAnswer?.(response);
     const problem = response.ok ? undefined : await problemFrom(response);
+    this.lastError = problem?.retryable === true ? problem : undefined;
     const { callerClusterId, clusterId } = problem?.fields ?? {};
     const told = this.#idIn(server, response) ?? (callerClusterId === id ? clusterId : null);
     // The program hasn't named the address that an older node redirects to.

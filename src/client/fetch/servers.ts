@@ -8,6 +8,7 @@
 import { linkedAbort, withTimeout } from "../../common/abort.js";
 import { Features } from "../../common/api/features.js";
 import type { Clock } from "../../common/clock.js";
+import { ProglogError } from "../../common/errors.js";
 import { setSilenceTimer } from "../../common/silence.js";
 import { parseJson } from "../../common/text/parse-json.js";
 import { traceHeaders } from "../../common/traceparent.js";
@@ -190,7 +191,10 @@ export class HttpServers {
     const { path, init, signal, traceparent = this.traceparent() ?? null } = asked;
     const { deadlineMs = Infinity } = asked;
     if (!this.cluster.maySend(server))
-      await this.cluster.choice.confirm({ signal, deadlineMs }, server);
+      await this.cluster.choice.confirm({ signal, deadlineMs }, server).catch((error: unknown) => {
+        if (signal?.aborted !== true) this.cluster.lastError = ProglogError.from(error);
+        throw error;
+      });
     let bytes = 0;
     const limit = { timeoutMs: asked.timeoutMs, deadlineMs, receivedBytes: () => bytes };
     const late = new AbortController();
@@ -198,7 +202,8 @@ export class HttpServers {
     const giveUp = (): void => {
       this.#unanswering.add(server);
       this.lookout.lose(server);
-      late.abort(silent(server));
+      this.cluster.lastError = silent(server);
+      late.abort(this.cluster.lastError);
     };
     const timer = setSilenceTimer(this.#clock, limit, giveUp);
     const { patienceMs, heldMs } = asked;

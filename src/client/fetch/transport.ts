@@ -36,6 +36,11 @@ export class FetchTransport implements Transport {
     this.#parts = parts;
   }
 
+  get lastError(): ProglogError | undefined {
+    const { choice, lastError } = this.#parts.servers.cluster;
+    return choice.refusal ?? lastError;
+  }
+
   route(isPage?: true): Route {
     const failed = new Set<string>();
     if (!isPage) return this.#route(failed);

@@ -119,6 +119,8 @@ export class Servers {
   #refusal: ProglogError | undefined;
   /** Why a node most recently failed to answer. Undefined once a node answers. */
   #silence: string | undefined;
+  /** The last failure of a call. Undefined once a call succeeds. */
+  #lastError: ProglogError | undefined;
   /** Rises with each read, so that reads are spread evenly. */
   #turn: number;
 
@@ -284,6 +286,7 @@ export class Servers {
     if (stranger !== undefined) this.choice.hear(address, stranger);
     // Such a failure says nothing about the member that has this address.
     if (this.choice.isOutvoted(address)) return;
+    if (error instanceof ProglogError) this.#lastError = error;
     this.choice.noteFailure();
     this.readTimes.failed(address);
     if (this.addresses().length > 1) this.lookout.lose(address);
@@ -307,6 +310,7 @@ export class Servers {
   }
 
   succeeded(address: string): void {
+    this.#lastError = undefined;
     this.#failing.delete(address);
     this.lookout.forget(address);
   }
@@ -427,6 +431,14 @@ export class Servers {
     }
   }
 
+  /** Why calls are failing. Undefined if the last one has succeeded. */
+  get lastError(): ProglogError | undefined {
+    const error = this.choice.refusal ?? this.#lastError;
+    const isSilent = error?.code === "unavailable" && this.#silence !== undefined;
+    const hasAllFailed = this.addresses().every((address) => this.#failing.has(address));
+    return isSilent && hasAllFailed ? this.noAnswer() : error;
+  }
+
   /** The error if no node answers. */
   noAnswer(options: ProglogErrorOptions = { outcome: null }): ProglogError {
     if (this.choice.tie !== undefined) return this.choice.tie;
@@ -492,6 +504,7 @@ export class Servers {
         );
       }
     });
+    if (answers === 0) this.#lastError ??= this.noAnswer();
     if (answers > 0) this.#silentRounds = 0;
     else if (suspect === undefined) this.#silentRounds = Math.min(this.#silentRounds + 1, 4);
     return answers > 0;

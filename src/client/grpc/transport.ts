@@ -50,6 +50,10 @@ export class GrpcTransport implements Transport {
     return isHanging ? hangingIdleMs : balancedIdleMs;
   }
 
+  get lastError(): ProglogError | undefined {
+    return this.#reads.parts.servers.lastError;
+  }
+
   route(isPage?: true): Route {
     if (isPage) return this.#reads.route();
     const { servers, random, clock } = this.#reads.parts;

@@ -527,8 +527,9 @@ export class KeyStream<Item extends Placed, Value, Terms extends KeyTerms> {
   async #within<T>(step: Promise<T>, signal: AbortSignal, timeoutMs: number): Promise<T> {
     const late = new AbortController();
     const timer = this.#parts.calls.parts.clock.setTimer(timeoutMs, () => {
-      const detail =
-        "Nothing was appended, because the update() callback or an earlier call took too long.";
+      const detail = this.#parts.calls.withLastError(
+        "Nothing was appended, because the update() callback or an earlier call took too long.",
+      );
       late.abort(errorIn(new ProglogError("unavailable", detail), this.#parts.log.context));
     });
     const wait = linkedAbort(signal, late.signal);

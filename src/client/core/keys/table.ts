@@ -64,6 +64,7 @@ export interface TableParts<Row> {
   readonly rowOf: (record: never) => (() => Row) | undefined;
   /** Only with the option `onInvalid`. A record that doesn't fit then removes its key. */
   readonly fits?: Fits | undefined;
+  readonly withLastError: (message: string) => string;
   readonly clock: Clock;
   readonly random: Random;
 }
@@ -237,7 +238,9 @@ export class Table<Row> {
     if (this.#failure !== undefined) throw this.#failure.error;
     if (last < this.#next) return;
     const why = this.#hasEnded ? "The table is closed" : "The call timed out";
-    const detail = `${why}, and the table hasn't reached offset ${last}.`;
+    const detail = this.#parts.withLastError(
+      `${why}, and the table hasn't reached offset ${last}.`,
+    );
     throw errorIn(new ProglogError("unavailable", detail, { outcome: null }), this.#parts.context);
   }
 

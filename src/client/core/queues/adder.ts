@@ -8,8 +8,7 @@
 import { unlessAborted } from "../../../common/abort.js";
 import { olderServerError } from "../../../common/api/older-servers.js";
 import { present } from "../../../common/assert.js";
-import { takenIn } from "../../../common/errors.js";
-import type { ProglogError } from "../../../common/errors.js";
+import { ProglogError, takenIn } from "../../../common/errors.js";
 import { behind } from "../appends/append-order.js";
 import { unsent } from "../appends/delivery.js";
 import { isUndelivered } from "../appends/lane.js";
@@ -136,9 +135,12 @@ export class Adder {
     const { calls } = log.lookup;
     const steps = async (): Promise<void> => {
       const open = calls.begin(terms.signal);
-      const timer = calls.parts.clock.setTimer(timeoutMs, () =>
-        open.abort(unsent.givenUp({ type: "late", waitedMs: timeoutMs, last: undefined })),
-      );
+      const timer = calls.parts.clock.setTimer(timeoutMs, () => {
+        // The error may be that of another call, so it mustn't change this one's code.
+        const { lastError } = calls.parts.transport;
+        const last = lastError && new ProglogError("unavailable", lastError.message);
+        open.abort(unsent.givenUp({ type: "late", waitedMs: timeoutMs, last }));
+      });
       try {
         await unlessAborted(earlier, open.signal);
         await prepare(jobs, { signal: open.signal, deadlineMs: startMs + timeoutMs });

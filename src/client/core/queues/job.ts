@@ -93,6 +93,7 @@ interface HolderCalls {
   readonly parts: { readonly clock: Clock };
   readonly isClosed: boolean;
   readonly attend: <T>(work: Promise<T>) => Promise<T>;
+  withLastError(message: string): string;
   begin(...signals: (AbortSignal | undefined)[]): Pick<AbortController, "signal"> & {
     abort(reason: Error): void;
     end(): void;
@@ -226,8 +227,9 @@ export class Held<Item extends AnyJob> {
     if (this.reason !== undefined) throw this.reason;
     if (calls.isClosed) throw closedError("not_applied");
     const open = calls.begin(options.signal, this.signal);
+    const late = `The leader didn't answer in ${Math.round(options.timeoutMs)} ms.`;
     const timer = calls.parts.clock.setTimer(options.timeoutMs, () =>
-      open.abort(new Error(`The leader didn't answer in ${Math.round(options.timeoutMs)} ms.`)),
+      open.abort(new Error(calls.withLastError(late))),
     );
     const settled = new Promise<Answer>((resolve) => (this.onSettled = resolve));
     // From here on, this says whether a try of this call has gone unanswered.

@@ -236,7 +236,7 @@ class TransactionCall<Records extends Sized> {
     if (this.#conflict !== undefined && !isStuck) return this.#contended(this.#conflict);
     const late = `The transaction wasn't ready to commit in ${this.#timeoutMs} ms.`;
     const why = "The cluster didn't answer, or the function or an earlier call took too long.";
-    const error = new ProglogError("unavailable", `${late} ${why}`);
+    const error = new ProglogError("unavailable", this.#calls.withLastError(`${late} ${why}`));
     return errorIn(error, { ...this.#draft?.context });
   }
 }

@@ -62,7 +62,9 @@ export class BatchReader {
     });
     // Batches that are still buffered come before the end.
     const settle = (): void => {
-      this.#add(failure === undefined ? undefined : fromServiceError(failure, "read"));
+      this.#add(
+        failure === undefined ? undefined : fromServiceError(failure, "read", channel.address),
+      );
     };
     call.on("status", () => {
       this.#choose(call);

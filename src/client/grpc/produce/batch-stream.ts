@@ -97,7 +97,10 @@ export class BatchStream {
     }
     const detail = `The node at ${this.address} ended the stream.`;
     const plain = new ProglogError("unavailable", detail, { outcome: "unknown" });
-    this.#end(thrown === undefined ? plain : fromServiceError(thrown, "write"), false);
+    this.#end(
+      thrown === undefined ? plain : fromServiceError(thrown, "write", this.address),
+      false,
+    );
   }
 
   #end(error: ProglogError, isUntaken: boolean): void {

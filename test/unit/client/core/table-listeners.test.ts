@@ -74,7 +74,15 @@ test("listeners that block for each of many records let the event loop turn", as
   const endOffset = async (): Promise<number> => Promise.resolve(0);
   const run = async (): Promise<void> => Promise.resolve();
   const describe = async (): Promise<object> => Promise.resolve({});
-  const parts = { clock, random: systemRandom, consume, endOffset, describe, run };
+  const parts = {
+    clock,
+    random: systemRandom,
+    consume,
+    endOffset,
+    describe,
+    run,
+    withLastError: String,
+  };
   const table = await Table.open({ ...parts, context: {}, rowOf: () => () => "row" }, {});
   table.onChange(() => (nowMs += 5));
   start();

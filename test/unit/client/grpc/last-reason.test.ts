@@ -1,6 +1,7 @@
-/** Which error an append gives when most nodes are down. */
+/** Which error a call gives when most nodes are down. */
 import { expect, onTestFinished, test } from "vitest";
 
+import { present } from "../../../../src/common/assert.js";
 import { TestCluster } from "../../../../src/testing/index.js";
 
 test("a later try at a node that is down doesn't hide that the quorum is lost", async () => {
@@ -14,4 +15,18 @@ test("a later try at a node that is down doesn't hide that the quorum is lost", 
   await cluster.advance(1500);
   survivor?.crash();
   expect(await ended).toMatchObject({ code: "no-quorum", outcome: "not_applied" });
+});
+
+test("a timeout names the node that is down, but not after the node has answered again", async () => {
+  const cluster = await TestCluster.start({ nodes: 1, seed: 1 });
+  onTestFinished(async () => cluster.close());
+  const node = present(cluster.leader(), "there is a leader");
+  const client = cluster.client({ readTimeoutMs: 5000, deliveryTimeoutMs: 5000 });
+  const log = client.log("a", { create: { keys: true } });
+  const table = await log.table();
+  node.crash();
+  await expect(table.waitFor(9)).rejects.toThrow(new RegExp(`Last error: .*${node.name}`));
+  await node.restart();
+  await table.waitFor((await log.produce("x", { key: "k" })).offset);
+  expect(await table.waitFor(9).catch(String)).toMatch(/offset 9\. Context/);
 });
