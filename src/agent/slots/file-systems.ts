@@ -33,6 +33,7 @@ export function refuseUntrusted(directory: string, platform: string, type: bigin
   const name = untrusted.get(number) ?? `a file system of type 0x${number.toString(16)}`;
   throw new StartError(
     `--slots-dir ${directory} is on ${name}, whose locks may let two nodes into one slot. ` +
-      `Use a local volume with one of these: ${[...trusted.values()].join(", ")}.`,
+      `Use a local volume with one of these: ${[...trusted.values()].join(", ")}. ` +
+      `Or set PROGLOG_SLOTS_DIR="" in the container's environment, to keep the node in --data-dir.`,
   );
 }

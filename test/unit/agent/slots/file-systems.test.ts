@@ -14,6 +14,7 @@ test.each([
   ["linux", 0x6969n, "/slots is on NFS"],
   ["linux", 0x65735546n, "/slots is on a FUSE file system"],
   ["linux", 0x6a656a63n, "/slots is on a file system of type 0x6a656a63"],
+  ["linux", 0x01021997n, /is on 9P.*PROGLOG_SLOTS_DIR=""/],
   ["darwin", 0xef53n, "needs Linux"],
 ])("%s with the type %d is refused", (platform, type, message) => {
   expect(() => refuseUntrusted("/slots", platform, type)).toThrow(message);
