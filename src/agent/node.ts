@@ -36,6 +36,7 @@ import { formatVersionMax } from "../storage/checkpoint/checkpoint.js";
 import { LevelCheckpointStore } from "../storage/checkpoint/level-checkpoint.js";
 import { openLogsMax } from "../storage/commit-log/commit-logs.js";
 import { compressInPool } from "../storage/commit-log/compressed-file.js";
+import type { Explanation } from "../service/explain/types.js";
 import { isDamage, isRepairable } from "../storage/damage.js";
 import { DiskError } from "../storage/disk/disk.js";
 import { NodeDisk } from "../storage/disk/node-disk.js";
@@ -81,6 +82,8 @@ interface Ports {
 export interface StartedNode extends RunningNode {
   /** Has the leader remove a member. Resolves once that node is out, and this is final. */
   dismiss(id: string): Promise<void>;
+  /** Asks all members what is wrong. */
+  explain(): Promise<Explanation>;
 }
 
 /** Where a node listens. */
@@ -255,6 +258,10 @@ class Node implements StartedNode {
 
   async dismiss(id: string): Promise<void> {
     await this.#openedCore().call("leave", { id }, { scope: everyLog });
+  }
+
+  async explain(): Promise<Explanation> {
+    return this.#openedCore().cluster.explain();
   }
 
   #openedCore(): NodeCore {

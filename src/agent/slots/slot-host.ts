@@ -8,13 +8,15 @@
  * - It deletes the slots of former members.
  *
  * Invariant: a node's slot is deleted only under its lock, and only after the leader has answered
- * that the node isn't a member, and that this can't be undone.
+ * that the node isn't a member, and that this can't be undone. No slot is deleted while a member
+ * reports damage, because the slot may have the only intact copy.
  */
 import { textOfThrown } from "../../common/callbacks.js";
 import { sleep } from "../../common/clock.js";
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import type { Logger } from "../../observability/logger.js";
+import type { Explanation, Finding } from "../../service/explain/types.js";
 import type { RunningNode } from "../running-node.js";
 import { claim } from "./claim.js";
 import { refuseConflicts } from "./conflicts.js";
@@ -27,11 +29,18 @@ const timeoutsPerLook = 4;
 const rescueAfterLooks = 4;
 /** A replica that is being recreated gets this long to take its slot again, with its log. */
 const deleteAfterLooks = 13;
+const damageCodes: readonly Finding["code"][] = [
+  "data-damaged",
+  "scrub-mismatch",
+  "members-differ",
+];
 
 export interface SlotNode extends Pick<RunningNode, "id" | "rpcAddr" | "status" | "close"> {
   readonly failed: Promise<Error>;
   /** Has the leader remove a member. Resolves once the node is out, and this is final. */
   dismiss(id: string): Promise<void>;
+  /** Asks all members what is wrong. */
+  explain(): Promise<Explanation>;
 }
 
 /** Which node to start, and how. */
@@ -223,6 +232,8 @@ export class SlotHost<Node extends SlotNode> {
     this.#unused = new Map(unused.map((name) => [name, (this.#unused.get(name) ?? 0) + 1]));
     for (const [name, looks] of this.#unused) {
       if (looks < deleteAfterLooks && !this.#former.has(name)) continue;
+      // Before the lock, so that a starting replica can take the slot and offer its copy.
+      await refuseIfDamaged(own);
       const slot = await volume.lock(name);
       if (slot === undefined) continue;
       try {
@@ -245,6 +256,14 @@ export class SlotHost<Node extends SlotNode> {
     this.#lastProblem = problem;
     this.#parts.logger.warn({ slot, error: problem }, "slot-problem");
   }
+}
+
+/** @throws ProglogError if a member reports damage that isn't repaired. */
+async function refuseIfDamaged(node: SlotNode): Promise<void> {
+  const damage = (await node.explain()).findings.find(({ code }) => damageCodes.includes(code));
+  if (damage === undefined) return;
+  const kept = "Unused slots are kept, because they may have intact copies. Scale up to use them.";
+  throw new ProglogError("data-damaged", `${damage.detail} ${kept}`);
 }
 
 function hasNode({ content, identity }: Slot): boolean {

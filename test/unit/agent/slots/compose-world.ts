@@ -230,6 +230,8 @@ export class Replica {
       options: {
         ...nodeOptions({ nodeName: name, deadServerAfter, ...addresses, ...timing }, name),
         ...sizes,
+        // Reads go to the disk, so that they find damage.
+        tailCacheBytes: 0,
       },
       adjust: (parts) => ({ ...parts, resolve }),
       onFailed: (_, error) => fail(error),
@@ -247,6 +249,7 @@ export class Replica {
       id: simulated.id,
       rpcAddr: addresses.rpcAddr,
       status: async () => core().cluster.status(),
+      explain: async () => core().cluster.explain(),
       close: async () => simulated.stop({ leaves: !isGuest }),
       dismiss: async (id) => {
         world.onStep("dismiss", "host");

@@ -3,6 +3,7 @@ import { describe, expect, test } from "vitest";
 
 import { present } from "../../../../src/common/assert.js";
 import { everyLog } from "../../../../src/security/log-scope.js";
+import { segmentPath } from "../../../../src/storage/commit-log/segment.js";
 import { ComposeWorld, timeoutMs } from "./compose-world.js";
 import type { Replica } from "./compose-world.js";
 
@@ -65,6 +66,27 @@ test("the slot of a replica that has left stays for a while, and is then deleted
   expect(world.slotNames).toHaveLength(3);
   await world.settle();
   expect(world.events).not.toContain("guest-starting");
+});
+
+test("unused slots stay while a member has damage, and scaling up repairs it from them", async () => {
+  const world = await cluster(1);
+  const segment = `${world.slotNames.join()}/data/${segmentPath({ log: 0, baseOffset: 0 })}`;
+  world.add(2);
+  await world.settle();
+  await world.stop([world.replica(2)]);
+  await world.stop([world.replica(1)]);
+  const { disk } = world.shared;
+  disk.corrupt(segment, present(disk.snapshotBytes(segment), segment).indexOf("record 0"), 1);
+  const core = present(world.replica(0).core, "the node runs");
+  await expect(world.done(core.log.read(0))).rejects.toMatchObject({ code: "data-damaged" });
+  await world.pass(120 * timeoutMs);
+  expect(world.slotNames).toHaveLength(3);
+  expect(countOf(world, "slot-problem")).toBe(1);
+
+  world.add();
+  await world.until("the damage is repaired", () => core.damagedCount === 0);
+  expect(world.slotNames).toHaveLength(3);
+  await world.settle();
 });
 
 test("a replica prefers the slot of a member to that of a node that has left", async () => {
