@@ -1,4 +1,4 @@
-# A cluster of any size, and one gateway on localhost:5000.
+# A cluster of any size, and one gateway on localhost:5000 (HTTP) and 127.0.0.1:8400 (gRPC).
 #
 #   docker-compose up -d --build --scale proglog-node=3
 #   curl -H 'content-type: application/json' -d '{"message": "hello"}' http://localhost:5000/Data
@@ -9,8 +9,6 @@
 x-proglog:
   &proglog # With the version in the name, Compose builds a new release even without --build.
   image: proglog:0.9.0
-  environment:
-    PROGLOG_JOIN: proglog-node:8400
   read_only: true
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]
@@ -35,6 +33,7 @@ services:
       # A replica that was killed is removed after this many seconds, as soon as that's safe.
       PROGLOG_DEAD_SERVER_AFTER: "300"
       # Off by default. With 0.0.0.0:9092, Kafka's clients in this network use proglog-node:9092.
+      # Set it in the file .env, so that replicas that you add later get it too.
       PROGLOG_KAFKA_ADDR: ${PROGLOG_KAFKA_ADDR:-}
       # For a bucket. Each of these is passed on only if the shell or the file .env sets it.
       PROGLOG_BUCKET:
@@ -57,9 +56,16 @@ services:
   gateway:
     <<: *proglog
     command: [gateway]
+    environment:
+      PROGLOG_JOIN: proglog-node:8400
+      # For Client and the proglog command. The gateway passes each connection to a node.
+      PROGLOG_RPC_PROXY_ADDR: "[::]:8400"
     # The image must exist first. A gateway doesn't need any node to start.
     depends_on: [proglog-node]
-    ports: ["127.0.0.1:5000:5000"]
+    # If one of these ports is in use, set its variable in the file .env.
+    ports:
+      - "127.0.0.1:${PROGLOG_HTTP_PORT:-5000}:5000"
+      - "127.0.0.1:${PROGLOG_RPC_PORT:-8400}:8400"
 
 volumes:
   # All records. Only `down --volumes` deletes them. With a fixed `name`, two projects would share

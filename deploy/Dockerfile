@@ -36,7 +36,10 @@ FROM ${PACKAGE} AS chosen
 
 FROM ${NODE_IMAGE}
 COPY --from=chosen /app /app
-COPY deploy/healthy.js /app/healthy.js
+COPY deploy/healthy.js deploy/healthy.sh /app/
+RUN chmod 755 /app/bin/proglog.js /app/bin/proglog-node.js \
+    && ln -s /app/bin/proglog.js /usr/local/bin/proglog \
+    && ln -s /app/bin/proglog-node.js /usr/local/bin/proglog-node
 # A new volume gets the owner of the directory where it's mounted. Compose mounts one at /slots.
 RUN mkdir -m 700 /data /slots && chown 1000:1000 /data /slots
 # A node listens on all addresses, of IPv6 and IPv4, and tells others the container's own. Node.js
@@ -53,6 +56,6 @@ EXPOSE 5000 8400
 # After SIGTERM the process ends by itself within --shutdown-timeout-ms.
 STOPSIGNAL SIGTERM
 HEALTHCHECK --interval=5s --timeout=3s --start-period=30s --retries=3 \
-  CMD ["node", "/app/healthy.js"]
+  CMD ["bash", "/app/healthy.sh"]
 ENTRYPOINT ["node", "/app/bin/proglog-node.js"]
 CMD ["start"]

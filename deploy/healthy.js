@@ -1,6 +1,7 @@
 #!/usr/bin/env node
 /**
  * The health check of a container: exits with 0 if its node or gateway is ready, otherwise with 1.
+ * The image itself runs healthy.sh, which is cheaper. This file is for probes that call it by name.
  *
  * It asks at PROGLOG_HTTP_ADDR, or at the loopback address if PROGLOG_HTTP_ADDR stands for all
  * addresses. It uses plain text, because a port that requires TLS still answers /readyz without it.

@@ -9,6 +9,7 @@ import { join } from "node:path";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { parse } from "yaml";
 
+import { present } from "../../../src/common/assert.js";
 import { ask, clusterStatus, post, produce, readAll } from "../../support/cluster/http-client.js";
 import type { Status } from "../../support/cluster/http-client.js";
 import { briefly, until } from "../../support/cluster/poll.js";
@@ -20,6 +21,8 @@ import { buildImage, composeImage } from "./images.js";
 import { Project } from "./project.js";
 import type { Container } from "./project.js";
 import { Tunnel, dial } from "./tunnel.js";
+
+const repository = join(import.meta.dirname, "../../..");
 
 let engine: Engine | undefined;
 let project: Project;
@@ -156,6 +159,45 @@ async function runCommand(...words: readonly string[]): Promise<string> {
   return project.compose("run", "--rm", "-T", "proglog-node", ...words);
 }
 
+/** Runs `proglog` on the host. */
+async function proglog(...words: readonly string[]): Promise<string> {
+  return running().onHost(process.execPath, "bin/proglog.js", ...words);
+}
+
+async function runProgram(source: string): Promise<string> {
+  return running().onHost(process.execPath, "--input-type=module", "--eval", source);
+}
+
+/** The first block of code on a page that contains a text. */
+function blockOf(page: string, text: string): string {
+  const blocks = readFileSync(join(repository, page), "utf8").split(/^```\w*\n/m);
+  return present(
+    blocks.find((block, at) => at % 2 === 1 && block.includes(text)),
+    text,
+  );
+}
+
+/** Runs the README's program and the command. A prefix gives the program new logs. */
+async function expectHostCanConnect(prefix = "user"): Promise<void> {
+  const program = blockOf("README.md", "new Client(").replaceAll('"user-', `"${prefix}-`);
+  expect(await runProgram(program)).toBe("Welcome, ada@example.com\n");
+  expect(await proglog("status")).toMatch(/quorum {3}yes[^]*named logs/);
+}
+
+/** As with Docker Desktop, the host's gRPC packets to the nodes are lost while `work` runs. */
+async function withoutRouteToNodes(work: () => Promise<void>): Promise<void> {
+  const nodes = (await project.nodes()).map(({ address }) => address).join();
+  const rule = ["OUTPUT", "-d", nodes, "-p", "tcp", "--dport", "8400", "-j", "DROP"];
+  await running().onHost("iptables", "--insert", ...rule);
+  try {
+    await work();
+    const counters = await running().onHost("iptables", "--list", "OUTPUT", "-nvx");
+    expect(counters).toMatch(/^ *[1-9]\d* +\d+ DROP/m);
+  } finally {
+    await running().onHost("iptables", "--delete", ...rule);
+  }
+}
+
 describe("the image", () => {
   test("contains the package and its production dependencies, and nothing else", async () => {
     const list =
@@ -171,7 +213,16 @@ describe("the image", () => {
     ]);
     const [files, modules] = JSON.parse(output) as [string[], string[]];
     expect(files.sort()).toEqual(
-      ["LICENSE", "bin", "dist", "healthy.js", "node_modules", "package.json", "proto"].sort(),
+      [
+        "LICENSE",
+        "bin",
+        "dist",
+        "healthy.js",
+        "healthy.sh",
+        "node_modules",
+        "package.json",
+        "proto",
+      ].sort(),
     );
     expect(modules).toContain("level");
     for (const tool of ["typescript", "vitest", "eslint", "tsx"])
@@ -215,11 +266,23 @@ describe("docker-compose", () => {
 
   test("starts three nodes and a gateway that accepts writes from the host", async () => {
     await project.scale(3);
+    const firstSteps = blockOf("docs/operate/compose.md", "curl").replace(/^docker .*/, "");
+    expect(await running().onHost("sh", "-ec", firstSteps)).toContain('{"offset":0,');
     gatewayUrl = await running().reach("127.0.0.1", 5000);
     await untilMembers(3, 3);
     await append(1000, "first", 16);
     await project.untilHealthy();
     await untilAllHoldAll();
+  });
+
+  test("serves the README's program and the command on the host", async () => {
+    await expectHostCanConnect();
+  });
+
+  test("has both commands on the PATH of its containers", async () => {
+    const exec = ["exec", "-T", "proglog-node"];
+    expect(await project.compose(...exec, "proglog", "status")).toContain("quorum   yes");
+    expect(await project.compose(...exec, "proglog-node", "slots")).toContain("/slots/slot-");
   });
 
   test("scales up under load, and new nodes serve every record", async () => {
@@ -237,6 +300,29 @@ describe("docker-compose", () => {
     await append(50, "without the leader");
     await running().docker(["start", leader.id]);
     await untilMembers(5, 5);
+    await untilAllHoldAll();
+  });
+
+  test("serves a host that can't reach the nodes, even if the leader is killed", async () => {
+    const leader = await leadingContainer();
+    const counter = `
+      import { execSync } from "node:child_process";
+      import { Client } from "proglog";
+      const client = new Client({ servers: ["127.0.0.1:8400"] });
+      const log = client.log("counts", { create: { keys: true }, json: true });
+      for (let nth = 0; nth < 6; nth += 1) {
+        if (nth === 3) execSync("docker kill ${leader.id}");
+        await client.transaction(async (tx) => {
+          tx.produce(log, ((await tx.last(log, "n"))?.data ?? 0) + 1, { key: "n" });
+        });
+      }
+      for await (const { data } of log.consume()) process.stdout.write(String(data));
+      await client.close();`;
+    await withoutRouteToNodes(async () => {
+      expect(await runProgram(counter)).toBe("123456");
+      await expectHostCanConnect("desktop");
+    });
+    await running().docker(["start", leader.id]);
     await untilAllHoldAll();
   });
 
@@ -310,6 +396,7 @@ describe("docker-compose", () => {
     const after = await untilMembers(1, 1);
     expect(after.clusterId).toBe(clusterId);
     await append(20, "after the rescue");
+    await expectHostCanConnect("single");
     await untilAllHoldAll();
     const listed = await until("one slot to be left", async () => {
       const lines = (await runCommand("slots")).trim().split("\n");
@@ -342,7 +429,6 @@ describe("docker-compose", () => {
 });
 
 describe("a cluster from before the slots, as the manual upgrades and secures it", () => {
-  const repository = join(import.meta.dirname, "../../..");
   let directory = "";
   let client: TlsParts;
   let secured: Project;
@@ -412,6 +498,16 @@ describe("a cluster from before the slots, as the manual upgrades and secures it
     await append(50, "with TLS");
     const held = new Map((await readAll(gatewayUrl)).map((record) => [record.offset, record]));
     for (const [offset, message] of acknowledged) expect(held.get(offset)?.message).toBe(message);
+  });
+
+  test("runs proglog on the host with a client's certificate, but not without one", async () => {
+    const flags = (["ca", "cert", "key"] as const).flatMap((part) => {
+      const path = join(directory, `client-${part}.pem`);
+      writeFileSync(path, client[part]);
+      return [`--tls-${part}`, path];
+    });
+    expect(await proglog("status", ...flags)).toContain("100 records");
+    await expect(proglog("status", ...flags.slice(0, 2))).rejects.toThrow("certificate");
   });
 
   test("runs proglog in a container with the node's certificate", async () => {

@@ -83,17 +83,20 @@ export class Engine {
   readonly #directory: string;
   readonly #holder: ChildProcessByStdio<Writable, Readable, null>;
   readonly #relay: ChildProcess;
+  /** A process in the engine's network. */
+  readonly #pid: string;
   /** Resolves when the relay has taken the last socket. */
   #taken: Promise<unknown> = Promise.resolve();
 
   private constructor(
     directory: string,
     holder: ChildProcessByStdio<Writable, Readable, null>,
-    relay: ChildProcess,
+    pid: string,
   ) {
     this.#directory = directory;
     this.#holder = holder;
-    this.#relay = relay;
+    this.#pid = pid;
+    this.#relay = startRelay(pid);
   }
 
   /** Starts the engine, or throws if it doesn't come up. */
@@ -109,8 +112,7 @@ export class Engine {
     if (!Buffer.isBuffer(how)) throw new Error(`the engine did not start: ${String(how)}`);
     const daemon = readFileSync(`/proc/${String(holder.pid)}/task/${String(holder.pid)}/children`);
     const inside = daemon.toString().trim().split(" ")[0] ?? "";
-    const relay = startRelay(inside);
-    return new Engine(directory, holder, relay);
+    return new Engine(directory, holder, inside);
   }
 
   /** The environment in which `docker` and `docker-compose` talk to this engine. */
@@ -121,6 +123,11 @@ export class Engine {
   async docker(words: readonly string[], input?: Readable): Promise<string> {
     const options = input === undefined ? {} : { input };
     return (await tell(["docker", ...words], { env: this.env, ...options })).trim();
+  }
+
+  /** Runs a program as on the engine's host, where 127.0.0.1 has the published ports. */
+  async onHost(...words: readonly string[]): Promise<string> {
+    return tell(["nsenter", `--net=/proc/${this.#pid}/ns/net`, "--", ...words], { env: this.env });
   }
 
   /**

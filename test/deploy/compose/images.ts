@@ -47,16 +47,19 @@ export async function buildImage(engine: Engine): Promise<void> {
 async function importBase(engine: Engine): Promise<void> {
   const root = mkdtempSync(join(tmpdir(), "proglog-base-"));
   try {
-    for (const place of ["tmp", "etc", "bin", "usr/local/bin"]) {
+    for (const place of ["tmp", "etc", "bin", "usr/bin", "usr/local/bin"]) {
       mkdirSync(join(root, place), { recursive: true });
     }
     // If no registry can be reached, the image gets the Node.js that runs this test.
     const node = realpathSync((await nodeRelease(baseVersion)) ?? process.execPath);
     copy(node, join(root, "usr/local/bin/node"));
-    for (const library of await librariesOf(node)) copy(library, join(root, library));
+    copy("/bin/bash", join(root, "bin/bash"));
+    for (const program of [node, "/bin/bash"])
+      for (const library of await librariesOf(program)) copy(library, join(root, library));
     copy(findTool("busybox") ?? "", join(root, "bin/busybox"));
-    for (const applet of ["sh", "mkdir", "chown", "cp", "rm", "sync"])
+    for (const applet of ["sh", "mkdir", "chmod", "chown", "cp", "ln", "rm", "sync"])
       symlinkSync("busybox", join(root, "bin", applet));
+    symlinkSync("/bin/busybox", join(root, "usr/bin/env"));
     writeFileSync(join(root, "etc/passwd"), "root:x:0:0::/:/bin/sh\nnode:x:1000:1000::/:/bin/sh\n");
     writeFileSync(join(root, "etc/group"), "root:x:0:\nnode:x:1000:\n");
     writeFileSync(join(root, "etc/nsswitch.conf"), "hosts: files dns\n");

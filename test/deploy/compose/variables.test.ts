@@ -59,5 +59,13 @@ test("the nodes get the options and the credentials of a bucket, and the gateway
   const given = Object.fromEntries(names.map((name) => [name, `${name} value`]));
   const [node, gateway] = variablesWith(given);
   expect(node).toMatchObject(given);
-  expect(Object.keys(gateway ?? {})).toEqual(["PROGLOG_JOIN"]);
+  expect(Object.keys(gateway ?? {})).toEqual(["PROGLOG_JOIN", "PROGLOG_RPC_PROXY_ADDR"]);
+});
+
+test("a variable changes each published port", () => {
+  const { stdout } = config({ PROGLOG_HTTP_PORT: "15000", PROGLOG_RPC_PORT: "18400" });
+  expect(parse(stdout).services.gateway.ports).toEqual([
+    "127.0.0.1:15000:5000/tcp",
+    "127.0.0.1:18400:8400/tcp",
+  ]);
 });

@@ -110,7 +110,11 @@ hostTest("hosts without IPv4 form a cluster and serve clients", ["network"], asy
     return answer.status === undefined ? answer : undefined;
   });
   expect(record).toMatchObject({ offset: 2, message: 2 });
-  const program = join(root, "deploy", "healthy.js");
+  const checks = [
+    [process.execPath, join(root, "deploy/healthy.js")],
+    ["bash", join(root, "deploy/healthy.sh")],
+  ];
   for (const address of ["[::]:5000", "0.0.0.0:5001", "[fd00:7::3]:5000"])
-    await hostAt(2).run(["env", `PROGLOG_HTTP_ADDR=${address}`, process.execPath, program]);
+    for (const check of checks)
+      await hostAt(2).run(["env", `PROGLOG_HTTP_ADDR=${address}`, ...check]);
 });
