@@ -63,7 +63,7 @@ export interface ServersParts {
   readonly warn?: (message: string) => void;
   /** Called when another cluster has replaced the chosen one, before its members are known. */
   readonly onReplaced?: (formerId: string) => void;
-  /** Called with all current addresses after each new list of members. */
+  /** Called with the addresses that need a channel, at least after each new list of members. */
   readonly onMembers: (addresses: ReadonlySet<string>) => void;
 }
 
@@ -220,10 +220,22 @@ export class Servers {
 
   async #ballotOf(address: string, signal: AbortSignal): Promise<ListBallot | undefined> {
     const terms = { timeoutMs: ballotMsMax, signal, isForAnybody: true };
-    const list = await this.#parts.channels?.to(address).call("status", { isLocal: true }, terms);
+    const list = await this.#parts.channels
+      ?.to(address)
+      .call("status", { isLocal: true }, terms)
+      .catch((error: unknown) => {
+        // Its channel would keep dialling, and so keep an idle program from ending.
+        if (this.#unverified.has(address)) this.#dropChannel(address);
+        throw error;
+      });
     if (typeof list?.clusterId !== "string") return undefined;
     const { clusterId, node, leader, recoveredFrom } = list;
     return { clusterId, node: node.id, hasLeader: leader !== null, recoveredFrom, list };
+  }
+
+  #dropChannel(address: string): void {
+    const others = this.#told().filter((one) => one !== address);
+    this.#parts.onMembers(new Set([...others, ...this.#parts.seeds]));
   }
 
   /** True if calls may go to the cluster that has answered at an address. May wait for a vote. */

@@ -320,3 +320,13 @@ test("if a seed is a member's address, the other members need no probe", () => {
   expect(servers.addresses()).toEqual(["a:1", "b:1", "c:1"]);
   expect(servers.writeTarget()).toBe("a:1");
 });
+
+test("the channel to a member that has never answered is dropped after a failed probe", async () => {
+  const call = async () => Promise.reject(new ProglogError("unavailable", "No answer."));
+  const channels = { to: () => ({ call }) as unknown as NodeCalls };
+  const onMembers = vi.fn();
+  const servers = serversOf({}, { seeds: ["proxy:1"], clock: manualClock(), channels, onMembers });
+  servers.take(status);
+  servers.writeTarget();
+  await vi.waitFor(() => expect(onMembers).toHaveBeenLastCalledWith(new Set(["proxy:1"])));
+});
