@@ -42,7 +42,7 @@ const connectMsMax = 1500;
 const triesMax = 3;
 /** After one side has ended a connection, the other has this long to finish. */
 const halfOpenMsMax = 5000;
-/** A connection is closed after this many failed checks in a row, so that one late answer isn't enough. */
+/** A connection is closed after several failed checks in a row, not after one late answer. */
 const checks = { intervalMs: 500, failuresMax: 3 };
 
 interface Connection {
@@ -105,7 +105,7 @@ export class RpcProxy {
     this.#refuse(client, "No member of the cluster answers.");
   }
 
-  /** Resolves with undefined if the member doesn't accept the connection, or the client has gone. */
+  /** Returns undefined if the member doesn't accept the connection, or the client has gone. */
   async #connect(rpcAddr: string, client: Socket): Promise<Socket | undefined> {
     const { connect, clock } = this.#parts;
     const member = connect({ ...requireAddress(rpcAddr, "a member's address"), ...socketOptions });

@@ -7,7 +7,7 @@
  * Only lists of the chosen cluster count (core/cluster-choice.ts).
  *
  * If no seed is a member's address, the seeds may be proxies or published ports, and the members
- * may be unreachable. A member's address is then used only after it has answered a probe (ADR-0115).
+ * may be unreachable. A member is then used only after it has answered a probe (ADR-0115).
  *
  * Invariants: the seeds are never forgotten. A list of members is never replaced by an older one of
  * the same cluster. A node that failed is avoided until it answers a probe (core/lookout.ts), and
@@ -192,7 +192,7 @@ export class Servers {
     return this.#told().filter((address) => !this.#unverified.has(address));
   }
 
-  /** Requires a probe of each new member's address, unless a seed shows that such addresses work. */
+  /** Requires a probe of each new member, unless a seed is a member's address. */
   #verifyNew(known: readonly string[]): void {
     const { seeds, readsFromMembers = false } = this.#parts;
     const told = this.#told();

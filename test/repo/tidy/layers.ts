@@ -87,6 +87,7 @@ const restrictions: readonly Restriction[] = [
       "src/client/",
       "src/agent/",
       "src/cli/",
+      "src/gateway/rpc-proxy.ts",
     ),
     reason: "only modules that speak a protocol open sockets",
   },
