@@ -13,11 +13,9 @@ import {
 } from "../../../src/cli/proglog/members/member-lines.js";
 import { Output } from "../../../src/cli/proglog/output.js";
 import { linesOf } from "../../../src/cli/proglog/records/lines.js";
-import { Tally } from "../../../src/cli/proglog/records/tally.js";
 import { explanationLines } from "../../../src/cli/proglog/status.js";
 import { tableLines } from "../../../src/cli/proglog/table.js";
 import type { Explanation, MemberStatus } from "../../../src/client/grpc/cluster-admin.js";
-import { ProglogError } from "../../../src/common/errors.js";
 import { systemClock } from "../../../src/common/system.js";
 import { HandClock } from "../client/hand-clock.js";
 
@@ -166,24 +164,6 @@ describe("output", () => {
       await output.flush();
     },
   );
-});
-
-describe("a tally", () => {
-  test("says which records are in the log, which aren't, and which are unknown", () => {
-    const tally = new Tally();
-    for (const offset of [7, 8, 20]) tally.acknowledge(offset);
-    tally.fail(4, new ProglogError("outcome-unknown", "first"));
-    tally.fail(5, new ProglogError("outcome-unknown", "second"));
-    tally.fail(6, new ProglogError("no-quorum", "third"));
-    tally.fail(8, new ProglogError("no-quorum", "fourth"));
-    expect(tally.acknowledgedText()).toBe("3 records are in the log, at offsets 7 to 20");
-    expect(tally.failedTexts("line")).toEqual([
-      "2 may be in the log (lines 4-5)",
-      "2 aren't in the log (lines 6, 8)",
-    ]);
-    expect(tally.failure).toMatchObject({ number: 4, error: { message: "first" } });
-    expect(tally.hasUnknown).toBe(true);
-  });
 });
 
 test("an explanation shows each finding with what to do about it", () => {

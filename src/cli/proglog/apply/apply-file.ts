@@ -20,7 +20,7 @@ import { UsageError } from "../../../common/usage-error.js";
 import { counted } from "../../../service/explain/types.js";
 import type { Session } from "../command.js";
 import { exitCodes } from "../exit-codes.js";
-import { asUtf8 } from "../records/utf16.js";
+import { asUtf8 } from "../../../common/text/utf16.js";
 import { withUnit } from "./with-unit.js";
 
 /** The largest file that `apply` reads. */

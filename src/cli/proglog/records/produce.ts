@@ -1,9 +1,8 @@
 /**
  * `proglog produce`: appends values, or the lines of standard input, each once and in order.
  *
- * Input is read only as fast as records are acknowledged. After the first record that fails, the
- * command stops reading and waits for the records that it has sent, so that its last message can
- * account for all of them. Invariant: at most `inFlightMax` records wait for an answer.
+ * Input is read only as fast as records are acknowledged. Invariant: the log gets a prefix of the
+ * input (prefix-writer.ts), so the last message can say where to continue.
  */
 import type { Argv } from "yargs";
 
@@ -13,11 +12,13 @@ import { UsageError } from "../../../common/usage-error.js";
 import type { ClientLog } from "../../../client/grpc/client-log.js";
 import type { Receipt } from "../../../client/grpc/produce/producer.js";
 import { JsonValue, WholeRecord } from "../../../client/grpc/record.js";
-import type { RecordValue } from "../../../client/grpc/record.js";
+import type { RecordInput, RecordValue } from "../../../client/grpc/record.js";
 import { olderServerError } from "../../../common/api/older-servers.js";
 import { priorities, queueRanges } from "../../../common/api/queues.js";
 import { hasDetails } from "../../../common/api/whole-record.js";
+import { present } from "../../../common/assert.js";
 import { ProglogError } from "../../../common/errors.js";
+import { asUtf8, unlessUtf16 } from "../../../common/text/utf16.js";
 import { timestampText } from "../../../http/response/representation.js";
 import type { SplitArguments } from "../../proglog-node/node-flags.js";
 import type { Session, ProglogCommand } from "../command.js";
@@ -37,12 +38,12 @@ import { isJson, jsonOfLine, looksLikeJson, textOfLine } from "../json-lines.js"
 import { Progress } from "../progress.js";
 import { linesOf } from "./lines.js";
 import { tellOfPartitions } from "./partitions.js";
+import { PrefixWriter } from "./prefix-writer.js";
+import type { Failure } from "./prefix-writer.js";
 import { contentOfLine } from "./record-line.js";
-import { Tally } from "./tally.js";
-import { asUtf8, unlessUtf16 } from "./utf16.js";
 
 /** Maximum number of records that wait for an answer. */
-const inFlightMax = 16_384;
+const batchCountMax = 4096;
 /** Maximum bytes of a line, which is the client's limit for one append. */
 const lineBytesMax = 4 * 1024 * 1024;
 /** The same with `--records`. A record may have 16 MiB, and JSON can need 6 bytes for each. */
@@ -162,14 +163,15 @@ class Production {
   readonly #plan: ProducePlan;
   readonly #session: Session;
   readonly #log: ClientLog;
-  readonly #tally = new Tally();
+  readonly #writer: PrefixWriter<RecordInput>;
+  /** The acknowledged records. */
+  readonly #stored = { count: 0, firstOffset: 0, lastOffset: 0 };
   readonly #isFromInput: boolean;
   /** The number of the last value or line that was taken. Blank lines count. */
   #number = 0;
-  #handedIn = 0;
-  #inFlight = 0;
+  /** The line that was refused, or couldn't be read, before it was sent. */
+  #badInput: Failure | undefined;
   #isHinted = false;
-  #wake: (() => void) | undefined;
   /** Stops reading standard input, even while no line arrives. */
   #stopReading: (() => void) | undefined;
 
@@ -178,6 +180,11 @@ class Production {
     this.#session = session;
     this.#log = session.client.log(session.logName);
     this.#isFromInput = plan.values.length === 0;
+    this.#writer = new PrefixWriter({
+      countMax: plan.expectedOffset === undefined ? batchCountMax : 1,
+      append: async (records) => this.#store(records),
+      onFailure: () => this.#stopReading?.(),
+    });
   }
 
   async run(): Promise<number> {
@@ -192,12 +199,12 @@ class Production {
     const isInputTyped = this.#isFromInput && surroundings.terminals.stdin;
     if (isInputTyped) surroundings.complain("Type one record on each line. Ctrl-D ends the input.");
     const progress = new Progress(surroundings, () => {
-      return `${String(this.#tally.acknowledged)} records acknowledged`;
+      return `${this.#stored.count} records acknowledged`;
     });
     if (this.#isFromInput && !isInputTyped) progress.start();
     try {
       await this.#handIn();
-      await this.#untilInFlight(0);
+      await this.#writer.flush();
     } finally {
       progress.stop();
     }
@@ -207,22 +214,28 @@ class Production {
 
   /** Sends records as fast as they are acknowledged. Returns early if one fails. */
   async #handIn(): Promise<void> {
-    // With an expected offset, each record must be acknowledged before the next one is sent.
-    const windowMax = this.#plan.expectedOffset === undefined ? inFlightMax : 1;
+    const { key, headers: given } = this.#plan;
+    const headers = Object.keys(given).length === 0 ? undefined : given;
+    const sharedBytes = JSON.stringify([key, headers]).length;
     try {
       for await (const values of this.#sources()) {
         for (const value of values) {
-          if (this.#inFlight >= windowMax) await this.#untilInFlight(windowMax - 1);
-          await this.#log.ready();
+          const bytes = value.length + sharedBytes;
+          const ready = this.#writer.ready(bytes);
+          if (ready !== undefined) await ready;
           if (this.#isOver) return;
           const record = this.#recordOf(value);
           this.#number += 1;
-          if (record !== undefined) void this.#send(record);
+          if (record === undefined) continue;
+          const input = record instanceof WholeRecord ? record : { value: record, key, headers };
+          this.#writer.add(input, { number: this.#number, bytes });
         }
+        this.#writer.send();
       }
     } catch (error) {
       // A line is refused, or the input has failed. Earlier records are still appended.
-      if (!this.#isOver) this.#tally.fail(this.#number + 1, notSent(error));
+      const number = this.#number + 1;
+      if (!this.#isOver) this.#badInput = { first: number, last: number, error: notSent(error) };
     }
   }
 
@@ -252,7 +265,7 @@ class Production {
   }
 
   get #isOver(): boolean {
-    return this.#isStopped || this.#tally.failure !== undefined;
+    return this.#isStopped || this.#writer.failure !== undefined;
   }
 
   async *#sources(): AsyncGenerator<readonly (string | Buffer)[], void, undefined> {
@@ -271,34 +284,30 @@ class Production {
       : linesOf(unlessUtf16(stdin), lineBytesMax);
   }
 
-  async #send(value: RecordValue | WholeRecord): Promise<void> {
-    this.#handedIn += 1;
-    const number = this.#number;
-    this.#inFlight += 1;
-    try {
-      const receipt = await this.#append(value, this.#handedIn);
-      this.#tally.acknowledge(receipt.offset);
-      await this.#print(receipt);
-    } catch (error) {
-      this.#tally.fail(number, error);
-      this.#stopReading?.();
-    }
-    this.#inFlight -= 1;
-    this.#wake?.();
+  async #store(records: readonly RecordInput[]): Promise<void> {
+    const receipt = await this.#append(records);
+    const { offset } = receipt;
+    if (this.#stored.count === 0) this.#stored.firstOffset = offset;
+    this.#stored.count += records.length;
+    this.#stored.lastOffset = offset + records.length - 1;
+    if (this.#isFromInput && !this.#plan.isJsonPrinted) return;
+    for (const nth of records.keys()) await this.#print({ ...receipt, offset: offset + nth });
   }
 
-  async #append(value: RecordValue | WholeRecord, nth: number): Promise<Receipt | AddedJob> {
+  async #append(records: readonly RecordInput[]): Promise<Receipt | AddedJob> {
     const { key, headers, jobOptions, unique, expectedOffset } = this.#plan;
-    const terms = expectedOffset === undefined ? {} : { expectedOffset: expectedOffset + nth - 1 };
-    if (value instanceof WholeRecord) {
-      return this.#log.produceBatch([value], terms).catch((error: unknown) => {
-        throw isTooNew(value, error) ? olderServerError(error) : error;
-      });
+    if (unique === undefined) {
+      const { count } = this.#stored;
+      const terms = expectedOffset === undefined ? {} : { expectedOffset: expectedOffset + count };
+      return this.#log
+        .produceBatch(records, { ...jobOptions, ...terms })
+        .catch((error: unknown) => {
+          throw isTooNew(records, error) ? olderServerError(error) : error;
+        });
     }
-    const options = { key, headers, ...jobOptions };
-    if (unique === undefined) return this.#log.produce(value, { ...options, ...terms });
+    const { value } = present(records[0], "--unique has one value");
     const queue = this.#log.queue(unique, { create: false });
-    const added = await queue.add(value, { ...options, unique: true });
+    const added = await queue.add(value, { key, headers, ...jobOptions, unique: true });
     if (added.duplicate && !this.#plan.isJsonPrinted)
       this.#session.surroundings.complain("Nothing was added: the key already has this job.");
     return added;
@@ -313,18 +322,17 @@ class Production {
           ? { offset, timestamp: timestampText(receipt.timestampMs) }
           : receipt;
       await output.line(JSON.stringify(shown));
-    } else if (!this.#isFromInput) {
+    } else {
       await output.line(String(offset));
     }
   }
 
-  /** Resolves when at most `count` records wait for an answer. */
-  async #untilInFlight(count: number): Promise<void> {
-    while (this.#inFlight > count) {
-      await new Promise<void>((resolve) => {
-        this.#wake = resolve;
-      });
-    }
+  /** Says what is in the log, as a clause. */
+  #storedText(): string {
+    const { count, firstOffset, lastOffset } = this.#stored;
+    if (count === 0) return "no record was acknowledged";
+    if (count === 1) return `1 record is in the log, at offset ${firstOffset}`;
+    return `${count} records are in the log, at offsets ${firstOffset} to ${lastOffset}`;
   }
 
   #emptyText(): string {
@@ -334,49 +342,65 @@ class Production {
   /** Prints what happened to all records, and returns the exit code. */
   #conclude(): number {
     const { complain } = this.#session.surroundings;
-    const { failure } = this.#tally;
+    const failure = this.#writer.failure ?? this.#badInput;
     const what = this.#isFromInput ? "line" : "value";
-    const acknowledged = this.#tally.acknowledgedText();
+    const acknowledged = this.#storedText();
     if (failure === undefined) {
       if (this.#isStopped) {
-        complain(`Stopped by a signal: ${acknowledged}; nothing else was sent.`);
+        const next = `Continue at ${what} ${this.#number + 1}.`;
+        complain(`Stopped by a signal: ${acknowledged}; nothing else was sent. ${next}`);
         return exitCodes.interrupted;
       }
       const isUntold = this.#session.output.failure !== undefined;
       if (this.#isFromInput || isUntold) {
-        complain(this.#handedIn === 0 ? this.#emptyText() : `${capital(acknowledged)}.`);
+        complain(this.#stored.count === 0 ? this.#emptyText() : `${capital(acknowledged)}.`);
       }
       // If the offsets couldn't be printed, don't exit with 1. That code would suggest that the
       // records can be sent again.
       return isUntold ? exitCodes.outcomeUnknown : exitCodes.done;
     }
-    const { number, error } = failure;
+    const { first, error } = failure;
     if (this.#plan.values.length === 1) {
       complain(errorLineOf(error));
       return exitCodeOf(error);
     }
-    const last = Math.max(number, this.#number);
-    const parts = [acknowledged, ...this.#tally.failedTexts(what)];
-    if (this.#isFromInput || last < this.#plan.values.length) {
-      parts.push(`nothing after ${what} ${String(last)} was sent`);
-    }
-    complain(`${capital(what)} ${String(number)}: ${errorLineOf(error)} ${sentence(parts)}`);
-    return this.#tally.hasUnknown ? exitCodes.outcomeUnknown : exitCodeOf(error);
+    const rest = `${capital(acknowledged)}; ${restText(failure, what)}`;
+    complain(`${capital(what)} ${first}: ${errorLineOf(error)} ${rest}`);
+    return isInDoubt(failure) ? exitCodes.outcomeUnknown : exitCodeOf(error);
   }
 }
 
-/** True if a server has refused a record because its release takes details only from Kafka. */
-function isTooNew({ content }: WholeRecord, error: unknown): boolean {
+function isInDoubt({ error }: Failure): boolean {
+  return !(error instanceof ProglogError) || error.outcome === "unknown";
+}
+
+/** Says what happened to the input from the failure on, and where to continue. */
+function restText(failure: Failure, what: "line" | "value"): string {
+  const { first, last } = failure;
+  if (!isInDoubt(failure))
+    return `nothing from ${what} ${first} on was stored. Continue at ${what} ${first}.`;
+  const doubt =
+    first === last
+      ? `${what} ${first} may be in the log`
+      : `${what}s ${first}-${last} may be in the log (all of them or none)`;
+  return (
+    `${doubt}; no later ${what} was stored. If the log has ${what} ${last}, continue at ` +
+    `${what} ${last + 1}, and otherwise at ${what} ${first}.`
+  );
+}
+
+/**
+ * True if a server has refused a single record because its release takes details only from Kafka. A
+ * larger batch keeps its error, so that it's split.
+ */
+function isTooNew([record, next]: readonly RecordInput[], error: unknown): boolean {
+  if (!(record instanceof WholeRecord) || next !== undefined) return false;
   const isRefusal = error instanceof ProglogError && error.outcome === "not_applied";
-  return isRefusal && hasDetails(content) && error.message.includes("is malformed");
+  return isRefusal && hasDetails(record.content) && error.message.includes("is malformed");
 }
 
 function capital(text: string): string {
   return `${text.slice(0, 1).toUpperCase()}${text.slice(1)}`;
-}
-
-function sentence(parts: readonly string[]): string {
-  return `${capital(parts.join("; "))}.`;
 }
 
 /** The error for input that failed before it was sent. */

@@ -187,7 +187,7 @@ test.each([
   const input = [Buffer.from(`${two}\n`), Buffer.from(`${bad}\n{"message":1}\n`, "latin1")];
   const { code, complaints, lines } = await imported(...input);
   expect([code, lines]).toEqual([exitCodes.couldNot, two]);
-  const told = /^Line 4: .* 2 records are in the log, at offsets 0 to 1;.* nothing after line 4/;
+  const told = /^Line 4: .* 2 records are in the log, at offsets 0 to 1; nothing from line 4 on/;
   expect(complaints).toEqual([expect.stringMatching(told)]);
   expect(complaints[0]).toContain(why);
 });

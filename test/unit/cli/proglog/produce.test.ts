@@ -5,12 +5,14 @@ import { expect, test } from "vitest";
 
 import { exitCodes } from "../../../../src/cli/proglog/exit-codes.js";
 import { JsonValue } from "../../../../src/client/grpc/record.js";
+import type { RecordInput } from "../../../../src/client/grpc/record.js";
 import { ProglogError } from "../../../../src/common/errors.js";
 import { runWith } from "./run-with.js";
 
-/** What happens to a record with each of these values. */
+/** What happens to a batch with one of these values. The first of them decides. */
 const failures: Readonly<Record<string, ProglogError>> = {
   refused: new ProglogError("disk-full", "The disk is full."),
+  large: new ProglogError("record-too-large", "The record is too large."),
   unknown: new ProglogError("outcome-unknown", "No answer came."),
   moved: new ProglogError("expected-offset-mismatch", "The log has moved on."),
 };
@@ -18,15 +20,12 @@ const failures: Readonly<Record<string, ProglogError>> = {
 function clientFor(): object {
   let next = 7;
   return {
-    ready: async () => Promise.resolve(),
     endOffset: async () => Promise.resolve(next),
-    produce: async (value: string | Buffer) => {
-      // The answers come after all records have been sent.
-      await new Promise((resolve) => setTimeout(resolve, 5));
-      const failure = failures[value.toString()];
+    produceBatch: async (records: readonly { value: string | Buffer }[]) => {
+      const [failure] = records.flatMap(({ value }) => failures[value.toString()] ?? []);
       if (failure !== undefined) throw failure;
-      next += 1;
-      return { offset: next - 1, timestampMs: 0, duplicate: false };
+      next += records.length;
+      return { offset: next - records.length, timestampMs: 0, duplicate: false };
     },
   };
 }
@@ -34,27 +33,25 @@ function clientFor(): object {
 const { done, couldNot, outcomeUnknown, offsetDiffers } = exitCodes;
 
 test.each([
-  ["ok", done, []],
-  ["ok ok", done, []],
-  ["refused", couldNot, [/^The disk is full \(disk-full\)/]],
-  ["unknown", outcomeUnknown, [/^No answer came \(outcome-unknown\)/]],
-  ["moved", offsetDiffers, [/^The log has moved on/]],
-  ["refused refused", couldNot, [/No record was acknowledged; 2 aren't in the log \(values 1-2\)/]],
-  ["refused unknown", outcomeUnknown, [/^Value 1: The disk is full.* 1 may be in .* \(value 2\)/]],
-  ["unknown refused", outcomeUnknown, [/1 may be in the log \(value 1\); 1 isn't in .*value 2\)/]],
-  ["moved unknown", outcomeUnknown, [/1 may be in the log \(value 2\); 1 isn't in .*value 1\)/]],
-  ["moved refused", offsetDiffers, [/2 aren't in the log \(values 1-2\)/]],
+  ["ok", done, 1, []],
+  ["ok ok", done, 2, []],
+  ["refused", couldNot, 0, [/^The disk is full \(disk-full\)/]],
+  ["unknown", outcomeUnknown, 0, [/^No answer came \(outcome-unknown\)/]],
+  ["moved", offsetDiffers, 0, [/^The log has moved on/]],
+  ["refused refused", couldNot, 0, [/No record was acknowledged; .* Continue at value 1\.$/]],
+  ["moved refused", offsetDiffers, 0, [/nothing from value 1 on was stored/]],
+  ["ok unknown", outcomeUnknown, 0, [/values 1-2 may be .* at value 3, and otherwise at value 1/]],
+  ["ok large ok", couldNot, 1, [/^Value 2: .* 1 record is in the log, at offset 7; .* value 2\.$/]],
   [
-    "ok refused ok",
+    "ok ok large unknown",
     couldNot,
-    [/^Value 2: .* 2 records are in the log, at offsets 7 to 8; 1 isn't/],
+    2,
+    [/^Value 3: .* 2 records are in the log, at offsets 7 to 8/],
   ],
-  ["ok unknown refused", outcomeUnknown, [/1 record is in the log, at offset 7; 1 may be/]],
-])("%s: the exit code is %d", async (values, code, complaints) => {
+])("%s: the exit code is %d", async (values, code, count, complaints) => {
   const fromArguments = await runWith(clientFor(), ["produce", ...values.split(" ")]);
   const told = complaints.map((line) => expect.stringMatching(line) as string);
   expect(fromArguments).toMatchObject({ code, complaints: told });
-  const count = values.split(" ").filter((value) => value === "ok").length;
   expect(fromArguments.printed).toBe(["7\n", "8\n"].slice(0, count).join(""));
   const stdin = Readable.from([Buffer.from(values.replaceAll(" ", "\n"))]);
   const fromInput = await runWith(clientFor(), ["produce"], { stdin });
@@ -71,10 +68,10 @@ interface Asked {
 function clientNoting(asked: Asked[], answer: () => Promise<void> = async () => undefined): object {
   return {
     log: (log: string) => ({
-      ready: async () => Promise.resolve(),
       endOffset: async () => Promise.resolve(0),
-      produce: async (value: unknown, options: object) => {
-        asked.push({ log, value, options });
+      produceBatch: async (records: readonly RecordInput[], options: object) => {
+        for (const { value, ...rest } of records)
+          asked.push({ log, value, options: { ...rest, ...options } });
         await answer();
         return { offset: asked.length, timestampMs: 0, duplicate: false };
       },
@@ -119,7 +116,7 @@ test("a line that isn't JSON ends the command, after the lines before it", async
 });
 
 test.each([
-  [[], 16_384],
+  [[], 4096],
   [["--expected-offset", "0"], 1],
 ])("with %j, at most %i lines wait for an answer", async (flags, countMax) => {
   const asked: Asked[] = [];
@@ -158,7 +155,9 @@ test("after a signal, the command still waits for the answers to what it has sen
   answer();
   const { code, complaints } = await ending;
   expect(code).toBe(exitCodes.interrupted);
-  expect(complaints).toEqual([expect.stringContaining("2 records are in the log")]);
+  expect(complaints).toEqual([
+    expect.stringMatching(/2 records are in the log.* Continue at line 3\.$/),
+  ]);
 });
 
 test.each(["", "later\n"])(
@@ -176,6 +175,6 @@ test.each(["", "later\n"])(
     const { code, complaints } = await ending;
     expect(asked).toHaveLength(1);
     expect(code).toBe(exitCodes.couldNot);
-    expect(complaints).toEqual([expect.stringContaining("nothing after line 1 was sent")]);
+    expect(complaints).toEqual([expect.stringContaining("nothing from line 1 on was stored")]);
   },
 );

@@ -4,7 +4,7 @@
  *
  * What isn't text becomes a zero byte. No JSON has one, so the error names the right line.
  */
-import { ProglogError } from "../../../common/errors.js";
+import { ProglogError } from "../errors.js";
 
 type Encoding = "utf8" | "utf16le" | "utf16be";
 
@@ -27,15 +27,22 @@ export async function* asUtf8(source: AsyncIterable<Buffer>): AsyncGenerator<Buf
 const textStart = /^\ufeff(?:[ -~]|[^\0]*\n)|^[\t\n\r -~\xc0-\xff]{4}/;
 const startBytes = 4096;
 
+/** True if the bytes start like text in UTF-16. */
+export function isUtf16(bytes: Buffer): boolean {
+  const encoding = encodingOf(bytes);
+  if (encoding === "utf8") return false;
+  const start = bytes.subarray(0, startBytes);
+  const whole = start.subarray(0, wholeLength(start, encoding));
+  return textStart.test(converted(whole, encoding).toString());
+}
+
 /** Yields the bytes of the source. @throws ProglogError `invalid-request` if they are UTF-16. */
 export async function* unlessUtf16(source: AsyncIterable<Buffer>): AsyncGenerator<Buffer, void> {
   let start = Buffer.alloc(0);
   for await (const chunk of source) {
     if (start.length < startBytes && !start.includes("\n")) {
       start = Buffer.concat([start, chunk.subarray(0, startBytes)]);
-      const encoding = encodingOf(start);
-      const whole = start.subarray(0, wholeLength(start, encoding));
-      if (encoding !== "utf8" && textStart.test(converted(whole, encoding).toString())) {
+      if (isUtf16(start)) {
         throw new ProglogError("invalid-request", "The input is UTF-16. Save the file as UTF-8.");
       }
     }
