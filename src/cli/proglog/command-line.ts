@@ -24,7 +24,7 @@ import type { Session, RunCommand, ProglogCommand } from "./command.js";
 import { proglogCommands } from "./commands.js";
 import { errorLineOf } from "./error-line.js";
 import { exitCodeMeanings, exitCodeOf, exitCodes } from "./exit-codes.js";
-import { addConnectionFlags, connectionOf, globalGroup } from "./flags.js";
+import { addConnectionFlags, connectionOf, globalGroup, logAdvice } from "./flags.js";
 import type { Connection } from "./flags.js";
 import { Output } from "./output.js";
 import type { ProglogSurroundings } from "./surroundings.js";
@@ -84,6 +84,7 @@ async function decide(
   onCommand: (name: string) => void,
 ): Promise<Chosen | undefined> {
   let chosen: Chosen | undefined;
+  let current: ProglogCommand | undefined;
   const isCompleting = given[0] === "--get-yargs-completions";
   const { args, program } = programApart(isCompleting ? rejoined(given) : given);
   refuseStrayToken(args);
@@ -95,6 +96,7 @@ async function decide(
   for (const command of proglogCommands) {
     const name = nameOf(command);
     const addFlags = (own: Argv): Argv => {
+      current = command;
       onCommand(name);
       return command.addFlags(own, args[args.indexOf(name) + 1]);
     };
@@ -136,7 +138,7 @@ async function decide(
     .fail((message: string | null, error: Error | undefined) => {
       // yargs's own errors are about the arguments. Other errors come from a command.
       if (error !== undefined && error.name !== "YError") throw error;
-      throw new UsageError(lineFault(message ?? error?.message ?? ""));
+      throw new UsageError(lineFault(message ?? error?.message ?? "", current));
     })
     .parseAsync();
   return chosen;
@@ -198,9 +200,14 @@ function refuseIgnoredWords(args: readonly string[], split: SplitArguments): voi
 }
 
 /** Says what is wrong with the arguments. For an unknown command, lists the commands. */
-function lineFault(message: string): string {
+function lineFault(message: string, command: ProglogCommand | undefined): string {
   const [, word] = /^Unknown commands?: ([^,]+)/.exec(message) ?? [];
   if (word === undefined) return usageMessage(message);
+  // yargs also calls a command's surplus argument an unknown command.
+  if (command !== undefined) {
+    const fault = `Unexpected argument ${JSON.stringify(word)} for ${nameOf(command)}.`;
+    return command.takesLog === true ? `${fault} ${logAdvice}` : fault;
+  }
   const names = proglogCommands.map(nameOf);
   return `Unknown command ${JSON.stringify(word)}; the commands are ${names.join(", ")}.`;
 }

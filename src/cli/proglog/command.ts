@@ -45,6 +45,8 @@ export interface ProglogCommand {
   readonly examples: readonly (readonly [line: string, what: string])[];
   /** The words that the positional argument `action` can be. The shell completes them. */
   readonly actions?: readonly string[];
+  /** True if the command has `--log`, which the error for a surplus argument then suggests. */
+  readonly takesLog?: true;
   /** `next` is the word after the command's name, so that the help can fit an action. */
   readonly addFlags: (yargs: Argv, next?: string) => Argv;
   /** Reads the flags and returns what to run. @throws UsageError */

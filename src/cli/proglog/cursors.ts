@@ -12,7 +12,7 @@ import type { SplitArguments } from "../proglog-node/node-flags.js";
 import type { ProglogCommand, RunCommand } from "./command.js";
 import { noneIfForbidden } from "./command.js";
 import { exitCodes } from "./exit-codes.js";
-import { isOn, logFlag } from "./flags.js";
+import { isOn, logAdvice, logFlag } from "./flags.js";
 import { notePartition } from "./topics/partition-notes.js";
 import { harmless } from "./queue-lines.js";
 import { tableLines } from "./table.js";
@@ -31,6 +31,7 @@ const groupsAdvice = "To see or reset a group as a whole, use proglog groups.";
 
 export const cursorsCommand: ProglogCommand = {
   usage: "cursors [action] [name] [offset]",
+  takesLog: true,
   summary: "List, set or delete cursors of a log",
   examples: [
     ["proglog cursors --log orders", "each consumer's position"],
@@ -64,7 +65,9 @@ function actionOf(split: SplitArguments): Action {
   const reset = isOn(split, "reset");
   if (type !== "list" && type !== "set" && type !== "delete") {
     const range = "list, set or delete";
-    throw new UsageError(`Unknown action ${JSON.stringify(type)} for cursors; use ${range}.`);
+    throw new UsageError(
+      `Unknown action ${JSON.stringify(type)} for cursors; use ${range}. ${logAdvice}`,
+    );
   }
   if (reset && type !== "set") throw new UsageError("Only cursors set takes --reset.");
   const isAll = isOn(split, "all");
@@ -72,7 +75,9 @@ function actionOf(split: SplitArguments): Action {
   if (isAll && "log" in split) throw new UsageError("Use either --all or --log.");
   if (type === "list") {
     if (name === undefined) return { type, isAll };
-    throw new UsageError("cursors list shows all cursors of the log; it takes no name.");
+    throw new UsageError(
+      `cursors list shows all cursors of the log; it takes no name. ${logAdvice}`,
+    );
   }
   if (typeof name !== "string") throw new UsageError(`cursors ${type} needs the name of a cursor.`);
   if (type === "delete") {

@@ -24,6 +24,9 @@ export const logFlag = {
   defaultDescription: "$PROGLOG_LOG, or default",
 } as const;
 
+/** For a surplus argument, which is often the name of a log. */
+export const logAdvice = "To name a log, use --log NAME.";
+
 export interface Connection {
   readonly servers: readonly string[];
   readonly secrets: SecretOptions;

@@ -20,6 +20,7 @@ import {
   durationOf,
   integerOf,
   isOn,
+  logAdvice,
   logFlag,
   textFlag,
   textOf,
@@ -82,6 +83,7 @@ type Action = keyof typeof actions;
 
 export const queuesCommand: ProglogCommand = {
   usage: "queues [action] [name] [job]",
+  takesLog: true,
   summary: "Show or change work queues",
   examples: [
     ["proglog queues", "the queues of all logs"],
@@ -138,7 +140,9 @@ function planOf(split: SplitArguments) {
   const action = (Object.keys(actions) as Action[]).find((known) => known === word);
   if (action === undefined) {
     const range = Object.keys(actions).join(", ");
-    throw new UsageError(`Unknown action ${JSON.stringify(word)} for queues; use ${range}.`);
+    throw new UsageError(
+      `Unknown action ${JSON.stringify(word)} for queues; use ${range}. ${logAdvice}`,
+    );
   }
   const taken: readonly string[] = actions[action];
   const stray = Object.keys({ ...settingFlags, ...jobFlags, ...workFlags }).find(
@@ -146,7 +150,8 @@ function planOf(split: SplitArguments) {
   );
   if (stray !== undefined) throw new UsageError(`queues ${action} doesn't take --${stray}.`);
   if ((action === "list") !== (name === undefined)) {
-    throw new UsageError(`queues ${action} takes ${action === "list" ? "no" : "a queue's"} name.`);
+    const taken = action === "list" ? `no name. ${logAdvice}` : "a queue's name.";
+    throw new UsageError(`queues ${action} takes ${taken}`);
   }
   const selection = selectionOf(split);
   const isSelected = Object.keys(selection).length > 0;
@@ -202,7 +207,7 @@ function selectionOf(split: SplitArguments) {
 function jobOf({ job, key }: SplitArguments, action: Action): number | undefined {
   if (action !== "job" && action !== "history") {
     if (job === undefined) return undefined;
-    throw new UsageError(`queues ${action} takes nothing after the queue's name.`);
+    throw new UsageError(`queues ${action} takes nothing after the queue's name. ${logAdvice}`);
   }
   if (key !== undefined && job === undefined) return undefined;
   if (key !== undefined) throw new UsageError("Use either the offset of the job or --key.");

@@ -17,7 +17,16 @@ import type { SplitArguments } from "../proglog-node/node-flags.js";
 import type { ProglogCommand, Session } from "./command.js";
 import { noneIfForbidden } from "./command.js";
 import { exitCodes } from "./exit-codes.js";
-import { durationOf, integerOf, isOn, logFlag, pairsOf, textFlag, textOf } from "./flags.js";
+import {
+  durationOf,
+  integerOf,
+  isOn,
+  logAdvice,
+  logFlag,
+  pairsOf,
+  textFlag,
+  textOf,
+} from "./flags.js";
 import { isJson } from "./json-lines.js";
 import { notePartition } from "./topics/partition-notes.js";
 import { harmless, valueText } from "./queue-lines.js";
@@ -43,6 +52,7 @@ type Step = (session: Session) => Promise<readonly [result: object, lines: reado
 
 export const schedulesCommand: ProglogCommand = {
   usage: "schedules [action] [name] [value]",
+  takesLog: true,
   summary: "List, set, run or delete schedules",
   examples: [
     ["proglog schedules", "schedules of all logs"],
@@ -80,7 +90,9 @@ function stepOf(split: SplitArguments): Step {
   const { action = "list", name, value } = split;
   if (typeof action !== "string" || !actions.includes(action)) {
     const range = actions.join(", ");
-    throw new UsageError(`Unknown action ${JSON.stringify(action)} for schedules; use ${range}.`);
+    throw new UsageError(
+      `Unknown action ${JSON.stringify(action)} for schedules; use ${range}. ${logAdvice}`,
+    );
   }
   const stray = Object.keys(setFlags).find((flag) => flag in split && action !== "set");
   if (stray !== undefined) throw new UsageError(`schedules ${action} doesn't take --${stray}.`);
@@ -90,7 +102,9 @@ function stepOf(split: SplitArguments): Step {
   if (action === "list") {
     const limit = integerOf(split, "limit", { min: 0, max: Number.MAX_SAFE_INTEGER });
     if (name === undefined) return async (session) => list(split, limit, session);
-    throw new UsageError("schedules list shows all schedules of the log; it takes no name.");
+    throw new UsageError(
+      `schedules list shows all schedules of the log; it takes no name. ${logAdvice}`,
+    );
   }
   if ("limit" in split) throw new UsageError(`schedules ${action} doesn't take --limit.`);
   if (typeof name !== "string") {

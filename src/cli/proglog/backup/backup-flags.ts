@@ -51,6 +51,7 @@ const restoreFlags = {
 
 export const backupCommand: ProglogCommand = {
   usage: "backup <file>",
+  takesLog: true,
   summary: "Copy a cluster or a log into a file",
   examples: [
     ["proglog backup monday.backup --all", "the whole cluster"],
@@ -77,6 +78,7 @@ export const backupCommand: ProglogCommand = {
 
 export const restoreCommand: ProglogCommand = {
   usage: "restore <file>",
+  takesLog: true,
   summary: "Make a new cluster from a backup",
   examples: [
     ["proglog restore monday.backup --data-dir ./new", "needs no running node"],

@@ -85,6 +85,7 @@ interface ConsumePlan {
 
 export const consumeCommand: ProglogCommand = {
   usage: "consume",
+  takesLog: true,
   summary: "Print records",
   examples: [
     ["proglog consume", "the log, a record per line"],

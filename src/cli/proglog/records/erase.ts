@@ -31,6 +31,7 @@ const switchFlag = { boolean: true, nargs: 0 } as const;
 
 export const eraseCommand: ProglogCommand = {
   usage: "erase [key]",
+  takesLog: true,
   summary: "Remove all records of a key, permanently",
   examples: [
     ["proglog erase ann --log users", "start the erasure"],
@@ -52,6 +53,7 @@ export const eraseCommand: ProglogCommand = {
 
 export const erasuresCommand: ProglogCommand = {
   usage: "erasures",
+  takesLog: true,
   summary: "List erasures, and what they wait for",
   examples: [["proglog erasures --log users", "each erasure with its state, oldest first"]],
   addFlags: (yargs: Argv) =>

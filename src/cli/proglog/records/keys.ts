@@ -24,6 +24,7 @@ interface KeysPlan extends Pick<ListKeysOptions, "keyPrefix" | "after" | "revers
 
 export const keysCommand: ProglogCommand = {
   usage: "keys",
+  takesLog: true,
   summary: "List the keys of a log",
   examples: [
     ["proglog keys --log users", "all keys that aren't deleted"],

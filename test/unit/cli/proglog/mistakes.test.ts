@@ -38,6 +38,30 @@ test.each([
   expect([code === exitCodes.done, printed]).toEqual([false, ""]);
 });
 
+test.each([
+  "consume orders",
+  "keys orders",
+  "erasures orders",
+  "erase orders ann",
+  "backup orders file",
+  "cursors orders",
+  "cursors list orders",
+  "queues orders",
+  "queues list orders",
+  "queues show orders q",
+  "schedules orders",
+  "schedules list orders",
+])("%s suggests --log", async (line) => {
+  const complaints = [expect.stringContaining("To name a log, use --log NAME.") as string];
+  expect(await run(line)).toMatchObject({ code: exitCodes.usage, complaints });
+});
+
+test("a command without --log only names its surplus argument", async () => {
+  expect((await run("status orders")).complaints).toEqual([
+    'Unexpected argument "orders" for status. See proglog status --help.',
+  ]);
+});
+
 test("an empty key selects only the jobs with that key", async () => {
   expect((await run("queues drop q --delayed=true --key ''")).printed).toMatch(
     /^dropped 0 delayed/,
