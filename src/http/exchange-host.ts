@@ -74,6 +74,13 @@ export function createHost(services: HttpServices, options: HttpOptions, isClosi
     answerBytes: new Budget(options.answerBytesInFlightMax),
     /** Bytes of request bodies in memory. */
     bodyBytes: new Budget(bytesMax),
+    /**
+     * Limits how many bodies are inflated at once, because the disk's syncs need the same threads.
+     * `bodyBytes` and the connections limit the number that wait, as they do for `splits`.
+     */
+    inflations: new Semaphore({ placesMax: 2, waitingMax: Infinity }),
+    /** Splits one batch at a time, because a list of short lines is 50 times its body's size. */
+    splits: new Semaphore({ placesMax: 1, waitingMax: Infinity }),
     appends: new AppendSlots({ appendsMax: appendsInFlightMax, bytesMax }),
     dashboardAppends: new AppendSlots({ appendsMax: dashboardAppendsMax, bytesMax }),
     /**

@@ -48,6 +48,8 @@ export const largeAnswerBytes = 16 * 1024;
 /** Maximum bytes of a refused body to read and discard before the connection is closed. */
 const lingerBytesMax = 32 * 1024 * 1024;
 const lingerMs = 2_000;
+const appendPath = /^\/(?:[Dd]ata|logs\/[^/]+\/data|dashboard\/append)\/?$/;
+const bodyParameter = /(?:^|&)body(?:[=&]|$)/;
 
 interface ExchangeParts {
   readonly request: IncomingMessage;
@@ -67,6 +69,8 @@ export class Exchange {
   readonly queryTokens: readonly string[];
   /** The path and query, not yet decoded. */
   readonly target: string;
+  /** True for an append with `?body=` (request/ingest-request.ts). */
+  readonly isIngest: boolean;
   /** The raw query string, without the question mark and without the log's `id` parameter. */
   query: string;
   /** The log that the request is about. */
@@ -104,8 +108,16 @@ export class Exchange {
     this.visit = new Visit(host, "http", () => request.socket.remoteAddress ?? "");
     [this.target, this.queryTokens] = splitTokens(originForm(request.url ?? "/"));
     const mark = this.target.indexOf("?");
-    this.path = mark < 0 ? this.target : this.target.slice(0, mark);
+    const path = mark < 0 ? this.target : this.target.slice(0, mark);
+    // Only these paths may end with a slash. In others, it could stand for a missing name, and a
+    // DELETE would then apply to the parent.
+    this.path = path.endsWith("/") && appendPath.test(path) ? path.slice(0, -1) : path;
     this.query = mark < 0 ? "" : this.target.slice(mark + 1);
+    this.isIngest =
+      mark >= 0 &&
+      request.method === "POST" &&
+      bodyParameter.test(this.query) &&
+      appendPath.test(path);
   }
 
   /**
@@ -214,6 +226,7 @@ export class Exchange {
   }
 
   #setLog(id: number): void {
+    this.#missing = undefined;
     this.log = this.host.logs.records(id, this.logName);
     this.#logId = id;
   }

@@ -5,7 +5,7 @@
  * happens, and a broken connection ends only its own exchanges. The server uses the node only
  * through the services in `HttpServices` (exchange-host.ts).
  */
-import { createServer } from "node:http";
+import { createServer, STATUS_CODES } from "node:http";
 import type { IncomingMessage, Server, ServerResponse } from "node:http";
 import { Socket } from "node:net";
 import type { AddressInfo, DropArgument } from "node:net";
@@ -343,6 +343,7 @@ export class HttpServer {
     const scheme = exchange.caller.isSecure ? "https" : "http";
     const answer = problemAnswer(error, {
       isRead: exchange.isRead,
+      isIngest: exchange.isIngest,
       dataPath: exchange.dataPath,
       location:
         error.code === "not-leader" && error.leader !== undefined
@@ -362,8 +363,8 @@ export class HttpServer {
    * Turns `not-leader`, which would redirect the client, into `no-leader` in two cases:
    *
    * - The leader's address is unknown, or is this node's own address.
-   * - The request is chunked, and so must never be redirected (see `isStreamed`). Such a request is
-   *   relayed to the leader, but can still get `not-leader` if the leader changes meanwhile.
+   * - The request must never be redirected (`isStreamed` or `isIngest`). Such a request is relayed
+   *   to the leader, but can still get `not-leader` if the leader changes meanwhile.
    */
   #redirectable(error: ProglogError, exchange: Exchange): ProglogError {
     if (error.code !== "not-leader") return error;
@@ -373,7 +374,7 @@ export class HttpServer {
       leader.httpAddr !== "" &&
       leader.id !== this.#host.cluster.identify().member.id &&
       leader.httpAddr !== exchange.request.headers.host;
-    if (isElsewhere && !exchange.isStreamed) return error;
+    if (isElsewhere && !exchange.isStreamed && !exchange.isIngest) return error;
     return new ProglogError("no-leader", "This node doesn't know the leader yet; try again.", {
       cause: error,
     });
@@ -399,16 +400,19 @@ export class HttpServer {
       socket.destroy();
       return;
     }
-    const answer = problemAnswer(new ProglogError("invalid-request", brokenDetail(error.code)), {
-      isRead: false,
-    });
+    // A log shipper must send a batch again if its link was too slow.
+    const isIngest = [...exchanges].some((exchange) => exchange.isIngest);
+    const retryable = isIngest && error.code === "ERR_HTTP_REQUEST_TIMEOUT";
+    const refusal = new ProglogError("invalid-request", brokenDetail(error.code), { retryable });
+    const answer = problemAnswer(refusal, { isRead: false, isIngest });
+    const status = `${answer.status} ${STATUS_CODES[answer.status] ?? ""}`;
     const headers = {
       ...addPosition({ ...answer.headers }, this.#host.log),
       "Content-Length": Buffer.byteLength(answer.body),
       Connection: "close",
     };
     const lines = Object.entries(headers).map(([name, value]) => `${name}: ${String(value)}\r\n`);
-    socket.end(`HTTP/1.1 400 Bad Request\r\n${lines.join("")}\r\n${answer.body}`, () => {
+    socket.end(`HTTP/1.1 ${status}\r\n${lines.join("")}\r\n${answer.body}`, () => {
       socket.destroy();
     });
   }

@@ -27,6 +27,12 @@ export function bearerOf(authorization: string | undefined): string | undefined 
   return bearerPattern.exec(authorization ?? "")?.[1];
 }
 
+/** The password in an `authorization` header of the Basic scheme (RFC 7617). */
+export function basicPasswordOf(authorization: string | undefined): string | undefined {
+  const [, encoded = ""] = /^Basic +(\S+) *$/i.exec(authorization ?? "") ?? [];
+  return /^[^:]*:(.+)$/s.exec(Buffer.from(encoded, "base64").toString())?.[1];
+}
+
 export class Access {
   /** The token that this node sends to other nodes. It stays the same until a restart. */
   readonly nodeToken: string | undefined;

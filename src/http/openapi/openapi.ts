@@ -74,6 +74,11 @@ export function openApiOf(routes: readonly Route[]) {
       schemas,
       securitySchemes: {
         token: { type: "http", scheme: "bearer", description: "A token of the access file" },
+        basic: {
+          type: "http",
+          scheme: "basic",
+          description: "Only for appends with the parameter body. The password is the token",
+        },
       },
     },
   } as const;

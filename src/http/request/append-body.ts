@@ -45,6 +45,7 @@ import {
   loneSurrogate,
   parseJsonObject,
   refuseUnknownFields,
+  scanJsonBody,
   scanJsonObject,
 } from "./json-body.js";
 import { Query } from "./query.js";
@@ -52,7 +53,7 @@ import { Query } from "./query.js";
 /** An append as it was posted. */
 export interface ParsedAppend {
   readonly request: AppendRequest;
-  /** True if the request had `messages`. The answer then has the field `count` too. */
+  /** True for `messages`, lines or an array. The answer then has the field `count` too. */
   readonly isBatch: boolean;
   /** True if the append may create its log. */
   readonly mayCreate: boolean;
@@ -97,7 +98,8 @@ const fieldNames: ReadonlySet<string> = new Set([
  */
 const headerPattern = /^header(?:\[(.+)\]|\.(.+))$/s;
 
-type Envelope = Pick<NewContent, "key" | "headers">;
+/** What all records of an append share. */
+export type Envelope = Pick<NewContent, "key" | "headers">;
 
 const eachNames: ReadonlySet<string> = new Set(["key", "headers", "encoding"]);
 const [quote, backslash, openBrace] = [0x22, 0x5c, 0x7b];
@@ -124,7 +126,14 @@ export function* parseJsonAppend(
   idempotencyKey: string | undefined,
   limits: Limits,
 ): Steps<ParsedAppend> {
-  const fields = yield* fieldsIn(bytes, fieldNames, limits);
+  const found = new AppendFields(fieldNames, Math.max(limits.batchCountMax, keyConditionsMax));
+  const json = yield* scanJsonBody(bytes, found);
+  const { fields, unknown } = found;
+  if (json[0] !== openBrace) throw notAnAppend("The body must be a JSON object");
+  if (unknown !== undefined)
+    throw notAnAppend(`Unknown field ${JSON.stringify(unknown.slice(0, 100))}`, unknown);
+  if (fields["message"] === undefined && fields["messages"] === undefined)
+    throw notAnAppend("The field message (or messages) is missing", "message");
   const conditions = jsonConditions(fields, idempotencyKey);
   const mayCreate = booleanField("create", fields["create"]) ?? false;
   const records = yield* recordsIn(fields, bytes.length, limits);
@@ -135,6 +144,12 @@ export function* parseJsonAppend(
     mayCreate,
     hasJobOptions: hasJobOptions(fields),
   };
+}
+
+/** The error for JSON that is probably the caller's own event. */
+function notAnAppend(fault: string, field?: string): Error {
+  const fix = 'send your JSON as {"message": ...}, or add ?body=raw to store the body as it is';
+  return invalid(`${fault}; ${fix}.`, field);
 }
 
 /**
@@ -225,9 +240,37 @@ export function parseRawAppend(
   source: { readonly query: string; readonly idempotencyKey: string | undefined },
   limits: Limits,
 ): ParsedAppend {
-  const query = new Query(source.query, (name) => queryNames.has(name) || headerPattern.test(name));
+  const query = new Query(source.query, isAppendParameter);
+  const { envelope, terms, mayCreate, hasJobOptions } = queryOptionsOf(query, source);
+  const request = { records: encode(envelope, [{ value: bytes }], limits), ...terms };
+  return { request, isBatch: false, mayCreate, hasJobOptions };
+}
+
+export function isAppendParameter(name: string): boolean {
+  return queryNames.has(name) || headerPattern.test(name);
+}
+
+/** The options of an append whose body has only values. */
+export interface QueryOptions extends Pick<ParsedAppend, "mayCreate" | "hasJobOptions"> {
+  readonly envelope: Envelope;
+  readonly terms: Terms;
+}
+
+/** What the rest of a request adds to its query. */
+interface QueryContext {
+  readonly idempotencyKey: string | undefined;
+  readonly keptHeaders?: ReadonlyMap<string, string>;
+  readonly isBatch?: boolean;
+}
+
+/** @throws ProglogError `invalid-request` that names the wrong parameter. */
+export function queryOptionsOf(query: Query, context: QueryContext): QueryOptions {
   const headers = Object.create(null) as Record<string, string>;
   let hasHeaders = false;
+  for (const [name, value] of context.keptHeaders ?? []) {
+    headers[name] = value;
+    hasHeaders = true;
+  }
   for (const [parameter, value] of query.entries()) {
     const [, bracketed, name = bracketed] = headerPattern.exec(parameter) ?? [];
     if (name === undefined) continue;
@@ -250,17 +293,15 @@ export function parseRawAppend(
     ...(key === undefined ? {} : { key }),
     ...(hasHeaders || added !== undefined ? { headers } : {}),
   };
-  const conditions = queryConditions(query, source.idempotencyKey);
-  const request = { records: encode(envelope, [{ value: bytes }], limits), ...conditions };
   return {
-    request,
-    isBatch: false,
+    envelope,
+    terms: queryConditions(query, context),
     mayCreate: query.boolean("create") ?? false,
     hasJobOptions: hasJobOptions(options),
   };
 }
 
-function queryConditions(query: Query, idempotencyKey: string | undefined): Terms {
+function queryConditions(query: Query, { idempotencyKey, isBatch }: QueryContext): Terms {
   const [cursor, ifUnchanged] = [query.text("cursor"), query.text("ifUnchanged")];
   const [job, unique] = [query.text("job"), query.text("unique")];
   return termsOf({
@@ -273,7 +314,8 @@ function queryConditions(query: Query, idempotencyKey: string | undefined): Term
     ifUnchanged: allConditionsOf({
       ifUnchanged: ifUnchanged === undefined ? undefined : jsonOf(ifUnchanged),
       unique: unique === undefined ? undefined : jsonOf(unique),
-      key: query.text("key"),
+      // The records of a batch share their key, so it can't be a job's id.
+      key: isBatch === true ? undefined : query.text("key"),
     }),
   });
 }
@@ -300,7 +342,7 @@ function jsonMarksOf(given: unknown, count: number): readonly boolean[] {
  * The bytes of a posted value. A string is stored as its UTF-8 bytes. Anything else is stored as
  * its JSON text, and so is a string that is marked as JSON or that UTF-8 can't represent.
  */
-function contentOf(text: Buffer, isJson = false): RecordContent {
+export function contentOf(text: Buffer, isJson = false): RecordContent {
   if (isJson || text[0] !== quote) return { value: text, json: true };
   if (!text.includes(backslash)) return { value: text.subarray(1, -1) };
   const value = parseJson(text.toString()) as string;
@@ -483,7 +525,11 @@ function termsOf(given: { readonly [Name in keyof Terms]: Terms[Name] | undefine
  * Encodes the records, but first checks how large they will be. A batch repeats its headers for
  * each record, so a small body could become gigabytes.
  */
-function encode(envelope: Envelope, contents: readonly RecordContent[], limits: Limits): Buffer {
+export function encode(
+  envelope: Envelope,
+  contents: readonly RecordContent[],
+  limits: Limits,
+): Buffer {
   const empty = { value: nothing, ...envelope };
   const sharedBytes = recordBytes(empty);
   let totalBytes = 0;

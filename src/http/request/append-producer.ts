@@ -40,19 +40,21 @@ export const idempotencyKey = {
 /**
  * The request's Idempotency-Key. Any quotes count as part of the key.
  *
+ * @param name Another header that has the key, in lower case.
  * @throws ProglogError `invalid-request` if it is given twice, isn't UTF-8 or has a wrong length.
  */
-export function idempotencyKeyOf(request: IncomingMessage): string | undefined {
-  const value = request.headers["idempotency-key"];
+export function idempotencyKeyOf(request: IncomingMessage, name = headerName): string | undefined {
+  const lowerName = name === headerName ? "idempotency-key" : name;
+  const value = request.headers[lowerName];
   if (typeof value !== "string") return undefined;
-  if (request.headersDistinct["idempotency-key"]?.length !== 1) {
-    throw invalid(`The header ${headerName} is given twice.`, headerName);
+  if (request.headersDistinct[lowerName]?.length !== 1) {
+    throw invalid(`The header ${name} is given twice.`, name);
   }
   // Node.js has decoded the header as Latin-1, but clients send UTF-8. This gets the bytes back.
   const bytes = Buffer.from(value, "latin1");
-  if (!isUtf8(bytes)) throw invalid(`The header ${headerName} isn't UTF-8.`, headerName);
+  if (!isUtf8(bytes)) throw invalid(`The header ${name} isn't UTF-8.`, name);
   const key = bytes.toString("utf8");
-  checkBytes(headerName, key);
+  checkBytes(name, key);
   return key;
 }
 

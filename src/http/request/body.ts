@@ -1,93 +1,160 @@
 /**
- * Reads a request's body, and refuses it as soon as it proves too large.
+ * Reads a request's body, inflates it if it's gzip, and refuses it as soon as it proves too large.
  *
- * Invariant: the budget counts the bytes that arrive, not those that Content-Length announces. The
- * bytes are given back when reading fails, or when the caller releases the body.
+ * Invariant: the budget counts the bytes that arrive or are inflated, not those that Content-Length
+ * announces. They are given back when reading fails, or when the caller releases the body.
  */
+import type { Readable } from "node:stream";
+import { createGunzip } from "node:zlib";
+
 import { noteDiscard } from "../../common/discards.js";
 import { ProglogError } from "../../common/errors.js";
-import { ClientGoneError, type Exchange } from "../exchange.js";
+import { clientGone, type Exchange } from "../exchange.js";
+import type { Budget } from "./budget.js";
+import { invalid } from "./json-body.js";
 
-/** A whole body; `release` gives its bytes back to the budget. */
-export interface Body {
-  readonly bytes: Buffer;
-  release(): void;
+/** Each chunk of inflated bytes takes a turn of the event loop. */
+const inflatedChunkBytes = 256 * 1024;
+const nothing = Buffer.alloc(0);
+
+/** A request's body, and its share of the memory budget. The owner must call `release`. */
+export class Body {
+  bytes: Buffer = nothing;
+  readonly isGzip: boolean;
+  readonly #exchange: Exchange;
+  readonly #bytesMax: number;
+  readonly #budget: Budget;
+  #heldBytes = 0;
+
+  /** @throws ProglogError `unsupported-media-type` */
+  constructor(exchange: Exchange, bytesMax: number) {
+    this.isGzip = isGzip(exchange);
+    this.#exchange = exchange;
+    this.#bytesMax = bytesMax;
+    this.#budget = exchange.host.bodyBytes;
+  }
+
+  /**
+   * Reads the bytes as they were sent.
+   *
+   * @throws ProglogError `record-too-large`, `overloaded`.
+   * @throws ClientGoneError if the connection closes, or times out, before the body is whole.
+   */
+  receive(): Promise<void> {
+    const { request } = this.#exchange;
+    // gzip makes incompressible bytes slightly larger.
+    const bytesMax = this.isGzip ? Math.ceil(this.#bytesMax * 1.01) + 1024 : this.#bytesMax;
+    const announced = Number(request.headers["content-length"] ?? 0);
+    if (announced > bytesMax) throw tooLarge("The body", this.#bytesMax);
+    this.#exchange.inviteBody();
+    return this.#collect(request, bytesMax, () => clientGone);
+  }
+
+  /**
+   * Replaces the received bytes with the inflated ones. This starts only once the body is whole, so
+   * a slow sender never delays other bodies.
+   *
+   * @throws ProglogError `record-too-large`, `overloaded`, `invalid-request`.
+   */
+  async inflate(): Promise<void> {
+    const { host, signal } = this.#exchange;
+    await host.inflations.run(signal, async () => {
+      const gunzip = createGunzip({ chunkSize: inflatedChunkBytes }).end(this.bytes);
+      const broken = (): Error => invalid("The body isn't valid gzip, or it was cut off.");
+      await this.#collect(gunzip, this.#bytesMax, broken).finally(() => gunzip.destroy());
+    });
+  }
+
+  /**
+   * Raises the share of the budget to `bytes`, or to the largest body's size, which always fits an
+   * idle server.
+   *
+   * @throws ProglogError `overloaded`
+   */
+  reserve(bytes: number): void {
+    const added = Math.min(bytes, this.#exchange.host.options.bodyBytesMax) - this.#heldBytes;
+    if (added <= 0) return;
+    if (!this.#budget.take(added)) {
+      const detail = "Too many request bodies are arriving at once; try again.";
+      throw new ProglogError("overloaded", detail);
+    }
+    this.#heldBytes += added;
+  }
+
+  release(): void {
+    this.#budget.giveBack(this.#heldBytes);
+    this.#heldBytes = 0;
+    // The request's listeners keep this object in memory for as long as the request lives.
+    this.bytes = nothing;
+  }
+
+  /** @param broken Makes the error for a source that fails or closes early. */
+  #collect(source: Readable, bytesMax: number, broken: () => Error): Promise<void> {
+    let chunks: Buffer[] | undefined = [];
+    let length = 0;
+    return new Promise<void>((resolve, reject) => {
+      const refuse = (error: Error): void => {
+        chunks = undefined;
+        this.release();
+        reject(error);
+      };
+      const fail = (): void => {
+        if (chunks !== undefined) refuse(broken());
+      };
+      source.on("error", fail).on("close", fail);
+      source.on("data", (chunk: Buffer) => {
+        if (chunks === undefined) return;
+        length += chunk.length;
+        try {
+          if (length > bytesMax)
+            throw tooLarge(this.isGzip ? "The inflated body" : "The body", this.#bytesMax);
+          this.reserve(length);
+          chunks.push(chunk);
+        } catch (error) {
+          refuse(ProglogError.from(error));
+        }
+      });
+      source.on("end", () => {
+        if (chunks === undefined) return;
+        // A small inflated chunk is copied, because it would keep zlib's whole buffer in memory.
+        const only = chunks.length === 1 && !this.isGzip ? chunks[0] : undefined;
+        this.bytes = only ?? Buffer.concat(chunks, length);
+        if (only === undefined) noteDiscard();
+        chunks = undefined;
+        resolve();
+      });
+    });
+  }
 }
 
-/**
- * Reads the body.
- *
- * @throws ProglogError `record-too-large`, `overloaded`, `unsupported-media-type`.
- * @throws ClientGoneError if the connection closes, or times out, before the body is whole.
- */
+/** Receives and inflates a body. Throws the errors of both steps. */
 export async function readBody(exchange: Exchange, bytesMax: number): Promise<Body> {
-  refuseEncoding(exchange);
-  const { request, host } = exchange;
-  const announced = Number(request.headers["content-length"] ?? 0);
-  if (announced > bytesMax) throw tooLarge("The body", bytesMax);
-  exchange.inviteBody();
-  const budget = host.bodyBytes;
-  // The listeners below keep this array in memory for as long as the request lives. So it's emptied
-  // as soon as possible.
-  let chunks: Buffer[] = [];
-  let held = 0;
-  let isOver = false;
-  const release = (): void => {
-    budget.giveBack(held);
-  };
-  await new Promise<void>((resolve, reject) => {
-    const refuse = (error: Error): void => {
-      isOver = true;
-      chunks = [];
-      release();
-      reject(error);
-    };
-    const gone = (): void => {
-      if (!isOver) refuse(new ClientGoneError());
-    };
-    request.on("error", gone).on("close", gone);
-    request.on("data", (chunk: Buffer) => {
-      if (isOver) return;
-      if (held + chunk.length > bytesMax) {
-        refuse(tooLarge("The body", bytesMax));
-      } else if (!budget.take(chunk.length)) {
-        refuse(tooManyBodies());
-      } else {
-        held += chunk.length;
-        chunks.push(chunk);
-      }
-    });
-    request.on("end", () => {
-      if (isOver) return;
-      isOver = true;
-      resolve();
-    });
-  });
-  const [first] = chunks;
-  const bytes = chunks.length === 1 && first !== undefined ? first : Buffer.concat(chunks, held);
-  chunks = [];
-  if (bytes !== first) noteDiscard();
-  return { bytes, release };
+  const body = new Body(exchange, bytesMax);
+  await body.receive();
+  try {
+    if (body.isGzip) await body.inflate();
+    return body;
+  } catch (error) {
+    body.release();
+    throw error;
+  }
 }
 
 /**
- * Refuses compressed bodies. The Content-Encoding isn't stored, so a reader would otherwise get
+ * Refuses other encodings. The Content-Encoding isn't stored, so a reader would otherwise get
  * compressed bytes without knowing it.
  */
-function refuseEncoding(exchange: Exchange): void {
-  const encoding = exchange.request.headers["content-encoding"];
-  if (encoding === undefined || encoding.toLowerCase() === "identity") return;
+function isGzip({ request }: Exchange): boolean {
+  const encoding = request.headers["content-encoding"]?.toLowerCase();
+  if (encoding === undefined || encoding === "identity") return false;
+  if (encoding === "gzip" || encoding === "x-gzip") return true;
   throw new ProglogError(
     "unsupported-media-type",
-    "A body with a Content-Encoding isn't accepted; send it uncompressed.",
+    "This Content-Encoding isn't supported; use gzip, or send the body uncompressed.",
   );
 }
 
 export function tooLarge(what: string, bytesMax: number): ProglogError {
-  const detail = `${what} is over the limit of ${String(bytesMax)} bytes.`;
+  const detail = `${what} is over the limit of ${bytesMax} bytes.`;
   return new ProglogError("record-too-large", detail, { fields: { bytesMax } });
-}
-
-function tooManyBodies(): ProglogError {
-  return new ProglogError("overloaded", "Too many request bodies are arriving at once; try again.");
 }

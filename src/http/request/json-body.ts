@@ -31,8 +31,15 @@ export function parseJsonObject(body: Buffer): JsonObject {
   return { fields: parseJson(text) as Record<string, unknown> };
 }
 
-/** @throws ProglogError `invalid-request`, with `line` and `column` if the JSON is malformed. */
+/** Throws the same as `scanJsonBody`, and refuses any value but an object. */
 export function* scanJsonObject(body: Buffer, visitor?: JsonVisitor): Steps<Buffer> {
+  const json = yield* scanJsonBody(body, visitor);
+  if (json[0] !== 0x7b) throw invalid("The body must be a JSON object.");
+  return json;
+}
+
+/** @throws ProglogError `invalid-request`, with `line` and `column` if the JSON is malformed. */
+export function* scanJsonBody(body: Buffer, visitor?: JsonVisitor): Steps<Buffer> {
   if (!isUtf8(body)) throw invalid("The body isn't UTF-8.");
   const json = yield* scanJson(withoutByteOrderMark(body), visitor);
   if ("kind" in json) {
@@ -40,7 +47,6 @@ export function* scanJsonObject(body: Buffer, visitor?: JsonVisitor): Steps<Buff
     const detail = `${faults[kind]}: line ${String(line)}, column ${String(column)}.`;
     throw new ProglogError("invalid-request", detail, { fields: { line, column } });
   }
-  if (json[0] !== 0x7b) throw invalid("The body must be a JSON object.");
   return json;
 }
 

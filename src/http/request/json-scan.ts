@@ -36,6 +36,8 @@ const [quote, comma, colon, backslash] = [0x22, 0x2c, 0x3a, 0x5c];
 const [openBracket, closeBracket, openBrace, closeBrace] = [0x5b, 0x5d, 0x7b, 0x7d];
 const words = ["true", "false", "null"].map((word) => Buffer.from(word));
 const escapes = new Set(Buffer.from('"\\/bfnrt'));
+/** Takes a compact text that nobody reads. */
+const scratch = Buffer.alloc(64);
 const hexDigits = new Set(Buffer.from("0123456789abcdefABCDEF"));
 
 /** @returns The same JSON on one line, which may be `bytes` itself, or its first fault. */
@@ -43,6 +45,19 @@ export function* scanJson(bytes: Buffer, visitor?: JsonVisitor): Steps<Buffer | 
   const scan = new Scan(bytes, visitor);
   while (scan.step()) yield stepWork;
   return scan.result();
+}
+
+/**
+ * Checks a short text at once. For many short lines, that is much quicker than `scanJson`.
+ *
+ * @returns Undefined if the text needs more than one step.
+ */
+export function isShortJson(bytes: Buffer): boolean | undefined {
+  if (bytes.length > stepBytes) return undefined;
+  // A buffer of its own would cost more than copying a very short text that has no spaces.
+  const scan = new Scan(bytes, undefined, bytes.length <= scratch.length ? scratch : bytes);
+  scan.step();
+  return scan.isValid;
 }
 
 class Scan {
@@ -63,10 +78,10 @@ class Scan {
   #lineStart = 0;
   #visitCount = 0;
 
-  constructor(bytes: Buffer, visitor: JsonVisitor | undefined) {
+  constructor(bytes: Buffer, visitor: JsonVisitor | undefined, compact = bytes) {
     this.#bytes = bytes;
     this.#visitor = visitor;
-    this.#compact = bytes;
+    this.#compact = compact;
   }
 
   /** @returns True if there is more to do. */
@@ -81,9 +96,12 @@ class Scan {
     return this.#at < this.#bytes.length;
   }
 
+  get isValid(): boolean {
+    return this.#next === "comma" && this.#closers.length === 0 && this.#fault === undefined;
+  }
+
   result(): Buffer | JsonFault {
-    const isWhole = this.#next === "comma" && this.#closers.length === 0;
-    if (isWhole && this.#fault === undefined) {
+    if (this.isValid) {
       return this.#compact === this.#bytes ? this.#bytes : this.#compact.subarray(0, this.#length);
     }
     const column = this.#bytes.toString("utf8", this.#lineStart, this.#at).length + 1;

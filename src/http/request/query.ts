@@ -23,7 +23,8 @@ export class Query {
     for (const [name, value] of new URLSearchParams(text)) {
       if (!isKnown(name)) {
         const shown = JSON.stringify(name.slice(0, 100));
-        throw invalid(`The query parameter ${shown} doesn't apply to this request.`, name);
+        const advice = adviceFor(name, text);
+        throw invalid(`The query parameter ${shown} doesn't apply to this request${advice}.`, name);
       }
       if (this.#values.has(name)) throw invalid(`The parameter ${name} is given twice.`, name);
       // URLSearchParams decodes escaped bytes that aren't UTF-8 to U+FFFD. Such bytes are refused,
@@ -104,6 +105,14 @@ export class Query {
     if (this.#values.has("last")) throw invalid('Give either "to" or "last", not both.', "last");
     return parsePlace(text, "to");
   }
+}
+
+/** Says how to fix a parameter that belongs to a similar request. */
+function adviceFor(name: string, query: string): string {
+  if (name === "keepHeaders" || name === "idempotencyHeader")
+    return "; it needs an append with body=raw, body=lines or body=array";
+  const isRange = ["limit", "to", "follow"].includes(name) && /(?:^|&)offset=/.test(query);
+  return isRange ? '; to read several records, use "from" instead of "offset"' : "";
 }
 
 /** Refuses the query if it has any parameter. */

@@ -6,7 +6,7 @@
  */
 import { ProglogError } from "../../common/errors.js";
 import { defaultLogName } from "../../machine/log-table.js";
-import { bearerOf } from "../../security/access.js";
+import { basicPasswordOf, bearerOf } from "../../security/access.js";
 import type { Right } from "../../security/access.js";
 import type { Pass } from "../../security/pass.js";
 import type { Exchange } from "../exchange.js";
@@ -87,8 +87,10 @@ export function checkAccess(
   return identifying?.then(check);
 }
 
-function tokenOf({ request, queryTokens }: Exchange): string | undefined {
-  const inHeader = bearerOf(request.headers.authorization);
+function tokenOf({ request, queryTokens, isIngest }: Exchange): string | undefined {
+  const { authorization } = request.headers;
+  const inHeader =
+    bearerOf(authorization) ?? (isIngest ? basicPasswordOf(authorization) : undefined);
   if (queryTokens.length <= (inHeader === undefined ? 1 : 0)) return inHeader ?? queryTokens[0];
   throw invalid("Give one token, in Authorization or as access_token.", "access_token");
 }

@@ -17,6 +17,8 @@ export interface ProblemAnswer {
 export interface ProblemOptions {
   /** True for GET and HEAD, which write nothing and so have no unknown outcome. */
   readonly isRead: boolean;
+  /** True if temporary failures get the status 503. Log shippers drop a batch after others. */
+  readonly isIngest?: boolean;
   /** For `not-leader`: the address on the leader to which the answer redirects. */
   readonly location?: string | undefined;
   /** The path of the records that the request is about; default `/Data`. */
@@ -39,27 +41,29 @@ export function problemAnswer(error: ProglogError, options: ProblemOptions): Pro
     headers["Location"] = `${dataPath}?offset=${String(Number(error.fields["offset"]))}`;
   }
   if (error.code === "unauthenticated") headers["WWW-Authenticate"] = "Bearer";
-  const retryAfter = retryAfterSeconds(error);
+  const isTemporary = error.retryable || error.http >= 500;
+  const status = options.isIngest === true && isTemporary ? 503 : error.http;
+  const retryAfter = retryAfterSeconds(error, status);
   if (retryAfter !== undefined) headers["Retry-After"] = String(retryAfter);
   const body = JSON.stringify({
     ...error.fields,
     ...options.fields,
     type: `urn:proglog:error:${error.code}`,
     title: error.title,
-    status: error.http,
+    status,
     detail: error.message,
     code: error.code,
     retryable: error.retryable,
     outcome: options.isRead && error.outcome === "unknown" ? null : error.outcome,
   });
-  return { status: error.http, headers, body };
+  return { status, headers, body };
 }
 
 /**
  * Returns the value of the header Retry-After; undefined for no header. If the error doesn't say
  * how long to wait, the value is 1 for the statuses 503 and 429, whose causes usually go away soon.
  */
-function retryAfterSeconds(error: ProglogError): number | undefined {
+function retryAfterSeconds(error: ProglogError, status: number): number | undefined {
   if (error.retryAfterMs !== undefined) return Math.max(1, Math.ceil(error.retryAfterMs / 1000));
-  return error.http === 503 || error.http === 429 ? 1 : undefined;
+  return status === 503 || status === 429 ? 1 : undefined;
 }

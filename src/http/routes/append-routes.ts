@@ -7,7 +7,8 @@
 import { ProglogError } from "../../common/errors.js";
 import { finish } from "../../common/work-budget.js";
 import { isCommitted, isPatient } from "../../service/api.js";
-import type { AppendAnswer } from "../../service/api.js";
+import type { AppendAnswer, AppendRequest } from "../../service/api.js";
+import { waitFor } from "../../service/waiting.js";
 import type { Exchange } from "../exchange.js";
 import { atomicAppend, atomicReceipt } from "../openapi/atomic-schemas.js";
 import { integer, json, query, schema, text } from "../openapi/description.js";
@@ -17,13 +18,15 @@ import type { ParsedAppend } from "../request/append-body.js";
 import { idempotencyKey, idempotencyKeyOf } from "../request/append-producer.js";
 import type { AppendSlots } from "../request/append-slots.js";
 import { parseAtomic } from "../request/atomic-body.js";
-import { readBody } from "../request/body.js";
+import { Body, readBody } from "../request/body.js";
+import { ingestParameters, IngestRequest } from "../request/ingest-request.js";
 import { requireJobOptions } from "../request/job-options.js";
 import { invalid } from "../request/json-body.js";
 import { refuseQuery } from "../request/query.js";
 import { refuseOtherOrigin } from "../request/same-origin.js";
 import { timestampText } from "../response/representation.js";
 import { isFromProxy } from "../request/proxy.js";
+import { retryDuringElection, withStoredHeaders } from "./ingest-retries.js";
 import type { Route } from "./route-table.js";
 
 const location = {
@@ -42,37 +45,50 @@ const append: Route = {
     "A JSON body is an Append. With any other content type, the body's bytes are one record, and " +
     "its options are query parameters. The answer comes when the records are committed. Send an " +
     "Idempotency-Key if you, a library or a proxy may repeat the request. After a 500, a 504 or " +
-    "no answer, the records may be in the log, and a repeat without the key adds them again.",
+    "no answer, the records may be in the log, and a repeat without the key adds them again. " +
+    "With the parameter body, a JSON body isn't an Append either. The server then never " +
+    "redirects, waits up to 8 s for a leader, and answers every temporary failure with 503. " +
+    "Any body may have Content-Encoding: gzip.",
+  security: [{}, { token: [] }, { basic: [] }],
   parameters: [
-    query("key", "If the body isn't JSON: the record's key", text),
-    query("expectedOffset", "If the body isn't JSON: append only at this offset", integer),
-    query("producerId", "If the body isn't JSON: the producer's id; needs sequence", producerId),
-    query("sequence", "If the body isn't JSON: the producer's number for this append", integer),
-    query("since", "If the body isn't JSON: the field since of an Append", integer),
-    query("timeoutMs", "If the body isn't JSON: how long to wait, in milliseconds", timeoutMs),
+    query("key", "If the body isn't an Append: the record's key", text),
+    query("expectedOffset", "If the body isn't an Append: append only at this offset", integer),
+    query(
+      "producerId",
+      "If the body isn't an Append: the producer's id; needs sequence",
+      producerId,
+    ),
+    query(
+      "sequence",
+      "If the body isn't an Append: the producer's number for this append",
+      integer,
+    ),
+    query("since", "If the body isn't an Append: the field since of an Append", integer),
+    query("timeoutMs", "If the body isn't an Append: how long to wait, in milliseconds", timeoutMs),
     {
-      ...query("header", "If the body isn't JSON: headers, each as `header[NAME]=value`", {
+      ...query("header", "If the body isn't an Append: headers, each as `header[NAME]=value`", {
         type: "object",
         additionalProperties: text,
       }),
       style: "deepObject",
       explode: true,
     },
-    query("w", "If the body isn't JSON: how many members must store it", writeConcern),
+    query("w", "If the body isn't an Append: how many members must store it", writeConcern),
     query("writeConcern", "The long name of w", writeConcern),
-    query("create", "If the body isn't JSON: create the log if it doesn't exist", {
+    query("create", "If the body isn't an Append: create the log if it doesn't exist", {
       type: "boolean",
     }),
-    query("cursor", "If the body isn't JSON: the field cursor of an Append, as JSON", text),
-    query("job", "If the body isn't JSON: the field job of an Append, as JSON", text),
-    query("delayMs", "If the body isn't JSON: the field delayMs of an Append", delayMs),
-    query("runAt", "If the body isn't JSON: the field runAt of an Append", text),
-    query("ifUnchanged", "If the body isn't JSON: the field ifUnchanged, as JSON", text),
-    query("unique", "If the body isn't JSON: the field unique, as JSON", text),
+    query("cursor", "If the body isn't an Append: the field cursor of an Append, as JSON", text),
+    query("job", "If the body isn't an Append: the field job of an Append, as JSON", text),
+    query("delayMs", "If the body isn't an Append: the field delayMs of an Append", delayMs),
+    query("runAt", "If the body isn't an Append: the field runAt of an Append", text),
+    query("ifUnchanged", "If the body isn't an Append: the field ifUnchanged, as JSON", text),
+    query("unique", "If the body isn't an Append: the field unique, as JSON", text),
     ...Object.entries(jobRules).map(([name, one]) =>
-      query(name, `If the body isn't JSON: the field ${name} of an Append`, one),
+      query(name, `If the body isn't an Append: the field ${name} of an Append`, one),
     ),
     idempotencyKey,
+    ...ingestParameters,
   ],
   requestBody: {
     required: true,
@@ -93,6 +109,7 @@ const append: Route = {
       description: "On the leader's disk, but not committed, because the request has w = 1",
       content: json(schema("Uncommitted")),
     },
+    204: { description: "Nothing was stored, because the lines or the array had no records" },
   },
   problems: [
     "not-leader",
@@ -206,25 +223,67 @@ async function serveAppend(
   relay = needsRelay(exchange),
 ): Promise<void> {
   refuseOtherOrigin(exchange, "A page from another origin may not append.");
+  if (exchange.isIngest) return serveIngest(exchange, slots);
   const parsed = await parseAppend(exchange);
-  if (parsed.hasJobOptions) await requireJobOptions(exchange, exchange.logName);
-  await exchange.requireLog(parsed.mayCreate);
-  const { span } = exchange;
-  const request = span === undefined ? parsed.request : { ...parsed.request, span };
-  if (request.cursor !== undefined) exchange.scopeOf("write").check(request.cursor.log);
-  if (request.job !== undefined) exchange.scopeOf("write").check(request.job.log);
+  await prepare(exchange, parsed);
+  const { request } = parsed;
   const release = slots.take(request);
   try {
-    const { log } = exchange;
-    const answer = await (isPatient(request.writeConcern)
-      ? exchange.patiently((signal) => log.produce(request, { relay, signal }))
-      : log.produce(request, { relay }));
-    answerAppend(exchange, parsed, answer);
+    answerAppend(exchange, parsed, await produce(exchange, request, relay));
   } catch (error) {
     throw withAdvice(error, request.producer !== undefined);
   } finally {
     release();
   }
+}
+
+/** Serves an append with `?body=`. It holds its slot and memory while it waits for a leader. */
+async function serveIngest(exchange: Exchange, slots: AppendSlots): Promise<void> {
+  const ingest = new IngestRequest(exchange);
+  await ingest.body.receive();
+  let release: (() => void) | undefined;
+  let isRepeatable = false;
+  try {
+    const parsed = await parseInOrder(exchange, ingest.body, async () => ingest.parse());
+    const { request } = parsed;
+    isRepeatable = request.producer !== undefined;
+    release = slots.take(request);
+    const answer = await retryDuringElection(exchange, request, async (timeoutMs) => {
+      // A gateway that reaches no member would search for longer than the sender waits.
+      if ((await waitFor(exchange.host.clock, exchange.findLog(true), { timeoutMs })) === "timeout")
+        throw new ProglogError("unavailable", "No member has answered in time. Retry.");
+      await prepare(exchange, parsed);
+      if (request.records.length === 0) return undefined;
+      const send = (one: AppendRequest) => produce(exchange, { ...one, timeoutMs }, true);
+      return send(request).catch(async (error: unknown) =>
+        send(await withStoredHeaders(exchange, ingest, error)),
+      );
+    });
+    if (answer === undefined) exchange.send(204, {}, "");
+    else answerAppend(exchange, parsed, answer);
+  } catch (error) {
+    throw withAdvice(error, isRepeatable);
+  } finally {
+    release?.();
+    ingest.body.release();
+  }
+}
+
+/** Checks what an append needs from the cluster and from its caller, and may create its log. */
+async function prepare(exchange: Exchange, parsed: ParsedAppend): Promise<void> {
+  const { cursor, job } = parsed.request;
+  if (parsed.hasJobOptions) await requireJobOptions(exchange, exchange.logName);
+  await exchange.requireLog(parsed.mayCreate);
+  if (cursor !== undefined) exchange.scopeOf("write").check(cursor.log);
+  if (job !== undefined) exchange.scopeOf("write").check(job.log);
+}
+
+function produce(exchange: Exchange, given: AppendRequest, relay: boolean): Promise<AppendAnswer> {
+  const { log, span } = exchange;
+  const request = span === undefined ? given : { ...given, span };
+  return isPatient(request.writeConcern)
+    ? exchange.patiently((signal) => log.produce(request, { relay, signal }))
+    : log.produce(request, { relay });
 }
 
 /** A body up to this size is parsed without yielding to the event loop. */
@@ -235,12 +294,22 @@ const smallBodyBytes = 16 * 1024;
  */
 const parsing = new WeakMap<object, Promise<unknown>>();
 
-async function inLine<Result>(connection: object, work: Promise<Result>): Promise<Result> {
-  parsing.set(connection, work);
+/** Inflates and parses a received body, after the earlier bodies of its connection. */
+async function parseInOrder(
+  { request: { socket } }: Exchange,
+  body: Body,
+  parse: () => Promise<ParsedAppend> | ParsedAppend,
+): Promise<ParsedAppend> {
+  const run = async (): Promise<ParsedAppend> => {
+    if (body.isGzip) await body.inflate();
+    return parse();
+  };
+  const work = parsing.get(socket)?.then(run, run) ?? run();
+  parsing.set(socket, work);
   try {
     return await work;
   } finally {
-    if (parsing.get(connection) === work) parsing.delete(connection);
+    if (parsing.get(socket) === work) parsing.delete(socket);
   }
 }
 
@@ -250,23 +319,23 @@ async function parseAppend(exchange: Exchange): Promise<ParsedAppend> {
   const key = idempotencyKeyOf(exchange.request);
   const isJson = isJsonType(contentType);
   if (isJson) refuseQuery(exchange.query);
-  const body = await readBody(exchange, isJson ? options.bodyBytesMax : options.recordBytesMax);
-  const { socket } = exchange.request;
-  try {
-    const earlier = parsing.get(socket);
-    if (isJson) {
-      const steps = parseJsonAppend(body.bytes, key, options);
-      if (earlier === undefined && body.bytes.length <= smallBodyBytes) return finish(steps);
-      const run = async (): Promise<ParsedAppend> => appendLane.run(steps);
-      return await inLine(socket, earlier?.then(run, run) ?? run());
-    }
-    if (earlier !== undefined) await inLine(socket, Promise.allSettled([earlier]));
+  const body = new Body(exchange, isJson ? options.bodyBytesMax : options.recordBytesMax);
+  await body.receive();
+  const parseNow = (): ParsedAppend => {
+    if (isJson) return finish(parseJsonAppend(body.bytes, key, options));
     if (contentType === undefined && body.bytes.length === 0) {
       throw invalid(
         "There is nothing to append, because the request has no body and no Content-Type.",
       );
     }
     return parseRawAppend(body.bytes, { query: exchange.query, idempotencyKey: key }, options);
+  };
+  try {
+    const isQuick = !body.isGzip && (!isJson || body.bytes.length <= smallBodyBytes);
+    if (isQuick && !parsing.has(exchange.request.socket)) return parseNow();
+    return await parseInOrder(exchange, body, () =>
+      isJson ? appendLane.run(parseJsonAppend(body.bytes, key, options)) : parseNow(),
+    );
   } finally {
     body.release();
   }

@@ -129,8 +129,8 @@ function ofNamedLog(route: Route): Route {
     async serve(exchange, name) {
       exchange.nameLog(name);
       // Routes that read find the log themselves, because a stream for an event source may have to
-      // wait for the log (event-source.ts).
-      if (!readRoutes.includes(route)) await exchange.findLog(isAppend);
+      // wait for the log (event-source.ts). So does an ingest request, which waits for a leader.
+      if (!readRoutes.includes(route) && !exchange.isIngest) await exchange.findLog(isAppend);
       await serve(exchange, "");
     },
   };

@@ -34,6 +34,8 @@ export interface Route extends GuardedRoute {
   /** Query parameters and headers. The parameters in the path are added to them. */
   readonly parameters?: readonly object[];
   readonly requestBody?: object;
+  /** The ways to authenticate, if they differ from those of other routes. */
+  readonly security?: readonly object[];
   /** The successful answers, by status. */
   readonly responses: Readonly<Record<number, Answer>>;
   /** The route's own error codes, in addition to those that all routes have (openapi.ts). */

@@ -105,6 +105,8 @@ const figures: Readonly<Record<string, readonly number[]>> = {
     return after("agent/options/gateway-options", `bodyBytesMax = ${start}`);
   }),
   "records in a batch": http("batchCountMax"),
+  "records with `body=lines`": of("http/request/split-body", "splitCountMax"),
+  "wait for a leader, with": of("http/routes/ingest-retries", "leaderWaitMsMax"),
   levels: of("http/request/json-scan", "jsonDepthMax"),
   "headers of a request": of("http/server", "headerBytesMax"),
   "time for the headers to arrive": http("headersTimeoutMs"),

@@ -354,9 +354,9 @@ describe("POST /Data refuses", () => {
     expect(await send({})).toBe(201);
   });
 
-  test("a compressed body", async () => {
+  test("a body in an unknown encoding", async () => {
     const gateway = await startGateway();
-    const headers = { "content-type": "application/json", "content-encoding": "gzip" };
+    const headers = { "content-type": "application/json", "content-encoding": "br" };
     await expectProblem(await post(gateway, "x", { headers }), 415, "unsupported-media-type");
   });
 });

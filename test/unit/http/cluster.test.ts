@@ -198,7 +198,8 @@ describe("health", () => {
 describe("paths and methods", () => {
   test.each([
     "/nothing",
-    "/Data/",
+    "/Data//",
+    "/logs/data/",
     "/DATA",
     "/cluster/members/",
     "/cluster/members/a/b",

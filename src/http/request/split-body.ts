@@ -1,0 +1,106 @@
+/**
+ * Splits a body in another program's format into the values of records, as `?body=` says.
+ *
+ * Invariants: a value is marked as JSON only if it's valid JSON. No number is ever parsed, so each
+ * keeps its digits.
+ */
+import { isUtf8 } from "node:buffer";
+
+import { ProglogError } from "../../common/errors.js";
+import type { RecordContent } from "../../common/record.js";
+import { withoutByteOrderMark } from "../../common/text/byte-order-mark.js";
+import { isUtf16 } from "../../common/text/utf16.js";
+import type { Steps } from "../../common/work-budget.js";
+import { contentOf, isJsonType } from "./append-body.js";
+import { tooLarge } from "./body.js";
+import { invalid, scanJsonBody } from "./json-body.js";
+import { isShortJson, scanJson } from "./json-scan.js";
+
+export const bodyModes = ["raw", "lines", "array"] as const;
+export type BodyMode = (typeof bodyModes)[number];
+
+export interface BodyFormat {
+  readonly mode: BodyMode;
+  readonly contentType: string | undefined;
+  readonly recordBytesMax: number;
+}
+
+/** Ten times the limit of `messages`, because Fluent Bit can't make its chunks of 2 MB smaller. */
+const splitCountMax = 100_000;
+/** The work between two yields, in the units of `WorkBudget`. */
+const stepWork = 100;
+const [tab, lineFeed, carriageReturn, space] = [0x09, 0x0a, 0x0d, 0x20];
+const [openBracket, openBrace] = [0x5b, 0x7b];
+const gzipStart = Buffer.from([0x1f, 0x8b, 0x08]);
+
+/** @throws ProglogError `invalid-request`, `record-too-large`, `unsupported-media-type`. */
+export function* splitBody(bytes: Buffer, format: BodyFormat): Steps<RecordContent[]> {
+  const { mode, contentType = "", recordBytesMax } = format;
+  if (mode === "raw") {
+    const mayBeJson = isJsonType(contentType) && isUtf8(bytes);
+    return [{ value: bytes, json: mayBeJson && Buffer.isBuffer(yield* scanJson(bytes)) }];
+  }
+  // Splitting these formats at line feeds would store garbage, and report success.
+  if (/^[^;]*(?:msg|message)pack/i.test(contentType)) {
+    const detail = "MessagePack can't be split into records. Set the sender's format to JSON.";
+    throw new ProglogError("unsupported-media-type", detail);
+  }
+  if (gzipStart.equals(bytes.subarray(0, gzipStart.length)))
+    throw invalid("The body is compressed. Send it with Content-Encoding: gzip.");
+  if (isUtf16(bytes)) throw invalid("The body is UTF-16. Save or send it as UTF-8.");
+  return yield* mode === "lines" ? splitLines(bytes, recordBytesMax) : splitArray(bytes);
+}
+
+function* splitLines(bytes: Buffer, recordBytesMax: number): Steps<RecordContent[]> {
+  const contents: RecordContent[] = [];
+  const isAllText = isUtf8(bytes);
+  let work = 0;
+  for (let start = 0, end, number = 1; start < bytes.length; start = end + 1, number += 1) {
+    const found = bytes[start] === lineFeed ? start : bytes.indexOf(lineFeed, start);
+    end = found < 0 ? bytes.length : found;
+    work += (8 + end - start) / 256;
+    if (work >= stepWork) {
+      yield work;
+      work = 0;
+    }
+    const valueEnd = found > start && bytes[end - 1] === carriageReturn ? end - 1 : end;
+    if (valueEnd === start) continue;
+    // Any line can start with a byte-order mark, if several files were concatenated.
+    const value = withoutByteOrderMark(bytes.subarray(start, valueEnd));
+    const first = firstNonBlank(value);
+    if (first === undefined) continue;
+    if (value.length > recordBytesMax) throw tooLarge(`Line ${number}`, recordBytesMax);
+    const mayBeJson =
+      (first === openBrace || first === openBracket) && (isAllText || isUtf8(value));
+    const json = mayBeJson && (isShortJson(value) ?? Buffer.isBuffer(yield* scanJson(value)));
+    add(contents, { value, json });
+  }
+  return contents;
+}
+
+/** Elements are stored like those of `messages`. */
+function* splitArray(bytes: Buffer): Steps<RecordContent[]> {
+  const first = firstNonBlank(withoutByteOrderMark(bytes));
+  if (first === undefined) return [];
+  if (first !== openBracket) return [contentOf(yield* scanJsonBody(bytes))];
+  const contents: RecordContent[] = [];
+  yield* scanJsonBody(bytes, {
+    name: () => undefined,
+    value(depth, json, start, end) {
+      if (depth === 1) add(contents, contentOf(json.subarray(start, end)));
+    },
+  });
+  return contents;
+}
+
+function firstNonBlank(bytes: Buffer): number | undefined {
+  for (let at = 0; ; at += 1) {
+    const byte = bytes[at];
+    if (byte !== space && byte !== tab && byte !== carriageReturn && byte !== lineFeed) return byte;
+  }
+}
+
+function add(contents: RecordContent[], content: RecordContent): void {
+  if (contents.push(content) <= splitCountMax) return;
+  throw invalid(`The body has more than ${splitCountMax} records. Send smaller batches.`);
+}
