@@ -18,6 +18,8 @@ export interface HttpLoadOptions {
   /** The default is `/Data`. */
   readonly path?: string;
   readonly headers?: Readonly<Record<string, string>>;
+  /** A body with several records, instead of one message. */
+  readonly batch?: { readonly body: string; readonly count: number };
   /** Whether each request has a new Idempotency-Key. */
   readonly hasKeys?: boolean;
 }
@@ -34,7 +36,7 @@ export class HttpLoad implements Load {
 
   constructor(options: HttpLoadOptions) {
     this.#options = options;
-    const body = JSON.stringify({ message: "a".repeat(options.valueBytes) });
+    const body = options.batch?.body ?? JSON.stringify({ message: "a".repeat(options.valueBytes) });
     const headers = {
       Host: options.httpAddr,
       "Content-Type": "application/json",
@@ -92,7 +94,8 @@ export class HttpLoad implements Load {
     socket.on("data", (chunk: Buffer) => {
       text += chunk.toString("latin1");
       if (!isWhole(text)) return;
-      if (text.startsWith("HTTP/1.1 201")) meter.acknowledged(issuedMs, 1);
+      if (text.startsWith("HTTP/1.1 201"))
+        meter.acknowledged(issuedMs, this.#options.batch?.count ?? 1);
       else meter.failed(new Error(text));
       text = "";
       give();

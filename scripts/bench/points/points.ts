@@ -55,6 +55,7 @@ export function pointGroups({ isQuick, window, only, set }: BenchOptions): Point
     [{ ...rpc(1), figures: ["recordsPerSecond", "leaderCpuMicrosecondsPerRecord"] }],
     [httpPoint],
     [guardedPoint],
+    [batchPoint("messages"), { ...batchPoint("lines"), yardstick: "HTTP 1000 messages" }],
     ...(["gRPC", "SSE", "NDJSON"] as const).map((protocol) => [followedPoint(protocol)]),
     [
       clientPoint("keys: consume() all", "consume all keys"),
@@ -131,6 +132,22 @@ const guardedPoint: Point = {
     return measureLoad(load, await stage.pids(), timing);
   },
 };
+
+function batchPoint(kind: "messages" | "lines"): Point {
+  const events = Array<string>(1000).fill(JSON.stringify({ level: 30, msg: "a".repeat(107) }));
+  const [path, body] =
+    kind === "lines"
+      ? ["/Data?body=lines", events.join("\n")]
+      : ["/Data", `{"messages":[${events.join()}]}`];
+  const shape = { ...httpShape, connections: 4, path, batch: { body, count: events.length } };
+  return {
+    name: `HTTP 1000 ${kind}`,
+    measure: async (stage, timing) => {
+      const { httpAddr } = await stage.cluster.leader();
+      return measureLoad(new HttpLoad({ httpAddr, ...shape }), await stage.pids(), timing);
+    },
+  };
+}
 
 function followedPoint(protocol: Readers["protocol"]): Point {
   return {
