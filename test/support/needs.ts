@@ -22,6 +22,7 @@ export const needs = {
   openssl: "the command openssl",
   prometheus: "Prometheus, and promtool",
   registry: "a package registry",
+  syslog: "syslog-ng with its HTTP module",
   wine: "Wine, binutils, and root for a network namespace",
   "small disk": "a disk with less free space than the largest limit",
 } as const;

@@ -51,3 +51,13 @@ export async function installOnDemand(source: string): Promise<string> {
   }
   return place;
 }
+
+/** Like `installOnDemand`, but returns undefined if no package registry can be reached. */
+export async function installIfOnline(source: string): Promise<string | undefined> {
+  try {
+    return await installOnDemand(source);
+  } catch (error) {
+    if (!/\b(ENOTFOUND|EAI_AGAIN|ECONNREFUSED|ETIMEDOUT)\b/.test(String(error))) throw error;
+    return undefined;
+  }
+}
