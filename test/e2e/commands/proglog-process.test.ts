@@ -207,7 +207,7 @@ test("the outcome is unknown if the offset of a record can't be printed", async 
   const full = Object.assign(new Error("no space left"), { code: "ENOSPC" });
   const client = {
     ready: async () => Promise.resolve(),
-    produce: async () => Promise.resolve({ offset: 7, timestampMs: 0, duplicate: false }),
+    produceBatch: async () => Promise.resolve({ offset: 7, timestampMs: 0, duplicate: false }),
   };
   const stdout = new Writable({ write: (_chunk, _encoding, done) => done(full) });
   const { code, complaints } = await runWith(client, ["produce", "x"], { stdout });

@@ -73,7 +73,7 @@ describe("over HTTP", () => {
     {
       code: "unsupported-media-type",
       path: "/Data",
-      ask: { method: "POST", headers: { ...json, "content-encoding": "gzip" }, body: "{}" },
+      ask: { method: "POST", headers: { ...json, "content-encoding": "br" }, body: "{}" },
     },
     {
       code: "expected-offset-mismatch",
