@@ -101,13 +101,8 @@ export async function startGateway(
     options: { ...httpOptions(options), connectionsMax: files.http },
   });
   const admit = http.admit.bind(http);
-  const proxy: RpcProxy = new RpcProxy({
-    members: () => served.members,
-    admit,
-    connect,
-    clock,
-    logger,
-  });
+  const members = (): GatewayMembers => served.members;
+  const proxy: RpcProxy = new RpcProxy({ members, admit, connect, clock, logger });
   const stopWatching = watchCertificate(security, clock, logger);
   const stopAccess = await security.watchAccess();
   let closed: Promise<void> | undefined;

@@ -9,7 +9,7 @@ import { kibibyte, mebibyte } from "./option-kinds.js";
 import type { ResolvedOptions } from "./option-sources.js";
 import { optionTable } from "./option-table.js";
 import { optionKeys } from "./options.js";
-import type { OptionValues } from "./options.js";
+import type { NodeOptions, OptionValues } from "./options.js";
 import { UsageError } from "../../common/usage-error.js";
 
 type Table = typeof optionTable;
@@ -17,9 +17,9 @@ type Table = typeof optionTable;
 /** The options of a gateway. */
 export type GatewayOptions = {
   readonly [
-    K in keyof OptionValues as Table[K] extends { isForGateways: true } ? K : never
-  ]: OptionValues[K];
-};
+    K in keyof NodeOptions as Table[K] extends { isForGateways: true } ? K : never
+  ]: NodeOptions[K];
+} & Partial<Pick<OptionValues, "rpcProxyAddr">>;
 
 export const gatewayOptionKeys = optionKeys.filter((key) => "isForGateways" in optionTable[key]);
 
@@ -42,9 +42,7 @@ export function gatewayOptions({ values }: ResolvedOptions): GatewayOptions {
 }
 
 /** The options of the HTTP server, which a node has too. */
-export function httpOptions(
-  options: Omit<GatewayOptions, "config" | "rpcProxyAddr">,
-): GivenHttpOptions {
+export function httpOptions(options: GatewayOptions): GivenHttpOptions {
   // A larger record gets more time, so that it needs no faster link.
   const transferMs = 30_000 * Math.ceil(options.maxRecordBytes / (4 * mebibyte));
   const bodyBytesMax = Math.max(4 * mebibyte, options.maxRecordBytes) + 64 * kibibyte;

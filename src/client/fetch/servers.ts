@@ -192,7 +192,7 @@ export class HttpServers {
     const { deadlineMs = Infinity } = asked;
     if (!this.cluster.maySend(server))
       await this.cluster.choice.confirm({ signal, deadlineMs }, server).catch((error: unknown) => {
-        if (signal?.aborted !== true) this.cluster.lastError = ProglogError.from(error);
+        if (!signal.aborted) this.cluster.lastError = ProglogError.from(error);
         throw error;
       });
     let bytes = 0;
