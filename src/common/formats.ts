@@ -72,4 +72,8 @@ export const formatFor = {
   // Release 0.8.0
   /** A million idempotency keys are remembered, as digests. */
   keyPages: 8,
+
+  // Release 0.10.0
+  /** A new index by key has whole keys of up to 254 bytes. */
+  wideKeys: 9,
 } as const;

@@ -10,7 +10,13 @@
  */
 import { partitionName, topicOf } from "../common/api/log-description.js";
 import { assert, present } from "../common/assert.js";
-import type { DefaultRetention, LogRow, NamedLogs } from "../storage/checkpoint/checkpoint.js";
+import { formatFor } from "../common/formats.js";
+import type {
+  Checkpoint,
+  DefaultRetention,
+  LogRow,
+  NamedLogs,
+} from "../storage/checkpoint/checkpoint.js";
 
 /** Name of log 0, which always exists. */
 export const defaultLogName = "default";
@@ -38,6 +44,22 @@ export interface LogChanges {
  * `forcedOffset` are dropped even if a queue needs them. `forcedOffset` defaults to `startOffset`.
  */
 export type LogTrim = readonly [log: number, startOffset: number, forcedOffset?: number];
+
+/** The settings of a log whose index by key, if it has one, is about to be built. */
+export function withWideKeys<Settings extends DefaultRetention>(settings: Settings): Settings {
+  return settings.keys === true ? { ...settings, hasWideKeys: true } : settings;
+}
+
+/** Strips the field of format 9. A restored log then gets a narrow index. */
+export function withNarrowKeys(state: Checkpoint): Checkpoint {
+  if (state.named === undefined) return state;
+  const { hasWideKeys: _wide, ...defaultRetention } = state.named.defaultRetention;
+  const logs = state.named.logs.map(({ row: { hasWideKeys: _, ...row }, ...log }) => ({
+    row,
+    ...log,
+  }));
+  return { ...state, named: { ...state.named, defaultRetention, logs } };
+}
 
 export class LogTable {
   #nextLog: number;
@@ -145,10 +167,18 @@ export class LogTable {
    *
    * @returns The numbers of the affected logs.
    */
-  apply(changes: LogChanges): Record<"created" | "changed" | "deleted", number[]> {
+  apply(
+    changes: LogChanges,
+    format: number = formatFor.logs,
+  ): Record<"created" | "changed" | "deleted", number[]> {
+    // An existing index keeps its width, because nobody has asked to build it again.
+    const widened = <Wanted extends NewLog | LogChange>(wanted: Wanted): Wanted => {
+      const hasIndex = "log" in wanted && this.settingsOf(wanted.log)?.keys === true;
+      return hasIndex || format < formatFor.wideKeys ? wanted : withWideKeys(wanted);
+    };
     const created = [
-      ...(changes.create ?? []).flatMap((wanted) => this.#create(wanted)),
-      ...(changes.change ?? []).flatMap((change) => this.#change(change)),
+      ...(changes.create ?? []).flatMap((wanted) => this.#create(widened(wanted))),
+      ...(changes.change ?? []).flatMap((change) => this.#change(widened(change))),
     ];
     const changed = (changes.change ?? []).flatMap(({ log }) => this.partitionsOf(log));
     const deleted = (changes.delete ?? []).flatMap((log) => this.#delete(log));

@@ -627,7 +627,7 @@ export class StateMachine {
   #changeLogs(changes: LogChanges): Applied {
     const changed: number[] = [];
     const change = (changes.change ?? []).map((wanted) => this.#withoutUnsafeCompaction(wanted));
-    const rows = this.#table.apply({ ...changes, change });
+    const rows = this.#table.apply({ ...changes, change }, this.#format);
     for (const log of rows.created) this.#logs.create(log);
     for (const log of [...rows.created, ...rows.changed]) this.#cleaning.onChange?.(log);
     for (const log of rows.deleted) {

@@ -21,6 +21,7 @@ import type { Checkpoint } from "../storage/checkpoint/checkpoint.js";
 import type { CommitLogs } from "../storage/commit-log/commit-logs.js";
 import { frameKinds } from "../storage/frame.js";
 import type { FrameKind } from "../storage/frame.js";
+import { keyWidthOf } from "../storage/keys/key-width.js";
 import type { AddressBook } from "./address-book.js";
 import type { Background } from "./background.js";
 import type { CopyWaits } from "./copy-waits.js";
@@ -134,6 +135,7 @@ export class Replica {
       background: this.background,
       kept: () => this.state.logTable.withKeys(),
       keeps: (log) => this.state.logTable.settingsOf(log)?.keys === true,
+      widthOf: (log) => keyWidthOf(this.state.logTable.settingsOf(log)),
     });
     this.times = new SegmentTimes({ ...parts, background: this.background });
     this.#wiper = new DiskWiper(parts, this.#loop, this.keys);

@@ -8,7 +8,7 @@ import { settingsInForce } from "../common/api/log-settings.js";
 import { assert, present } from "../common/assert.js";
 import type { Clock } from "../common/clock.js";
 import { erasuresAmong } from "../common/holes.js";
-import { defaultLogName } from "../machine/log-table.js";
+import { defaultLogName, withWideKeys } from "../machine/log-table.js";
 import type { BackupReader, SavedLog } from "../storage/backup-file.js";
 import { isLocal } from "../storage/checkpoint/checkpoint.js";
 import type { Checkpoint, LogState } from "../storage/checkpoint/checkpoint.js";
@@ -140,10 +140,10 @@ async function emptyLog(writing: RestoreWriting, log: number): Promise<LogState>
 function withLog(checkpoint: Checkpoint, saved: SavedLog, state: LogState): Checkpoint {
   const named = present(checkpoint.named, "a restored cluster has its own numbers");
   if (saved.name !== defaultLogName) {
-    const logs = [...named.logs, { row: { ...saved, log: named.nextLog }, state }];
+    const logs = [...named.logs, { row: { ...withWideKeys(saved), log: named.nextLog }, state }];
     return { ...checkpoint, named: { ...named, nextLog: named.nextLog + 1, logs } };
   }
   // A stored 0 would override the options of the new nodes.
-  const defaultRetention = settingsInForce(saved);
+  const defaultRetention = withWideKeys(settingsInForce(saved));
   return { ...checkpoint, ...state, named: { ...named, defaultRetention } };
 }

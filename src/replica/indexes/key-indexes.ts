@@ -16,6 +16,7 @@ import type { CommitLogs } from "../../storage/commit-log/commit-logs.js";
 import type { Disk } from "../../storage/disk/disk.js";
 import { KeyIndex } from "../../storage/keys/key-index.js";
 import { OpenRuns } from "../../storage/keys/key-run.js";
+import type { KeyWidth } from "../../storage/keys/key-width.js";
 import type { Background, Task } from "../background.js";
 import { LaterKeys } from "./later-keys.js";
 
@@ -40,6 +41,7 @@ export interface KeyIndexesParts {
   /** Numbers of the logs that keep an index by key; 0 is the default log. */
   readonly kept: () => readonly number[];
   readonly keeps: (log: number) => boolean;
+  readonly widthOf: (log: number) => KeyWidth;
   readonly options: { readonly recentKeysMax: number };
 }
 
@@ -213,7 +215,8 @@ export class KeyIndexes {
         if (!keeps(log)) await opening.catch(() => undefined);
       }
       for (const [log, { index }] of this.#opened) {
-        if (keeps(log)) continue;
+        // The width changes if `keys` is turned off and on again. The index is then built again.
+        if (keeps(log) && index.width === this.#parts.widthOf(log)) continue;
         this.#opened.delete(log);
         await removing(log, index.close());
         stored.add(log);
@@ -397,6 +400,7 @@ export class KeyIndexes {
       open: this.#openRuns,
       merges: this.#merges,
       directory,
+      width: this.#parts.widthOf(log),
       log: {
         get startOffset() {
           return logs.has(log) ? Math.max(from(), logs.boundsOf(log).startOffset) : 0;

@@ -18,6 +18,7 @@ import type { CompressBlock } from "../../storage/commit-log/compressed-file.js"
 import type { StoredSegment } from "../../storage/commit-log/segment-ref.js";
 import { segmentId, segmentName, segmentPath } from "../../storage/commit-log/segment.js";
 import type { SegmentId, SegmentRef } from "../../storage/commit-log/segment.js";
+import { keyWidthOf } from "../../storage/keys/key-width.js";
 import { Dates } from "../cleaning/dates.js";
 import { change, pause } from "./term.js";
 import type { TermParts } from "./term.js";
@@ -110,9 +111,10 @@ export class Offloading {
   ): Promise<boolean> {
     const { replica, access, notes, term, random, compress, signal } = this.#parts;
     const name = notes.marked(segmentObjectName(ref, term, random), replica.appliedIndex);
-    const hasKeys = replica.state.logTable.settingsOf(ref.log)?.keys === true;
+    const settings = replica.state.logTable.settingsOf(ref.log);
+    const keyWidth = settings?.keys === true ? keyWidthOf(settings) : undefined;
     const { stored, buffers } = await buildSegmentObject({
-      ...{ name, ref, plain, hasKeys, compress },
+      ...{ name, ref, plain, keyWidth, compress },
       pause: async (work) => {
         await pause(this.#parts, work);
         signal.throwIfAborted();

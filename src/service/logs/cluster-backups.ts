@@ -13,6 +13,7 @@ import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import { formatFor } from "../../common/formats.js";
 import type { Random } from "../../common/random.js";
+import { withNarrowKeys } from "../../machine/log-table.js";
 import {
   withOlderQueues,
   withoutEvents,
@@ -146,6 +147,7 @@ export function inFormat(formatMax: number, state: Checkpoint): Checkpoint {
     settings: settingsInFormat(format, row.settings),
   }));
   let older: Checkpoint = { ...state, queues, format: formatMax };
+  if (formatMax < formatFor.wideKeys) older = withNarrowKeys(older);
   if (formatMax < formatFor.queueEvents) older = withoutEvents(older);
   if (formatMax < formatFor.jobOptions) older = withoutPriorities(older);
   if (formatMax < formatFor.jobOutcomes) older = withOlderQueues(older);

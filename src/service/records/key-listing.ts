@@ -15,8 +15,10 @@ import { present } from "../../common/assert.js";
 import { ProglogError } from "../../common/errors.js";
 import { rawKeyOf } from "../../common/record.js";
 import type { LogRecord } from "../../common/record.js";
-import { isHashed, keyStartBytes, rangeOf, wholeKeyBytesMax } from "../../storage/keys/key-rows.js";
+import { rangeOf } from "../../storage/keys/key-rows.js";
 import type { KeyRange, KeyRow } from "../../storage/keys/key-rows.js";
+import { wideKeys } from "../../storage/keys/key-width.js";
+import type { KeyWidth } from "../../storage/keys/key-width.js";
 import { waitFor } from "../waiting.js";
 import { fillPage, pageEnd } from "./key-pages.js";
 import type { Moment, PageSource, Step } from "./key-pages.js";
@@ -85,24 +87,25 @@ class Listing {
   /** Yields the keys in order, in batches. A group's long keys are read only when it's reached. */
   async *#entries(limit: number): AsyncGenerator<readonly Entry[], void, undefined> {
     const { low, high, reverse } = this.#range;
+    const { width } = this.#source.index;
     // A listing may start inside a group, whose long keys can be anywhere in the group's rows.
-    let group = groupOf(reverse ? high.slice(0, -1) : low);
+    let group = groupOf(width, reverse ? high.slice(0, -1) : low);
     /** The remaining long keys of `group`, in reverse order for `pop()`. */
     let waiting = group === undefined ? [] : await this.#sorted(await this.#hashedIn(group));
     for await (const { rows, isLast } of this.#rows(limit)) {
       let entries: Entry[] = [];
       for (const [at, row] of rows.entries()) {
-        const isAlone = groupOf(row.key) !== group && isOnlyOfGroup(rows, at, isLast);
-        if (groupOf(row.key) !== group) {
+        const isAlone = groupOf(width, row.key) !== group && isOnlyOfGroup(width, rows, at, isLast);
+        if (groupOf(width, row.key) !== group) {
           entries = entries.concat(waiting.reverse());
-          [group, waiting] = [groupOf(row.key), []];
-          const known = group === undefined || isAlone ? [] : hashedAmong(rows, at, isLast);
+          [group, waiting] = [groupOf(width, row.key), []];
+          const known = group === undefined || isAlone ? [] : hashedAmong(width, rows, at, isLast);
           if (group !== undefined && known?.length !== 0 && mayBeText(group)) {
             yield entries.splice(0);
             waiting = await this.#sorted(known ?? (await this.#hashedIn(group)));
           }
         }
-        if (isHashed(row.key) && !isAlone) continue;
+        if (width.isHashed(row.key) && !isAlone) continue;
         for (let long = waiting.at(-1); long !== undefined; long = waiting.at(-1)) {
           if (long.key < row.key === reverse) break;
           entries.push(long);
@@ -116,9 +119,10 @@ class Listing {
   }
 
   #entryOf({ key, offset }: KeyRow): Entry {
-    const isText = isHashed(key) ? mayBeText(key.slice(0, keyStartBytes)) : isRawText(key);
+    const { width } = this.#source.index;
+    const isText = width.isHashed(key) ? mayBeText(key.slice(0, width.startBytes)) : isRawText(key);
     const isWanted = isText && offset >= this.#moment.from;
-    return { key: isHashed(key) ? undefined : key, offset: isWanted ? offset : undefined };
+    return { key: width.isHashed(key) ? undefined : key, offset: isWanted ? offset : undefined };
   }
 
   /** Yields the rows of the range in the order of the index. */
@@ -138,9 +142,15 @@ class Listing {
     const { index } = this.#source;
     const rows = await this.#ask(async () => index.hashedKeys(group, longKeysMax, this.#moment));
     if (rows.length <= longKeysMax) return rows;
+    const { wholeBytesMax, startBytes } = index.width;
+    const remedy =
+      index.width === wideKeys
+        ? "Use shorter keys, or keys that differ earlier."
+        : `To list keys of up to ${wideKeys.wholeBytesMax} bytes, rebuild the index once all members ` +
+          "run 0.10.0 or later: proglog logs set NAME --no-keys && proglog logs set NAME --keys";
     const detail =
-      `The keys can't be listed: over ${longKeysMax} keys of more than ${wholeKeyBytesMax} bytes ` +
-      `have the same first ${keyStartBytes} bytes. Use shorter keys, or keys that differ earlier.`;
+      `The keys can't be listed: over ${longKeysMax} keys of more than ${wholeBytesMax} bytes ` +
+      `have the same first ${startBytes} bytes. ${remedy}`;
     throw new ProglogError("invalid-request", detail);
   }
 
@@ -207,23 +217,35 @@ class NearestKeys {
 }
 
 /** Returns the prefix that identifies the key's group, or undefined if the key is too short. */
-function groupOf(key: string | undefined): string | undefined {
-  return key === undefined || key.length < keyStartBytes ? undefined : key.slice(0, keyStartBytes);
+function groupOf(width: KeyWidth, key: string | undefined): string | undefined {
+  return key === undefined || key.length < width.startBytes
+    ? undefined
+    : key.slice(0, width.startBytes);
 }
 
 /** True if the group that starts at this row has no other row. */
-function isOnlyOfGroup(rows: readonly KeyRow[], at: number, isLast: boolean): boolean {
+function isOnlyOfGroup(
+  width: KeyWidth,
+  rows: readonly KeyRow[],
+  at: number,
+  isLast: boolean,
+): boolean {
   const next = rows[at + 1];
-  return next === undefined ? isLast : groupOf(next.key) !== groupOf(rows[at]?.key);
+  return next === undefined ? isLast : groupOf(width, next.key) !== groupOf(width, rows[at]?.key);
 }
 
 /** The hashed rows of the group that starts at this row; undefined if more may follow. */
-function hashedAmong(rows: readonly KeyRow[], at: number, isLast: boolean): KeyRow[] | undefined {
-  const group = groupOf(rows[at]?.key);
+function hashedAmong(
+  width: KeyWidth,
+  rows: readonly KeyRow[],
+  at: number,
+  isLast: boolean,
+): KeyRow[] | undefined {
+  const group = groupOf(width, rows[at]?.key);
   let end = at;
-  while (end < rows.length && groupOf(rows[end]?.key) === group) end += 1;
+  while (end < rows.length && groupOf(width, rows[end]?.key) === group) end += 1;
   if (end === rows.length && !isLast) return undefined;
-  return rows.slice(at, end).filter(({ key }) => isHashed(key));
+  return rows.slice(at, end).filter(({ key }) => width.isHashed(key));
 }
 
 /** False for a key that isn't UTF-8, and for one that a table counts as deleted. */

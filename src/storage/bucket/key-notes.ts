@@ -4,11 +4,11 @@
  *
  *     Blocks, which cover the segment's offsets in order. Big-endian
  *      0  u32  CRC-32 of the rest of the block
- *      4  u32  bytes of the rows
+ *      4  u32  bytes of the rows, plus 2^31 if the keys are wide
  *      8  u48  first offset
  *     14  u32  number of offsets
  *     18  rows: varint, twice the number of keyless records before this row, plus 1 for a hole
- *               for a key:  u8 bytes, and the key as an index has it (keys/key-rows.ts)
+ *               for a key:  u8 bytes, and the key as an index has it (keys/key-width.ts)
  *               for a hole: varint, its number of offsets
  */
 import { crc32 } from "node:zlib";
@@ -17,18 +17,22 @@ import { eachKeyPlace, isHole } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
 import type { StoredRef } from "../commit-log/eviction/remote-segments.js";
 import { DamageError } from "../damage.js";
-import { indexedKey, wholeKeyBytesMax } from "../keys/key-rows.js";
 import type { KeyRow } from "../keys/key-rows.js";
+import { narrowKeys, wideKeys } from "../keys/key-width.js";
+import type { KeyWidth } from "../keys/key-width.js";
 import type { ByteRange } from "./bucket.js";
 
 const headerBytes = 18;
 /** A block is indexed in one step. */
 const rowsMax = 4096;
+const wideBit = 2 ** 31;
 /** Two varints, or one and a key. */
-const rowBytesMax = 5 + 1 + wholeKeyBytesMax + 1;
-const blockBytesMax = headerBytes + rowsMax * rowBytesMax;
+const rowBytesMax = (width: KeyWidth): number => 5 + 1 + width.wholeBytesMax + 1;
+/** A block with long wide keys has fewer rows. */
+const blockBytesMax = headerBytes + rowsMax * rowBytesMax(narrowKeys);
 
 export class KeyNotes {
+  readonly #width: KeyWidth;
   readonly #blocks: Buffer[] = [];
   readonly #block = Buffer.allocUnsafe(blockBytesMax);
   #at = headerBytes;
@@ -38,6 +42,10 @@ export class KeyNotes {
   /** The offset after the last row. */
   #next = 0;
   #endOffset = 0;
+
+  constructor(width: KeyWidth) {
+    this.#width = width;
+  }
 
   /** Takes each batch of the segment in order, holes too. */
   add(batch: RecordBatch): void {
@@ -52,10 +60,10 @@ export class KeyNotes {
     eachKeyPlace(records, (start, end, ordinal) => {
       this.#startRow(offset + ordinal, 0);
       const bytes =
-        end - start <= wholeKeyBytesMax
+        end - start <= this.#width.wholeBytesMax
           ? records.copy(this.#block, this.#at + 1, start, end)
           : this.#block.write(
-              indexedKey(records.toString("latin1", start, end)),
+              this.#width.indexedKey(records.toString("latin1", start, end)),
               this.#at + 1,
               "latin1",
             );
@@ -66,7 +74,8 @@ export class KeyNotes {
   }
 
   #startRow(offset: number, holeBit: 0 | 1): void {
-    if (this.#rowCount === rowsMax) this.#endBlock(this.#next);
+    const isFull = this.#at + rowBytesMax(this.#width) > blockBytesMax;
+    if (isFull || this.#rowCount === rowsMax) this.#endBlock(this.#next);
     this.#rowCount += 1;
     this.#writeVarint(2 * (offset - this.#next) + holeBit);
   }
@@ -82,7 +91,7 @@ export class KeyNotes {
   #endBlock(to: number): void {
     const from = this.#from ?? to;
     const block = Buffer.from(this.#block.subarray(0, this.#at));
-    block.writeUInt32BE(block.length - headerBytes, 4);
+    block.writeUInt32BE(block.length - headerBytes + (this.#width === wideKeys ? wideBit : 0), 4);
     block.writeUIntBE(from, 8, 6);
     block.writeUInt32BE(to - from, 14);
     block.writeUInt32BE(crc32(block.subarray(4)), 0);
@@ -99,6 +108,7 @@ export class KeyNotes {
 /** What a block says about the offsets up to `to`. */
 export interface NotedKeys {
   readonly to: number;
+  readonly width: KeyWidth;
   /** By rising offset. */
   readonly rows: readonly KeyRow[];
   /** Rising: where a hole starts, where it ends, and so on. */
@@ -126,7 +136,8 @@ export async function* notedKeys(
   while (keysBytes > 0 && from < ref.endOffset) {
     const header = await read(ref, { position, bytes: headerBytes });
     if (header === undefined) return;
-    const bytes = header.length < headerBytes ? Infinity : headerBytes + header.readUInt32BE(4);
+    const bytes =
+      header.length < headerBytes ? Infinity : headerBytes + (header.readUInt32BE(4) % wideBit);
     if (bytes > blockBytesMax) throw damaged();
     const block = await read(ref, { position, bytes });
     if (block === undefined) return;
@@ -134,12 +145,13 @@ export async function* notedKeys(
     if (!isWhole || block.readUIntBE(8, 6) !== from) throw damaged();
     const to = from + block.readUInt32BE(14);
     if (to > ref.endOffset) throw damaged();
-    if (to > offset) yield { to, ...decodeRows(block, offset) };
+    const width = block.readUInt32BE(4) >= wideBit ? wideKeys : narrowKeys;
+    if (to > offset) yield { to, width, ...decodeRows(block, offset) };
     [position, from] = [position + bytes, to];
   }
 }
 
-function decodeRows(block: Buffer, offsetMin: number): Omit<NotedKeys, "to"> {
+function decodeRows(block: Buffer, offsetMin: number): Omit<NotedKeys, "to" | "width"> {
   const rows: KeyRow[] = [];
   const holes: number[] = [];
   let [at, offset] = [headerBytes, block.readUIntBE(8, 6)];

@@ -22,6 +22,7 @@ import { SparseIndex } from "../commit-log/sparse-index.js";
 import { batchesIn } from "../commit-log/survivors.js";
 import type { DiskFile } from "../disk/disk.js";
 import { frameBytesOf, readHeader } from "../frame.js";
+import type { KeyWidth } from "../keys/key-width.js";
 import { latestTimeOf } from "../record-time.js";
 import { KeyNotes } from "./key-notes.js";
 import { checksumBytes, withChecksumInSteps } from "./objects.js";
@@ -34,7 +35,8 @@ export interface SegmentSource {
   readonly ref: SegmentRef;
   /** All plain bytes of the segment. They must match its checksum. */
   readonly plain: Buffer;
-  readonly hasKeys: boolean;
+  /** Undefined if the log has no index by key. */
+  readonly keyWidth: KeyWidth | undefined;
   /** Without it, the object has the plain bytes. */
   readonly compress: CompressBlock | undefined;
   /** Awaited between steps, with the work that was done in the units of `WorkBudget`. */
@@ -54,7 +56,7 @@ export function objectBytesOf({ storeBytes, indexBytes, keysBytes }: StoredSegme
 /** Makes the object of a segment, in memory. */
 export async function buildSegmentObject(source: SegmentSource): Promise<SegmentObject> {
   const { name, plain, compress, pause } = source;
-  const notes = source.hasKeys ? new KeyNotes() : undefined;
+  const notes = source.keyWidth && new KeyNotes(source.keyWidth);
   const { index, times } = await describe(source, notes);
   const store = compress === undefined ? [plain] : await compressed(plain, compress);
   const keys = notes?.finish() ?? [];

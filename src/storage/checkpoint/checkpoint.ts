@@ -12,7 +12,7 @@ import { noRows } from "./rows.js";
 import type { Rows } from "./rows.js";
 
 /** The newest disk format that this release knows. */
-export const formatVersionMax = 8;
+export const formatVersionMax = 9;
 
 /** A named log's description. Never changed in place. */
 export interface LogRow extends GivenSettings {
@@ -29,6 +29,8 @@ export interface LogRow extends GivenSettings {
   readonly config?: Readonly<Record<string, string>>;
   /** Format 7: the number of the log whose queues have appended events to this one. */
   readonly eventsOf?: number;
+  /** Set if `keys` was turned on in format 9 or later (keys/key-width.ts). */
+  readonly hasWideKeys?: true;
 }
 
 /** Those settings of the default log that an entry has set. */

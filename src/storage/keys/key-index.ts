@@ -16,7 +16,7 @@ import { eachKeyPlace, isHole, rawKeyOf, slicesOf } from "../../common/record.js
 import type { RecordBatch } from "../../common/record.js";
 import { DamageError } from "../damage.js";
 import { DiskError, removeIfThere } from "../disk/disk.js";
-import { indexedKey, keyStartBytes, mergedRows, wholeKeyBytesMax } from "./key-rows.js";
+import { mergedRows } from "./key-rows.js";
 import type { KeyRow, KeyRows, KeyWalk } from "./key-rows.js";
 import { KeyRun } from "./key-run.js";
 import type { RunFiles } from "./key-run.js";
@@ -24,6 +24,7 @@ import { mergeable, nextSequence, openRuns, runName } from "./key-runs.js";
 import type { IndexedLog } from "./key-runs.js";
 import { firstKeys, hashedKeys } from "./key-walks.js";
 import type { WalkedParts } from "./key-walks.js";
+import type { KeyWidth } from "./key-width.js";
 import { holesIn, liveRows, logReplaced, rewrittenSince } from "./live-rows.js";
 import type { Covered } from "./live-rows.js";
 import { NotedLog } from "./noted-log.js";
@@ -81,15 +82,16 @@ const pageWork = 10;
 /** Reading a record from the log costs about as much as comparing this many keys in memory. */
 const keysPerRecord = 64;
 
-function addWork({ count, records }: RecordBatch): number {
+function addWork({ count, records }: RecordBatch, width: KeyWidth): number {
   let work = count * rowWork;
   eachKeyPlace(records, (start, end) => {
-    if (end - start > wholeKeyBytesMax) work += hashWork;
+    if (end - start > width.wholeBytesMax) work += hashWork;
   });
   return work;
 }
 
 export class KeyIndex {
+  readonly width: KeyWidth;
   readonly #parts: KeyIndexParts;
   /** Oldest first. Never changed in place. */
   #runs: readonly KeyRun[];
@@ -125,10 +127,11 @@ export class KeyIndex {
 
   private constructor(parts: KeyIndexParts, runs: readonly KeyRun[]) {
     this.#parts = parts;
-    this.#noted = new NotedLog(parts.log, parts.onFault, this.#closing.signal);
+    this.width = parts.width;
+    this.#noted = new NotedLog(parts, this.#closing.signal);
     this.#runs = runs;
     this.#sequence = nextSequence(runs);
-    this.#recent = new RecentKeys(runs.at(-1)?.to ?? parts.log.startOffset);
+    this.#recent = new RecentKeys(runs.at(-1)?.to ?? parts.log.startOffset, this.width);
   }
 
   /** All records before this offset are indexed. */
@@ -146,9 +149,9 @@ export class KeyIndex {
     return this.#runs.reduce((sum, run) => sum + run.fileBytes, 0);
   }
 
-  /** Number of keys in memory. */
+  /** Number of keys in memory, as `RecentKeys` counts them. */
   get memoryCount(): number {
-    return this.#recent.rowCount + (this.#leaving?.rowCount ?? 0) + this.#learnt.size;
+    return this.#recent.memoryCount + (this.#leaving?.memoryCount ?? 0) + this.#learnt.size;
   }
 
   /** Closes the files until they are needed, and deletes those of trimmed records. */
@@ -171,7 +174,7 @@ export class KeyIndex {
   add(batch: RecordBatch): void {
     const isNext = batch.offset === this.to && batch.count <= sliceCount;
     const lane = this.#parts.budget.lane("key-indexes");
-    if (isNext && lane.takeNow(addWork(batch))) this.#add(batch);
+    if (isNext && lane.takeNow(addWork(batch, this.width))) this.#add(batch);
   }
 
   #add(batch: RecordBatch): void {
@@ -188,9 +191,9 @@ export class KeyIndex {
   }
 
   get #isFull(): boolean {
-    const { from, to, rowCount } = this.#recent;
+    const { from, to, memoryCount } = this.#recent;
     const { recentMax } = this.#parts;
-    return rowCount >= recentMax || to - from >= sparseFactor * recentMax;
+    return memoryCount >= recentMax || to - from >= sparseFactor * recentMax;
   }
 
   /** Indexes everything up to the end of the log. @throws DiskError, DamageError */
@@ -271,7 +274,9 @@ export class KeyIndex {
     const { generation } = log;
     for (const batch of await this.#noted.read(this.to, readBytes)) {
       for (const slice of slicesOf(batch, sliceCount)) {
-        const turn = budget.lane("key-indexes").take(isHole(slice) ? rowWork : addWork(slice));
+        const turn = budget
+          .lane("key-indexes")
+          .take(isHole(slice) ? rowWork : addWork(slice, this.width));
         if (turn !== undefined) await turn;
         this.#refuseClosed();
         if (this.#isFull) await this.write();
@@ -307,7 +312,7 @@ export class KeyIndex {
     const dropped = this.#runs.filter((run) => !kept.includes(run));
     this.#runs = kept;
     this.#leaving = undefined;
-    this.#recent = new RecentKeys(kept.at(-1)?.to ?? startOffset);
+    this.#recent = new RecentKeys(kept.at(-1)?.to ?? startOffset, this.width);
     await this.#remove(dropped);
   }
 
@@ -330,7 +335,7 @@ export class KeyIndex {
     if (this.#leaving === undefined) {
       if (this.#recent.to === this.#recent.from) return;
       this.#leaving = this.#recent;
-      this.#recent = new RecentKeys(this.#leaving.to);
+      this.#recent = new RecentKeys(this.#leaving.to, this.width);
     }
     const leaving = this.#leaving;
     const run = await this.#makeRun(leaving, this.#inTurns(leaving.rows(), leaving.rowCount));
@@ -482,8 +487,8 @@ export class KeyIndex {
       const start = (runs[0] ?? this.#leaving ?? this.#recent).from;
       if (from < start) return { offsets: undefined, to: start };
       return "key" in match
-        ? this.#withKey(indexedKey(rawKeyOf(match.key)), from, runs)
-        : this.#withPrefix(rawKeyOf(match.keyPrefix).slice(0, keyStartBytes), from, runs);
+        ? this.#withKey(this.width.indexedKey(rawKeyOf(match.key)), from, runs)
+        : this.#withPrefix(rawKeyOf(match.keyPrefix).slice(0, this.width.startBytes), from, runs);
     });
     return found ?? { offsets: [], to: from };
   }
@@ -498,7 +503,9 @@ export class KeyIndex {
     await this.#parts.budget.lane("key-merges").take(1 + this.#runs.length * pageWork);
     return this.#reading(async (runs) => {
       if (from < (runs[0] ?? this.#leaving ?? this.#recent).from) return undefined;
-      return (await this.#withKey(indexedKey(rawKey), from, runs)).offsets?.[0] ?? Infinity;
+      return (
+        (await this.#withKey(this.width.indexedKey(rawKey), from, runs)).offsets?.[0] ?? Infinity
+      );
     });
   }
 
@@ -559,7 +566,7 @@ export class KeyIndex {
     count: number,
     { from, to }: { readonly from: number; readonly to: number },
   ): Promise<number[] | undefined> {
-    const key = indexedKey(rawKeyOf(wanted));
+    const key = this.width.indexedKey(rawKeyOf(wanted));
     await this.#parts.budget.lane("reads").take(1 + count * rowWork + this.#runs.length * pageWork);
     return this.#reading(async (runs) => {
       if (this.to < to) return undefined;
@@ -588,7 +595,7 @@ export class KeyIndex {
   }
 
   /**
-   * Like `firstKeys`, for the hashed keys that have these first `keyStartBytes` bytes. They are in
+   * Like `firstKeys`, for the hashed keys that have these first `width.startBytes` bytes. They are in
    * no order. It stops once it has more than `count` whose newest offsets are in the range.
    */
   async hashedKeys(
@@ -603,7 +610,7 @@ export class KeyIndex {
     return this.#reading(async (runs) => {
       if (this.to < to) return undefined;
       const inMemory = [this.#leaving ?? [], this.#recent].flat();
-      return walk({ runs, inMemory, lane: this.#parts.budget.lane("reads") });
+      return walk({ runs, inMemory, width: this.width, lane: this.#parts.budget.lane("reads") });
     });
   }
 
@@ -612,7 +619,7 @@ export class KeyIndex {
    * undefined if `learnLast` has to be called first.
    */
   lastOffset(rawKey: string): number | null | undefined {
-    const key = indexedKey(rawKey);
+    const key = this.width.indexedKey(rawKey);
     const inMemory = this.#recent.offsetsOf(key).at(-1) ?? this.#leaving?.offsetsOf(key).at(-1);
     const last = inMemory ?? this.#learnt.get(key);
     return typeof last === "number" && last < this.#parts.log.startOffset ? null : last;
@@ -625,7 +632,7 @@ export class KeyIndex {
    * @throws DiskError
    */
   async learnLast(rawKey: string): Promise<void> {
-    const key = indexedKey(rawKey);
+    const key = this.width.indexedKey(rawKey);
     // Without runs, nothing below waits for the disk.
     await this.#parts.budget
       .lane("conditions")

@@ -2,9 +2,8 @@
  * The rows of an index by key. As bytes, a row is u8 key bytes, the key, and a u48 offset,
  * big-endian. Rows are sorted by key, and then by offset.
  */
-import { createHash } from "node:crypto";
 
-/** A key as `indexedKey` returns it, and the offset of a record with that key. */
+/** A key as `KeyWidth.indexedKey` returns it, and the offset of a record with that key. */
 export interface KeyRow {
   readonly key: string;
   readonly offset: number;
@@ -26,28 +25,6 @@ export interface KeyWalk extends KeyRange {
 }
 
 const offsetBytes = 6;
-/** A longer key is hashed. */
-export const wholeKeyBytesMax = 64;
-/** Bytes of a long key that the index keeps. */
-export const keyStartBytes = 49;
-const hashBytes = 16;
-
-/**
- * The form of a key in the index: the key itself, or the start of a long key and a hash. The result
- * for a long key is longer than any key that is kept whole.
- *
- * @param rawKey The key's UTF-8 bytes as a latin1 string, which sorts in byte order.
- */
-export function indexedKey(rawKey: string): string {
-  if (rawKey.length <= wholeKeyBytesMax) return rawKey;
-  const hash = createHash("sha256").update(rawKey, "latin1").digest().toString("latin1");
-  return rawKey.slice(0, keyStartBytes) + hash.slice(0, hashBytes);
-}
-
-/** True if `indexedKey` has hashed this key. Such keys don't sort like the keys of records. */
-export function isHashed(key: string): boolean {
-  return key.length > wholeKeyBytesMax;
-}
 
 /** The range of the keys that start with these bytes. U+0100 sorts after every byte. */
 export function rangeOf(rawPrefix: string): KeyRange {

@@ -13,6 +13,7 @@ import { PageCache } from "../page-cache.js";
 import type { CachedPages } from "../page-cache.js";
 import { decodeRows, isBefore, newestRows, offsetsOfKey } from "./key-rows.js";
 import type { KeyRow, KeyRows, KeyWalk } from "./key-rows.js";
+import type { KeyWidth } from "./key-width.js";
 import { damagedRun, decodeSection, pagesWithKey, readTop, writeRun } from "./run-file.js";
 import type { MarkedRange, Page, RunTop } from "./run-file.js";
 
@@ -61,10 +62,11 @@ export class OpenRuns {
   }
 }
 
-/** Where runs are stored. */
+/** Where the runs of an index are stored, and their width. */
 export interface RunFiles {
   readonly disk: Disk;
   readonly open: OpenRuns;
+  readonly width: KeyWidth;
 }
 
 export class KeyRun implements MarkedRange {
@@ -102,7 +104,7 @@ export class KeyRun implements MarkedRange {
   static async open(files: RunFiles, path: string): Promise<KeyRun> {
     const file = await files.disk.open(path);
     try {
-      return new KeyRun(files, file, await readTop(file));
+      return new KeyRun(files, file, await readTop(file, files.width));
     } catch (error) {
       await file.close();
       throw error;
@@ -118,7 +120,7 @@ export class KeyRun implements MarkedRange {
   ): Promise<KeyRun> {
     const file = await files.disk.create(path);
     try {
-      const top = await writeRun(file, range, rows);
+      const top = await writeRun(file, range, rows, files.width);
       if (top.bytes >= syncedBytesMin) {
         await syncFile(file);
         await files.disk.syncDirectory(path.slice(0, Math.max(0, path.lastIndexOf("/"))));

@@ -4,15 +4,17 @@
  * A walk keeps no state between two calls, so runs may be written and merged in between.
  */
 import type { Lane } from "../../common/work-budget.js";
-import { isHashed, rangeOf } from "./key-rows.js";
+import { rangeOf } from "./key-rows.js";
 import type { KeyRow, KeyWalk } from "./key-rows.js";
 import type { KeyRun } from "./key-run.js";
+import type { KeyWidth } from "./key-width.js";
 import type { RecentKeys } from "./recent-keys.js";
 
 /** The parts of an index at one moment. */
 export interface WalkedParts {
   readonly runs: readonly KeyRun[];
   readonly inMemory: readonly RecentKeys[];
+  readonly width: KeyWidth;
   readonly lane: Pick<Lane, "take">;
 }
 
@@ -80,7 +82,7 @@ function merged(one: readonly KeyRow[], other: readonly KeyRow[], reverse: boole
 
 /** See `KeyIndex.hashedKeys`. */
 export async function hashedKeys(
-  { runs, inMemory, lane }: WalkedParts,
+  { runs, inMemory, width, lane }: WalkedParts,
   { start, from, to }: { readonly start: string; readonly from: number; readonly to: number },
   count: number,
 ): Promise<KeyRow[]> {
@@ -96,7 +98,7 @@ export async function hashedKeys(
     let [rowCount, hashedCount] = [0, 0];
     for await (const rows of run.walk(walk)) {
       await lane.take(pageWork + rows.length * rowWork);
-      const hashed = rows.filter(({ key }) => isHashed(key));
+      const hashed = rows.filter(({ key }) => width.isHashed(key));
       [rowCount, hashedCount] = [rowCount + rows.length, hashedCount + hashed.length];
       note(hashed);
       if (newest.size > count) return rowsOf(newest);
@@ -107,7 +109,7 @@ export async function hashedKeys(
   }
   for (const keys of inMemory) {
     await lane.take(pageWork + keys.unsortedCount * rowWork);
-    note(keys.walk(walk, Infinity, isHashed));
+    note(keys.walk(walk, Infinity, (key) => width.isHashed(key)));
   }
   return rowsOf(newest);
 }

@@ -5,47 +5,64 @@
 import { unlessAborted } from "../../common/abort.js";
 import type { RecordBatch } from "../../common/record.js";
 import { notedKeys } from "../bucket/key-notes.js";
-import type { NotedKeys } from "../bucket/key-notes.js";
+import type { NotedKeys, ReadNotes } from "../bucket/key-notes.js";
 import { DamageError } from "../damage.js";
 import type { IndexedLog } from "./key-runs.js";
+import { narrowKeys } from "./key-width.js";
+import type { KeyWidth } from "./key-width.js";
+
+interface NotedLogParts {
+  readonly log: IndexedLog;
+  readonly width: KeyWidth;
+  readonly onFault: (error: Error) => void;
+}
 
 export class NotedLog {
-  readonly #log: IndexedLog;
-  readonly #onFault: (error: Error) => void;
+  readonly #parts: NotedLogParts;
   readonly #signal: AbortSignal;
-  /** The objects whose notes are damaged. Each has cost a download, so there are few. */
-  readonly #damaged = new Set<string>();
+  /** The objects whose notes are damaged, or have the other width. Each has cost a download. */
+  readonly #unusable = new Set<string>();
 
   /** @param signal Ends the waits for the bucket. */
-  constructor(log: IndexedLog, onFault: (error: Error) => void, signal: AbortSignal) {
-    this.#log = log;
-    this.#onFault = onFault;
+  constructor(parts: NotedLogParts, signal: AbortSignal) {
+    this.#parts = parts;
     this.#signal = signal;
   }
 
   /**
    * The keys from an offset to the end of its segment. It yields fewer or none if the segment is
-   * local, or its notes are missing or damaged. The caller then reads the records.
+   * local, or its notes are missing or unusable. The caller then reads the records.
    *
    * @throws ProglogError; the signal's reason.
    */
   async *keysFrom(offset: number): AsyncGenerator<NotedKeys, void, undefined> {
-    const { evicted } = this.#log;
+    const { evicted } = this.#parts.log;
     const ref = evicted?.at(offset);
-    if (evicted === undefined || ref === undefined || this.#damaged.has(ref.stored.name)) return;
+    if (evicted === undefined || ref === undefined || this.#unusable.has(ref.stored.name)) return;
     try {
-      yield* notedKeys(async (...asked) => this.#waitFor(evicted.readKeys(...asked)), ref, offset);
+      const read: ReadNotes = async (...asked) => this.#waitFor(evicted.readKeys(...asked));
+      for await (const keys of notedKeys(read, ref, offset)) {
+        // Short keys are the same in both widths.
+        if (
+          keys.width !== this.#parts.width &&
+          keys.rows.some(({ key }) => narrowKeys.isHashed(key))
+        ) {
+          this.#unusable.add(ref.stored.name);
+          return;
+        }
+        yield keys;
+      }
     } catch (error) {
       if (!(error instanceof DamageError)) throw error;
-      this.#damaged.add(ref.stored.name);
-      this.#onFault(error);
+      this.#unusable.add(ref.stored.name);
+      this.#parts.onFault(error);
     }
   }
 
   /** As `IndexedLog.read`, but the signal ends a wait for the bucket. */
   async read(offset: number, bytesMax: number): Promise<RecordBatch[]> {
-    const reading = this.#log.read(offset, bytesMax);
-    return this.#log.evicted?.at(offset) === undefined ? reading : this.#waitFor(reading);
+    const reading = this.#parts.log.read(offset, bytesMax);
+    return this.#parts.log.evicted?.at(offset) === undefined ? reading : this.#waitFor(reading);
   }
 
   async #waitFor<T>(reading: Promise<T>): Promise<T> {

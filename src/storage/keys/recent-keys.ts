@@ -6,22 +6,27 @@ import { countBefore } from "../../common/count-before.js";
 import { eachKey } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
 import type { NotedKeys } from "../bucket/key-notes.js";
-import { encodeRows, indexedKey } from "./key-rows.js";
+import { encodeRows } from "./key-rows.js";
 import type { KeyRow, KeyWalk } from "./key-rows.js";
 import { markOf } from "./key-run.js";
+import type { KeyWidth } from "./key-width.js";
 import type { MarkedRange } from "./run-file.js";
 
 /** Minimum number of rows in each part that `rows` returns, except the last one. */
 const partRows = 1024;
 /** Up to this many new keys are inserted among the sorted ones. With more, sorting is quicker. */
 const insertedMax = 256;
+/** A longer key takes about twice the memory of a short one. */
+const shortKeyBytesMax = 128;
 
 export class RecentKeys implements MarkedRange {
   readonly from: number;
   /** That of the log when the first batch was added. */
   generation = 0;
+  readonly #width: KeyWidth;
   #to: number;
   #rowCount = 0;
+  #longKeyCount = 0;
   #mark = 0;
   /** The offsets of each key, in ascending order. */
   readonly #offsets = new Map<string, number[]>();
@@ -30,7 +35,8 @@ export class RecentKeys implements MarkedRange {
   /** Yields the keys that `#sorted` lacks. An iterator of a Map also sees later entries. */
   #unsorted: Iterator<string, undefined> | undefined;
 
-  constructor(from: number) {
+  constructor(from: number, width: KeyWidth) {
+    this.#width = width;
     this.from = from;
     this.#to = from;
   }
@@ -49,10 +55,17 @@ export class RecentKeys implements MarkedRange {
     return this.#rowCount;
   }
 
+  /** `rowCount`, with each long key counted once more. */
+  get memoryCount(): number {
+    return this.#rowCount + this.#longKeyCount;
+  }
+
   /** Adds the batch that comes next. */
   add(batch: RecordBatch): void {
     const { offset, count, records } = batch;
-    eachKey(records, (rawKey, ordinal) => this.#addRow(indexedKey(rawKey), offset + ordinal));
+    eachKey(records, (rawKey, ordinal) =>
+      this.#addRow(this.#width.indexedKey(rawKey), offset + ordinal),
+    );
     this.#to = offset + count;
     // Keeping the batch for this would keep its whole entry in memory.
     this.#mark = markOf(batch);
@@ -69,6 +82,7 @@ export class RecentKeys implements MarkedRange {
     if (known === undefined) this.#offsets.set(key, [offset]);
     else known.push(offset);
     this.#rowCount += 1;
+    if (known === undefined && key.length > shortKeyBytesMax) this.#longKeyCount += 1;
   }
 
   /** The offsets of records with the key, in ascending order. */

@@ -6,7 +6,7 @@
  *     top         For each section of the directory: u32 bytes, u32 CRC-32, the first row of its
  *                 first page, and u48 where that page starts.
  *     footer      44 bytes, big-endian:
- *                  0  "PLKR"                   4  u32  format version: 2
+ *                  0  "PLKR"                   4  u32  format version: 2, or 3 for wide keys
  *                  8  u64  first offset       16  u64  offset after the last one
  *                 24  u64  where the top starts
  *                 32  u32  CRC-32 of the top
@@ -23,6 +23,8 @@ import { writeAll } from "../disk/disk.js";
 import type { DiskFile } from "../disk/disk.js";
 import { compareKey, rowAt, rowEnd } from "./key-rows.js";
 import type { KeyRow, KeyRows } from "./key-rows.js";
+import { wideKeys } from "./key-width.js";
+import type { KeyWidth } from "./key-width.js";
 
 /** A range of offsets in one log. The mark shows whether a log has the same records there. */
 export interface MarkedRange {
@@ -54,10 +56,11 @@ export interface RunTop extends MarkedRange {
 }
 
 const magic = 0x504c4b52;
-const version = 2;
 const footerBytes = 44;
-/** A page or a section ends once it is this long. */
+/** A page or a section ends once it is this long, and has `pageRowsMin` rows or entries. */
 const pageBytes = 2048;
+/** Without this minimum, the top of a run with wide keys would take nine times the memory. */
+const pageRowsMin = 24;
 const writeBytes = 1024 * 1024;
 const positionBytes = 6;
 
@@ -65,8 +68,12 @@ export function damagedRun({ path }: Pick<DiskFile, "path">, position = 0): Dama
   return new DamageError(path, position, "the key index is damaged");
 }
 
-/** @throws DamageError, DiskError */
-export async function readTop(file: DiskFile): Promise<RunTop> {
+function versionOf(width: KeyWidth): number {
+  return width === wideKeys ? 3 : 2;
+}
+
+/** @throws DamageError, even for a run of the other width, so that it's built again; DiskError */
+export async function readTop(file: DiskFile, width: KeyWidth): Promise<RunTop> {
   const end = (await file.size()) - footerBytes;
   const footer = end < 0 ? Buffer.alloc(0) : await file.read(end, footerBytes);
   const isWhole =
@@ -74,7 +81,7 @@ export async function readTop(file: DiskFile): Promise<RunTop> {
   if (!isWhole || footer.readUInt32BE(0) !== magic) throw damagedRun(file);
   const found = footer.readUInt32BE(4);
   const start = Number(footer.readBigUInt64BE(24));
-  if ((found !== 1 && found !== version) || start > end) throw damagedRun(file);
+  if ((found === 1 ? 2 : found) !== versionOf(width) || start > end) throw damagedRun(file);
   const top = await file.read(start, end - start);
   const checksum = footer.readUInt32BE(32);
   if (crc32(top) !== checksum) throw damagedRun(file);
@@ -84,7 +91,7 @@ export async function readTop(file: DiskFile): Promise<RunTop> {
     mark: footer.readUInt32BE(36),
     fileBytes: end + footerBytes,
   };
-  if (found === version) return { ...range, ...decodeTop(top, start) };
+  if (found > 1) return { ...range, ...decodeTop(top, start) };
   const only = { key: "", offset: 0, position: start, bytes: top.length, checksum, pagesAt: 0 };
   return { ...range, sections: [only], bytes: start };
 }
@@ -142,15 +149,25 @@ function entryOf(part: Buffer, rowFrom: number, moreBytes = 0): Buffer {
   return entry;
 }
 
+function isFull(bytes: number, count: number): boolean {
+  return bytes >= pageBytes && count >= pageRowsMin;
+}
+
 /** Writes a whole run into an empty file, without a sync. */
-export async function writeRun(file: DiskFile, range: MarkedRange, rows: KeyRows): Promise<RunTop> {
+export async function writeRun(
+  file: DiskFile,
+  range: MarkedRange,
+  rows: KeyRows,
+  width: KeyWidth,
+): Promise<RunTop> {
   const directory = new Directory();
   let waiting: Buffer[] = [];
   let writtenBytes = 0;
   for await (const part of rows) {
     // The last page of each part is shorter.
     for (let from = 0, to = 0; from < part.length; from = to) {
-      while (to < part.length && to - from < pageBytes) to = rowEnd(part, to);
+      for (let count = 0; to < part.length && !isFull(to - from, count); count += 1)
+        to = rowEnd(part, to);
       directory.add(part.subarray(from, to));
     }
     waiting.push(part);
@@ -160,7 +177,7 @@ export async function writeRun(file: DiskFile, range: MarkedRange, rows: KeyRows
   }
   const { sections, top } = directory.finish();
   const start = directory.pagesBytes + sections.length;
-  await writeAll(file, writtenBytes, ...waiting, sections, top, footerOf(range, top, start));
+  await writeAll(file, writtenBytes, ...waiting, sections, top, footerOf(range, top, start, width));
   const fileBytes = start + top.length + footerBytes;
   return { from: range.from, to: range.to, mark: range.mark, fileBytes, ...decodeTop(top, start) };
 }
@@ -177,7 +194,7 @@ class Directory {
     this.#section.entries.push(entry);
     this.#section.bytes += entry.length;
     this.pagesBytes += page.length;
-    if (this.#section.bytes >= pageBytes) this.#endSection();
+    if (isFull(this.#section.bytes, this.#section.entries.length)) this.#endSection();
   }
 
   #endSection(): void {
@@ -197,10 +214,15 @@ class Directory {
   }
 }
 
-function footerOf({ from, to, mark }: MarkedRange, top: Buffer, start: number): Buffer {
+function footerOf(
+  { from, to, mark }: MarkedRange,
+  top: Buffer,
+  start: number,
+  width: KeyWidth,
+): Buffer {
   const footer = Buffer.alloc(footerBytes);
   footer.writeUInt32BE(magic, 0);
-  footer.writeUInt32BE(version, 4);
+  footer.writeUInt32BE(versionOf(width), 4);
   footer.writeBigUInt64BE(BigInt(from), 8);
   footer.writeBigUInt64BE(BigInt(to), 16);
   footer.writeBigUInt64BE(BigInt(start), 24);

@@ -8,6 +8,7 @@ import { silentLogger } from "../../../src/observability/logger.js";
 import { Background } from "../../../src/replica/background.js";
 import { KeyIndexes, keysDirectory } from "../../../src/replica/indexes/key-indexes.js";
 import type { KeyIndexesParts } from "../../../src/replica/indexes/key-indexes.js";
+import { narrowKeys, wideKeys } from "../../../src/storage/keys/key-width.js";
 import { countingOpenFiles, manualClock, quickDisk, settled } from "../storage/simulated.js";
 
 const records = encodeRecords([{ key: "a", value: Buffer.from("x") }]);
@@ -45,6 +46,7 @@ function start(disk = quickDisk(), recentKeysMax = 10) {
     added = listener;
   };
   const logs = { has: () => true, at: () => log, boundsOf: () => log, onRecords, ...unrewritten };
+  const settings = { width: narrowKeys };
   const kept = new Set([1]);
   const warn = (fields: object): void => void warnings.push(fields);
   const { disk: counting, openCount } = countingOpenFiles(disk);
@@ -55,6 +57,7 @@ function start(disk = quickDisk(), recentKeysMax = 10) {
     logs: logs as unknown as KeyIndexesParts["logs"],
     kept: () => [...kept],
     keeps: (id) => kept.has(id),
+    widthOf: () => settings.width,
   });
   indexes.start();
   const pass = async (ms: number): Promise<void> => {
@@ -67,7 +70,19 @@ function start(disk = quickDisk(), recentKeysMax = 10) {
     const last = batches.at(-1);
     if (last !== undefined) for (const id of kept) added?.(id, last);
   };
-  return { disk, clock, indexes, kept, pass, append, batches, warnings, openCount, reads };
+  return {
+    disk,
+    clock,
+    indexes,
+    kept,
+    pass,
+    append,
+    batches,
+    warnings,
+    openCount,
+    reads,
+    settings,
+  };
 }
 
 test("an index is built before anybody uses it, closes its files when it isn't used, and opens them again", async () => {
@@ -267,4 +282,13 @@ test("a stop closes an index that is being opened, leaves no timer, and opens no
   await settled();
   expect([openCount(), clock.pendingCount]).toEqual([0, 0]);
   await expect(indexes.open(2)).rejects.toMatchObject({ code: "unavailable" });
+});
+
+test("an open index is built again if its log gets another width", async () => {
+  const { indexes, pass, batches, settings } = start();
+  await pass(1000);
+  settings.width = wideKeys;
+  await pass(1000);
+  expect(indexes.find(1)).toMatchObject({ width: wideKeys, to: batches.length });
+  await indexes.close();
 });

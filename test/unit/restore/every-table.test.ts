@@ -184,6 +184,7 @@ test("a backup for each older command keeps all that its format can store", asyn
   const state = { ...(await stateOf(source)), format: formatVersionMax + 1 };
   for (let format: number = formatFor.queues; format <= formatVersionMax; format += 1) {
     const older = inFormat(format, state);
+    expect(JSON.stringify(older.named).includes("hasWideKeys")).toBe(format >= formatFor.wideKeys);
     const { priorities = false, events } = present(older.queues[0], "it has the queue").settings;
     expect([formatOf(older), older.outcomes.length > 0, priorities, events !== undefined]).toEqual([
       format,

@@ -359,7 +359,7 @@ describe("a backup of one log", () => {
     const given = [holeOf(0, far, 5), one, holeOf(far + 2, far, 1000), other];
     const disk = quickDisk();
     const backup = await backupOf([...given, holeOf(2 * far + 3, 2, 2000)]);
-    expect((await restored(disk, { backup, logName })).checkpoint.format).toBe(8);
+    expect((await restored(disk, { backup, logName })).checkpoint.format).toBe(9);
     const started = await startOn(disk);
     const { logs } = started.life.core;
     const log = logs.records((await settled(started, logs.find(logName))).id);
@@ -384,7 +384,7 @@ describe("a backup of one log", () => {
   });
 
   test("has the newest disk format, even if it needs nothing of it", async () => {
-    expect((await restored(quickDisk())).checkpoint.format).toBe(8);
+    expect((await restored(quickDisk())).checkpoint.format).toBe(9);
   });
 
   test("keeps the end of a named log whose records have all expired", async () => {

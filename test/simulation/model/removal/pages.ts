@@ -6,6 +6,7 @@
 import { erasesKey } from "../../../../src/common/api/removal.js";
 import { decodeRecord } from "../../../../src/common/record.js";
 import type { ReplicatedLog } from "../../../../src/service/records/replicated-log.js";
+import { wideKeys } from "../../../../src/storage/keys/key-width.js";
 import type { Action, Scene } from "../feature.js";
 import type { Handle } from "../handle.js";
 import type { TrueLog, TrueRecord } from "../ledger.js";
@@ -32,9 +33,14 @@ interface Paging {
   readonly compare: (one: Place, other: Place) => number;
 }
 
-const start = "a".repeat(49);
+const start = "a".repeat(wideKeys.startBytes);
 /** The index, or JavaScript, sorts these in another order than their bytes. */
-const oddKeys = ["a😀", "a\uffff", `${start}2`, ...[1, 3, 4].map((n) => `${start}${n}`.padEnd(70))];
+const oddKeys = [
+  "a😀",
+  "a\uffff",
+  `${start}2`,
+  ...[1, 3, 4].map((n) => `${start}${n}`.padEnd(260)),
+];
 const pagesMax = 12;
 
 export function pageActions(scene: Scene, people: People): Record<string, Action> {

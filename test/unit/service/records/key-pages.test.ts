@@ -6,20 +6,26 @@ import { present } from "../../../../src/common/assert.js";
 import { randomInteger } from "../../../../src/common/random.js";
 import type { Random } from "../../../../src/common/random.js";
 import * as keyRows from "../../../../src/storage/keys/key-rows.js";
+import { narrowKeys, wideKeys } from "../../../../src/storage/keys/key-width.js";
+import type { KeyWidth } from "../../../../src/storage/keys/key-width.js";
 import { stride } from "../../../support/sample.js";
 import { randomFrom } from "../../storage/simulated.js";
 import { startPagedLog } from "./paged-log.js";
 
 type World = Awaited<ReturnType<typeof startPagedLog>>;
 
-const start = "s".repeat(49);
+const widths = [narrowKeys, wideKeys];
 const numbered = (count: number, prefix = "k"): string[] =>
   Array.from({ length: count }, (_, at) => prefix + String(at).padStart(6, "0"));
 const offsetsOf = ({ records }: RecordPage<unknown>): number[] =>
   records.map(({ offset }) => offset);
 
-async function withKeys(keys: readonly (string | Buffer)[], recentMax?: number): Promise<World> {
-  const world = await startPagedLog(recentMax);
+async function withKeys(
+  keys: readonly (string | Buffer)[],
+  recentMax?: number,
+  width?: KeyWidth,
+): Promise<World> {
+  const world = await startPagedLog(recentMax, width);
   for (const key of keys) world.log.put(key);
   await world.index.follow();
   return world;
@@ -35,21 +41,24 @@ async function decodedBytes(work: () => Promise<unknown>): Promise<number> {
 }
 
 describe.each([
-  ["in memory", 1000],
-  ["in runs", 2],
-])("keys %s are listed in the order of their bytes", (_, recentMax) => {
+  ["in memory", 1000, wideKeys],
+  ["in runs", 2, wideKeys],
+  ["in the memory of a narrow index", 1000, narrowKeys],
+  ["in narrow runs", 2, narrowKeys],
+])("keys %s are listed in the order of their bytes", (_, recentMax, width) => {
+  const [start, most] = ["s".repeat(width.startBytes), width.wholeBytesMax];
   test.each([
     ["emoji", ["z", "é", "\ue000", "\uffff", "\uffffa", "😀", "😀a", "😁"]],
     ["prefixes of each other", ["a", "a\0", "a\0\0", "a/", "a/b", "aa", "aaa", "b"]],
     [
       "long keys among short ones",
-      ["s", start, `${start}a`, `${start}a`.padEnd(64, "x"), `${start}a`.padEnd(65, "x")]
-        .concat(`${start}b`.padEnd(200, "x"), `${start}c`, `${start}😀`.padEnd(3000, "x"))
+      ["s", start, `${start}a`, `${start}a`.padEnd(most, "x"), `${start}a`.padEnd(most + 1, "x")]
+        .concat(`${start}b`.padEnd(400, "x"), `${start}c`, `${start}😀`.padEnd(3000, "x"))
         .concat("t".repeat(65_535)),
     ],
     ["long keys that are cut inside a character", [..."abc"].map((end) => "😀".repeat(20) + end)],
   ])("%s", async (_name, keys) => {
-    const world = await withKeys([...keys.toReversed(), ...keys.slice(1, 3)], recentMax);
+    const world = await withKeys([...keys.toReversed(), ...keys.slice(1, 3)], recentMax, width);
     for (const limit of [1, 2, 100]) {
       expect((await world.pages({ limit })).flat()).toEqual(keys);
       expect((await world.pages({ limit, reverse: true })).flat()).toEqual(keys.toReversed());
@@ -174,7 +183,10 @@ describe("a page of keys", () => {
   });
 });
 
-describe("long keys with the same start", () => {
+describe.each(widths)("long keys with the same $startBytes bytes", (width) => {
+  const start = "s".repeat(width.startBytes);
+  const withOwn = async (keys: readonly (string | Buffer)[], recentMax?: number) =>
+    withKeys(keys, recentMax, width);
   const long = `${start}/${"x".repeat(20)}`;
 
   test("never make next a key outside the prefix", async () => {
@@ -186,18 +198,20 @@ describe("long keys with the same start", () => {
   });
 
   test("fill a page even if reading them takes long", async () => {
-    const world = await withKeys(numbered(2000, long), 500);
+    const world = await withOwn(numbered(2000, long), 500);
     world.onRead = () => world.clock.advance(100);
     expect((await world.keys({ after: `${long}000500` })).records).toHaveLength(100);
   });
 
   test("are refused if there are over 10 000, but pages before them are served", async () => {
-    const world = await withKeys(["a", "b", ...numbered(10_000, long)], 4096);
+    const world = await withOwn(["a", "b", ...numbered(10_000, long)], 4096);
     expect((await world.keys()).next).toBe(`${long}000097`);
     world.log.put(`${long}more`);
     await expect(world.keys()).rejects.toMatchObject({
       code: "invalid-request",
-      message: expect.stringContaining("same first 49 bytes") as string,
+      message: expect.stringContaining(
+        width === wideKeys ? "same first 239 bytes. Use" : "same first 49 bytes. To list",
+      ) as string,
     });
     expect((await world.keys({ limit: 2 })).next).toBe("b");
     expect((await world.history({ key: `${long}more` })).records).toHaveLength(1);
@@ -207,7 +221,7 @@ describe("long keys with the same start", () => {
     "that don't fit in memory are all listed, reverse: %s",
     async (reverse) => {
       const keys = numbered(170, start.padEnd(60_000, "x"));
-      const world = await withKeys([`${start}a`, ...keys, `${start}z`]);
+      const world = await withOwn([`${start}a`, ...keys, `${start}z`]);
       for (const key of keys.slice(5, -5)) world.log.put(key, "");
       const pages = await world.pages({ reverse });
       const all = [`${start}a`, ...keys.slice(0, 5), ...keys.slice(-5), `${start}z`];
@@ -217,12 +231,12 @@ describe("long keys with the same start", () => {
   );
 
   test("are looked for only once in a run that has none", async () => {
-    const world = await withKeys(numbered(10_000, start));
+    const world = await withOwn(numbered(10_000, start));
     await world.index.write();
     const page = async () => world.keys({ after: `${start}005000`, limit: 2 });
     expect(await decodedBytes(page)).toBeGreaterThan(500_000);
     expect(await decodedBytes(page)).toBeLessThan(10_000);
-    const later = `${start}005000`.padEnd(70, "x");
+    const later = `${start}005000`.padEnd(300, "x");
     world.log.put(later);
     await world.index.follow();
     await world.index.write();
@@ -344,8 +358,17 @@ function pick<Item>(random: Random, items: readonly Item[]): Item {
 }
 
 /** Keys around each length at which the index changes its form. */
-function randomKey(random: Random): string {
-  const starts = ["", "", "s".repeat(46), start, "s".repeat(62), "t".repeat(70), "😀".repeat(12)];
+function randomKey(random: Random, { startBytes }: KeyWidth): string {
+  const [start, more] = ["s".repeat(startBytes), startBytes - 49];
+  const starts = [
+    "",
+    "",
+    start.slice(3),
+    start,
+    "s".repeat(62 + more),
+    "t".repeat(70 + more),
+    "😀".repeat(startBytes / 4),
+  ];
   const letters = ["\0", "a", "s", "é", "\uffff", "😀", "z".repeat(20)];
   const end = Array.from({ length: randomInteger(random, 4) }, () => pick(random, letters));
   return pick(random, starts) + end.join("");
@@ -372,30 +395,35 @@ const seeds = Array.from({ length: 200 }, (_, seed) => seed).filter(
   (seed) => seed % stride(41) === 0,
 );
 
-test.each(seeds)("pages are those of a naive model, seed %i", async (seed) => {
-  const random = randomFrom(seed);
-  const world = await startPagedLog(pick(random, [40, 700, 30_000]));
-  const keys = Array.from({ length: pick(random, [10, 100, 600]) }, () => randomKey(random));
-  for (let round = 0; round < 8; round += 1) {
-    await changeAtRandom(world, random, keys);
-    for (let nth = 0; nth < 12; nth += 1) {
-      const limit = pick(random, [1, 2, 7, 100]);
-      const letters = [...pick(random, keys)];
-      const keyPrefix = pick(random, [
-        "",
-        letters.slice(0, randomInteger(random, letters.length + 1)).join(""),
-      ]);
-      const after = pick(random, ["", pick(random, keys), randomKey(random)]);
-      const listing = { keyPrefix, after, limit, reverse: random.next() < 0.5 };
-      const [all, page] = [world.log.listing(listing), await world.keys(listing)];
-      expect(offsetsOf(page), JSON.stringify(listing)).toEqual(all.slice(0, limit));
-      expect(page.next).toBe(all.length > limit ? page.records.at(-1)?.key : null);
-      const before =
-        random.next() < 0.5 ? undefined : randomInteger(random, world.log.endOffset + 2);
-      const request = { key: pick(random, keys), before, limit };
-      const [whole, part] = [world.log.history(request), await world.history(request)];
-      expect(offsetsOf(part), JSON.stringify(request)).toEqual(whole.slice(0, limit));
-      expect(part.next).toBe(whole.length > limit ? whole[limit - 1] : null);
+test.each(widths.flatMap((width) => seeds.map((seed) => ({ seed, width }))))(
+  "pages are those of a naive model, seed $seed, width $width.wholeBytesMax",
+  async ({ seed, width }) => {
+    const random = randomFrom(seed);
+    const world = await startPagedLog(pick(random, [40, 700, 30_000]), width);
+    const keys = Array.from({ length: pick(random, [10, 100, 600]) }, () =>
+      randomKey(random, width),
+    );
+    for (let round = 0; round < 8; round += 1) {
+      await changeAtRandom(world, random, keys);
+      for (let nth = 0; nth < 12; nth += 1) {
+        const limit = pick(random, [1, 2, 7, 100]);
+        const letters = [...pick(random, keys)];
+        const keyPrefix = pick(random, [
+          "",
+          letters.slice(0, randomInteger(random, letters.length + 1)).join(""),
+        ]);
+        const after = pick(random, ["", pick(random, keys), randomKey(random, width)]);
+        const listing = { keyPrefix, after, limit, reverse: random.next() < 0.5 };
+        const [all, page] = [world.log.listing(listing), await world.keys(listing)];
+        expect(offsetsOf(page), JSON.stringify(listing)).toEqual(all.slice(0, limit));
+        expect(page.next).toBe(all.length > limit ? page.records.at(-1)?.key : null);
+        const before =
+          random.next() < 0.5 ? undefined : randomInteger(random, world.log.endOffset + 2);
+        const request = { key: pick(random, keys), before, limit };
+        const [whole, part] = [world.log.history(request), await world.history(request)];
+        expect(offsetsOf(part), JSON.stringify(request)).toEqual(whole.slice(0, limit));
+        expect(part.next).toBe(whole.length > limit ? whole[limit - 1] : null);
+      }
     }
-  }
-});
+  },
+);

@@ -14,6 +14,7 @@ import type { PageSource } from "../../../../src/service/records/key-pages.js";
 import type { ErasureRow } from "../../../../src/storage/checkpoint/rows.js";
 import type { SegmentRef } from "../../../../src/storage/commit-log/segment.js";
 import { KeyIndex } from "../../../../src/storage/keys/key-index.js";
+import { wideKeys } from "../../../../src/storage/keys/key-width.js";
 import { sharedParts } from "../../storage/keys/index-parts.js";
 import { manualClock, quickDisk } from "../../storage/simulated.js";
 
@@ -124,9 +125,9 @@ export class PagedLog {
   }
 }
 
-export async function startPagedLog(recentMax = 32 * 1024) {
+export async function startPagedLog(recentMax = 32 * 1024, width = wideKeys) {
   const [log, clock, disk] = [new PagedLog(), manualClock(), quickDisk()];
-  const parts = sharedParts(disk);
+  const parts = { ...sharedParts(disk), width };
   const faults: Error[] = [];
   const onFault = (error: Error): void => void faults.push(error);
   const index = await KeyIndex.open({ ...parts, directory: "keys", log, recentMax, onFault });

@@ -6,13 +6,13 @@ import { encodeRecords } from "../../../../src/common/record.js";
 import type { RecordBatch } from "../../../../src/common/record.js";
 import { KeyNotes, notedKeys } from "../../../../src/storage/bucket/key-notes.js";
 import { DamageError } from "../../../../src/storage/damage.js";
-import { indexedKey } from "../../../../src/storage/keys/key-rows.js";
+import { narrowKeys } from "../../../../src/storage/keys/key-width.js";
 
 const baseOffset = 2 ** 40;
 
 /** @param parts The keys of a batch, or the size of a hole. */
 function notesOf(...parts: ((string | undefined)[] | number)[]) {
-  const notes = new KeyNotes();
+  const notes = new KeyNotes(narrowKeys);
   const expected = { rows: [] as { key: string; offset: number }[], holes: [] as number[] };
   let offset = baseOffset;
   for (const part of parts) {
@@ -28,7 +28,8 @@ function notesOf(...parts: ((string | undefined)[] | number)[]) {
     notes.add(batch);
     if (typeof part === "number") expected.holes.push(offset, offset + part);
     for (const [at, key] of keys.entries()) {
-      if (key !== undefined) expected.rows.push({ key: indexedKey(key), offset: offset + at });
+      if (key !== undefined)
+        expected.rows.push({ key: narrowKeys.indexedKey(key), offset: offset + at });
     }
     offset += batch.count;
   }

@@ -20,6 +20,7 @@ import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.j
 import type { StoredRef } from "../../../../src/storage/commit-log/eviction/remote-segments.js";
 import { DamageError } from "../../../../src/storage/damage.js";
 import { stampSlot } from "../../../../src/storage/frame.js";
+import { narrowKeys } from "../../../../src/storage/keys/key-width.js";
 import { SeededRandom } from "../../../../src/testing/seeded-random.js";
 
 const ref = { log: 0, baseOffset: 0, endOffset: 3, bytes: 1, checksum: 0 };
@@ -71,7 +72,7 @@ test("an object has the times of its segment, and an index in which any flip is 
     name: "a",
     ref: whole,
     plain,
-    hasKeys: false,
+    keyWidth: undefined,
     compress: undefined,
     pause: async () => undefined,
   });
@@ -88,7 +89,7 @@ test("an object has the times of its segment, and an index in which any flip is 
 test.each([{ baseOffset: 1 }, { endOffset: 2 }])(
   "the keys of another segment are damage: %j",
   async (other) => {
-    const notes = new KeyNotes();
+    const notes = new KeyNotes(narrowKeys);
     notes.add({
       offset: 0,
       count: 3,

@@ -6,10 +6,11 @@ import type { RecordBatch } from "../../../../src/common/record.js";
 import { DamageError } from "../../../../src/storage/damage.js";
 import type { Disk } from "../../../../src/storage/disk/disk.js";
 import { KeyIndex } from "../../../../src/storage/keys/key-index.js";
-import { encodeRows, indexedKey, mergedRows } from "../../../../src/storage/keys/key-rows.js";
+import { encodeRows, mergedRows } from "../../../../src/storage/keys/key-rows.js";
 import type { KeyRow } from "../../../../src/storage/keys/key-rows.js";
 import { KeyRun, markOf } from "../../../../src/storage/keys/key-run.js";
 import { mergeable, runName } from "../../../../src/storage/keys/key-runs.js";
+import { narrowKeys } from "../../../../src/storage/keys/key-width.js";
 import { RecentKeys } from "../../../../src/storage/keys/recent-keys.js";
 import { gatedDisk } from "../gated-disk.js";
 import { countingOpenFiles, countingReads, outcomeOf, quickDisk, settled } from "../simulated.js";
@@ -80,7 +81,7 @@ describe("a run", () => {
     const wanted: KeyRow[] = [];
     const runs: KeyRun[] = [];
     for (let run = 0; run < 4; run += 1) {
-      const recent = new RecentKeys(from + wanted.length);
+      const recent = new RecentKeys(from + wanted.length, narrowKeys);
       const keys = Array.from({ length: 2200 }, (_, at) => keyAt(wanted.length + at));
       recent.add(batchOf(recent.from, keys));
       wanted.push(...keys.map((key, at) => ({ key, offset: recent.from + at })));
@@ -188,9 +189,9 @@ describe("a run", () => {
   });
 
   test("never takes a short key for the shortened form of a long one", () => {
-    const shortened = indexedKey("k".repeat(65));
-    expect(indexedKey(shortened)).not.toBe(shortened);
-    expect(indexedKey("k".repeat(64))).toBe("k".repeat(64));
+    const shortened = narrowKeys.indexedKey("k".repeat(65));
+    expect(narrowKeys.indexedKey(shortened)).not.toBe(shortened);
+    expect(narrowKeys.indexedKey("k".repeat(64))).toBe("k".repeat(64));
   });
 });
 

@@ -17,6 +17,7 @@ import { KeyIndex } from "../../../../src/storage/keys/key-index.js";
 import { decodeRows } from "../../../../src/storage/keys/key-rows.js";
 import { KeyRun } from "../../../../src/storage/keys/key-run.js";
 import { runName } from "../../../../src/storage/keys/key-runs.js";
+import { narrowKeys } from "../../../../src/storage/keys/key-width.js";
 import { holesIn, rewrittenSince } from "../../../../src/storage/keys/live-rows.js";
 import { NotedLog } from "../../../../src/storage/keys/noted-log.js";
 import { gatedDisk } from "../gated-disk.js";
@@ -41,7 +42,7 @@ class Log {
       return { ...refOf(offset), stored: { name: "object", isCompressed: false, ...sizes } };
     },
     readKeys: async (ref: StoredRef, { bytes }: { bytes: number }): Promise<Buffer> => {
-      const notes = new KeyNotes();
+      const notes = new KeyNotes(narrowKeys);
       for (const batch of this.#batches(ref.baseOffset, 4)) notes.add(batch);
       const all = Buffer.concat(notes.finish());
       if (bytes === all.length) this.#interrupt(all);

@@ -35,6 +35,7 @@ import type { SegmentRef } from "../../../../../src/storage/commit-log/segment.j
 import { readWholeFile } from "../../../../../src/storage/disk/disk.js";
 import { frameKinds, stampSlot } from "../../../../../src/storage/frame.js";
 import { readIdentity } from "../../../../../src/storage/identity.js";
+import { narrowKeys } from "../../../../../src/storage/keys/key-width.js";
 import { SeededRandom } from "../../../../../src/testing/seeded-random.js";
 import { SimulatedStore } from "../../../../../src/testing/simulated/bucket.js";
 import { SimulatedCheckpoints } from "../../../../../src/testing/simulated/checkpoints.js";
@@ -119,7 +120,7 @@ export function startBackup(...special: Entry[]) {
           name,
           ref,
           plain: await bytesOf(ref),
-          hasKeys: true,
+          keyWidth: narrowKeys,
           compress: undefined,
           pause: async () => undefined,
         });
