@@ -58,8 +58,8 @@ export interface Transport {
    */
   onMessage(receive: (message: TimedMessage) => void): void;
   /**
-   * Called when the streams to a peer break. Messages in flight are lost. With `isDown`, it's called
-   * because a new stream was refused. A peer that is only slow or silent never counts as down.
+   * Called when the streams to a peer break. Messages in flight are lost. With `isDown`, a new
+   * stream was refused instead. A peer that is only slow or silent never counts as down.
    */
   onUnreachable(report: (peer: NodeId, isDown?: true) => void): void;
   /** Monotonic milliseconds at which the peer was last heard; undefined if never. */

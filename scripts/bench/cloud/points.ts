@@ -124,16 +124,21 @@ export const cloudPoints: readonly CloudPoint[] = [
     proglog: async (client, timing) =>
       inFlight(256, timing, async (_, caller) => increment(client, `own-${caller}`)),
   },
-  {
-    name: "transactions of 10 clients on a hot key",
+  ...(
+    [
+      [10, 1],
+      [3, 30],
+    ] as const
+  ).map(([count, callers]): CloudPoint => ({
+    name: `transactions of ${count} clients on a hot key, ${callers} at once in each`,
     floor: floors.update,
     async proglog(_client, timing, connect) {
       const clients: Client[] = [];
-      return inFlight(10, timing, async (_, caller) =>
-        increment((clients[caller] ??= connect()), "hot"),
+      return inFlight(count * callers, timing, async (_, caller) =>
+        increment((clients[caller % count] ??= connect()), "hot"),
       );
     },
-  },
+  })),
   ...Object.entries(pipelines).map(([name, proglog]) => ({ name, floor: floors.append, proglog })),
   {
     name: "64 appends of 250 kB in flight",

@@ -132,7 +132,8 @@ function tooFewCopies(
   const why = isLeader
     ? `wasn't on the disks of ${wanted} in time`
     : `the leader changed before ${wanted} had confirmed it`;
-  const detail = `The append is committed at offset ${offset}, but ${why}. ${acks} are known to have it.`;
+  const known = `${acks} are known to have it.`;
+  const detail = `The append is committed at offset ${offset}, but ${why}. ${known}`;
   const fields = { offset, count, timestampMs, acks };
   return new ProglogError("write-concern-timeout", detail, { fields });
 }

@@ -5,6 +5,9 @@
  * its last run, and share one entry, just before which all its reads were true. If it only reads or
  * throws, its reads were true together at some entry between its start and its end. A read
  * also shows the run's earlier writes to its key, whose offsets must be right after the commit.
+ *
+ * Bursts on one key make transactions share an entry. Within it, they must be
+ * serializable in the order of their records.
  */
 import type { Transaction } from "../../../src/client/core/transactions/transaction.js";
 import type { ConsumedRecord } from "../../../src/client/grpc/record.js";
@@ -33,6 +36,8 @@ interface Read extends Place {
 interface Run {
   readonly reads: Read[];
   readonly writes: string[];
+  /** The offsets that it has copied from the records of other runs, by their values. */
+  readonly offsets: Record<string, number>;
 }
 
 interface Sent {
@@ -54,6 +59,8 @@ export function withTransactions(plan: Plan): Plan {
 
 export function transactions(scene: Scene, keys: readonly string[]): Feature {
   const sent: Sent[] = [];
+  let runCount = 0;
+  const countRun = (): number => (runCount += 1);
   const places = logNames.flatMap((log) => keys.map((key) => ({ log, key })));
   const open = (program: Program): void => {
     for (const log of logNames) {
@@ -61,12 +68,16 @@ export function transactions(scene: Scene, keys: readonly string[]): Feature {
       program.client.log(log, { create: { keys: true } });
     }
   };
-  const transact = async (program: Program): Promise<boolean> => {
+  const transact = async (program: Program, hot?: Place): Promise<boolean> => {
     open(program);
-    const one = begin(scene, program, places, `t${sent.length}`);
+    const one = begin(scene, program, { places, hot, countRun, name: `t${sent.length}` });
     sent.push(one);
     await one.call.ended;
     return one.call.answer !== undefined;
+  };
+  const burst = async (program: Program): Promise<unknown> => {
+    const [hot, length] = [program.random.pick(places), program.random.integer(4, 12)];
+    return Promise.all(Array.from({ length }, async () => transact(program, hot)));
   };
   const append = async (program: Program): Promise<unknown> => {
     open(program);
@@ -75,7 +86,8 @@ export function transactions(scene: Scene, keys: readonly string[]): Feature {
   };
   return {
     actions: {
-      transact: { weight: 80, isEssential: true, run: transact },
+      transact: { weight: 80, isEssential: true, run: async (program) => transact(program) },
+      burst: { weight: 30, isEssential: true, run: burst },
       append: { weight: 10, run: append },
     },
     finish: async (program) => ((await transact(program)) ? undefined : "a transaction"),
@@ -83,36 +95,54 @@ export function transactions(scene: Scene, keys: readonly string[]): Feature {
   };
 }
 
-function begin(scene: Scene, program: Program, places: readonly Place[], name: string): Sent {
+interface Shape {
+  readonly name: string;
+  readonly places: readonly Place[];
+  /** The key that all transactions of a burst update. */
+  readonly hot: Place | undefined;
+  /** Numbers the runs of all transactions. */
+  readonly countRun: () => number;
+}
+
+function begin(scene: Scene, program: Program, { name, places, hot, countRun }: Shape): Sent {
   const { random, client } = program;
-  const some = () => Array.from({ length: random.integer(1, 3) }, () => random.pick(places));
-  const kind = random.pick(["write", "write", "read", "throw"]);
-  const [reads, writes] = [some(), kind === "read" ? [] : some()];
+  const some = (): Place[] => {
+    const length = hot ? random.pick([0, 0, 1]) : random.integer(1, 3);
+    return [hot ?? [], Array.from({ length }, () => random.pick(places))].flat();
+  };
+  const lastKind = random.pick(["write", "write", "read", "throw"]);
+  const [reads, targets, usesOffsets] = [some(), some(), random.chance(0.15)];
+  const wholeRate = hot ? random.pick([0, 0, 0, 1]) : 0.3;
   const runs: Run[] = [];
   const shown: Sent["shown"] = new Map();
   const fn = async (tx: Transaction): Promise<Run> => {
-    const run: Run = { reads: [], writes: [] };
+    const run: Run = { reads: [], writes: [], offsets: {} };
     runs.push(run);
+    const ordinal = countRun();
+    // Only a transaction that has tried to write joins the queue for its key.
+    const kind = hot && runs.length === 1 ? "write" : lastKind;
+    const writes = kind === "read" ? [] : targets;
     const written: (Place & { readonly value: string })[] = [];
     const read = async ({ log, key }: Place): Promise<void> => {
-      if (random.chance(0.5)) await program.pause(random.between(0, 30));
-      const [api, isWhole] = [client.log(log), random.chance(0.3)];
+      if (random.chance(hot ? 0.05 : 0.5)) await program.pause(random.between(0, 30));
+      const [api, isWhole] = [client.log(log), random.chance(wholeRate)];
       const own = written.flatMap((one) => (one.log === log && one.key === key ? one.value : []));
       const found = isWhole ? (await tx.read(api, key)).records : [await tx.last(api, key)];
       const records = found.filter((one) => one !== undefined);
       run.reads.push({ log, key, isWhole, own, values: records.map((one) => one.text()) });
+      if (usesOffsets && own.length === 0) copyOffsets(records, run);
       shown.set(run, [...(shown.get(run) ?? []), ...records]);
     };
     const later: Promise<void>[] = [];
     if (random.chance(0.5)) await Promise.all(reads.map(read));
     else for (const place of reads) await read(place);
     for (const [nth, { log, key }] of writes.entries()) {
-      const value = `${name}.${runs.length}.${nth}`;
+      const value = `${name}.${ordinal}.${nth}`;
       tx.produce(client.log(log), value, { key });
       written.push({ log, key, value });
       if (kind === "write") run.writes.push(value);
       // Further writes may overtake this read.
-      if (random.chance(0.4)) later.push(read(random.pick(writes)));
+      if (random.chance(hot ? 0.1 : 0.4)) later.push(read(random.pick(writes)));
     }
     await Promise.all(later);
     // The values of a function that throws aren't expected, so they would count as strangers.
@@ -120,12 +150,26 @@ function begin(scene: Scene, program: Program, places: readonly Place[], name: s
     if (kind === "throw") throw new Rollback(name, { cause: run });
     return run;
   };
-  const options = random.chance(0.1) ? { signal: program.signalFor(random.between(1, 80)) } : {};
+  const options = {
+    ...(random.chance(0.1) && { signal: program.signalFor(random.between(1, 80)) }),
+    ...(hot && random.chance(0.1) && { timeoutMs: random.integer(5, 300) }),
+  };
   const work = client.transaction(fn, options).catch((error: unknown) => {
     if (error instanceof Rollback) return error.cause as Run;
     throw error;
   });
   return { runs, shown, call: program.begin(`transaction ${name}`, work) };
+}
+
+function copyOffsets(records: readonly ConsumedRecord[], { offsets }: Run): void {
+  for (const record of records) {
+    try {
+      offsets[record.text()] = Object.assign({}, record).offset;
+    } catch {
+      // A run that has caught this error must not commit either.
+      offsets[record.text()] = -1;
+    }
+  }
 }
 
 function judge(scene: Scene, { runs, shown, call }: Sent): void {
@@ -141,32 +185,79 @@ function judge(scene: Scene, { runs, shown, call }: Sent): void {
       if (run !== runs.at(-1) || !mayActAt(call, first.at)) violate("must not be applied");
       if (copies.length !== run.writes.length || copies.some(({ index }) => index !== first.index))
         violate("isn't one entry");
-      if (!isTrueAt(scene, run, first.index - 1)) violate("has committed with stale reads");
-      for (const record of run === call.answer?.value ? (shown.get(run) ?? []) : []) {
-        const copy = copies.find(({ value }) => value === record.text());
-        if (copy !== undefined) world.count("own writes that transactions have read");
-        if (copy !== undefined && copy.offset !== record.offset) violate("tells a wrong offset");
-      }
+      const order = writersIn(scene, first.index);
+      const before = order.slice(0, order.indexOf(writerOf(first.value)));
+      if (before.length > 0) world.count("transactions that shared a commit");
+      if (!isTrueAt(scene, run, { index: first.index, before }))
+        violate("has committed with stale reads");
     } else if (run === call.answer?.value) {
       if (run.writes.length > 0) violate("is lost");
-      if (!indexesDuring(scene, call).some((index) => isTrueAt(scene, run, index)))
+      if (!momentsDuring(scene, call).some((moment) => isTrueAt(scene, run, moment)))
         violate("has read a state that never existed during the call");
+    } else continue;
+    const returned = run === call.answer?.value ? (shown.get(run) ?? []) : [];
+    // The own writes of a function that throws never get an offset.
+    const stored = returned.filter((record) => ledger.byValue.has(record.text()));
+    const own = stored.filter((record) => run.writes.includes(record.text()));
+    world.count("own writes that transactions have read", own.length);
+    const told = stored.map((record) => [record.text(), record.offset] as const);
+    for (const [value, offset] of [...Object.entries(run.offsets), ...told]) {
+      if (!ledger.byValue.get(value)?.some((copy) => copy.offset === offset))
+        violate("tells a wrong offset");
     }
   }
 }
 
-/** The entries whose states were current at some step of a call. */
-function indexesDuring({ ledger }: Scene, { beganAt, endedAt }: Call): number[] {
-  const records = logNames.flatMap((name) => ledger.liveLog(name)?.records ?? []);
-  const before = records.filter(({ at }) => at < beganAt).map(({ index }) => index);
-  const during = records.filter(({ at }) => at >= beganAt && at <= endedAt);
-  return [Math.max(0, ...before), ...during.map(({ index }) => index)];
+/** A moment within an entry, after the records of these runs. */
+interface Moment {
+  readonly index: number;
+  readonly before: readonly string[];
 }
 
-function isTrueAt({ ledger }: Scene, { reads }: Run, index: number): boolean {
+/** Names the run that wrote a value. */
+function writerOf(value: string): string {
+  return /^t\d+\.\d+/.exec(value)?.[0] ?? value;
+}
+
+/** The runs with records in an entry, in an order that agrees with both logs. */
+function writersIn({ ledger, world }: Scene, index: number): string[] {
+  let lists = logNames.map((name) =>
+    (ledger.liveLog(name)?.records ?? []).flatMap((one) =>
+      one.index === index ? writerOf(one.value) : [],
+    ),
+  );
+  const order: string[] = [];
+  while (lists.flat().length > 0) {
+    const heads = lists.flatMap((list) => list.slice(0, 1));
+    const ready = heads.filter((head) => lists.every((list) => list.indexOf(head) <= 0));
+    // If the logs leave the order open, it's the one in which the functions were called.
+    const [
+      next = world.violate("serializable", `the logs disagree on the order in entry ${index}`),
+    ] = ready.sort((one, other) => Number(one.split(".")[1]) - Number(other.split(".")[1]));
+    order.push(next);
+    lists = lists.map((list) => list.filter((one) => one !== next));
+  }
+  return order;
+}
+
+/** The moments whose states were current at some step of a call. */
+function momentsDuring(scene: Scene, { beganAt, endedAt }: Call): Moment[] {
+  const records = logNames.flatMap((name) => scene.ledger.liveLog(name)?.records ?? []);
+  const earlier = records.filter(({ at }) => at < beganAt).map(({ index }) => index);
+  const during = records.filter(({ at }) => at >= beganAt && at <= endedAt);
+  const within = [...new Set(during.map(({ index }) => index))].flatMap((index) =>
+    writersIn(scene, index).map((_, at, order) => ({ index, before: order.slice(0, at + 1) })),
+  );
+  return [{ index: Math.max(0, ...earlier) + 1, before: [] }, ...within];
+}
+
+function isTrueAt({ ledger }: Scene, { reads }: Run, { index, before }: Moment): boolean {
   return reads.every(({ log, key, isWhole, values, own }) => {
-    const records = ledger.liveLog(log)?.records ?? [];
-    const stored = records.filter((one) => one.key === key && one.index <= index);
+    const stored = (ledger.liveLog(log)?.records ?? []).filter(
+      (one) =>
+        one.key === key &&
+        (one.index === index ? before.includes(writerOf(one.value)) : one.index < index),
+    );
     const all = [...stored.map(({ value }) => value), ...own];
     return (isWhole ? all : all.slice(-1)).join() === values.join();
   });

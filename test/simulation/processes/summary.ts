@@ -1,7 +1,6 @@
 /**
  * Summarizes runs: steps, virtual time, results of clients, and the number of faults of each kind.
  */
-import { availabilityOf } from "../../e2e/core/soak/summary.js";
 import type { SeedRun } from "../families.js";
 import type { RunReport } from "../run.js";
 import { replayCommand } from "./failure.js";
@@ -22,8 +21,6 @@ export interface SeedResult {
   readonly injected: readonly (readonly [string, number])[];
   readonly counts: readonly (readonly [string, number])[];
   readonly hash: string;
-  /** The longest virtual time between two acknowledgements in the default log's history. */
-  readonly gapMs: number;
   readonly violation?: { readonly invariant: string; readonly message: string } | undefined;
   /** Measured only for a run that has ended in a process of its own. */
   readonly processorMs?: number;
@@ -52,25 +49,16 @@ export function resultOf(report: RunReport): SeedResult {
     hash,
     injected: [...injected],
     counts: [...report.counts],
-    gapMs: longestGapMs(report),
     violation: violation && { invariant: violation.invariant, message: violation.message },
     failure: violation?.message,
   };
-}
-
-function longestGapMs({ history }: RunReport): number {
-  const timesMs = history.appends
-    .flatMap(({ outcome, returnedAt }) => (outcome.type === "ok" ? [returnedAt] : []))
-    .sort((a, b) => a - b);
-  const { gap } = availabilityOf(timesMs, { startMs: timesMs[0] ?? 0, endMs: timesMs.at(-1) ?? 0 });
-  return gap.endMs - gap.startMs;
 }
 
 /** The result of a run that didn't end. */
 export function unfinished(run: SeedRun, failure: string): SeedResult {
   const nothing = { steps: 0, nodeHours: 0, acknowledged: 0, unknown: 0, rejected: 0, reads: 0 };
   const none = { leaders: 0, repaired: 0, compressed: 0, trims: 0, injected: [], counts: [] };
-  return { run, ...nothing, ...none, hash: "", gapMs: 0, failure };
+  return { run, ...nothing, ...none, hash: "", failure };
 }
 
 export class Summary {

@@ -30,6 +30,7 @@ import { checkJob } from "../queues/new-jobs.js";
 import type { CheckedJob } from "../queues/new-jobs.js";
 import { adderParts } from "../queues/queue.js";
 import type { Deadline } from "../retries.js";
+import { LostUpdateCheck } from "./lost-updates.js";
 import { OwnWrites } from "./own-writes.js";
 import type { KeyPlace, ReadMethod, ReadSet, SeenKey } from "./read-set.js";
 import type { StrayWriteWatch } from "./stray-writes.js";
@@ -63,6 +64,7 @@ export class Draft<Records> {
   /** Jobs whose queues must first be found or created. */
   readonly #unprepared: { readonly queue: AdderParts; readonly job: CheckedJob }[] = [];
   readonly #readEnds: Promise<unknown>[] = [];
+  readonly #lostUpdates = new LostUpdateCheck();
   #hasEnded = false;
   #lateUse: ProglogError | undefined;
 
@@ -77,6 +79,15 @@ export class Draft<Records> {
   get context(): Context {
     const [first] = this.#lookups;
     return { ...first?.context };
+  }
+
+  get parts(): Part[] {
+    return [...this.#parts.values()];
+  }
+
+  /** All handles of logs that the run has used. */
+  get lookups(): LogLookup[] {
+    return [...this.#lookups];
   }
 
   /** The keys that were both read and written. */
@@ -124,11 +135,16 @@ export class Draft<Records> {
       const remedy = "The transaction's own timeoutMs and signal apply to its reads.";
       warnOnce(this.#calls, `tx.${method}() takes no options, and ignores them. ${remedy}`);
     }
-    if (method === "last") return this.own.last(place) ?? this.reads.read(place, method);
-    // Take the writes now, because the function may write the key again during the read.
-    const writes = this.own.of(place);
-    const stored = (await this.reads.read(place, method)) as KeyState<object>;
-    return this.own.after(stored, place, writes);
+    const ended = this.#lostUpdates.read(place, method);
+    try {
+      if (method === "last") return await (this.own.last(place) ?? this.reads.read(place, method));
+      // Take the writes now, because the function may write the key again during the read.
+      const writes = this.own.of(place);
+      const stored = (await this.reads.read(place, method)) as KeyState<object>;
+      return this.own.after(stored, place, writes);
+    } finally {
+      ended();
+    }
   }
 
   #placeOf(log: Keyed, key: string): KeyPlace {
@@ -173,8 +189,10 @@ export class Draft<Records> {
     const nth = part.pieces.push(piece) - 1;
     part.hasJobOptions ||= hasRules(delay);
     const { key } = record;
-    if (key !== undefined) this.own.add({ lookup, key }, { piece, part: part.index, nth });
     this.hasWrites = true;
+    if (key === undefined) return;
+    this.own.add({ lookup, key }, { piece, part: part.index, nth });
+    this.#lostUpdates.write({ lookup, key });
   }
 
   #checkOpen(): void {
@@ -223,15 +241,23 @@ export class Draft<Records> {
         throw errorIn(error, queue.context, limits);
       });
     }
-    return Array.from(this.#parts, ([log, { lookup, pieces, hasJobOptions }]) => {
-      const conditions = keys
-        .filter((seen) => seen.lookup.name === log)
-        .map(({ key, version }) => ({ key, lastOffset: version.lastOffset }));
-      const ifUnchanged = conditions.length === 0 ? undefined : conditions;
-      const records = this.#wire.join(pieces);
-      return { lookup, log, records, count: pieces.length, ifUnchanged, hasJobOptions };
-    });
+    return this.parts.map((part) => partOf(this.#wire, part, keys));
   }
+}
+
+/** One log's part of a commit, with a condition for each of these keys that is in the log. */
+export function partOf<Records>(
+  wire: AtomicWire<Records>,
+  { lookup, pieces, hasJobOptions }: Omit<Part, "index">,
+  keys: readonly SeenKey[],
+): CheckedPart<Records> {
+  const log = lookup.name;
+  const conditions = keys
+    .filter((seen) => seen.lookup.name === log)
+    .map(({ key, version }) => ({ key, lastOffset: version.lastOffset }));
+  const ifUnchanged = conditions.length === 0 ? undefined : conditions;
+  const records = wire.join(pieces);
+  return { lookup, log, records, count: pieces.length, ifUnchanged, hasJobOptions };
 }
 
 function checkIn(context: Context, check: () => void): void {

@@ -19,6 +19,8 @@ import { idOf } from "./read-set.js";
 import type { KeyPlace } from "./read-set.js";
 
 type Place = Pick<KeyPlace, "lookup" | "key">;
+/** Set if another transaction reads the write. It's called if that one uses a missing field. */
+type OnEarlyUse = (() => void) | undefined;
 
 /** A buffered record with a key. */
 export interface OwnWrite {
@@ -55,10 +57,14 @@ export class OwnWrites {
   }
 
   /** Returns the key's newest write as a record. @throws ProglogError `invalid-value` */
-  last(place: KeyPlace): object | undefined {
+  last(place: KeyPlace, onEarlyUse?: OnEarlyUse): object | undefined {
     const writes = this.#byKey.get(idOf(place)) ?? [];
     for (let at = writes.length - 1; at >= 0; at -= 1) {
-      const record = this.#recordOf(place, present(writes[at], "an index is in its list"));
+      const record = this.#recordOf(
+        place,
+        present(writes[at], "an index is in its list"),
+        onEarlyUse,
+      );
       if (record !== undefined) return record;
     }
     return undefined;
@@ -69,12 +75,17 @@ export class OwnWrites {
    *
    * @throws ProglogError `invalid-value`
    */
-  after(stored: KeyState<object>, place: KeyPlace, writes: readonly OwnWrite[]): KeyState<object> {
+  after(
+    stored: KeyState<object>,
+    place: KeyPlace,
+    writes: readonly OwnWrite[],
+    onEarlyUse?: OnEarlyUse,
+  ): KeyState<object> {
     const newest = writes.at(-1);
     if (newest === undefined) return stored;
-    const own = writes.flatMap((write) => this.#recordOf(place, write) ?? []);
+    const own = writes.flatMap((write) => this.#recordOf(place, write, onEarlyUse) ?? []);
     const state = { records: [...stored.records, ...own], lastOffset: null };
-    this.#defer(state, "lastOffset", place, (receipt) => offsetIn(receipt, newest));
+    this.#defer(state, "lastOffset", { place, onEarlyUse }, (receipt) => offsetIn(receipt, newest));
     return state;
   }
 
@@ -87,33 +98,37 @@ export class OwnWrites {
    * Decodes a buffered write into a record. For a typed log, returns undefined if the write is a
    * copy of an erasure's tombstone, because typed reads skip tombstones.
    */
-  #recordOf(place: KeyPlace, write: OwnWrite): object | undefined {
+  #recordOf(place: KeyPlace, write: OwnWrite, onEarlyUse: OnEarlyUse): object | undefined {
     const record = this.#wire.decode(write.piece);
     if (place.addData !== undefined && tellsOfErasure(record)) return undefined;
     // Clear the placeholder offset, so that a schema error doesn't report it.
     place.addData?.(Object.assign(record, { offset: undefined }) as never);
-    this.#defer(record, "offset", place, (receipt) => offsetIn(receipt, write));
-    this.#defer(record, "timestampMs", place, ({ timestampMs }) => timestampMs);
+    this.#defer(record, "offset", { place, onEarlyUse }, (receipt) => offsetIn(receipt, write));
+    this.#defer(record, "timestampMs", { place, onEarlyUse }, ({ timestampMs }) => timestampMs);
     return record;
   }
 
-  /** Makes a field throw until the commit. Meanwhile it isn't enumerable, so loggers skip it. */
+  /**
+   * Makes a field throw until the commit. Meanwhile it isn't enumerable, so loggers skip it. But
+   * another transaction expects a stored record, so a copy must not lose the field silently.
+   */
   #defer(
     target: object,
     name: string,
-    { lookup, key }: Place,
+    { place: { lookup, key }, onEarlyUse }: { place: Place; onEarlyUse: OnEarlyUse },
     valueIn: (receipt: AtomicReceipt) => number,
   ): void {
     let value: number | undefined;
     const get = (): number => {
       if (value !== undefined) return value;
+      onEarlyUse?.();
       const why = `${name} isn't known until the transaction that wrote the record has committed.`;
       const remedy = "Return the read's result from your function, and use it after the commit.";
       const fields = { key };
       const error = new ProglogError("invalid-request", `The field ${why} ${remedy}`, { fields });
       throw errorIn(error, lookup.context);
     };
-    Object.defineProperty(target, name, { get, enumerable: false });
+    Object.defineProperty(target, name, { get, enumerable: onEarlyUse !== undefined });
     this.#settlers.push((receipt) => {
       value = valueIn(receipt);
       // Replace the getter with a plain value. If the program has frozen the object, this does

@@ -25,6 +25,11 @@ export interface KeyPlace {
   readonly addData?: JobRecords["addData"];
 }
 
+export interface ReadCall {
+  readonly place: KeyPlace;
+  readonly method: ReadMethod;
+}
+
 export interface SeenKey extends KeyPlace {
   readonly version: KeyVersion;
   readonly seenMs: number;
@@ -45,6 +50,8 @@ export function conflictAt({ lookup, key, version }: SeenKey): ProglogError {
 }
 
 export class ReadSet {
+  /** The reads that have asked a server. */
+  readonly calls: ReadCall[] = [];
   /** Set if two reads of a key have differed. */
   conflict: ProglogError | undefined;
   /**
@@ -72,10 +79,11 @@ export class ReadSet {
 
   /** @throws the errors of the stream's method. */
   async read(place: KeyPlace, method: ReadMethod): Promise<unknown> {
+    this.calls.push({ place, method });
     const earlierCount = this.#seen.size;
     const note = (version: KeyVersion): void => {
       const seen = { version, seenMs: place.lookup.calls.parts.clock.now() };
-      this.#note(Object.assign({}, place, seen), earlierCount);
+      this.note(Object.assign({}, place, seen), earlierCount);
     };
     const options = { [onVersion]: note, ...this.#options };
     try {
@@ -87,7 +95,7 @@ export class ReadSet {
     }
   }
 
-  #note(now: SeenKey, earlierCount: number): void {
+  protected note(now: SeenKey, earlierCount?: number): void {
     const first = this.#seen.get(idOf(now));
     if (first === undefined) {
       this.#latest = earlierCount === this.#seen.size ? now : undefined;

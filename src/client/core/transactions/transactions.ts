@@ -6,9 +6,10 @@
  *
  * The first run locks its keys only during its commit. After a conflict, transactions queue for
  * their keys, because all but one would otherwise fail in each round. These locks only avoid wasted
- * work; correctness doesn't depend on them (keys/key-lock.ts).
+ * work; correctness doesn't depend on them (keys/key-lock.ts). Those in a queue share their commit
+ * if they can (commit-group.ts).
  */
-import { unlessAborted } from "../../../common/abort.js";
+import { linkedAbort, unlessAborted } from "../../../common/abort.js";
 import { sleep } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
 import { backoffMs } from "../../../common/random.js";
@@ -25,10 +26,13 @@ import type { LogLookup } from "../log-lookup.js";
 import { refuseUnknownOptions } from "../options/known-options.js";
 import { checkTimeout } from "../options/read-options.js";
 import { warnOfUndefined } from "../options/undefined-options.js";
+import { CommitGroup } from "./commit-group.js";
+import type { Invitation, Member, Queued, SharedCommit } from "./commit-group.js";
+import { Contender, Contenders } from "./contenders.js";
 import { Draft } from "./draft.js";
 import type { Result } from "./draft.js";
 import { Input } from "./input.js";
-import { conflictAt, ReadSet } from "./read-set.js";
+import { conflictAt, idOf, ReadSet } from "./read-set.js";
 import type { SeenKey } from "./read-set.js";
 import { StrayWriteWatch, warnOfStrayWrite, watchedTransactionsMax } from "./stray-writes.js";
 import type { Transaction, TransactionTerms } from "./transaction.js";
@@ -42,17 +46,29 @@ interface Sized {
 
 /** The backoff after a conflict. It grows to `runs` times the duration of a run, up to `maxMs`. */
 const pause = { baseMs: 4, runs: 16, maxMs: 500 };
+/** The longest that a host waits for the reads of its guests. */
+const prefetchMsMax = 250;
+/** A function that took this long after its reads would waste its run as a guest. */
+const slowFunctionMs = 200;
+
+/** What all transactions of a client use. */
+interface Shared<Records extends Sized> {
+  readonly atomic: AtomicProducer<Records>;
+  readonly contenders: Contenders<Invitation<Records>>;
+}
+
+type Fill<Records, T> = (draft: Draft<Records>) => Promise<Result<T>>;
 
 export class Transactions<Records extends Sized> {
   readonly #client: LogLookup;
-  readonly #atomic: AtomicProducer<Records>;
+  readonly #shared: Shared<Records>;
   readonly #workload = new Workload();
   #count = 0;
 
   /** @param client The default log. Its back-pressure state is the one behind `client.ready()`. */
   constructor(client: LogLookup, atomic: AtomicProducer<Records>) {
     this.#client = client;
-    this.#atomic = atomic;
+    this.#shared = { atomic, contenders: new Contenders() };
   }
 
   async run<T>(fn: Body<T>, options: Options): Promise<T> {
@@ -66,7 +82,7 @@ export class Transactions<Records extends Sized> {
     const inTurn = async (step?: PendingStep): Promise<true | undefined> => {
       if (typeof fn !== "function") throw invalid("A transaction needs a function.");
       const input = after && step && new Input(calls, after, step);
-      const call = new TransactionCall(calls, this.#atomic, options, input);
+      const call = new TransactionCall(calls, this.#shared, options, input);
       const loop = step?.turn?.moves.workload;
       const [workload, weight] = loop ? [loop, commitWeight] : [this.#workload, sideBySideWeight];
       workload.add(weight, readiness);
@@ -78,7 +94,7 @@ export class Transactions<Records extends Sized> {
     const ended =
       after === undefined
         ? inTurn()
-        : this.#atomic.wire.loopOf(after).append(after.offset + 1, calls, inTurn);
+        : this.#shared.atomic.wire.loopOf(after).append(after.offset + 1, calls, inTurn);
     calls.adds.set(ended, []);
     try {
       await ended;
@@ -94,6 +110,9 @@ class TransactionCall<Records extends Sized> {
   hasAppended = false;
   readonly #calls: Calls;
   readonly #atomic: AtomicProducer<Records>;
+  readonly #contenders: Shared<Records>["contenders"];
+  /** Set at the first conflict. */
+  #contender: Queued<Records> | undefined;
   readonly #input: Input | undefined;
   readonly #callerSignal: AbortSignal | undefined;
   readonly #timeoutMs: number;
@@ -114,13 +133,14 @@ class TransactionCall<Records extends Sized> {
   /** Releases the keys that are locked. */
   #unlock = (): void => undefined;
 
-  constructor(calls: Calls, atomic: AtomicProducer<Records>, options: Options, input?: Input) {
+  constructor(calls: Calls, shared: Shared<Records>, options: Options, input?: Input) {
     refuseUnknownOptions(options, ["after", "timeoutMs", "signal"]);
     checkTimeout(options);
     warnOfUndefined(calls, "append", options);
     if (calls.isClosed) throw closedError("not_applied");
     this.#calls = calls;
-    this.#atomic = atomic;
+    this.#atomic = shared.atomic;
+    this.#contenders = shared.contenders;
     this.#input = input;
     this.#callerSignal = options.signal;
     this.#timeoutMs = options.timeoutMs ?? calls.parts.deliveryTimeoutMs;
@@ -143,34 +163,153 @@ class TransactionCall<Records extends Sized> {
         // Don't use `calls.attend` here, because it lets a simulated clock advance. The function
         // may do real I/O, and simulated time must stand still meanwhile.
         const result = await beforeChange(unlessAborted(draft.fill(fn, watch), signal));
+        const endMs = clock.now();
         this.#conflict = await this.#settle(draft, result);
-        if (this.#conflict === undefined) {
-          if ("error" in result) throw result.error;
-          return result.value;
-        }
+        if (this.#conflict === undefined) return valueOf(result);
         if (clock.now() >= this.#deadlineMs) throw this.#contended(this.#conflict);
         this.#stuckAtMs = Infinity;
         const baseMs = Math.max(pause.baseMs, clock.now() - startMs);
         const maxMs = Math.min(pause.maxMs, pause.runs * baseMs);
+        const contender = this.#contend(draft, endMs);
         await this.#wait(sleep(clock, backoffMs(random, tries, { baseMs, maxMs }), signal));
         // The first retry locks only the keys that the previous run both read and wrote. If it
         // locked read-only keys too, one change to a key that all transactions read would make them
         // all run one at a time.
-        await this.#wait(this.#lock(tries === 0 ? draft.updated : draft.reads.keys, baseMs));
+        const keys = tries === 0 ? draft.updated : draft.reads.keys;
+        const shared = await this.#queue(contender, { keys, runMs: baseMs }, (next) =>
+          next.fill(fn, watch),
+        );
+        if (shared !== undefined) return valueOf(shared);
         const dueMs = clock.now() + baseMs + Math.min(baseMs, lastTryMs);
         // If the next run probably can't finish before the deadline, run it without locks.
         // Otherwise, under overload, each transaction would get its locks too late to finish, and
         // would hold them long enough to make the next transaction late too.
-        if (dueMs >= this.#deadlineMs) this.#unlock();
+        if (dueMs >= this.#deadlineMs) {
+          this.#unlock();
+          contender.canHost = false;
+        }
+        await this.#prefetchForGuests(contender, Math.min(prefetchMsMax, this.#deadlineMs - dueMs));
         this.#stuckAtMs = dueMs + Math.max(lastTryMs, timeoutMs / 2);
       }
     } finally {
       // End the watch here too, because the function may never return.
       watch?.end();
+      if (this.#contender !== undefined) this.#contenders.move(this.#contender, []);
       this.#unlock();
       timer.cancel();
       this.#open.end();
     }
+  }
+
+  /** Notes what a run with a conflict has done, because the next one probably does the same. */
+  #contend(draft: Draft<Records>, endMs: number): Queued<Records> {
+    const options = { signal: this.#open.signal, timeoutMs: this.#timeoutMs };
+    const contender = (this.#contender ??= new Contender(this.#calls.parts.clock, options));
+    // An atomic append can finish only one job, or move one cursor.
+    if (this.#input !== undefined) contender.canJoin = contender.canHost = false;
+    if (draft.reads.keys.every(({ seenMs }) => endMs - seenMs > slowFunctionMs))
+      contender.canJoin = false;
+    contender.calls = draft.reads.calls;
+    this.#contenders.move(contender, draft.updated.map(idOf));
+    return contender;
+  }
+
+  /**
+   * Waits for keys, and accepts invitations meanwhile. The function is called from here, so it sees
+   * its own caller's async context, and two of its runs never overlap.
+   *
+   * @returns The result of a shared commit, or undefined once the keys are locked.
+   */
+  async #queue<T>(
+    contender: Queued<Records>,
+    { keys, runMs }: { readonly keys: readonly SeenKey[]; readonly runMs: number },
+    fill: Fill<Records, T>,
+  ): Promise<Result<T> | undefined> {
+    const waiting = linkedAbort(this.#open.signal);
+    const locked = this.#lock(keys, runMs, waiting.signal).then(() => undefined);
+    try {
+      for (;;) {
+        const invited = new Promise<Invitation<Records>>((invite) => (contender.invite = invite));
+        const invitation = await this.#wait(Promise.race([locked, invited]));
+        if (invitation === undefined) return undefined;
+        const result = await this.#runAsGuest(contender, invitation, fill);
+        if (result !== undefined) return result;
+      }
+    } finally {
+      contender.invite = undefined;
+      waiting.end();
+    }
+  }
+
+  /** @returns The result, or undefined if no write of this run can ever be applied. */
+  async #runAsGuest<T>(
+    contender: Queued<Records>,
+    { reads, answer, started }: Invitation<Records>,
+    fill: Fill<Records, T>,
+  ): Promise<Result<T> | undefined> {
+    const { signal } = this.#open;
+    const draft = new Draft(this.#calls, this.#atomic.wire, reads);
+    this.#runs += 1;
+    const result = await beforeChange(unlessAborted(fill(draft), signal));
+    const prepare = async (): Promise<CheckedPart<Records>[] | undefined> => {
+      if (reads.needsCommitted || (reads.conflict ?? reads.failure) !== undefined) return undefined;
+      const limits = { signal, deadlineMs: this.#deadlineMs };
+      await draft.checkHandles(limits);
+      return "error" in result ? [] : draft.toParts(limits);
+    };
+    // An error may come from writes that never commit. A run of its own meets a real one again.
+    const parts = await this.#wait(prepare().catch(() => undefined));
+    const member = parts && { contender, draft, parts, signal, timeoutMs: this.#commitMs };
+    answer(member);
+    // This wait is short, and ignores the signal. Only the group knows whether the run was sent.
+    const commit = await this.#calls.attend(started);
+    if (member === undefined || commit?.members.includes(member) !== true) return undefined;
+    return (await this.#outcomeOf(commit, member)) === undefined ? result : undefined;
+  }
+
+  /** This comes before the host's own reads, so that other clients have less time to interfere. */
+  async #prefetchForGuests(host: Queued<Records>, waitMs: number): Promise<void> {
+    const guests = host.canHost ? this.#contenders.guestsAt(host.updated) : [];
+    const loads = guests.flatMap((guest) => guest.prefetch(host.updated)?.loaded ?? []);
+    if (loads.length === 0) return;
+    const waiting = linkedAbort();
+    const late = sleep(this.#calls.parts.clock, waitMs, waiting.signal);
+    await this.#wait(Promise.race([Promise.all(loads), late])).finally(() => waiting.end());
+  }
+
+  /**
+   * Waits for a shared commit. This call's signal and timeout don't end it for the other members.
+   *
+   * @returns The conflict, if the function must run again.
+   */
+  async #outcomeOf(
+    { failure }: SharedCommit<Records>,
+    { draft, parts, timeoutMs }: Member<Records>,
+  ): Promise<ProglogError | undefined> {
+    // Without writes, the outcome is never in doubt.
+    if (parts.length === 0) return (await this.#wait(failure)) && this.#conflict;
+    const waiting = linkedAbort(this.#callerSignal);
+    // If the append ends at the same time, its own error says more.
+    const timer = this.#calls.parts.clock.setTimer(timeoutMs + 1, () => waiting.end());
+    const error = await unlessAborted(failure, waiting.signal).catch((cause: unknown) => {
+      const why = this.#callerSignal?.aborted === true ? "was aborted" : "timed out";
+      const detail = `The transaction ${why} during its commit.`;
+      return new ProglogError("outcome-unknown", detail, { retryable: false, cause });
+    });
+    timer.cancel();
+    waiting.end();
+    if (error === undefined) return undefined;
+    const isTimeout = this.#open.signal.aborted && error.retryable;
+    // The refusal may be about another member, so this call keeps its own conflict.
+    if (error.outcome === "not_applied" && !isTimeout) return this.#conflict;
+    const { code, message, outcome, retryable, cause } = error;
+    throw errorIn(new ProglogError(code, message, { outcome, retryable, cause }), draft.context);
+  }
+
+  /** A commit gets some time even after the deadline. */
+  get #commitMs(): number {
+    const leftMs = this.#deadlineMs - this.#calls.parts.clock.now();
+    return Math.max(Math.min(this.#timeoutMs, lastTryMs), leftMs);
   }
 
   /**
@@ -189,9 +328,21 @@ class TransactionCall<Records extends Sized> {
     }
     const parts = await this.#wait(this.#prepare(draft, result));
     if (draft.reads.conflict !== undefined || "error" in result) return draft.reads.conflict;
-    const leftMs = this.#deadlineMs - this.#calls.parts.clock.now();
-    const timeoutMs = Math.max(Math.min(this.#timeoutMs, lastTryMs), leftMs);
-    const options = { signal: this.#callerSignal, timeoutMs };
+    const contender = this.#contender;
+    const guests = contender?.canHost ? this.#contenders.guestsAt(draft.updated.map(idOf)) : [];
+    if (contender !== undefined && guests.length > 0) {
+      const host = {
+        contender,
+        draft,
+        parts,
+        signal: this.#open.signal,
+        timeoutMs: this.#commitMs,
+      };
+      const group = new CommitGroup(this.#calls.parts.clock, this.#atomic);
+      const commit = await this.#calls.attend(group.start(host, guests));
+      if (commit !== undefined) return this.#outcomeOf(commit, host);
+    }
+    const options = { signal: this.#callerSignal, timeoutMs: this.#commitMs };
     try {
       if (!draft.hasWrites) await this.#input?.finish(options);
       else draft.own.committed(await this.#atomic.commit(parts, options, this.#input?.step));
@@ -215,11 +366,11 @@ class TransactionCall<Records extends Sized> {
   }
 
   /** Locks keys. @param runMs The duration of the previous run, if the locks are for a retry. */
-  async #lock(keys: readonly SeenKey[], runMs?: number): Promise<void> {
+  async #lock(keys: readonly SeenKey[], runMs?: number, signal = this.#open.signal): Promise<void> {
     // Release the previous run's locks first. Locks have a timeout, so one that was held across
     // runs would expire. Each expiry would let one more transaction compete for the key.
     this.#unlock();
-    const terms = { signal: this.#open.signal, waitMs: this.#timeoutMs, runMs };
+    const terms = { signal, waitMs: this.#timeoutMs, runMs };
     this.#unlock = await KeyLock.takeAll(keys, terms);
   }
 
@@ -239,4 +390,9 @@ class TransactionCall<Records extends Sized> {
     const error = new ProglogError("unavailable", this.#calls.withLastError(`${late} ${why}`));
     return errorIn(error, { ...this.#draft?.context });
   }
+}
+
+function valueOf<T>(result: Result<T>): T {
+  if ("error" in result) throw result.error;
+  return result.value;
 }

@@ -337,7 +337,10 @@ test("a purge that meets too many holes claims only the generations that it has 
     { ...refOf(to), generation: 7 },
   ];
   log.read = async () => Array<RecordBatch>(to - 1).fill(holeOf(0, to - 1, 1));
-  const noted = new NotedLog(log, () => undefined, new AbortController().signal);
+  const noted = new NotedLog(
+    { log: log, width: narrowKeys, onFault: () => undefined },
+    new AbortController().signal,
+  );
   const { generation } = await holesIn(
     log,
     noted,

@@ -1,0 +1,172 @@
+/**
+ * Group commit for transactions that are queued for the same key (ADR-0118). The one whose turn it
+ * is, the "host", invites the waiting ones as "guests". Their functions run one after the other,
+ * each sees the writes of the earlier ones, and one atomic append commits them all.
+ *
+ * Invariants:
+ * - The append has the conditions of all members, even of those that threw or wrote nothing.
+ * - No member gets its function's result unless the append was applied.
+ * - The append has no run whose call has ended, and no run that saw the writes of such a run.
+ */
+import { atomicPartsMax, bytesOfAtomic } from "../../../common/api/atomic.js";
+import { keyConditionsMax } from "../../../common/api/keys.js";
+import { present } from "../../../common/assert.js";
+import { nextTurn } from "../../../common/callbacks.js";
+import type { Clock } from "../../../common/clock.js";
+import { ProglogError } from "../../../common/errors.js";
+import type { AtomicProducer } from "../atomic/atomic-producer.js";
+import type { CheckedPart } from "../atomic/parts.js";
+import type { LogLookup } from "../log-lookup.js";
+import type { Contender } from "./contenders.js";
+import { partOf } from "./draft.js";
+import type { Draft } from "./draft.js";
+import type { GuestReads } from "./guest-reads.js";
+import { idOf } from "./read-set.js";
+import type { SeenKey } from "./read-set.js";
+
+const groupBytesMax = 256 * 1024;
+
+export type Queued<Records> = Contender<Invitation<Records>>;
+
+/** A run whose function has ended. */
+export interface Member<Records> {
+  readonly contender: Queued<Records>;
+  readonly draft: Draft<Records>;
+  /** Its own atomic append. It's empty if the function threw or wrote nothing. */
+  readonly parts: readonly CheckedPart<Records>[];
+  /** Aborts when its call ends. */
+  readonly signal: AbortSignal;
+  /** How long its commit may take. */
+  readonly timeoutMs: number;
+}
+
+export interface SharedCommit<Records> {
+  readonly members: readonly Member<Records>[];
+  /** Resolves with the append's error, or undefined if it was applied. Never rejects. */
+  readonly failure: Promise<ProglogError | undefined>;
+}
+
+export interface Invitation<Records> {
+  readonly reads: GuestReads;
+  /** Takes the guest's run, or undefined if that can't be shared. */
+  readonly answer: (member: Member<Records> | undefined) => void;
+  /** Resolves when the append starts, or with undefined if there is none. */
+  readonly started: Promise<SharedCommit<Records> | undefined>;
+}
+
+export class CommitGroup<Records extends { readonly length: number }> {
+  readonly #clock: Clock;
+  readonly #atomic: AtomicProducer<Records>;
+  readonly #members: Member<Records>[] = [];
+  readonly #seen = new Map<string, SeenKey>();
+  readonly #logs = new Map<string, LogLookup>();
+  #bytes = 0;
+
+  constructor(clock: Clock, atomic: AtomicProducer<Records>) {
+    this.#clock = clock;
+    this.#atomic = atomic;
+  }
+
+  /** Runs the guests' functions, and starts the append. @returns Undefined if nobody has joined. */
+  start(host: Member<Records>, guests: readonly Queued<Records>[]): Invitation<Records>["started"] {
+    const started: Invitation<Records>["started"] = Promise.resolve().then(async () => {
+      if (this.#admit(host) === "admitted") await this.#gather(host, guests, started);
+      const left = this.#members.findIndex(({ signal }) => signal.aborted);
+      const members = this.#members.slice(0, left < 0 ? undefined : left);
+      return members.length < 2 ? undefined : { members, failure: this.#commit(members) };
+    });
+    return started;
+  }
+
+  async #gather(
+    host: Member<Records>,
+    guests: readonly Queued<Records>[],
+    started: Invitation<Records>["started"],
+  ): Promise<void> {
+    const written = host.draft.updated.map(idOf);
+    let turn: Promise<undefined> | undefined;
+    for (const guest of guests) {
+      const { invite } = guest;
+      const reads = invite && guest.takeReads(written);
+      if (invite === undefined || reads === undefined) continue;
+      reads.earlier = writersOf(this.#members).map(({ own }) => own);
+      const answered = new Promise<Member<Records> | undefined>((answer) => {
+        guest.invite = undefined;
+        invite({ reads, answer, started });
+      });
+      // The group doesn't wait for a function that needs I/O or a timer.
+      turn ??= nextTurn(this.#clock).then(() => (turn = undefined));
+      const member = await Promise.race([answered, turn]);
+      const verdict = member && this.#admit(member);
+      if (verdict !== "admitted") guest.canJoin = false;
+      if (verdict === "full") return;
+    }
+  }
+
+  #admit(member: Member<Records>): "admitted" | "full" | "inconsistent" {
+    const { keys } = member.draft.reads;
+    const { lookups } = member.draft;
+    const bytes = this.#bytes + bytesOfAtomic(member);
+    const fits =
+      bytes <= groupBytesMax &&
+      this.#seen.size + keys.length <= keyConditionsMax &&
+      this.#logs.size + lookups.length <= atomicPartsMax;
+    if (!fits) return "full";
+    const isConsistent =
+      // Another handle with the same name may be that of a deleted log.
+      lookups.every((lookup) => (this.#logs.get(lookup.name) ?? lookup) === lookup) &&
+      keys.every((key) => (this.#seen.get(idOf(key)) ?? key).version.tag === key.version.tag);
+    if (!isConsistent) return "inconsistent";
+    this.#bytes = bytes;
+    for (const lookup of lookups) this.#logs.set(lookup.name, lookup);
+    for (const key of keys) this.#seen.set(idOf(key), key);
+    this.#members.push(member);
+    return "admitted";
+  }
+
+  async #commit(members: readonly Member<Records>[]): Promise<ProglogError | undefined> {
+    const writers = writersOf(members);
+    const [buffered, seen] = [writers.flatMap(({ parts }) => parts), [...this.#seen.values()]];
+    const parts = Array.from(this.#logs.values(), (lookup) => {
+      const own = buffered.filter((part) => part.lookup.name === lookup.name);
+      const pieces = own.flatMap((part) => part.pieces);
+      const hasJobOptions = own.some((part) => part.hasJobOptions);
+      return partOf(this.#atomic.wire, { lookup, pieces, hasJobOptions }, seen);
+    }).filter(({ count, ifUnchanged }) => count > 0 || ifUnchanged !== undefined);
+    const timeoutMs = Math.max(...members.map((member) => member.timeoutMs));
+    const receipt = await this.#atomic
+      .commit(parts, { timeoutMs }, undefined)
+      .catch((error: unknown) => ProglogError.from(error));
+    if (receipt instanceof ProglogError) {
+      excludeSuspects(members, receipt);
+      return receipt;
+    }
+    const next = new Map(parts.map(({ log }, at) => [log, receipt.results[at]?.offset ?? 0]));
+    for (const draft of writers) {
+      const results = draft.parts.map(({ lookup: { name: log }, pieces: { length: count } }) => {
+        const offset = present(next.get(log), "each log that a writer has used has a part");
+        next.set(log, offset + count);
+        return { log, offset, count };
+      });
+      draft.own.committed({ ...receipt, results });
+    }
+    return undefined;
+  }
+}
+
+function writersOf<Records>(members: readonly Member<Records>[]): Draft<Records>[] {
+  return members.filter(({ parts }) => parts.length > 0).map(({ draft }) => draft);
+}
+
+/** Keeps the members that may have caused an error from failing the next group too. */
+function excludeSuspects<Records>(members: readonly Member<Records>[], error: ProglogError): void {
+  const ofHost = new Set(members[0]?.draft.reads.keys.map(idOf));
+  // A refusal doesn't name a long key.
+  const hasChanged = (seen: SeenKey): boolean =>
+    seen.key === (error.fields["key"] ?? seen.key) && !ofHost.has(idOf(seen));
+  for (const { contender, draft } of members) {
+    // Each one then commits alone, and so gets its own error.
+    if (error.code !== "key-changed") contender.canJoin = contender.canHost = false;
+    else if (draft.reads.keys.some(hasChanged)) contender.canJoin = false;
+  }
+}

@@ -1,0 +1,94 @@
+/**
+ * A client's transactions that have had a conflict, by the keys that they update. The one whose turn
+ * it is finds the guests for its commit here (commit-group.ts).
+ */
+import type { Clock } from "../../../common/clock.js";
+import type { KeyReadOptions } from "../keys/key-stream.js";
+import { restoreMsMin } from "../loops/bookmark.js";
+import { GuestReads, remoteCalls } from "./guest-reads.js";
+import type { ReadCall } from "./read-set.js";
+
+const guestsMax = 99;
+/** A host looks only at the head of a long queue. */
+const scannedMax = 4 * guestsMax;
+/** A transaction with more reads isn't invited, because all guests prefetch theirs at once. */
+const readsMax = 16;
+
+export class Contender<Invitation> {
+  /** The ids of the keys that its last run has both read and written. */
+  updated: readonly string[] = [];
+  /** The reads of that run. */
+  calls: readonly ReadCall[] = [];
+  canJoin = true;
+  canHost = true;
+  /** Set while it waits for its keys, and has no invitation. */
+  invite: ((invitation: Invitation) => void) | undefined;
+  readonly #clock: Clock;
+  readonly #options: KeyReadOptions;
+  /** They stay for the next host if this one writes nothing. */
+  #prefetched: { readonly reads: GuestReads; readonly untilMs: number } | undefined;
+
+  constructor(clock: Clock, options: KeyReadOptions) {
+    this.#clock = clock;
+    this.#options = options;
+  }
+
+  /** A restore may have replaced the records of older reads, which no condition detects. */
+  get #fresh(): GuestReads | undefined {
+    const { reads, untilMs = -Infinity } = this.#prefetched ?? {};
+    return this.#clock.now() < untilMs ? reads : undefined;
+  }
+
+  /** Starts the reads that it needs behind a host that writes these keys. */
+  prefetch(written: readonly string[]): GuestReads | undefined {
+    const calls = remoteCalls(this.calls, written);
+    if (this.#fresh !== undefined || calls.length === 0) return undefined;
+    const reads = new GuestReads(this.#options, calls);
+    this.#prefetched = { reads, untilMs: this.#clock.now() + restoreMsMin };
+    return reads;
+  }
+
+  /** The reads for one run as a guest, or undefined if the run would wait for a server. */
+  takeReads(written: readonly string[]): GuestReads | undefined {
+    if (remoteCalls(this.calls, written).length === 0) return new GuestReads(this.#options, []);
+    const reads = this.#fresh;
+    if (reads?.isLoaded !== true) return undefined;
+    this.#prefetched = undefined;
+    return reads;
+  }
+}
+
+export class Contenders<Invitation> {
+  /** In the order of their conflicts. */
+  readonly #byKey = new Map<string, Set<Contender<Invitation>>>();
+
+  /** Sets the keys of a contender. Without any, it's forgotten. */
+  move(contender: Contender<Invitation>, updated: readonly string[]): void {
+    for (const id of contender.updated) {
+      const queue = this.#byKey.get(id);
+      queue?.delete(contender);
+      if (queue?.size === 0) this.#byKey.delete(id);
+    }
+    contender.updated = updated;
+    for (const id of updated)
+      this.#byKey.set(id, (this.#byKey.get(id) ?? new Set()).add(contender));
+  }
+
+  /** Those that wait for any of these keys, and would overtake nobody at their other keys. */
+  guestsAt(ids: readonly string[]): Contender<Invitation>[] {
+    const behind = new Set<Contender<Invitation>>();
+    for (const id of ids) {
+      for (const contender of this.#byKey.get(id) ?? []) {
+        if (behind.add(contender).size >= scannedMax) break;
+      }
+    }
+    const isFree = (id: string): boolean => {
+      if (ids.includes(id)) return true;
+      for (const other of this.#byKey.get(id) ?? []) if (!behind.has(other)) return false;
+      return true;
+    };
+    const isGuest = ({ invite, canJoin, calls, updated }: Contender<Invitation>): boolean =>
+      invite !== undefined && canJoin && calls.length <= readsMax && updated.every(isFree);
+    return [...behind].filter(isGuest).slice(0, guestsMax);
+  }
+}

@@ -1,0 +1,43 @@
+/**
+ * Warns if one run of a transaction overwrites its own update of a key, as with `Promise.all` over a
+ * list that has the key twice. The sign is two overlapping reads of the key, and later two writes
+ * without a read between them. Updates that follow each other never look like that.
+ */
+import { messageIn } from "../error-context.js";
+import { warnOnce } from "../options/undefined-options.js";
+import { idOf } from "./read-set.js";
+import type { KeyPlace, ReadMethod } from "./read-set.js";
+
+/** The open reads of a key by method, and what has happened to it so far. */
+interface KeyUse extends Record<ReadMethod, number> {
+  hasOverlap: boolean;
+  isJustWritten: boolean;
+}
+
+export class LostUpdateCheck {
+  readonly #keys = new Map<string, KeyUse>();
+
+  /** Notes the start of a read. @returns The function to call at its end. */
+  read(place: KeyPlace, method: ReadMethod): () => void {
+    const id = idOf(place);
+    const use = this.#keys.get(id) ?? { last: 0, read: 0, hasOverlap: false, isJustWritten: false };
+    this.#keys.set(id, use);
+    use.hasOverlap ||= use[method] > 0;
+    use.isJustWritten = false;
+    use[method] += 1;
+    return () => void (use[method] -= 1);
+  }
+
+  write(place: Pick<KeyPlace, "lookup" | "key">): void {
+    const use = this.#keys.get(idOf(place));
+    if (use?.hasOverlap !== true) return;
+    if (use.isJustWritten) {
+      const message =
+        "A transaction has read a key twice at the same time, and then written it twice. The " +
+        "second write doesn't see the first, so an update may be lost. Update keys one after the " +
+        "other, not with Promise.all().";
+      warnOnce(place.lookup.calls, messageIn(message, place.lookup.context), "lost update");
+    }
+    use.isJustWritten = true;
+  }
+}

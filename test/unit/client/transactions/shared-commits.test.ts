@@ -1,0 +1,222 @@
+/** Transactions that wait for one key share a commit, and a program can't tell. */
+import { AsyncLocalStorage } from "node:async_hooks";
+
+import { describe, expect, onTestFinished, test, vi } from "vitest";
+
+import { AtomicProducer } from "../../../../src/client/core/atomic/atomic-producer.js";
+import { ProglogError } from "../../../../src/common/errors.js";
+import type { Transaction } from "../../../../src/index.js";
+import { endsOf, range, simulated, textsOf, withHttp } from "../pipelines/scene.js";
+
+const overHttp = withHttp();
+const key = "hot";
+const nths = range(20).map(Number);
+const sorted = (values: readonly number[]) => values.toSorted((one, other) => one - other);
+let logCount = 0;
+
+async function start(kind = "Client") {
+  const { client } = await (kind === "Client" ? simulated() : overHttp());
+  const open = async () => {
+    const log = client.log<number>(`shared-${(logCount += 1)}`, {
+      create: { keys: true },
+      json: true,
+    });
+    await log.stream(key).last();
+    return log;
+  };
+  const [counters, others] = [await open(), await open()];
+  const commits = vi.spyOn(AtomicProducer.prototype, "commit");
+  onTestFinished(() => commits.mockRestore());
+  /** Writes the next number, which is also its offset. */
+  const count = async (tx: Transaction): Promise<number> => {
+    const value = ((await tx.last(counters, key))?.data ?? -1) + 1;
+    tx.produce(counters, value, { key });
+    return value;
+  };
+  const each = <T>(fn: (tx: Transaction, nth: number) => Promise<T>) =>
+    nths.map(async (nth) => client.transaction(async (tx) => fn(tx, nth)));
+  const largestGroup = () =>
+    Math.max(...commits.mock.calls.flatMap(([parts]) => parts.map((part) => part.count)));
+  return { client, counters, others, commits, count, each, largestGroup };
+}
+
+describe.each(["Client", "HttpClient"])("%s", (kind) => {
+  test("each call has its own result, offsets and async context", async () => {
+    const { client, counters, count } = await start(kind);
+    const context = new AsyncLocalStorage<number>();
+    const fn = async (tx: Transaction) => {
+      const before = await tx.last(counters, key);
+      return {
+        before,
+        value: await count(tx),
+        own: await tx.last(counters, key),
+        nth: context.getStore(),
+      };
+    };
+    const results = await Promise.all(
+      nths.map(async (nth) => context.run(nth, async () => client.transaction(fn))),
+    );
+    context.disable();
+    expect(results.map(({ nth }) => nth)).toEqual(nths);
+    expect(sorted(results.map(({ value }) => value))).toEqual(nths);
+    for (const { before, value, own } of results) {
+      expect(own).toEqual(await counters.read(value));
+      expect(before).toEqual(value === 0 ? undefined : await counters.read(value - 1));
+    }
+  });
+
+  test("a stock isn't oversold, and a function that throws writes nothing", async () => {
+    const { counters, others, count, each } = await start(kind);
+    const orders = each(async (tx, nth) => {
+      if (await tx.last(others, `${nth}`)) return;
+      tx.produce(others, nth, { key: `${nth}` });
+      if ((await count(tx)) >= 7) throw new Error(`order ${nth}`);
+    });
+    const sold: number[] = [];
+    for (const [nth, end] of (await Promise.allSettled(orders)).entries()) {
+      if (end.status === "fulfilled") sold.push(nth);
+      else expect(end.reason).toEqual(new Error(`order ${nth}`));
+    }
+    expect(await textsOf(counters)).toEqual(range(7));
+    expect(sorted((await textsOf(others)).map(Number))).toEqual(sold);
+  });
+
+  test.each(["reads", "copies"])("a function that %s an offset gets the true one", async (how) => {
+    const { counters, each } = await start(kind);
+    await Promise.all(
+      each(async (tx) => {
+        const offset = await tx
+          .last(counters, key)
+          .then((last) => (how === "reads" ? last : { ...last })?.offset)
+          .catch(() => undefined);
+        tx.produce(counters, (offset ?? -1) + 1, { key });
+      }),
+    );
+    expect(await textsOf(counters)).toEqual(range(20));
+  });
+
+  test("only the call that causes a refusal fails", async () => {
+    const { client, counters, count, each } = await start(kind);
+    const ends = await endsOf(
+      each(async (tx, nth) => {
+        if (nth === 9) tx.produce(client.log("missing"), "x");
+        await count(tx);
+      }),
+    );
+    expect(ends).toEqual(nths.map((nth) => (nth === 9 ? "unknown-log not_applied" : "ok")));
+    expect(await textsOf(counters)).toEqual(range(19));
+  });
+});
+
+test.each(["nothing else", "a key of their own", "a common key", "the whole history"])(
+  "20 transactions that read %s take a few commits",
+  async (what) => {
+    const { counters, others, commits, count, each } = await start();
+    const calls = each(async (tx, nth) => {
+      if (what.includes("key")) await tx.last(others, what === "a common key" ? "price" : `${nth}`);
+      const { records } = what === "the whole history" ? await tx.read(counters, key) : {};
+      const value = await count(tx);
+      return records?.length ?? value;
+    });
+    expect(sorted(await Promise.all(calls))).toEqual(nths);
+    expect(commits.mock.calls.length).toBeLessThanOrEqual(4);
+  },
+);
+
+test("a function that waits commits alone, and its runs never overlap", async () => {
+  const { counters, others, count, each, largestGroup } = await start();
+  const steps: string[] = [];
+  await Promise.all(
+    each(async (tx, nth) => {
+      await count(tx);
+      if (nth !== 9) return;
+      steps.push("start");
+      for (const _ of range(steps.length === 1 ? 0 : 20)) await others.endOffset();
+      steps.push("end");
+    }),
+  );
+  expect(steps.join(" ")).toBe("start end start end start end");
+  expect(largestGroup()).toBeGreaterThan(10);
+  expect(await textsOf(counters)).toEqual(range(20));
+});
+
+test("a member that is aborted before the commit isn't stored, and nobody builds on it", async () => {
+  const { client, counters, count } = await start();
+  const [controllers, reason] = [nths.map(() => new AbortController()), new Error("left")];
+  let victim: AbortController | undefined;
+  const calls = controllers.map(async (own) => {
+    const fn = async (tx: Transaction) => {
+      const value = await count(tx);
+      if (value === 5) victim ??= own;
+      if (value === 8) victim?.abort(reason);
+    };
+    return client.transaction(fn, { signal: own.signal }).catch((error: unknown) => error);
+  });
+  expect((await Promise.all(calls)).filter(Boolean)).toEqual([reason]);
+  expect(await textsOf(counters)).toEqual(range(19));
+});
+
+test.each(["signal", "timeout"])(
+  "a member's %s during the commit ends only its own call",
+  async (what) => {
+    const { cluster, client } = await simulated();
+    const log = client.log<number>("a", { create: { keys: true }, json: true });
+    await log.produce(0, { key });
+    const controller = new AbortController();
+    const own = what === "signal" ? { signal: controller.signal } : { timeoutMs: 150 };
+    const fn = async (tx: Transaction) => {
+      const value = ((await tx.last(log, key))?.data ?? 0) + 1;
+      tx.produce(log, value, { key });
+      if (value < 20) return;
+      for (const node of cluster.nodes) node.slowDisk({ ms: 200 });
+      void cluster.clock.sleep(50).then(() => controller.abort());
+    };
+    const ends = await endsOf(
+      nths.map(async (nth) => client.transaction(fn, nth === 9 ? own : {})),
+    );
+    expect(ends).toEqual(nths.map((nth) => (nth === 9 ? "outcome-unknown unknown" : "ok")));
+    expect(await textsOf(log)).toEqual(range(21));
+  },
+);
+
+test("an unknown outcome reaches the writers, and the others read again", async () => {
+  const { counters, commits, count, each } = await start();
+  const calls = each(async (tx) => {
+    const last = (await tx.last(counters, key))?.data;
+    if (last === 0 && commits.mock.calls.length === 1)
+      commits.mockRejectedValue(new ProglogError("outcome-unknown", "The answer is lost."));
+    return last === 5 || commits.mock.calls.length > 1 ? last : count(tx);
+  });
+  const ends = await Promise.all(
+    calls.map(async (call) => call.catch((error: unknown) => ProglogError.from(error).outcome)),
+  );
+  expect(ends.filter((end) => end !== 0)).toEqual(Array(5).fill("unknown"));
+});
+
+test("large writes are spread over several commits", async () => {
+  const { client, count, each, largestGroup } = await start();
+  const calls = each(async (tx) => {
+    tx.produce(client, "x".repeat(100_000));
+    return count(tx);
+  });
+  expect(sorted(await Promise.all(calls))).toEqual(nths);
+  expect(largestGroup()).toBe(2);
+});
+
+test("an update that is lost within a transaction warns once, and updates in turn never do", async () => {
+  const { client, counters, count } = await start();
+  const warn = vi.spyOn(console, "warn").mockReturnValue();
+  onTestFinished(() => warn.mockRestore());
+  await client.transaction(async (tx) => {
+    await Promise.all([tx.last(counters, key), tx.read(counters, key)]);
+    await count(tx);
+    tx.produce(counters, 7, { key });
+    await Promise.all([tx.last(counters, key), tx.last(counters, key)]);
+    await count(tx);
+    await count(tx);
+  });
+  expect(warn).not.toHaveBeenCalled();
+  for (const _ of range(2))
+    await client.transaction(async (tx) => Promise.all([count(tx), count(tx)]));
+  expect(warn.mock.calls.map(String)).toEqual([expect.stringContaining("an update may be lost")]);
+});
