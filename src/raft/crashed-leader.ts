@@ -17,10 +17,22 @@ function intervalTicks({ options }: RaftState): number {
 /** Notes that an attempt to connect to a peer has failed. */
 export function handlePeerDown(state: RaftState, peer: NodeId): void {
   if (state.role !== "follower" || state.leaderId !== peer) return;
-  // The voters take turns, so that they don't split the vote. The first turn comes half an interval
-  // after `leaderSilenceTicks`, because the others refuse a pre-vote until then.
+  const interval = intervalTicks(state);
+  // The other voters get half an interval to notice the crash and the silence too.
+  const firstTick = Math.max(state.tickCount, state.leaderTick + 1.25 * interval) + interval / 2;
+  // The voters take turns, so that they don't split the vote.
   const turn = state.configuration.voters.filter(({ id }) => id !== peer && id < state.id).length;
-  state.earlyCampaignTick ??= state.tickCount + Math.ceil((1.75 + turn) * intervalTicks(state));
+  state.earlyCampaignTick ??= Math.ceil(firstTick + turn * interval);
+}
+
+/**
+ * Gives up the early campaign after granting a pre-vote to a voter with an earlier turn. Over a
+ * long link, both turns would otherwise overlap, and always split the vote.
+ */
+export function yieldTurn(state: RaftState, preCandidate: NodeId): void {
+  if (state.earlyCampaignTick === undefined || preCandidate > state.id) return;
+  state.earlyCampaignTick = -Infinity;
+  state.preVotes.clear();
 }
 
 /** For how long the leader may be silent before this node stops being loyal to it. */

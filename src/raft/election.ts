@@ -11,6 +11,7 @@
  * that pre-vote.
  */
 import { assert } from "../common/assert.js";
+import { yieldTurn } from "./crashed-leader.js";
 import { checkFitness, hearsLeader, isDiskStalled, wantsOtherLeader } from "./fitness.js";
 import type { NodeId, TimeoutNow, VoteRequest, VoteResponse } from "./message.js";
 import { checkLoyalVoters } from "./loyal-voters.js";
@@ -205,6 +206,7 @@ export function handleVoteRequest(state: RaftState, request: VoteRequest): void 
       : isCurrent;
     const granted =
       request.term > state.term && isGoodEnough && !isLoyal(state) && canStoreVote(state);
+    if (granted) yieldTurn(state, request.from);
     respond(state, request, granted, granted ? request.term : state.term, 0);
     return;
   }

@@ -198,9 +198,11 @@ export class PeerLane {
     void started.channel.drop();
     const { upSinceMs } = started;
     const wasStable = upSinceMs !== undefined && this.#port.clock.now() - upSinceMs >= stableMs;
-    if (wasStable) this.#failureCount = 0;
     this.#pause(reason);
-    if (wasStable) this.hurry();
+    if (wasStable) {
+      this.#failureCount = 0;
+      this.hurry();
+    }
     if (upSinceMs !== undefined) this.#port.onBroken(this.#peer);
   }
 

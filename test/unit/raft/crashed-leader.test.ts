@@ -70,6 +70,22 @@ test.each([
   expect(successor(() => report(ids, peer))).toEqual({ id: "2", ticks: 48, term: 2 });
 });
 
+test("the wait counts from the leader's last message", () => {
+  const { network, report, successor } = start();
+  network.crash("1");
+  for (const id of ["2", "3"]) network.tick(id, 20);
+  expect(successor(report)).toEqual({ id: "2", ticks: 2, term: 2 });
+});
+
+test.each([3, 5])("the turns of %i voters split no vote if messages take long", (count) => {
+  const { network, report } = start(count);
+  network.crash("1");
+  report();
+  for (const id of network.ids.slice(1)) network.tick(id, 30);
+  network.stabilize();
+  expect(network.core("2").status()).toMatchObject({ role: "leader", term: 2 });
+});
+
 test("a voter with a full disk leaves its turn to the next one", () => {
   const { network, report } = start();
   network.crash("1");

@@ -56,6 +56,7 @@ class Dialled {
       isFound: async () => Promise.resolve(true),
       encode: () => Buffer.alloc(40),
       onBroken: () => (this.broken += 1),
+      onRefused: () => undefined,
       ...changed,
     };
     const peer = { id: "b", name: "b", rpcAddr: `${host}:8400`, httpAddr: "" };
@@ -129,6 +130,9 @@ test("pauses grow while a peer fails, and are short again after a stable stream"
   expect(await fail()).toBe(500);
   dialled.link.emit("metadata");
   await dialled.clock.advance(1000);
+  const stable = dialled.link;
+  stable.emit("error", new Error("reset"));
+  expect(dialled.link, "the first attempt needs no pause").not.toBe(stable);
   expect(await fail()).toBe(100);
   expect(dialled.broken).toBe(2);
 });
