@@ -124,8 +124,8 @@ test("the timeout ends endless conflicts, and a slow function", async () => {
 test("a key that gets more transactions than it can take keeps committing", async () => {
   const { cluster, client, log } = await start();
   const change = async (tx: Transaction) => {
-    await tx.last(log, key);
-    tx.produce(log, "x", { key });
+    // A function that uses the offset can't share a commit.
+    tx.produce(log, `${(await tx.last(log, key))?.offset}`, { key });
   };
   const calls = [];
   while (calls.length < 200) {
