@@ -735,322 +735,322 @@ kups:3,groups:4,schedules:4,holes:4,wipes:4,bucket:4,compression:4,newerQueu\
 es:4,producerDigests:4,statedFormat:4,uniqueSchedules:5,jobOutcomes:5,provis\
 ionalQueues:5,notedJobs:5,bucketNotes:5,losses:5,atomicAppends:5,recoveries:\
 6,jobOptions:6,chainedAppends:7,newerGroupsRefused:7,queueEvents:7,keyPages:\
-8};var qr=1440*60*1e3,En={since:3,format:Ot.queues},$s={since:4,format:Ot.ne\
-werQueues},ir={attempts:{kind:"count",range:{minimum:1,maximum:1e3},default:\
-5,...En,flag:{name:"attempts",help:"maximum attempts per job"},title:"Attemp\
-ts"},backoffMs:{kind:"duration",range:{minimum:0,maximum:qr},default:1e3,...\
-En,flag:{name:"backoff",help:"initial retry delay, such as 1s"},title:"Initi\
-al backoff"},backoffMsMax:{kind:"duration",range:{minimum:0,maximum:qr},defa\
-ult:6e5,...En,flag:{name:"backoff-max",help:"maximum retry delay, such as 10\
-m"},title:"Maximum backoff"},leaseMs:{kind:"duration",range:{minimum:100,max\
-imum:36e5},default:1e4,...En,flag:{name:"lease",help:"how long an unresponsi\
-ve worker keeps a job"},title:"Lease"},deadMs:{kind:"duration",range:{minimu\
-m:1,maximum:36500*qr},default:14*qr,...En,flag:{name:"keep-dead",help:"reten\
-tion of dead jobs, such as 14d"},title:"Dead job retention"},order:{kind:"ch\
-oice",choices:{key:"by key",none:"none"},default:"key",...En,flag:{name:"ord\
-er",help:"key or none"},title:"Order"},paused:{kind:"switch",default:!1,...E\
-n},activeMax:{kind:"limit",range:{minimum:0,maximum:1e6},default:0,...$s,fla\
-g:{name:"active-max",help:"global concurrency; 0 is no limit"},title:"Concur\
-rency limit"},startsMax:{kind:"limit",range:{minimum:0,maximum:1e9},default:\
-0,...$s,flag:{name:"starts-max",help:"rate limit, in jobs per period; 0 is n\
-o limit"},title:"Rate limit"},startsPerMs:{kind:"duration",range:{minimum:1,\
-maximum:qr},default:1e3,...$s,flag:{name:"starts-per",help:"the period of --\
-starts-max, such as 1s"},title:"Rate limit window"},only:{kind:"choice",choi\
-ces:{all:"all",newest:"only the newest"},default:"all",...$s,flag:{name:"onl\
-y",help:"all, or newest job of a key"},title:"Jobs run per key"},priorities:\
-{kind:"switch",default:!1,since:6,format:Ot.jobOptions,flag:{name:"prioritie\
-s",help:"start urgent jobs first"},title:"Priorities"},events:{kind:"log",de\
-fault:null,since:7,format:Ot.queueEvents,flag:{name:"events",help:"log for e\
-vents; --no-events: none"}}},Sp=Object.keys(ir);function ua(...e){let t=new \
-Set([...e,...Sp]);return Array.from(t,n=>({name:n,...ir[n]}))}function ec(e)\
-{let t=ua().filter(e);return Object.fromEntries(t.map(n=>[n.name,n.default])\
-)}var tc=ec(e=>e.format===En.format),ca=ec(e=>e.format>En.format);var nc="pr\
-oglog-scheduled-at",oc={minimum:100,maximum:316224e5};var Hr=Object.entries(\
-{days:864e5,h:36e5,min:6e4,s:1e3,ms:1}),Pp=Object.entries({GiB:2**30,MiB:2**\
-20,KiB:2**10,B:1}),da=[[!1,"off"],[!0,"on"]],rc={range:{minimum:0,maximum:31\
-536e7},units:Hr},sc={range:{minimum:1e3,maximum:31536e7},units:Hr},ic={range\
-:{minimum:2**20,maximum:2**50},units:Pp},ma=[{name:"retentionMs",title:"Rete\
-ntion by age",...sc,hasNoLimit:!0},{name:"retentionBytes",title:"Retention b\
-y size",...ic,hasNoLimit:!0},{name:"keys",title:"Index by key",choices:da},{\
-name:"compact",title:"Compaction",choices:da},{name:"compactAfterMs",title:"\
-Compact after",...rc},{name:"tombstoneMs",title:"Tombstone retention",...rc}\
-,{name:"localMs",title:"Local retention by age",...sc,hasNoLimit:!0},{name:"\
-localBytes",title:"Local retention by size",...ic,hasNoLimit:!0}];function C\
-p(e){let{name:t,title:n,kind:o}=e;if(!("range"in e))return{name:t,title:n,ch\
-oices:e.kind==="choice"?Object.entries(e.choices):da};let{range:r}=e;return{\
-name:t,title:n,range:r,hasNoLimit:o==="limit",...o==="duration"&&{units:Hr}}\
-}var pa=ua("attempts","leaseMs").flatMap(({title:e,...t})=>e===void 0?[]:[Cp\
-({...t,title:e})]).sort((e,t)=>+("choices"in e)-+("choices"in t)),ga=[{name:\
-"everyMs",title:"Every",range:oc,units:Hr}];function ha(e,t=[]){return t.fin\
-d(([,n])=>e%n===0)??["",1]}function mn(e){return fa(e,Hr)}function fa(e,t){l\
-et[n,o]=ha(e,e===0?[]:t);return\`\${k(e/o)} \${e===o?n.replace("days","day")\
-:n}\`.trim()}function ac(e,t,n){let o={};for(let r of e){let{name:i}=r,a=n(i\
-).trim(),l="choices"in r?r.choices.find(([d])=>String(d)===a)?.[0]:Number(a)\
-*Number(n(\`\${i}-unit\`)||1);if(a===""||l===void 0||l===t[i])continue;let u\
-="range"in r?Mp(r,Number(l)):void 0;if(u!==void 0)return u;o[i]=typeof l=="n\
-umber"?Math.round(l):l}return o}function Mp(e,t){let{title:n,range:o,units:r\
-,hasNoLimit:i=!1}=e;if((r!==void 0||Number.isInteger(t))&&t>=o.minimum&&t<=o\
-.maximum||t===0&&i)return;let l=\`from \${fa(o.minimum,r)} to \${fa(o.maximu\
-m,r)}\`;return\`\${n} must be \${i&&o.minimum>0?"0, or ":""}\${l}.\`}functio\
-n Yn({fields:e,values:t}){return s("div",{class:"settings",children:e.map(n=\
->s(Tp,{field:n,value:t[n.name]}))})}function Tp(e){let{field:t,value:n}=e,o=\
-Bo();return s("div",{children:[s("label",{for:o,children:t.title}),"choices"\
-in t?s("select",{id:o,name:t.name,children:t.choices.map(([r,i])=>s("option"\
-,{value:String(r),selected:r===n,children:i}))}):s(Np,{id:o,field:t,value:ty\
-peof n=="number"?n:void 0})]})}function Np(e){let{id:t,field:n,value:o}=e,{n\
-ame:r,title:i,units:a,hasNoLimit:l=!1}=n,[,u]=ha(o??0,a);return s(M,{childre\
-n:[s("div",{class:"quantity",children:[s("input",{id:t,name:r,type:"number",\
-min:0,step:a?"any":1,required:o!==void 0,placeholder:o===void 0?"default":""\
-,defaultValue:o===void 0?"":String(o/u),"aria-describedby":l?\`\${t}-note\`:\
-void 0}),a&&s("select",{name:\`\${r}-unit\`,"aria-label":\`\${i}: unit\`,chi\
-ldren:a.map(([d,f])=>s("option",{value:f,selected:f===u,children:d}))})]}),l\
-&&s("span",{class:"note",id:\`\${t}-note\`,children:"0 is no limit"})]})}fun\
-ction Zn(e){return new St({code:"invalid-request",detail:e,outcome:null})}fu\
-nction Xn(e,{fields:t,values:n}){let o=ac(t,n,r=>fe(e,r));if(typeof o=="stri\
-ng")throw Zn(o);return o}function ar(e){return s("label",{children:[e.title,\
-s("input",{name:e.name,type:"text",required:!0,spellcheck:!1,autocapitalize:\
-"off"})]})}function Vn(e,t){let n=fe(e,t).trim();if(/^\\.{0,2}$/.test(n))thr\
-ow Zn("A name can't be empty, or one or two dots.");return n}var Es={spellch\
-eck:!1,autocapitalize:"off"},cc={message:btoa("{}"),json:!0,headers:{}};func\
-tion dc({log:e,refusal:t}){return s(we,{form:{title:"Create a schedule",body\
-:s(M,{children:[s(ar,{title:"Name",name:"name"}),s(pc,{cron:""}),s(gc,{conte\
-nt:cc,recordKey:""})]}),verb:"Create",submit:async r=>{let i=Vn(r,"name");if\
-(await ya(e,i))throw Zn(\`The schedule \${i} already exists.\`);return\`Crea\
-ted the schedule \${i}. \${await mc(e,r,{name:i,key:i})}\`}},refusal:t,child\
-ren:"Create a schedule"})}function fc(e){let{log:t,refusal:n,schedule:o}=e,{\
-name:r,cron:i,timeZone:a,everyMs:l}=o,u=async p=>{let b=await ya(t,r);if(b==\
-=void 0)throw Zn(\`The schedule \${r} was deleted.\`);return\`Changed the sc\
-hedule \${r}. \${await mc(t,p,b)}\`},d=s(M,{children:[s(pc,{cron:i,timeZone:\
-a,everyMs:l}),s(Rp,{log:t,name:r}),s("p",{class:"note",children:"A program t\
-hat declares it at startup will change it back."})]}),f=\`Change the schedul\
-e \${S(r)}\`;return s(we,{form:{title:f,body:d,verb:"Save",submit:u},refusal\
-:n,label:\`Change \${S(r)}\`,children:"Change"})}async function ya(e,t){let \
-n=$(["logs",e.name,"schedules"],{logId:e.id,schedule:t}),o=await it(n).catch\
-(yo),[r]=Re(await o.text()).schedules;if(r===void 0||r.content!==void 0)retu\
-rn r;throw Zn("A member runs a release that is too old for this. Upgrade it \
-first.")}async function mc(e,t,{name:n,key:o,content:r=cc}){let i=fe(t,"kind\
-")==="cron"?{cron:fe(t,"cron").trim(),timeZone:fe(t,"timeZone").trim()}:Xn(t\
-,{fields:ga,values:{}}),a=lc(t,"value"),l=lc(t,"key"),u=fe(t,"as"),d=JSON.st\
-ringify({...i,...r,...a!==void 0&&{message:hc(a)},...u!==""&&{json:u==="json\
-"},key:l===""?n:l??o,encoding:"base64",logId:e.id}),f=$(["logs",e.name,"sche\
-dules",n]),p=await Ye(f,{method:"PUT",body:d});return\`Its next run is at \$\
-{Rt(Re(await p.text()).nextMs)}.\`}function lc(e,t){return e.querySelector(\`\
-[name=\${t}][data-edited]\`)?.value}function uc({currentTarget:e}){e.setAttr\
-ibute("data-edited","")}function pc({cron:e,timeZone:t=zt,everyMs:n=36e5}){l\
-et[o,r]=re(e===void 0?"interval":"cron");return s(M,{children:[s("label",{ch\
-ildren:["Runs",s("select",{name:"kind",value:o,onChange:i=>r(i.currentTarget\
-.value),children:[s("option",{value:"cron",children:"by a cron rule"}),s("op\
-tion",{value:"interval",children:"at an interval"})]})]}),o==="cron"?s("div"\
-,{class:"settings",children:[s("label",{children:["Cron rule",s("input",{nam\
-e:"cron",...Es,required:!0,placeholder:"0 9 * * 1-5",defaultValue:e})]}),s("\
-label",{children:["Time zone",s("input",{name:"timeZone",...Es,required:!0,d\
-efaultValue:t})]})]}):s(Yn,{fields:ga,values:{everyMs:n}})]})}function Rp({l\
-og:e,name:t}){let n=J(t,async()=>ya(e,t),{everyMs:1/0}),{content:o,key:r=""}\
-=n.value??{};return o===void 0?s(B,{of:n,what:"its record"}):s(gc,{content:o\
-,recordKey:r})}function gc(e){let t=Op(e.content.message),[n,o]=re(e.content\
-.json?"json":"text");return s(M,{children:[s("div",{class:"settings",childre\
-n:[s("label",{children:["Key",s("input",{name:"key",...Es,placeholder:"the s\
-chedule's name",defaultValue:e.recordKey,onInput:uc})]}),s("label",{children\
-:["Store the value as",s("select",{name:"as",value:n,onChange:r=>o(r.current\
-Target.value),children:[s("option",{value:"json",children:"JSON"}),s("option\
-",{value:"text",children:"text"})]})]})]}),s("label",{children:["Value",s("t\
-extarea",{name:"value",...Es,rows:3,placeholder:t===void 0?"Binary value, ke\
-pt unless you type here":"",defaultValue:t,onInput:uc})]})]})}function hc(e)\
-{return btoa(Array.from(new TextEncoder().encode(e),t=>String.fromCharCode(t\
-)).join(""))}function Op(e){let t=new TextDecoder().decode(Uint8Array.from(a\
-tob(e),n=>n.charCodeAt(0)));return hc(t)===e?t:void 0}var Lp=50,yc=30,ba=[{t\
-itle:"Rule",kind:"wide",cell:e=>s(jp,{...e})},{title:"Next run",kind:"long",\
-cell:({nextMs:e})=>bc(e),rank:({nextMs:e})=>-e},{title:"Last run",kind:"long\
-",cell:({lastMs:e})=>bc(e)},{title:"Last record",kind:"number",cell:({log:e,\
-lastOffset:t})=>t===null?"\\u2013":s("a",{href:H(["logs",e],{from:t,record:t\
-}),children:k(t)})}];function Vs(e){let{log:t}=e,{from:n}=Z.value.query,o={l\
-ogId:t.id,after:n,limit:Lp},r=$(["logs",t.name,"schedules"],o),i=J(r,async u\
-=>u.json(r)),a=[{title:"Name",cell:u=>s(Dp,{...u})},...ba,{title:"Actions",k\
-ind:"actions",cell:u=>s(M,{children:[s(va,{...e,name:u.name}),s(fc,{...e,sch\
-edule:u}),s(Ap,{...e,name:u.name})]})}],l=i.value?.next??void 0;return s(te,\
-{id:"schedules",title:"Schedules",tools:s(dc,{...e}),children:[s(B,{of:i,wha\
-t:"the schedules"}),s(We,{title:"Schedules",columns:a,rows:i.value?.schedule\
-s,hasFailed:i.problem!==void 0,idOf:({name:u})=>u,empty:\`This log has no \$\
-{n===void 0?"":"more "}schedules.\`}),(n!==void 0||l!==void 0)&&s("div",{cla\
-ss:"card-foot",children:[s(ye,{to:n!==void 0&&W({from:""}),children:"First"}\
-),s(ye,{to:l!==void 0&&W({from:l}),children:"Next"})]})]})}function bc(e){re\
-turn e===null?"\\u2013":s(wt,{at:new Date(e).toISOString()})}function Dp({na\
-me:e,key:t}){let n=S(t,yc)+(t.length>yc?"\\u2026":"");return s(M,{children:[\
-S(e)," ",t!==e&&s("span",{class:"sub",children:["key ",n]})]})}function jp({\
-cron:e,timeZone:t="UTC",everyMs:n=0}){return e===void 0?s(M,{children:["ever\
-y ",mn(n)]}):s(M,{children:[s("code",{children:S(e,200)})," ",s("span",{clas\
-s:"sub",children:S(t)})]})}function va({log:e,refusal:t,name:n}){let o=ze(vo\
-id 0);return s(we,{change:async()=>{let i=JSON.stringify({logId:e.id,idempot\
-encyKey:o.current??=Ms.uuid()}),a=$(["logs",e.name,"schedules",n,"run"]),l=a\
-wait it(a,{method:"POST",body:i}),{offset:u}=Re(await l.text());return o.cur\
-rent=void 0,\`Appended a run of \${n} at offset \${k(u)}. The schedule is un\
-changed.\`},refusal:t,label:\`Run now: \${S(n)}\`,children:"Run now"})}funct\
-ion Ap({log:e,refusal:t,name:n}){let o=S(n),r=async()=>{let a=$(["logs",e.na\
-me,"schedules",n],{logId:e.id});return await Ye(a,{method:"DELETE"}),\`Delet\
-ed the schedule \${o}.\`},i=s("p",{children:"Its records stay in the log. A \
-program that declares it at startup will create it again."});return s(we,{ch\
-ange:r,refusal:t,label:\`Delete \${o}\`,question:{title:\`Delete the schedul\
-e \${o}?\`,body:i,verb:"Delete"},isDangerous:!0,children:"Delete"})}var vc=1\
-e3,wc=e=>H(["logs",e],{tab:"schedules"}),$p=[{title:"Name",cell:({log:e,name\
-:t})=>s(M,{children:[s("a",{href:wc(e),children:S(t)}),s("span",{class:"sub"\
-,children:S(e)})]}),rank:({name:e})=>e},...ba,{title:"Actions",kind:"actions\
-",cell:e=>s(Vp,{row:e})}],Ep=async(e,t)=>{let n=await e.list(["logs"]);retur\
-n{logs:n,survey:await Bu(n,async({name:r,id:i})=>{let a=$(["logs",r,"schedul\
-es"],{logId:i,limit:vc});return e.json(a).catch(l=>{if(!["unknown-log","perm\
-ission-denied"].includes(ht(l).code))throw l;return{schedules:[],next:null}}\
-)},t?.survey)}};function _c(){let e=J("schedules",Ep,{everyMs:5e3}),{logs:t=\
-[],survey:n}=e.value??{},o=Jt(()=>n&&t.flatMap(r=>n.get(r.id)?.schedules.map\
-(i=>({...i,owner:r}))??[]),[n]);return s(M,{children:[s(Je,{title:"Schedules\
-"}),s(B,{of:e,what:"the schedules"}),n&&n.size<t.length&&s("p",{class:"notic\
-e plain",children:[s("strong",{children:"Still looking."})," So far, the lis\
-t covers ",k(n.size)," of"," ",k(t.length)," logs."]}),t.filter(({id:r})=>n?\
-.get(r)?.next!=null).map(({name:r})=>s("p",{class:"notice plain",children:["\
-The log ",s("a",{href:wc(r),children:S(r)})," has more than the"," ",k(vc),"\
- schedules in this list."]})),s(_t,{title:"All schedules",columns:$p,rows:o,\
-hasFailed:e.problem!==void 0,idOf:({owner:r,name:i})=>\`\${r.id}/\${i}\`,tex\
-tOf:({log:r,name:i})=>\`\${r}/\${i}\`,order:"Name",empty:"There are no sched\
-ules. You can create one on the page of a log."})]})}function Vp({row:{owner\
-:e,name:t}}){return s(va,{log:e,name:t,refusal:vt(e.name)})}var Fp={error:"b\
-ad",warning:"warn",info:"plain"};function Jr(e=!1){let t="cluster/explain";r\
-eturn J(t,async o=>o.json(t),{everyMs:1e4,isPaused:e}).value}function xc({co\
-des:e}){let t=Jr()?.findings??[];return s(Qr,{findings:t.filter(({code:n})=>\
-e.includes(n))})}function Qr({findings:e}){return e.length===0?null:s(te,{id\
-:"findings",title:"Findings",children:s("ul",{class:"card-body",children:e.m\
-ap(({code:t,severity:n,detail:o,action:r})=>s("li",{children:[s(Oe,{tone:Fp[\
-n],children:t})," ",S(o),s("span",{class:"sub",children:S(r)})]}))})})}funct\
-ion kc(e){return e?.findings.filter(({code:t})=>/^(bucket|backup|local)-/.te\
-st(t))??[]}function Sc(){let[e,t]=re(!1),n=Jr(e),o=kc(n),r=n!==void 0&&!n.bu\
-cket&&o.length===0;return Ze(()=>t(r),[r]),s(M,{children:[o.some(({severity:\
-i})=>i!=="info")&&s(fn,{children:s("p",{class:"notice warn",children:[s("str\
-ong",{children:"The bucket needs attention."})," See the findings at the end\
- of this page."]})}),s(Qr,{findings:o})]})}function Pc({of:e}){if(e?.bucket=\
-==void 0)return null;let{address:t,backupLagMs:n,pendingBytes:o,verifiedAt:r\
-}=e.bucket,i=kc(e).find(({severity:d})=>d!=="info"),a=e.findings.some(({code\
-:d})=>d==="backup-behind"),l=n===0?"up to date":\`\${He(n??0)} behind\`,u=i?\
-s(Oe,{tone:i.severity==="error"?"bad":"warn",children:i.code}):e.source==="l\
-eader"&&s(Oe,{tone:"good",children:"OK"});return s(te,{id:"bucket",title:"Bu\
-cket",tools:u,children:s("div",{class:"card-body",children:s(Ce,{as:"list",f\
-acts:[["Address",s("code",{children:S(t)})],["Backup",n===null?"the leader r\
-eports none":l,a&&"warn"],["Segments to upload",ge(o,Xe)],["Last verified",r\
-?Rt(Date.parse(r)):"not yet"]]})})})}function Cc(e,t){if(t.every(({localOffs\
-et:l})=>l===void 0))return[];let{localMs:n=0,localBytes:o=0,localOffset:r}=e\
-,i=Xe(ae(t,l=>l.localBytesUsed??l.bytes)),a=t.length===1?\`, from offset \${\
-ge(r,k)}\`:"";return[["Local retention by age",n===0?"no limit":mn(n)],["Loc\
-al retention by size",o===0?"no limit":Xe(o)],["Local disk usage",\`\${i} of\
- \${Xe(ae(t,({bytes:l})=>l))}\${a}\`]]}var Ip="uplot",qp="u-hz",Hp="u-vt",Jp\
-="u-title",Qp="u-wrap",zp="u-under",Wp="u-over",Bp="u-axis",xo="u-off",Gp="u\
--select",Kp="u-cursor-x",Up="u-cursor-y",Yp="u-cursor-pt",Zp="u-legend",Xp="\
-u-live",eg="u-inline",tg="u-series",ng="u-marker",Mc="u-label",og="u-value",\
-Wr="width",Br="height";var Tc="bottom",lr="left",wa="right",Ea="#000",Nc=Ea+\
-"0",_a="mousemove",Rc="mousedown",xa="mouseup",Oc="mouseenter",Lc="mouseleav\
-e",Dc="dblclick",rg="resize",sg="scroll",jc="change",Js="dppxchange",Va="--"\
-,gr=typeof window<"u",Ma=gr?document:null,cr=gr?window:null,ig=gr?navigator:\
-null,Se,Fs;function Ta(){let e=devicePixelRatio;Se!=e&&(Se=e,Fs&&Ra(jc,Fs,Ta\
-),Fs=matchMedia(\`(min-resolution: \${Se-.001}dppx) and (max-resolution: \${\
-Se+.001}dppx)\`),ko(jc,Fs,Ta),cr.dispatchEvent(new CustomEvent(Js)))}functio\
-n Bt(e,t){if(t!=null){let n=e.classList;!n.contains(t)&&n.add(t)}}function N\
-a(e,t){let n=e.classList;n.contains(t)&&n.remove(t)}function Ve(e,t,n){e.sty\
-le[t]=n+"px"}function pn(e,t,n,o){let r=Ma.createElement(e);return t!=null&&\
-Bt(r,t),n?.insertBefore(r,o),r}function rn(e,t){return pn("div",e,t)}var Ac=\
-new WeakMap;function Cn(e,t,n,o,r){let i="translate("+t+"px,"+n+"px)",a=Ac.g\
-et(e);i!=a&&(e.style.transform=i,Ac.set(e,i),t<0||n<0||t>o||n>r?Bt(e,xo):Na(\
-e,xo))}var $c=new WeakMap;function Ec(e,t,n){let o=t+n,r=$c.get(e);o!=r&&($c\
-.set(e,o),e.style.background=t,e.style.borderColor=n)}var Vc=new WeakMap;fun\
-ction Fc(e,t,n,o){let r=t+""+n,i=Vc.get(e);r!=i&&(Vc.set(e,r),e.style.height\
-=n+"px",e.style.width=t+"px",e.style.marginLeft=o?-t/2+"px":0,e.style.margin\
-Top=o?-n/2+"px":0)}var Fa={passive:!0},ag={...Fa,capture:!0};function ko(e,t\
-,n,o){t.addEventListener(e,n,o?ag:Fa)}function Ra(e,t,n,o){t.removeEventList\
-ener(e,n,Fa)}gr&&Ta();function gn(e,t,n,o){let r;n=n||0,o=o||t.length-1;let \
-i=o<=2147483647;for(;o-n>1;)r=i?n+o>>1:Gt((n+o)/2),t[r]<e?n=r:o=r;return e-t\
-[n]<=t[o]-e?n:o}function md(e){return(n,o,r)=>{let i=-1,a=-1;for(let l=o;l<=\
-r;l++)if(e(n[l])){i=l;break}for(let l=r;l>=o;l--)if(e(n[l])){a=l;break}retur\
-n[i,a]}}var pd=e=>e!=null,gd=e=>e!=null&&e>0,Ws=md(pd),lg=md(gd);function ug\
-(e,t,n,o=0,r=!1){let i=r?lg:Ws,a=r?gd:pd;[t,n]=i(e,t,n);let l=e[t],u=e[t];if\
-(t>-1)if(o==1)l=e[t],u=e[n];else if(o==-1)l=e[n],u=e[t];else for(let d=t;d<=\
-n;d++){let f=e[d];a(f)&&(f<l?l=f:f>u&&(u=f))}return[l??Le,u??-Le]}function B\
-s(e,t,n,o){let r=Hc(e),i=Hc(t);e==t&&(r==-1?(e*=n,t/=n):(e/=n,t*=n));let a=n\
-==10?Fn:hd,l=r==1?Gt:sn,u=i==1?sn:Gt,d=l(a(lt(e))),f=u(a(lt(t))),p=dr(n,d),b\
-=dr(n,f);return n==10&&(d<0&&(p=De(p,-d)),f<0&&(b=De(b,-f))),o||n==2?(e=p*r,\
-t=b*i):(e=wd(e,p),t=Gs(t,b)),[e,t]}function Ia(e,t,n,o){let r=Bs(e,t,n,o);re\
-turn e==0&&(r[0]=0),t==0&&(r[1]=0),r}var qa=.1,Ic={mode:3,pad:qa},Kr={pad:0,\
-soft:null,mode:0},cg={min:Kr,max:Kr};function Qs(e,t,n,o){return Ks(n)?qc(e,\
-t,n):(Kr.pad=n,Kr.soft=o?0:null,Kr.mode=o?3:0,qc(e,t,cg))}function _e(e,t){r\
-eturn e??t}function dg(e,t,n){for(t=_e(t,0),n=_e(n,e.length-1);t<=n;){if(e[t\
-]!=null)return!0;t++}return!1}function qc(e,t,n){let o=n.min,r=n.max,i=_e(o.\
-pad,0),a=_e(r.pad,0),l=_e(o.hard,-Le),u=_e(r.hard,Le),d=_e(o.soft,Le),f=_e(r\
-.soft,-Le),p=_e(o.mode,0),b=_e(r.mode,0),y=t-e,x=Fn(y),T=Lt(lt(e),lt(t)),C=F\
-n(T),O=lt(C-x);(y<1e-24||O>10)&&(y=0,(e==0||t==0)&&(y=1e-24,p==2&&d!=Le&&(i=\
-0),b==2&&f!=-Le&&(a=0)));let _=y||T||1e3,j=Fn(_),N=dr(10,Gt(j)),ne=_*(y==0?e\
-==0?.1:1:i),F=De(wd(e-ne,N/10),24),ie=e>=d&&(p==1||p==3&&F<=d||p==2&&F>=d)?d\
-:Le,U=Lt(l,F<ie&&e>=ie?ie:hn(ie,F)),le=_*(y==0?t==0?.1:1:a),Y=De(Gs(t+le,N/1\
-0),24),D=t<=f&&(b==1||b==3&&Y>=f||b==2&&Y<=f)?f:-Le,X=hn(u,Y>D&&t<=D?D:Lt(D,\
-Y));return U==X&&U==0&&(X=100),[U,X]}var fg=new Intl.NumberFormat(gr?ig.lang\
-uage:"en-US"),Ha=e=>fg.format(e),Kt=Math,Hs=Kt.PI,lt=Kt.abs,Gt=Kt.floor,at=K\
-t.round,sn=Kt.ceil,hn=Kt.min,Lt=Kt.max,dr=Kt.pow,Hc=Kt.sign,Fn=Kt.log10,hd=K\
-t.log2,mg=(e,t=1)=>Kt.sinh(e)*t,ka=(e,t=1)=>Kt.asinh(e/t),Le=1/0;function Jc\
-(e){return(Fn((e^e>>31)-(e>>31))|0)+1}function Oa(e,t,n){return hn(Lt(e,t),n\
-)}function yd(e){return typeof e=="function"}function me(e){return yd(e)?e:(\
-)=>e}var pg=()=>{},bd=e=>e,vd=(e,t)=>t,gg=e=>null,Qc=e=>!0,zc=(e,t)=>e==t,hg\
-=/\\.\\d*?(?=9{6,}|0{6,})/gm,So=e=>{if(xd(e)||to.has(e))return e;let t=\`\${\
-e}\`,n=t.match(hg);if(n==null)return e;let o=n[0].length-1;if(t.indexOf("e-"\
-)!=-1){let[r,i]=t.split("e");return+\`\${So(r)}e\${i}\`}return De(e,o)};func\
-tion wo(e,t){return So(De(So(e/t))*t)}function Gs(e,t){return So(sn(So(e/t))\
-*t)}function wd(e,t){return So(Gt(So(e/t))*t)}function De(e,t=0){if(xd(e))re\
-turn e;let n=10**t,o=e*n*(1+Number.EPSILON);return at(o)/n}var to=new Map;fu\
-nction _d(e){return((""+e).split(".")[1]||"").length}function Yr(e,t,n,o){le\
-t r=[],i=o.map(_d);for(let a=t;a<n;a++){let l=lt(a),u=De(dr(e,a),l);for(let \
-d=0;d<o.length;d++){let f=e==10?+\`\${o[d]}e\${a}\`:o[d]*u,p=(a>=0?0:l)+(a>=\
-i[d]?0:i[d]),b=e==10?f:De(f,p);r.push(b),to.set(b,p)}}return r}var Ur={},Ja=\
-[],fr=[null,null],eo=Array.isArray,xd=Number.isInteger,yg=e=>e===void 0;func\
-tion Wc(e){return typeof e=="string"}function Ks(e){let t=!1;if(e!=null){let\
- n=e.constructor;t=n==null||n==Object}return t}function bg(e){return e!=null\
-&&typeof e=="object"}var vg=Object.getPrototypeOf(Uint8Array),kd="__proto__"\
-;function mr(e,t=Ks){let n;if(eo(e)){let o=e.find(r=>r!=null);if(eo(o)||t(o)\
-){n=Array(e.length);for(let r=0;r<e.length;r++)n[r]=mr(e[r],t)}else n=e.slic\
-e()}else if(e instanceof vg)n=e.slice();else if(t(e)){n={};for(let o in e)o!\
-=kd&&(n[o]=mr(e[o],t))}else n=e;return n}function tt(e){let t=arguments;for(\
-let n=1;n<t.length;n++){let o=t[n];for(let r in o)r!=kd&&(Ks(e[r])?tt(e[r],m\
-r(o[r])):e[r]=mr(o[r]))}return e}var wg=0,_g=1,xg=2;function kg(e,t,n){for(l\
-et o=0,r,i=-1;o<t.length;o++){let a=t[o];if(a>i){for(r=a-1;r>=0&&e[r]==null;\
-)e[r--]=null;for(r=a+1;r<n&&e[r]==null;)e[i=r++]=null}}}function Sg(e,t){if(\
-Mg(e)){let a=e[0].slice();for(let l=1;l<e.length;l++)a.push(...e[l].slice(1)\
-);return Tg(a[0])||(a=Cg(a)),a}let n=new Set;for(let a=0;a<e.length;a++){let\
- u=e[a][0],d=u.length;for(let f=0;f<d;f++)n.add(u[f])}let o=[Array.from(n).s\
-ort((a,l)=>a-l)],r=o[0].length,i=new Map;for(let a=0;a<r;a++)i.set(o[0][a],a\
-);for(let a=0;a<e.length;a++){let l=e[a],u=l[0];for(let d=1;d<l.length;d++){\
-let f=l[d],p=Array(r).fill(void 0),b=t?t[a][d]:_g,y=[];for(let x=0;x<f.lengt\
-h;x++){let T=f[x],C=i.get(u[x]);T===null?b!=wg&&(p[C]=T,b==xg&&y.push(C)):p[\
-C]=T}kg(p,y,r),o.push(p)}}return o}var Pg=typeof queueMicrotask>"u"?e=>Promi\
-se.resolve().then(e):queueMicrotask;function Cg(e){let t=e[0],n=t.length,o=A\
-rray(n);for(let i=0;i<o.length;i++)o[i]=i;o.sort((i,a)=>t[i]-t[a]);let r=[];\
-for(let i=0;i<e.length;i++){let a=e[i],l=Array(n);for(let u=0;u<n;u++)l[u]=a\
-[o[u]];r.push(l)}return r}function Mg(e){let t=e[0][0],n=t.length;for(let o=\
-1;o<e.length;o++){let r=e[o][0];if(r.length!=n)return!1;if(r!=t){for(let i=0\
-;i<n;i++)if(r[i]!=t[i])return!1}}return!0}function Tg(e,t=100){let n=e.lengt\
-h;if(n<=1)return!0;let o=0,r=n-1;for(;o<=r&&e[o]==null;)o++;for(;r>=o&&e[r]=\
-=null;)r--;if(r<=o)return!0;let i=Lt(1,Gt((r-o+1)/t));for(let a=e[o],l=o+i;l\
-<=r;l+=i){let u=e[l];if(u!=null){if(u<=a)return!1;a=u}}return!0}var Sd=["Jan\
-uary","February","March","April","May","June","July","August","September","O\
-ctober","November","December"],Pd=["Sunday","Monday","Tuesday","Wednesday","\
-Thursday","Friday","Saturday"];function Cd(e){return e.slice(0,3)}var Ng=Pd.\
-map(Cd),Rg=Sd.map(Cd),Og={MMMM:Sd,MMM:Rg,WWWW:Pd,WWW:Ng};function zr(e){retu\
-rn(e<10?"0":"")+e}function Lg(e){return(e<10?"00":e<100?"0":"")+e}var Dg={YY\
-YY:e=>e.getFullYear(),YY:e=>(e.getFullYear()+"").slice(2),MMMM:(e,t)=>t.MMMM\
-[e.getMonth()],MMM:(e,t)=>t.MMM[e.getMonth()],MM:e=>zr(e.getMonth()+1),M:e=>\
-e.getMonth()+1,DD:e=>zr(e.getDate()),D:e=>e.getDate(),WWWW:(e,t)=>t.WWWW[e.g\
-etDay()],WWW:(e,t)=>t.WWW[e.getDay()],HH:e=>zr(e.getHours()),H:e=>e.getHours\
-(),h:e=>{let t=e.getHours();return t==0?12:t>12?t-12:t},AA:e=>e.getHours()>=\
-12?"PM":"AM",aa:e=>e.getHours()>=12?"pm":"am",a:e=>e.getHours()>=12?"p":"a",\
-mm:e=>zr(e.getMinutes()),m:e=>e.getMinutes(),ss:e=>zr(e.getSeconds()),s:e=>e\
-.getSeconds(),fff:e=>Lg(e.getMilliseconds())};function Qa(e,t){t=t||Og;let n\
-=[],o=/\\{([a-z]+)\\}|[^{]+/gi,r;for(;r=o.exec(e);)n.push(r[0][0]=="{"?Dg[r[\
-1]]:r[0]);return i=>{let a="";for(let l=0;l<n.length;l++)a+=typeof n[l]=="st\
-ring"?n[l]:n[l](i,t);return a}}var jg=new Intl.DateTimeFormat().resolvedOpti\
-ons().timeZone;function Ag(e,t){let n;return t=="UTC"||t=="Etc/UTC"?n=new Da\
-te(+e+e.getTimezoneOffset()*6e4):t==jg?n=e:(n=new Date(e.toLocaleString("en-\
-US",{timeZone:t})),n.setMilliseconds(e.getMilliseconds())),n}var Md=e=>e%1==\
-0,zs=[1,2,2.5,5],$g=Yr(10,-32,0,zs),Td=Yr(10,0,32,zs),Eg=Td.filter(Md),_o=$g\
-.concat(Td),za=\`
+8,wideKeys:9};var qr=1440*60*1e3,En={since:3,format:Ot.queues},$s={since:4,f\
+ormat:Ot.newerQueues},ir={attempts:{kind:"count",range:{minimum:1,maximum:1e\
+3},default:5,...En,flag:{name:"attempts",help:"maximum attempts per job"},ti\
+tle:"Attempts"},backoffMs:{kind:"duration",range:{minimum:0,maximum:qr},defa\
+ult:1e3,...En,flag:{name:"backoff",help:"initial retry delay, such as 1s"},t\
+itle:"Initial backoff"},backoffMsMax:{kind:"duration",range:{minimum:0,maxim\
+um:qr},default:6e5,...En,flag:{name:"backoff-max",help:"maximum retry delay,\
+ such as 10m"},title:"Maximum backoff"},leaseMs:{kind:"duration",range:{mini\
+mum:100,maximum:36e5},default:1e4,...En,flag:{name:"lease",help:"how long an\
+ unresponsive worker keeps a job"},title:"Lease"},deadMs:{kind:"duration",ra\
+nge:{minimum:1,maximum:36500*qr},default:14*qr,...En,flag:{name:"keep-dead",\
+help:"retention of dead jobs, such as 14d"},title:"Dead job retention"},orde\
+r:{kind:"choice",choices:{key:"by key",none:"none"},default:"key",...En,flag\
+:{name:"order",help:"key or none"},title:"Order"},paused:{kind:"switch",defa\
+ult:!1,...En},activeMax:{kind:"limit",range:{minimum:0,maximum:1e6},default:\
+0,...$s,flag:{name:"active-max",help:"global concurrency; 0 is no limit"},ti\
+tle:"Concurrency limit"},startsMax:{kind:"limit",range:{minimum:0,maximum:1e\
+9},default:0,...$s,flag:{name:"starts-max",help:"rate limit, in jobs per per\
+iod; 0 is no limit"},title:"Rate limit"},startsPerMs:{kind:"duration",range:\
+{minimum:1,maximum:qr},default:1e3,...$s,flag:{name:"starts-per",help:"the p\
+eriod of --starts-max, such as 1s"},title:"Rate limit window"},only:{kind:"c\
+hoice",choices:{all:"all",newest:"only the newest"},default:"all",...$s,flag\
+:{name:"only",help:"all, or newest job of a key"},title:"Jobs run per key"},\
+priorities:{kind:"switch",default:!1,since:6,format:Ot.jobOptions,flag:{name\
+:"priorities",help:"start urgent jobs first"},title:"Priorities"},events:{ki\
+nd:"log",default:null,since:7,format:Ot.queueEvents,flag:{name:"events",help\
+:"log for events; --no-events: none"}}},Sp=Object.keys(ir);function ua(...e)\
+{let t=new Set([...e,...Sp]);return Array.from(t,n=>({name:n,...ir[n]}))}fun\
+ction ec(e){let t=ua().filter(e);return Object.fromEntries(t.map(n=>[n.name,\
+n.default]))}var tc=ec(e=>e.format===En.format),ca=ec(e=>e.format>En.format)\
+;var nc="proglog-scheduled-at",oc={minimum:100,maximum:316224e5};var Hr=Obje\
+ct.entries({days:864e5,h:36e5,min:6e4,s:1e3,ms:1}),Pp=Object.entries({GiB:2*\
+*30,MiB:2**20,KiB:2**10,B:1}),da=[[!1,"off"],[!0,"on"]],rc={range:{minimum:0\
+,maximum:31536e7},units:Hr},sc={range:{minimum:1e3,maximum:31536e7},units:Hr\
+},ic={range:{minimum:2**20,maximum:2**50},units:Pp},ma=[{name:"retentionMs",\
+title:"Retention by age",...sc,hasNoLimit:!0},{name:"retentionBytes",title:"\
+Retention by size",...ic,hasNoLimit:!0},{name:"keys",title:"Index by key",ch\
+oices:da},{name:"compact",title:"Compaction",choices:da},{name:"compactAfter\
+Ms",title:"Compact after",...rc},{name:"tombstoneMs",title:"Tombstone retent\
+ion",...rc},{name:"localMs",title:"Local retention by age",...sc,hasNoLimit:\
+!0},{name:"localBytes",title:"Local retention by size",...ic,hasNoLimit:!0}]\
+;function Cp(e){let{name:t,title:n,kind:o}=e;if(!("range"in e))return{name:t\
+,title:n,choices:e.kind==="choice"?Object.entries(e.choices):da};let{range:r\
+}=e;return{name:t,title:n,range:r,hasNoLimit:o==="limit",...o==="duration"&&\
+{units:Hr}}}var pa=ua("attempts","leaseMs").flatMap(({title:e,...t})=>e===vo\
+id 0?[]:[Cp({...t,title:e})]).sort((e,t)=>+("choices"in e)-+("choices"in t))\
+,ga=[{name:"everyMs",title:"Every",range:oc,units:Hr}];function ha(e,t=[]){r\
+eturn t.find(([,n])=>e%n===0)??["",1]}function mn(e){return fa(e,Hr)}functio\
+n fa(e,t){let[n,o]=ha(e,e===0?[]:t);return\`\${k(e/o)} \${e===o?n.replace("d\
+ays","day"):n}\`.trim()}function ac(e,t,n){let o={};for(let r of e){let{name\
+:i}=r,a=n(i).trim(),l="choices"in r?r.choices.find(([d])=>String(d)===a)?.[0\
+]:Number(a)*Number(n(\`\${i}-unit\`)||1);if(a===""||l===void 0||l===t[i])con\
+tinue;let u="range"in r?Mp(r,Number(l)):void 0;if(u!==void 0)return u;o[i]=t\
+ypeof l=="number"?Math.round(l):l}return o}function Mp(e,t){let{title:n,rang\
+e:o,units:r,hasNoLimit:i=!1}=e;if((r!==void 0||Number.isInteger(t))&&t>=o.mi\
+nimum&&t<=o.maximum||t===0&&i)return;let l=\`from \${fa(o.minimum,r)} to \${\
+fa(o.maximum,r)}\`;return\`\${n} must be \${i&&o.minimum>0?"0, or ":""}\${l}\
+.\`}function Yn({fields:e,values:t}){return s("div",{class:"settings",childr\
+en:e.map(n=>s(Tp,{field:n,value:t[n.name]}))})}function Tp(e){let{field:t,va\
+lue:n}=e,o=Bo();return s("div",{children:[s("label",{for:o,children:t.title}\
+),"choices"in t?s("select",{id:o,name:t.name,children:t.choices.map(([r,i])=\
+>s("option",{value:String(r),selected:r===n,children:i}))}):s(Np,{id:o,field\
+:t,value:typeof n=="number"?n:void 0})]})}function Np(e){let{id:t,field:n,va\
+lue:o}=e,{name:r,title:i,units:a,hasNoLimit:l=!1}=n,[,u]=ha(o??0,a);return s\
+(M,{children:[s("div",{class:"quantity",children:[s("input",{id:t,name:r,typ\
+e:"number",min:0,step:a?"any":1,required:o!==void 0,placeholder:o===void 0?"\
+default":"",defaultValue:o===void 0?"":String(o/u),"aria-describedby":l?\`\$\
+{t}-note\`:void 0}),a&&s("select",{name:\`\${r}-unit\`,"aria-label":\`\${i}:\
+ unit\`,children:a.map(([d,f])=>s("option",{value:f,selected:f===u,children:\
+d}))})]}),l&&s("span",{class:"note",id:\`\${t}-note\`,children:"0 is no limi\
+t"})]})}function Zn(e){return new St({code:"invalid-request",detail:e,outcom\
+e:null})}function Xn(e,{fields:t,values:n}){let o=ac(t,n,r=>fe(e,r));if(type\
+of o=="string")throw Zn(o);return o}function ar(e){return s("label",{childre\
+n:[e.title,s("input",{name:e.name,type:"text",required:!0,spellcheck:!1,auto\
+capitalize:"off"})]})}function Vn(e,t){let n=fe(e,t).trim();if(/^\\.{0,2}$/.\
+test(n))throw Zn("A name can't be empty, or one or two dots.");return n}var \
+Es={spellcheck:!1,autocapitalize:"off"},cc={message:btoa("{}"),json:!0,heade\
+rs:{}};function dc({log:e,refusal:t}){return s(we,{form:{title:"Create a sch\
+edule",body:s(M,{children:[s(ar,{title:"Name",name:"name"}),s(pc,{cron:""}),\
+s(gc,{content:cc,recordKey:""})]}),verb:"Create",submit:async r=>{let i=Vn(r\
+,"name");if(await ya(e,i))throw Zn(\`The schedule \${i} already exists.\`);r\
+eturn\`Created the schedule \${i}. \${await mc(e,r,{name:i,key:i})}\`}},refu\
+sal:t,children:"Create a schedule"})}function fc(e){let{log:t,refusal:n,sche\
+dule:o}=e,{name:r,cron:i,timeZone:a,everyMs:l}=o,u=async p=>{let b=await ya(\
+t,r);if(b===void 0)throw Zn(\`The schedule \${r} was deleted.\`);return\`Cha\
+nged the schedule \${r}. \${await mc(t,p,b)}\`},d=s(M,{children:[s(pc,{cron:\
+i,timeZone:a,everyMs:l}),s(Rp,{log:t,name:r}),s("p",{class:"note",children:"\
+A program that declares it at startup will change it back."})]}),f=\`Change \
+the schedule \${S(r)}\`;return s(we,{form:{title:f,body:d,verb:"Save",submit\
+:u},refusal:n,label:\`Change \${S(r)}\`,children:"Change"})}async function y\
+a(e,t){let n=$(["logs",e.name,"schedules"],{logId:e.id,schedule:t}),o=await \
+it(n).catch(yo),[r]=Re(await o.text()).schedules;if(r===void 0||r.content!==\
+void 0)return r;throw Zn("A member runs a release that is too old for this. \
+Upgrade it first.")}async function mc(e,t,{name:n,key:o,content:r=cc}){let i\
+=fe(t,"kind")==="cron"?{cron:fe(t,"cron").trim(),timeZone:fe(t,"timeZone").t\
+rim()}:Xn(t,{fields:ga,values:{}}),a=lc(t,"value"),l=lc(t,"key"),u=fe(t,"as"\
+),d=JSON.stringify({...i,...r,...a!==void 0&&{message:hc(a)},...u!==""&&{jso\
+n:u==="json"},key:l===""?n:l??o,encoding:"base64",logId:e.id}),f=$(["logs",e\
+.name,"schedules",n]),p=await Ye(f,{method:"PUT",body:d});return\`Its next r\
+un is at \${Rt(Re(await p.text()).nextMs)}.\`}function lc(e,t){return e.quer\
+ySelector(\`[name=\${t}][data-edited]\`)?.value}function uc({currentTarget:e\
+}){e.setAttribute("data-edited","")}function pc({cron:e,timeZone:t=zt,everyM\
+s:n=36e5}){let[o,r]=re(e===void 0?"interval":"cron");return s(M,{children:[s\
+("label",{children:["Runs",s("select",{name:"kind",value:o,onChange:i=>r(i.c\
+urrentTarget.value),children:[s("option",{value:"cron",children:"by a cron r\
+ule"}),s("option",{value:"interval",children:"at an interval"})]})]}),o==="c\
+ron"?s("div",{class:"settings",children:[s("label",{children:["Cron rule",s(\
+"input",{name:"cron",...Es,required:!0,placeholder:"0 9 * * 1-5",defaultValu\
+e:e})]}),s("label",{children:["Time zone",s("input",{name:"timeZone",...Es,r\
+equired:!0,defaultValue:t})]})]}):s(Yn,{fields:ga,values:{everyMs:n}})]})}fu\
+nction Rp({log:e,name:t}){let n=J(t,async()=>ya(e,t),{everyMs:1/0}),{content\
+:o,key:r=""}=n.value??{};return o===void 0?s(B,{of:n,what:"its record"}):s(g\
+c,{content:o,recordKey:r})}function gc(e){let t=Op(e.content.message),[n,o]=\
+re(e.content.json?"json":"text");return s(M,{children:[s("div",{class:"setti\
+ngs",children:[s("label",{children:["Key",s("input",{name:"key",...Es,placeh\
+older:"the schedule's name",defaultValue:e.recordKey,onInput:uc})]}),s("labe\
+l",{children:["Store the value as",s("select",{name:"as",value:n,onChange:r=\
+>o(r.currentTarget.value),children:[s("option",{value:"json",children:"JSON"\
+}),s("option",{value:"text",children:"text"})]})]})]}),s("label",{children:[\
+"Value",s("textarea",{name:"value",...Es,rows:3,placeholder:t===void 0?"Bina\
+ry value, kept unless you type here":"",defaultValue:t,onInput:uc})]})]})}fu\
+nction hc(e){return btoa(Array.from(new TextEncoder().encode(e),t=>String.fr\
+omCharCode(t)).join(""))}function Op(e){let t=new TextDecoder().decode(Uint8\
+Array.from(atob(e),n=>n.charCodeAt(0)));return hc(t)===e?t:void 0}var Lp=50,\
+yc=30,ba=[{title:"Rule",kind:"wide",cell:e=>s(jp,{...e})},{title:"Next run",\
+kind:"long",cell:({nextMs:e})=>bc(e),rank:({nextMs:e})=>-e},{title:"Last run\
+",kind:"long",cell:({lastMs:e})=>bc(e)},{title:"Last record",kind:"number",c\
+ell:({log:e,lastOffset:t})=>t===null?"\\u2013":s("a",{href:H(["logs",e],{fro\
+m:t,record:t}),children:k(t)})}];function Vs(e){let{log:t}=e,{from:n}=Z.valu\
+e.query,o={logId:t.id,after:n,limit:Lp},r=$(["logs",t.name,"schedules"],o),i\
+=J(r,async u=>u.json(r)),a=[{title:"Name",cell:u=>s(Dp,{...u})},...ba,{title\
+:"Actions",kind:"actions",cell:u=>s(M,{children:[s(va,{...e,name:u.name}),s(\
+fc,{...e,schedule:u}),s(Ap,{...e,name:u.name})]})}],l=i.value?.next??void 0;\
+return s(te,{id:"schedules",title:"Schedules",tools:s(dc,{...e}),children:[s\
+(B,{of:i,what:"the schedules"}),s(We,{title:"Schedules",columns:a,rows:i.val\
+ue?.schedules,hasFailed:i.problem!==void 0,idOf:({name:u})=>u,empty:\`This l\
+og has no \${n===void 0?"":"more "}schedules.\`}),(n!==void 0||l!==void 0)&&\
+s("div",{class:"card-foot",children:[s(ye,{to:n!==void 0&&W({from:""}),child\
+ren:"First"}),s(ye,{to:l!==void 0&&W({from:l}),children:"Next"})]})]})}funct\
+ion bc(e){return e===null?"\\u2013":s(wt,{at:new Date(e).toISOString()})}fun\
+ction Dp({name:e,key:t}){let n=S(t,yc)+(t.length>yc?"\\u2026":"");return s(M\
+,{children:[S(e)," ",t!==e&&s("span",{class:"sub",children:["key ",n]})]})}f\
+unction jp({cron:e,timeZone:t="UTC",everyMs:n=0}){return e===void 0?s(M,{chi\
+ldren:["every ",mn(n)]}):s(M,{children:[s("code",{children:S(e,200)})," ",s(\
+"span",{class:"sub",children:S(t)})]})}function va({log:e,refusal:t,name:n})\
+{let o=ze(void 0);return s(we,{change:async()=>{let i=JSON.stringify({logId:\
+e.id,idempotencyKey:o.current??=Ms.uuid()}),a=$(["logs",e.name,"schedules",n\
+,"run"]),l=await it(a,{method:"POST",body:i}),{offset:u}=Re(await l.text());\
+return o.current=void 0,\`Appended a run of \${n} at offset \${k(u)}. The sc\
+hedule is unchanged.\`},refusal:t,label:\`Run now: \${S(n)}\`,children:"Run \
+now"})}function Ap({log:e,refusal:t,name:n}){let o=S(n),r=async()=>{let a=$(\
+["logs",e.name,"schedules",n],{logId:e.id});return await Ye(a,{method:"DELET\
+E"}),\`Deleted the schedule \${o}.\`},i=s("p",{children:"Its records stay in\
+ the log. A program that declares it at startup will create it again."});ret\
+urn s(we,{change:r,refusal:t,label:\`Delete \${o}\`,question:{title:\`Delete\
+ the schedule \${o}?\`,body:i,verb:"Delete"},isDangerous:!0,children:"Delete\
+"})}var vc=1e3,wc=e=>H(["logs",e],{tab:"schedules"}),$p=[{title:"Name",cell:\
+({log:e,name:t})=>s(M,{children:[s("a",{href:wc(e),children:S(t)}),s("span",\
+{class:"sub",children:S(e)})]}),rank:({name:e})=>e},...ba,{title:"Actions",k\
+ind:"actions",cell:e=>s(Vp,{row:e})}],Ep=async(e,t)=>{let n=await e.list(["l\
+ogs"]);return{logs:n,survey:await Bu(n,async({name:r,id:i})=>{let a=$(["logs\
+",r,"schedules"],{logId:i,limit:vc});return e.json(a).catch(l=>{if(!["unknow\
+n-log","permission-denied"].includes(ht(l).code))throw l;return{schedules:[]\
+,next:null}})},t?.survey)}};function _c(){let e=J("schedules",Ep,{everyMs:5e\
+3}),{logs:t=[],survey:n}=e.value??{},o=Jt(()=>n&&t.flatMap(r=>n.get(r.id)?.s\
+chedules.map(i=>({...i,owner:r}))??[]),[n]);return s(M,{children:[s(Je,{titl\
+e:"Schedules"}),s(B,{of:e,what:"the schedules"}),n&&n.size<t.length&&s("p",{\
+class:"notice plain",children:[s("strong",{children:"Still looking."})," So \
+far, the list covers ",k(n.size)," of"," ",k(t.length)," logs."]}),t.filter(\
+({id:r})=>n?.get(r)?.next!=null).map(({name:r})=>s("p",{class:"notice plain"\
+,children:["The log ",s("a",{href:wc(r),children:S(r)})," has more than the"\
+," ",k(vc)," schedules in this list."]})),s(_t,{title:"All schedules",column\
+s:$p,rows:o,hasFailed:e.problem!==void 0,idOf:({owner:r,name:i})=>\`\${r.id}\
+/\${i}\`,textOf:({log:r,name:i})=>\`\${r}/\${i}\`,order:"Name",empty:"There \
+are no schedules. You can create one on the page of a log."})]})}function Vp\
+({row:{owner:e,name:t}}){return s(va,{log:e,name:t,refusal:vt(e.name)})}var \
+Fp={error:"bad",warning:"warn",info:"plain"};function Jr(e=!1){let t="cluste\
+r/explain";return J(t,async o=>o.json(t),{everyMs:1e4,isPaused:e}).value}fun\
+ction xc({codes:e}){let t=Jr()?.findings??[];return s(Qr,{findings:t.filter(\
+({code:n})=>e.includes(n))})}function Qr({findings:e}){return e.length===0?n\
+ull:s(te,{id:"findings",title:"Findings",children:s("ul",{class:"card-body",\
+children:e.map(({code:t,severity:n,detail:o,action:r})=>s("li",{children:[s(\
+Oe,{tone:Fp[n],children:t})," ",S(o),s("span",{class:"sub",children:S(r)})]}\
+))})})}function kc(e){return e?.findings.filter(({code:t})=>/^(bucket|backup\
+|local)-/.test(t))??[]}function Sc(){let[e,t]=re(!1),n=Jr(e),o=kc(n),r=n!==v\
+oid 0&&!n.bucket&&o.length===0;return Ze(()=>t(r),[r]),s(M,{children:[o.some\
+(({severity:i})=>i!=="info")&&s(fn,{children:s("p",{class:"notice warn",chil\
+dren:[s("strong",{children:"The bucket needs attention."})," See the finding\
+s at the end of this page."]})}),s(Qr,{findings:o})]})}function Pc({of:e}){i\
+f(e?.bucket===void 0)return null;let{address:t,backupLagMs:n,pendingBytes:o,\
+verifiedAt:r}=e.bucket,i=kc(e).find(({severity:d})=>d!=="info"),a=e.findings\
+.some(({code:d})=>d==="backup-behind"),l=n===0?"up to date":\`\${He(n??0)} b\
+ehind\`,u=i?s(Oe,{tone:i.severity==="error"?"bad":"warn",children:i.code}):e\
+.source==="leader"&&s(Oe,{tone:"good",children:"OK"});return s(te,{id:"bucke\
+t",title:"Bucket",tools:u,children:s("div",{class:"card-body",children:s(Ce,\
+{as:"list",facts:[["Address",s("code",{children:S(t)})],["Backup",n===null?"\
+the leader reports none":l,a&&"warn"],["Segments to upload",ge(o,Xe)],["Last\
+ verified",r?Rt(Date.parse(r)):"not yet"]]})})})}function Cc(e,t){if(t.every\
+(({localOffset:l})=>l===void 0))return[];let{localMs:n=0,localBytes:o=0,loca\
+lOffset:r}=e,i=Xe(ae(t,l=>l.localBytesUsed??l.bytes)),a=t.length===1?\`, fro\
+m offset \${ge(r,k)}\`:"";return[["Local retention by age",n===0?"no limit":\
+mn(n)],["Local retention by size",o===0?"no limit":Xe(o)],["Local disk usage\
+",\`\${i} of \${Xe(ae(t,({bytes:l})=>l))}\${a}\`]]}var Ip="uplot",qp="u-hz",\
+Hp="u-vt",Jp="u-title",Qp="u-wrap",zp="u-under",Wp="u-over",Bp="u-axis",xo="\
+u-off",Gp="u-select",Kp="u-cursor-x",Up="u-cursor-y",Yp="u-cursor-pt",Zp="u-\
+legend",Xp="u-live",eg="u-inline",tg="u-series",ng="u-marker",Mc="u-label",o\
+g="u-value",Wr="width",Br="height";var Tc="bottom",lr="left",wa="right",Ea="\
+#000",Nc=Ea+"0",_a="mousemove",Rc="mousedown",xa="mouseup",Oc="mouseenter",L\
+c="mouseleave",Dc="dblclick",rg="resize",sg="scroll",jc="change",Js="dppxcha\
+nge",Va="--",gr=typeof window<"u",Ma=gr?document:null,cr=gr?window:null,ig=g\
+r?navigator:null,Se,Fs;function Ta(){let e=devicePixelRatio;Se!=e&&(Se=e,Fs&\
+&Ra(jc,Fs,Ta),Fs=matchMedia(\`(min-resolution: \${Se-.001}dppx) and (max-res\
+olution: \${Se+.001}dppx)\`),ko(jc,Fs,Ta),cr.dispatchEvent(new CustomEvent(J\
+s)))}function Bt(e,t){if(t!=null){let n=e.classList;!n.contains(t)&&n.add(t)\
+}}function Na(e,t){let n=e.classList;n.contains(t)&&n.remove(t)}function Ve(\
+e,t,n){e.style[t]=n+"px"}function pn(e,t,n,o){let r=Ma.createElement(e);retu\
+rn t!=null&&Bt(r,t),n?.insertBefore(r,o),r}function rn(e,t){return pn("div",\
+e,t)}var Ac=new WeakMap;function Cn(e,t,n,o,r){let i="translate("+t+"px,"+n+\
+"px)",a=Ac.get(e);i!=a&&(e.style.transform=i,Ac.set(e,i),t<0||n<0||t>o||n>r?\
+Bt(e,xo):Na(e,xo))}var $c=new WeakMap;function Ec(e,t,n){let o=t+n,r=$c.get(\
+e);o!=r&&($c.set(e,o),e.style.background=t,e.style.borderColor=n)}var Vc=new\
+ WeakMap;function Fc(e,t,n,o){let r=t+""+n,i=Vc.get(e);r!=i&&(Vc.set(e,r),e.\
+style.height=n+"px",e.style.width=t+"px",e.style.marginLeft=o?-t/2+"px":0,e.\
+style.marginTop=o?-n/2+"px":0)}var Fa={passive:!0},ag={...Fa,capture:!0};fun\
+ction ko(e,t,n,o){t.addEventListener(e,n,o?ag:Fa)}function Ra(e,t,n,o){t.rem\
+oveEventListener(e,n,Fa)}gr&&Ta();function gn(e,t,n,o){let r;n=n||0,o=o||t.l\
+ength-1;let i=o<=2147483647;for(;o-n>1;)r=i?n+o>>1:Gt((n+o)/2),t[r]<e?n=r:o=\
+r;return e-t[n]<=t[o]-e?n:o}function md(e){return(n,o,r)=>{let i=-1,a=-1;for\
+(let l=o;l<=r;l++)if(e(n[l])){i=l;break}for(let l=r;l>=o;l--)if(e(n[l])){a=l\
+;break}return[i,a]}}var pd=e=>e!=null,gd=e=>e!=null&&e>0,Ws=md(pd),lg=md(gd)\
+;function ug(e,t,n,o=0,r=!1){let i=r?lg:Ws,a=r?gd:pd;[t,n]=i(e,t,n);let l=e[\
+t],u=e[t];if(t>-1)if(o==1)l=e[t],u=e[n];else if(o==-1)l=e[n],u=e[t];else for\
+(let d=t;d<=n;d++){let f=e[d];a(f)&&(f<l?l=f:f>u&&(u=f))}return[l??Le,u??-Le\
+]}function Bs(e,t,n,o){let r=Hc(e),i=Hc(t);e==t&&(r==-1?(e*=n,t/=n):(e/=n,t*\
+=n));let a=n==10?Fn:hd,l=r==1?Gt:sn,u=i==1?sn:Gt,d=l(a(lt(e))),f=u(a(lt(t)))\
+,p=dr(n,d),b=dr(n,f);return n==10&&(d<0&&(p=De(p,-d)),f<0&&(b=De(b,-f))),o||\
+n==2?(e=p*r,t=b*i):(e=wd(e,p),t=Gs(t,b)),[e,t]}function Ia(e,t,n,o){let r=Bs\
+(e,t,n,o);return e==0&&(r[0]=0),t==0&&(r[1]=0),r}var qa=.1,Ic={mode:3,pad:qa\
+},Kr={pad:0,soft:null,mode:0},cg={min:Kr,max:Kr};function Qs(e,t,n,o){return\
+ Ks(n)?qc(e,t,n):(Kr.pad=n,Kr.soft=o?0:null,Kr.mode=o?3:0,qc(e,t,cg))}functi\
+on _e(e,t){return e??t}function dg(e,t,n){for(t=_e(t,0),n=_e(n,e.length-1);t\
+<=n;){if(e[t]!=null)return!0;t++}return!1}function qc(e,t,n){let o=n.min,r=n\
+.max,i=_e(o.pad,0),a=_e(r.pad,0),l=_e(o.hard,-Le),u=_e(r.hard,Le),d=_e(o.sof\
+t,Le),f=_e(r.soft,-Le),p=_e(o.mode,0),b=_e(r.mode,0),y=t-e,x=Fn(y),T=Lt(lt(e\
+),lt(t)),C=Fn(T),O=lt(C-x);(y<1e-24||O>10)&&(y=0,(e==0||t==0)&&(y=1e-24,p==2\
+&&d!=Le&&(i=0),b==2&&f!=-Le&&(a=0)));let _=y||T||1e3,j=Fn(_),N=dr(10,Gt(j)),\
+ne=_*(y==0?e==0?.1:1:i),F=De(wd(e-ne,N/10),24),ie=e>=d&&(p==1||p==3&&F<=d||p\
+==2&&F>=d)?d:Le,U=Lt(l,F<ie&&e>=ie?ie:hn(ie,F)),le=_*(y==0?t==0?.1:1:a),Y=De\
+(Gs(t+le,N/10),24),D=t<=f&&(b==1||b==3&&Y>=f||b==2&&Y<=f)?f:-Le,X=hn(u,Y>D&&\
+t<=D?D:Lt(D,Y));return U==X&&U==0&&(X=100),[U,X]}var fg=new Intl.NumberForma\
+t(gr?ig.language:"en-US"),Ha=e=>fg.format(e),Kt=Math,Hs=Kt.PI,lt=Kt.abs,Gt=K\
+t.floor,at=Kt.round,sn=Kt.ceil,hn=Kt.min,Lt=Kt.max,dr=Kt.pow,Hc=Kt.sign,Fn=K\
+t.log10,hd=Kt.log2,mg=(e,t=1)=>Kt.sinh(e)*t,ka=(e,t=1)=>Kt.asinh(e/t),Le=1/0\
+;function Jc(e){return(Fn((e^e>>31)-(e>>31))|0)+1}function Oa(e,t,n){return \
+hn(Lt(e,t),n)}function yd(e){return typeof e=="function"}function me(e){retu\
+rn yd(e)?e:()=>e}var pg=()=>{},bd=e=>e,vd=(e,t)=>t,gg=e=>null,Qc=e=>!0,zc=(e\
+,t)=>e==t,hg=/\\.\\d*?(?=9{6,}|0{6,})/gm,So=e=>{if(xd(e)||to.has(e))return e\
+;let t=\`\${e}\`,n=t.match(hg);if(n==null)return e;let o=n[0].length-1;if(t.\
+indexOf("e-")!=-1){let[r,i]=t.split("e");return+\`\${So(r)}e\${i}\`}return D\
+e(e,o)};function wo(e,t){return So(De(So(e/t))*t)}function Gs(e,t){return So\
+(sn(So(e/t))*t)}function wd(e,t){return So(Gt(So(e/t))*t)}function De(e,t=0)\
+{if(xd(e))return e;let n=10**t,o=e*n*(1+Number.EPSILON);return at(o)/n}var t\
+o=new Map;function _d(e){return((""+e).split(".")[1]||"").length}function Yr\
+(e,t,n,o){let r=[],i=o.map(_d);for(let a=t;a<n;a++){let l=lt(a),u=De(dr(e,a)\
+,l);for(let d=0;d<o.length;d++){let f=e==10?+\`\${o[d]}e\${a}\`:o[d]*u,p=(a>\
+=0?0:l)+(a>=i[d]?0:i[d]),b=e==10?f:De(f,p);r.push(b),to.set(b,p)}}return r}v\
+ar Ur={},Ja=[],fr=[null,null],eo=Array.isArray,xd=Number.isInteger,yg=e=>e==\
+=void 0;function Wc(e){return typeof e=="string"}function Ks(e){let t=!1;if(\
+e!=null){let n=e.constructor;t=n==null||n==Object}return t}function bg(e){re\
+turn e!=null&&typeof e=="object"}var vg=Object.getPrototypeOf(Uint8Array),kd\
+="__proto__";function mr(e,t=Ks){let n;if(eo(e)){let o=e.find(r=>r!=null);if\
+(eo(o)||t(o)){n=Array(e.length);for(let r=0;r<e.length;r++)n[r]=mr(e[r],t)}e\
+lse n=e.slice()}else if(e instanceof vg)n=e.slice();else if(t(e)){n={};for(l\
+et o in e)o!=kd&&(n[o]=mr(e[o],t))}else n=e;return n}function tt(e){let t=ar\
+guments;for(let n=1;n<t.length;n++){let o=t[n];for(let r in o)r!=kd&&(Ks(e[r\
+])?tt(e[r],mr(o[r])):e[r]=mr(o[r]))}return e}var wg=0,_g=1,xg=2;function kg(\
+e,t,n){for(let o=0,r,i=-1;o<t.length;o++){let a=t[o];if(a>i){for(r=a-1;r>=0&\
+&e[r]==null;)e[r--]=null;for(r=a+1;r<n&&e[r]==null;)e[i=r++]=null}}}function\
+ Sg(e,t){if(Mg(e)){let a=e[0].slice();for(let l=1;l<e.length;l++)a.push(...e\
+[l].slice(1));return Tg(a[0])||(a=Cg(a)),a}let n=new Set;for(let a=0;a<e.len\
+gth;a++){let u=e[a][0],d=u.length;for(let f=0;f<d;f++)n.add(u[f])}let o=[Arr\
+ay.from(n).sort((a,l)=>a-l)],r=o[0].length,i=new Map;for(let a=0;a<r;a++)i.s\
+et(o[0][a],a);for(let a=0;a<e.length;a++){let l=e[a],u=l[0];for(let d=1;d<l.\
+length;d++){let f=l[d],p=Array(r).fill(void 0),b=t?t[a][d]:_g,y=[];for(let x\
+=0;x<f.length;x++){let T=f[x],C=i.get(u[x]);T===null?b!=wg&&(p[C]=T,b==xg&&y\
+.push(C)):p[C]=T}kg(p,y,r),o.push(p)}}return o}var Pg=typeof queueMicrotask>\
+"u"?e=>Promise.resolve().then(e):queueMicrotask;function Cg(e){let t=e[0],n=\
+t.length,o=Array(n);for(let i=0;i<o.length;i++)o[i]=i;o.sort((i,a)=>t[i]-t[a\
+]);let r=[];for(let i=0;i<e.length;i++){let a=e[i],l=Array(n);for(let u=0;u<\
+n;u++)l[u]=a[o[u]];r.push(l)}return r}function Mg(e){let t=e[0][0],n=t.lengt\
+h;for(let o=1;o<e.length;o++){let r=e[o][0];if(r.length!=n)return!1;if(r!=t)\
+{for(let i=0;i<n;i++)if(r[i]!=t[i])return!1}}return!0}function Tg(e,t=100){l\
+et n=e.length;if(n<=1)return!0;let o=0,r=n-1;for(;o<=r&&e[o]==null;)o++;for(\
+;r>=o&&e[r]==null;)r--;if(r<=o)return!0;let i=Lt(1,Gt((r-o+1)/t));for(let a=\
+e[o],l=o+i;l<=r;l+=i){let u=e[l];if(u!=null){if(u<=a)return!1;a=u}}return!0}\
+var Sd=["January","February","March","April","May","June","July","August","S\
+eptember","October","November","December"],Pd=["Sunday","Monday","Tuesday","\
+Wednesday","Thursday","Friday","Saturday"];function Cd(e){return e.slice(0,3\
+)}var Ng=Pd.map(Cd),Rg=Sd.map(Cd),Og={MMMM:Sd,MMM:Rg,WWWW:Pd,WWW:Ng};functio\
+n zr(e){return(e<10?"0":"")+e}function Lg(e){return(e<10?"00":e<100?"0":"")+\
+e}var Dg={YYYY:e=>e.getFullYear(),YY:e=>(e.getFullYear()+"").slice(2),MMMM:(\
+e,t)=>t.MMMM[e.getMonth()],MMM:(e,t)=>t.MMM[e.getMonth()],MM:e=>zr(e.getMont\
+h()+1),M:e=>e.getMonth()+1,DD:e=>zr(e.getDate()),D:e=>e.getDate(),WWWW:(e,t)\
+=>t.WWWW[e.getDay()],WWW:(e,t)=>t.WWW[e.getDay()],HH:e=>zr(e.getHours()),H:e\
+=>e.getHours(),h:e=>{let t=e.getHours();return t==0?12:t>12?t-12:t},AA:e=>e.\
+getHours()>=12?"PM":"AM",aa:e=>e.getHours()>=12?"pm":"am",a:e=>e.getHours()>\
+=12?"p":"a",mm:e=>zr(e.getMinutes()),m:e=>e.getMinutes(),ss:e=>zr(e.getSecon\
+ds()),s:e=>e.getSeconds(),fff:e=>Lg(e.getMilliseconds())};function Qa(e,t){t\
+=t||Og;let n=[],o=/\\{([a-z]+)\\}|[^{]+/gi,r;for(;r=o.exec(e);)n.push(r[0][0\
+]=="{"?Dg[r[1]]:r[0]);return i=>{let a="";for(let l=0;l<n.length;l++)a+=type\
+of n[l]=="string"?n[l]:n[l](i,t);return a}}var jg=new Intl.DateTimeFormat().\
+resolvedOptions().timeZone;function Ag(e,t){let n;return t=="UTC"||t=="Etc/U\
+TC"?n=new Date(+e+e.getTimezoneOffset()*6e4):t==jg?n=e:(n=new Date(e.toLocal\
+eString("en-US",{timeZone:t})),n.setMilliseconds(e.getMilliseconds())),n}var\
+ Md=e=>e%1==0,zs=[1,2,2.5,5],$g=Yr(10,-32,0,zs),Td=Yr(10,0,32,zs),Eg=Td.filt\
+er(Md),_o=$g.concat(Td),za=\`
 \`,Nd="{YYYY}",Bc=za+Nd,Rd="{M}/{D}",Gr=za+Rd,Is=Gr+"/{YY}",Od="{aa}",Vg="{h\
 }:{mm}",ur=Vg+Od,Gc=za+ur,Kc=":{ss}",Me=null;function Ld(e){let t=e*1e3,n=t*\
 60,o=n*60,r=o*24,i=r*30,a=r*365,u=(e==1?Yr(10,0,3,zs).filter(Md):Yr(10,-3,0,\
