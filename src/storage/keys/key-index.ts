@@ -595,8 +595,8 @@ export class KeyIndex {
   }
 
   /**
-   * Like `firstKeys`, for the hashed keys that have these first `width.startBytes` bytes. They are in
-   * no order. It stops once it has more than `count` whose newest offsets are in the range.
+   * Like `firstKeys`, for the hashed keys that have these first `width.startBytes` bytes. They are
+   * in no order. It stops once it has more than `count` whose newest offsets are in the range.
    */
   async hashedKeys(
     start: string,

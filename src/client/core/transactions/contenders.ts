@@ -1,6 +1,6 @@
 /**
- * A client's transactions that have had a conflict, by the keys that they update. The one whose turn
- * it is finds the guests for its commit here (commit-group.ts).
+ * A client's transactions that have had a conflict, by the keys that they update. The one whose
+ * turn it is finds the guests for its commit here (commit-group.ts).
  */
 import type { Clock } from "../../../common/clock.js";
 import type { KeyReadOptions } from "../keys/key-stream.js";

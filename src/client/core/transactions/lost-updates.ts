@@ -1,6 +1,6 @@
 /**
- * Warns if one run of a transaction overwrites its own update of a key, as with `Promise.all` over a
- * list that has the key twice. The sign is two overlapping reads of the key, and later two writes
+ * Warns if one run of a transaction overwrites its own update of a key, as with `Promise.all` over
+ * a list that has the key twice. The sign is two overlapping reads of the key, and later two writes
  * without a read between them. Updates that follow each other never look like that.
  */
 import { messageIn } from "../error-context.js";
