@@ -59,9 +59,13 @@ export class Body {
   async inflate(): Promise<void> {
     const { host, signal } = this.#exchange;
     await host.inflations.run(signal, async () => {
-      const gunzip = createGunzip({ chunkSize: inflatedChunkBytes }).end(this.bytes);
+      const sent = this.bytes;
+      const gunzip = createGunzip({ chunkSize: inflatedChunkBytes }).end(sent);
       const broken = (): Error => invalid("The body isn't valid gzip, or it was cut off.");
       await this.#collect(gunzip, this.#bytesMax, broken).finally(() => gunzip.destroy());
+      // If a zero byte follows a gzip member, Node.js ignores the rest, even if it has records.
+      const rest = sent.subarray(gunzip.bytesWritten);
+      if (!rest.equals(Buffer.alloc(rest.length))) throw broken();
     });
   }
 

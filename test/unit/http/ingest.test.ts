@@ -22,6 +22,7 @@ import {
 import type { Gateway } from "./harness.js";
 
 const gzip = { "content-encoding": "gzip" };
+const padding = Buffer.alloc(4);
 const small = { recordBytesMax: 1000, bodyBytesMax: 4000, bodyBytesInFlightMax: 4000 };
 
 async function post(gateway: Gateway, query: string, body: string | Buffer, own = {}) {
@@ -82,6 +83,7 @@ test.each<[string, number, RegExp, (string | Buffer)?, object?]>([
   ["body=array", 400, /line 2, column 1/, "[1,\n]"],
   ["body=lines", 400, /Content-Encoding: gzip/, gzipSync("a")],
   ["body=lines", 400, /valid gzip/, gzipSync("a\nb").subarray(0, -2), gzip],
+  ["body=lines", 400, /valid gzip/, Buffer.concat([gzipSync("a"), padding, gzipSync("b")]), gzip],
   ["body=lines", 413, /^Line 3 /, `a\n\n${"b".repeat(1001)}`],
   ["body=lines", 413, /inflated body/, gzipSync("\n".repeat(4001)), gzip],
   ["body=raw", 413, /inflated body/, gzipSync("a".repeat(1001)), gzip],
@@ -97,6 +99,42 @@ test.each<[string, number, RegExp, (string | Buffer)?, object?]>([
     expect((await post(gateway, "body=lines", gzipSync("\n".repeat(4000)), gzip)).status).toBe(204);
   },
 );
+
+test("a gzip body may have several large members, and padding at its end", async () => {
+  const gateway = await startGateway();
+  const member = gzipSync(`${randomBytes(200_000).toString("hex")}\n`);
+  const answer = await post(gateway, "body=lines", Buffer.concat([member, member, padding]), gzip);
+  expect(await jsonOf(answer)).toMatchObject({ count: 2 });
+});
+
+test("a line may have the largest record's size", async () => {
+  const gateway = await startGateway(small);
+  expect((await post(gateway, "body=lines", `${"a".repeat(1000)}\r\n`)).status).toBe(201);
+});
+
+test("an answered request frees its slot", async () => {
+  const gateway = await startGateway({ appendsInFlightMax: 1 });
+  for (const body of ["a", "b"]) expect((await post(gateway, "body=raw", body)).status).toBe(201);
+});
+
+describe("a reused key", () => {
+  const reused = new ProglogError("sequence-reused", "It differs.", { fields: { offset: 0 } });
+  const query = "body=raw&idempotencyHeader=id";
+
+  test("never stores a body with another delivery's headers, even once forgotten", async () => {
+    const gateway = await startGateway();
+    await post(gateway, "body=raw&header.sig=1", "a");
+    gateway.node.errors.push(reused);
+    await post(gateway, `${query}&keepHeaders=sig`, "b", { id: "1", sig: "2" });
+    expect(valuesOf(gateway)).toEqual(["a"]);
+  });
+
+  test("settles an earlier try whose outcome was unknown", async () => {
+    const gateway = await startGateway();
+    gateway.node.errors.push(new ProglogError("outcome-unknown", "No answer came."), reused);
+    await expectProblem(await post(gateway, query, "a", { id: "1" }), 422, "sequence-reused");
+  });
+});
 
 test("an incompressible record of the largest size can be sent with gzip", async () => {
   const gateway = await startGateway(small);

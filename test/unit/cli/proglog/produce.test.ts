@@ -14,6 +14,7 @@ const failures: Readonly<Record<string, ProglogError>> = {
   refused: new ProglogError("disk-full", "The disk is full."),
   large: new ProglogError("record-too-large", "The record is too large."),
   unknown: new ProglogError("outcome-unknown", "No answer came."),
+  doubted: new ProglogError("invalid-request", "A retry was refused.", { outcome: "unknown" }),
   moved: new ProglogError("expected-offset-mismatch", "The log has moved on."),
 };
 
@@ -41,6 +42,7 @@ test.each([
   ["refused refused", couldNot, 0, [/No record was acknowledged; .* Continue at value 1\.$/]],
   ["moved refused", offsetDiffers, 0, [/nothing from value 1 on was stored/]],
   ["ok unknown", outcomeUnknown, 0, [/values 1-2 may be .* at value 3, and otherwise at value 1/]],
+  ["ok doubted", outcomeUnknown, 0, [/values 1-2 may be in the log/]],
   ["ok large ok", couldNot, 1, [/^Value 2: .* 1 record is in the log, at offset 7; .* value 2\.$/]],
   [
     "ok ok large unknown",
@@ -56,6 +58,19 @@ test.each([
   const stdin = Readable.from([Buffer.from(values.replaceAll(" ", "\n"))]);
   const fromInput = await runWith(clientFor(), ["produce"], { stdin });
   expect(fromInput.code).toBe(code);
+});
+
+test("a batch has at most 1 MiB", async () => {
+  const stdin = Readable.from([Buffer.from(`${"x".repeat(600_000)}\n`.repeat(2) + "unknown\n")]);
+  const { complaints } = await runWith(clientFor(), ["produce"], { stdin });
+  expect(complaints).toEqual([expect.stringContaining("lines 2-3 may be in the log")]);
+});
+
+test("a failed batch is reported instead of a bad line after it", async () => {
+  const client = clientNoting([], async () => Promise.reject(new ProglogError("disk-full", "")));
+  const stdin = Readable.from([Buffer.from("1\n{\n")]);
+  const { complaints } = await runWith(client, ["produce", "--value-json"], { stdin });
+  expect(complaints).toEqual([expect.stringMatching(/Continue at line 1\.$/)]);
 });
 
 interface Asked {
