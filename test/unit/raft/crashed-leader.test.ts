@@ -122,3 +122,40 @@ test("a voter that is cut off from the leader can't win over one that hears it",
   expect(successor(report)).toBeUndefined();
   expect(network.core("1").term).toBe(1);
 });
+
+test.each([
+  [4, false],
+  [5, true],
+])("after a report and %i silent ticks, the answer to a pre-vote is %s", (ticks, granted) => {
+  const { network, report } = start();
+  report();
+  network.tick("3", ticks);
+  network.tick("2", 7);
+  network.stabilize();
+  expect(network.core("2").role === "leader").toBe(granted);
+});
+
+test("a voter that has granted the pre-vote of an earlier one skips its turn", () => {
+  const { network, report } = start();
+  report();
+  network.tick("3", 7);
+  const request = { from: "2", to: "3", term: 2, lastIndex: 1, lastTerm: 1 };
+  const message = { type: "voteRequest", ...request, preVote: true, transfer: false } as const;
+  network.step("3", { type: "receive", message });
+  network.tick("3", 20);
+  expect(network.core("3").role).toBe("follower");
+});
+
+test("a heartbeat ends a false alarm even if the leader is failing", () => {
+  const { network, report } = start();
+  const beat = { from: "1", to: "3", term: 1, prevIndex: 1, prevTerm: 1, commitIndex: 1, round: 0 };
+  const message = { type: "appendRequest", ...beat, entries: [], isFailing: true } as const;
+  for (let count = 0; count < 15; count += 1) {
+    network.tick("3", 4);
+    if (count === 14) report(["3"]);
+    network.step("3", { type: "receive", message });
+    network.persist("3");
+  }
+  network.tick("3", 20);
+  expect(network.core("3").leaderId).toBe("1");
+});

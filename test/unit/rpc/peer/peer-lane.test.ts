@@ -250,3 +250,22 @@ test("a message of exactly the largest size is sent, and fills the queue", () =>
   link.emit("metadata");
   expect([lane.send(message), lane.send(message)]).toEqual([true, false]);
 });
+
+test("a refusal is reported, but a reset, a slow handshake or a closed lane isn't", async () => {
+  let refusals = 0;
+  const dialled = new Dialled("10.0.0.1", { onRefused: () => (refusals += 1) });
+  const { link: slow, clock, lane } = dialled;
+  await clock.advance(3000);
+  slow.emit("error", new Error("cancelled"));
+  await dialled.pauseMs();
+  dialled.link.emit("metadata");
+  dialled.link.emit("error", new Error("reset"));
+  expect(refusals).toBe(0);
+  await dialled.pauseMs();
+  dialled.link.emit("error", new Error("refused"));
+  expect(refusals).toBe(1);
+  await dialled.pauseMs();
+  await lane.close();
+  dialled.link.emit("error", new Error("cancelled"));
+  expect(refusals).toBe(1);
+});
