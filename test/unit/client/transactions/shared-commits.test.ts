@@ -220,3 +220,49 @@ test("an update that is lost within a transaction warns once, and updates in tur
     await client.transaction(async (tx) => Promise.all([count(tx), count(tx)]));
   expect(warn.mock.calls.map(String)).toEqual([expect.stringContaining("an update may be lost")]);
 });
+
+test.each(["writes", "only reads", "throws"])(
+  "a member that %s runs again if a key that only it has read changes before the commit",
+  async (what) => {
+    const { counters, others, commits, count, each } = await start();
+    await others.produce(1, { key: "price" });
+    async function raisePrice(
+      this: AtomicProducer<Buffer>,
+      ...given: Parameters<AtomicProducer<Buffer>["commit"]>
+    ) {
+      await others.produce(2, { key: "price" });
+      return this.commit(...given);
+    }
+    const calls = each(async (tx, nth) => {
+      if (nth !== 9) return count(tx);
+      const price = (await tx.last(others, "price"))?.data;
+      if ((await tx.last(counters, key)) === undefined) return count(tx);
+      if (price === 1) commits.mockImplementationOnce(raisePrice as never);
+      if (what === "writes") await count(tx);
+      if (what === "throws" && price === 1) throw new Error("too cheap");
+      return price;
+    });
+    expect((await Promise.all(calls))[9]).toBe(2);
+  },
+);
+
+test("the key is free after a shared commit", async () => {
+  const { client, count, each } = await start();
+  await Promise.all(each(count));
+  const next = vi.fn(count);
+  expect(await client.transaction(next)).toBe(20);
+  expect(next).toHaveBeenCalledOnce();
+});
+
+test("a transaction with `after` moves its cursor while others share a commit", async () => {
+  const { client, others, count, each } = await start();
+  await others.produce(1);
+  const handled: number[] = [];
+  for (const _ of range(2)) {
+    for await (const after of others.consume({ cursor: "counting" })) {
+      handled.push(after.offset);
+      await Promise.all([...each(count), client.transaction(count, { after })]);
+    }
+  }
+  expect(handled).toEqual([0]);
+});

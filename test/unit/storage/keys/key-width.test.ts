@@ -91,3 +91,16 @@ test("the widest keys count twice in memory, and a run keeps at most one in 400 
   const top = await writeRun(await quickDisk().create("run"), recent, recent.rows(), wideKeys);
   expect(top.sections.length).toBeLessThan(widest.length / 400);
 });
+
+test("a narrow index doesn't use wide notes whose long keys are all whole", async () => {
+  const keys = mixed.filter(({ length }) => length <= 254);
+  await expectAll(await open(evictedLog(keys, wideKeys), narrowKeys), keys);
+});
+
+test.each(Object.entries(widths))("a %s index finds each key's last offset", async (_, width) => {
+  const index = await open(evictedLog(mixed, width), width);
+  await index.follow();
+  await index.write();
+  for (const key of mixed) await index.learnLast(key);
+  expect(mixed.map((key) => index.lastOffset(key))).toEqual([...mixed.keys()]);
+});
