@@ -172,6 +172,7 @@ function serveCluster(parts: ServingParts, standing?: Standing) {
     join,
     standing,
     logger,
+    hasRpcProxy: options.rpcProxyAddr !== undefined,
     onLeaderLost,
     onReplaced,
   });

@@ -5,6 +5,10 @@
  * A member is sought only if its advertised address has failed and has never answered. The gateway
  * then asks the addresses behind `--join`, and uses the one at which this member answers. A wrong
  * detour costs only time, because a node that isn't the leader says so.
+ *
+ * An advertised address may lead to the gateway's own gRPC port, for example if its container has
+ * got a member's former IP address. The member then answers there only because of its detour. So a
+ * gateway with that port keeps a detour that works, or it would pass connections to itself.
  */
 import type { ClientChannels } from "../client/grpc/node-calls.js";
 import type { Clock } from "../common/clock.js";
@@ -30,6 +34,7 @@ export interface DetoursParts {
   readonly join: readonly string[];
   readonly clock: Clock;
   readonly logger: Pick<Logger, "info">;
+  readonly hasRpcProxy?: boolean;
 }
 
 export class Detours {
@@ -58,6 +63,7 @@ export class Detours {
 
   answered(place: Place): void {
     const way = this.#wayTo(place);
+    if (way?.detour !== undefined && this.#parts.hasRpcProxy === true) return;
     if (way !== undefined) Object.assign(way, { state: "reached", detour: undefined });
   }
 
@@ -105,7 +111,8 @@ export class Detours {
   }
 
   #choose(way: Way, found: readonly Place[]): void {
-    const detour = found.find(({ id }) => id === way.id)?.rpcAddr;
+    const addresses = found.filter(({ id }) => id === way.id).map(({ rpcAddr }) => rpcAddr);
+    const detour = addresses.find((address) => address !== way.rpcAddr) ?? addresses[0];
     // A late answer doesn't end a detour. An answer from another node does.
     if (detour === undefined && !found.some(({ rpcAddr }) => rpcAddr === way.detour)) return;
     if (detour !== undefined && detour !== way.detour) {

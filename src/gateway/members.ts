@@ -53,6 +53,8 @@ export interface GatewayMembersParts {
   readonly onReplaced?: (standing: Standing) => void;
   /** The result of that vote, for the object that takes over. */
   readonly standing?: Standing | undefined;
+  /** True if the gateway has a gRPC port, to which a member's address may lead (detours.ts). */
+  readonly hasRpcProxy?: boolean;
   readonly options?: Partial<GatewayMembersOptions>;
 }
 

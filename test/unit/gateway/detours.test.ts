@@ -9,7 +9,7 @@ import { randomFrom } from "../storage/simulated.js";
 import { GatewayWorld } from "./gateway-world.js";
 
 /** @param elsewhere The members that advertise an address in the other network. */
-async function begin(elsewhere: readonly number[], behindName = [0, 1, 2]) {
+async function begin(elsewhere: readonly number[], behindName = [0, 1, 2], hasRpcProxy = false) {
   const world = new GatewayWorld(3);
   for (const at of elsewhere) world.member(at).advertised = `172.20.0.${at + 1}:8400`;
   world.resolved = behindName.map((at) => world.member(at).rpcAddr);
@@ -20,7 +20,7 @@ async function begin(elsewhere: readonly number[], behindName = [0, 1, 2]) {
   });
   const clock = new HandClock();
   const parts = { channels, clock, random: randomFrom(1), logger: silentLogger };
-  const members = new GatewayMembers({ ...parts, join: ["cluster:1"] });
+  const members = new GatewayMembers({ ...parts, hasRpcProxy, join: ["cluster:1"] });
   onTestFinished(() => members.close());
   members.start();
   await clock.advance(3000);
@@ -92,6 +92,16 @@ test("goes back to the advertised address once that answers", async () => {
   world.members.push({ ...world.member(0), rpcAddr: "172.20.0.1:8400" });
   await clock.advance(3000);
   expect(members.leader?.rpcAddr).toBe("172.20.0.1:8400");
+});
+
+test("keeps a detour that works if the advertised address may be its own gRPC port", async () => {
+  const { world, members, clock } = await begin([0], [0, 1, 2], true);
+  world.members.push({ ...world.member(0), rpcAddr: "172.20.0.1:8400" });
+  await clock.advance(3000);
+  expect(members.upstreams[0]?.rpcAddr).toBe(world.member(0).rpcAddr);
+  world.resolved = [1, 2].map((at) => world.member(at).rpcAddr);
+  await clock.advance(3000);
+  expect(members.upstreams[0]?.rpcAddr).toBe("172.20.0.1:8400");
 });
 
 test("doesn't look for members that it has reached before, and names them as missing", async () => {
