@@ -29,11 +29,6 @@ const timeoutsPerLook = 4;
 const rescueAfterLooks = 4;
 /** A replica that is being recreated gets this long to take its slot again, with its log. */
 const deleteAfterLooks = 13;
-const damageCodes: readonly Finding["code"][] = [
-  "data-damaged",
-  "scrub-mismatch",
-  "members-differ",
-];
 
 export interface SlotNode extends Pick<RunningNode, "id" | "rpcAddr" | "status" | "close"> {
   readonly failed: Promise<Error>;
@@ -260,10 +255,16 @@ export class SlotHost<Node extends SlotNode> {
 
 /** @throws ProglogError if a member reports damage that isn't repaired. */
 async function refuseIfDamaged(node: SlotNode): Promise<void> {
-  const damage = (await node.explain()).findings.find(({ code }) => damageCodes.includes(code));
+  const damage = (await node.explain()).findings.find(isUnrepaired);
   if (damage === undefined) return;
   const kept = "Unused slots are kept, because they may have intact copies. Scale up to use them.";
   throw new ProglogError("data-damaged", `${damage.detail} ${kept}`);
+}
+
+function isUnrepaired({ code, severity }: Finding): boolean {
+  // A mismatch that has ended stays a warning until its node restarts.
+  if (code === "scrub-mismatch") return severity === "error";
+  return code === "data-damaged" || code === "members-differ";
 }
 
 function hasNode({ content, identity }: Slot): boolean {

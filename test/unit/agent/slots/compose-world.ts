@@ -12,6 +12,7 @@ import { present } from "../../../../src/common/assert.js";
 import { sleep } from "../../../../src/common/clock.js";
 import { encodeRecords } from "../../../../src/common/record.js";
 import { everyLog } from "../../../../src/security/log-scope.js";
+import type { Finding } from "../../../../src/service/explain/types.js";
 import { SeededRandom } from "../../../../src/testing/seeded-random.js";
 import { SimulatedDisk } from "../../../../src/testing/simulated/disk.js";
 import type { CrashMode } from "../../../../src/testing/simulated/disk.js";
@@ -42,6 +43,8 @@ export class ComposeWorld {
   replicas: Replica[] = [];
   /** Called before each change of the disk, and each request to remove a member. */
   onStep: (step: string, by: "host" | "node") => void = () => undefined;
+  /** Findings that the hosts get in addition to the real ones. */
+  findings: readonly Finding[] = [];
   hostCount = 0;
   /** In seconds. 0 removes no dead members. */
   deadServerAfter = 0;
@@ -249,7 +252,10 @@ export class Replica {
       id: simulated.id,
       rpcAddr: addresses.rpcAddr,
       status: async () => core().cluster.status(),
-      explain: async () => core().cluster.explain(),
+      explain: async () => {
+        const explanation = await core().cluster.explain();
+        return { ...explanation, findings: [...explanation.findings, ...world.findings] };
+      },
       close: async () => simulated.stop({ leaves: !isGuest }),
       dismiss: async (id) => {
         world.onStep("dismiss", "host");

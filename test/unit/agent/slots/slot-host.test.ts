@@ -89,6 +89,20 @@ test("unused slots stay while a member has damage, and scaling up repairs it fro
   await world.settle();
 });
 
+test("an unused slot stays while members differ, but not after a mismatch has ended", async () => {
+  const world = await cluster(2);
+  await world.stop([world.replica(1)]);
+  for (const [code, severity, slotCount] of [
+    ["members-differ", "error", 2],
+    ["scrub-mismatch", "error", 2],
+    ["scrub-mismatch", "warning", 1],
+  ] as const) {
+    world.findings = [{ code, severity, member: null, detail: "", action: "" }];
+    await world.pass(70 * timeoutMs);
+    expect(world.slotNames).toHaveLength(slotCount);
+  }
+});
+
 test("a replica prefers the slot of a member to that of a node that has left", async () => {
   for (const leaving of [0, 1]) {
     const world = await cluster(2);
