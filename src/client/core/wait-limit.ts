@@ -4,6 +4,7 @@
  */
 import type { Clock, Timer } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
+import { withoutUrlSecrets } from "../../common/text/secret-text.js";
 
 /** After fewer refusals, another server may still have room. */
 const refusalsMax = 5;
@@ -17,6 +18,8 @@ const refusals: ReadonlySet<string> = new Set([
 export class WaitLimit {
   readonly #clock: Clock;
   readonly timeoutMs: number | undefined;
+  /** The server that the loop reads from. The error names it if no try has failed. */
+  server: string | undefined;
   readonly #late = new AbortController();
   #timer: Timer | undefined;
   /** The offset that the loop waits for, if it waits. */
@@ -93,7 +96,10 @@ export class WaitLimit {
     const where = `from offset ${String(next)} on`;
     const isRead = cause?.code === "cannot-confirm";
     const what = isRead ? "confirmed that there are no more records" : "returned the records";
-    const why = cause === undefined ? "" : ` The last reason: ${cause.message}`;
+    const { server } = this;
+    const silence =
+      server === undefined ? "" : ` ${withoutUrlSecrets(server)} didn't answer in time.`;
+    const why = cause === undefined ? silence : ` The last reason: ${cause.message}`;
     const detail = `No node ${what} ${where} within ${Math.round(timeoutMs)} ms.${why}`;
     const code = isRead ? "cannot-confirm" : "unavailable";
     return new ProglogError(code, detail, { outcome: null, cause });

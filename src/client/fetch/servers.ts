@@ -15,7 +15,7 @@ import { traceHeaders } from "../../common/traceparent.js";
 import type { TraceSource } from "../core/active-trace.js";
 import { KnownPosition } from "../core/appends/known-position.js";
 import { withCountedBody } from "./counted-body.js";
-import { Lookout } from "../core/lookout.js";
+import { Lookout, overdueMs } from "../core/lookout.js";
 import { ReadTimes } from "../core/read-times.js";
 import { silent } from "./errors.js";
 import { askForSign, signIn } from "./lookout.js";
@@ -66,6 +66,8 @@ export class HttpServers {
   readonly #avoidedUntilMs = new Map<string, number>();
   /** Servers that have left a request without an answer, and have served none since. */
   readonly #unanswering = new Set<string>();
+  /** The requests whose answers haven't begun, each with the time from which it's overdue. */
+  readonly #open = new Set<{ readonly server: string; readonly dueMs: number }>();
   readonly lookout: Lookout;
   #at = 0;
 
@@ -98,6 +100,14 @@ export class HttpServers {
       othersThan: (server) => this.#ours(this.othersThan(server)),
       onSilent: (server) => this.#avoidedUntilMs.set(server, clock.now() + avoidMs),
     });
+  }
+
+  /** Why calls are failing. A call may time out before its first request has failed. */
+  get lastError(): ProglogError | undefined {
+    const { choice, lastError } = this.cluster;
+    const nowMs = this.#clock.now();
+    const overdue = [...this.#open].find(({ dueMs }) => dueMs <= nowMs);
+    return choice.refusal ?? lastError ?? (overdue && silent(overdue.server));
   }
 
   /** The server to use now. */
@@ -212,10 +222,13 @@ export class HttpServers {
       patienceMs === undefined
         ? undefined
         : this.lookout.watch({ server, kind, patienceMs, heldMs }, giveUp);
+    const open = { server, dueMs: this.#clock.now() + (heldMs ?? 0) + overdueMs };
+    this.#open.add(open);
     try {
       const headers = { ...init?.headers, ...traceHeaders(traceparent ?? undefined) };
       const sent = { ...init, ...(traceparent === null ? {} : { headers }), signal: call.signal };
       const response = await this.cluster.send(server, { path, init: sent }, (answer) => {
+        this.#open.delete(open);
         unwatch?.();
         this.lookout.forget(server);
         this.lookout.hear(server, signIn(answer));
@@ -223,6 +236,7 @@ export class HttpServers {
       this.#unanswering.delete(server);
       return await take(withCountedBody(response, (more) => (bytes += more)));
     } finally {
+      this.#open.delete(open);
       unwatch?.();
       timer.cancel();
       call.end();

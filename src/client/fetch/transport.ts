@@ -37,8 +37,7 @@ export class FetchTransport implements Transport {
   }
 
   get lastError(): ProglogError | undefined {
-    const { choice, lastError } = this.#parts.servers.cluster;
-    return choice.refusal ?? lastError;
+    return this.#parts.servers.lastError;
   }
 
   route(isPage?: true): Route {

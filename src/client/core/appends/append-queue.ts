@@ -266,10 +266,15 @@ export class AppendQueue<Call extends AppendCall> {
     this.#stopSweep();
     const nowMs = this.#clock.now();
     const last = this.batches.lastError;
+    let clientError: ProglogError | undefined;
     let nextMs = Infinity;
     for (const call of this.open) {
       if (call.deadlineMs > nowMs) nextMs = Math.min(nextMs, call.deadlineMs);
-      else this.#giveUp(call, { type: "late", waitedMs: call.deadlineMs - call.startMs, last });
+      else {
+        clientError ??= last ?? this.#calls.parts.transport.lastError;
+        const waitedMs = call.deadlineMs - call.startMs;
+        this.#giveUp(call, { type: "late", waitedMs, last, clientError });
+      }
     }
     this.#sweepAt(nextMs, sweepMsMin);
   };

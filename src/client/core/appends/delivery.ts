@@ -57,7 +57,13 @@ export type Verdict = "retry" | "renumber" | "fence" | ProglogError;
 export type Ending =
   | { readonly type: "aborted"; readonly reason: unknown }
   | { readonly type: "closed"; readonly what: "client" | "producer" }
-  | { readonly type: "late"; readonly waitedMs: number; readonly last: ProglogError | undefined };
+  | {
+      readonly type: "late";
+      readonly waitedMs: number;
+      readonly last: ProglogError | undefined;
+      /** Only for the message, if `last` is undefined. It may be the error of another call. */
+      readonly clientError?: ProglogError | undefined;
+    };
 
 /** Errors that reject a whole request, even if only one of its calls is at fault. */
 const ownFaults: ReadonlySet<string> = new Set(["record-too-large", "invalid-request"]);
@@ -222,7 +228,8 @@ export class Delivery {
   givenUp(ending: Ending): ProglogError {
     const last = ending.type === "late" ? ending.last : undefined;
     const cause = ending.type === "aborted" ? ending.reason : last;
-    const detail = `${whyOf(ending)}${last ? ` Last error: ${last.message}` : ""}`;
+    const shown = ending.type === "late" ? (last ?? ending.clientError) : undefined;
+    const detail = `${whyOf(ending)}${shown ? ` Last error: ${shown.message}` : ""}`;
     // After an unknown outcome, a retry is safe only if the program chose an idempotency key or a
     // sequence, by which the cluster can detect the duplicate.
     const retryable = ending.type !== "closed" && (!this.mayBeApplied || this.isNamed);

@@ -119,6 +119,7 @@ export class RangeReader {
     while (this.#next < this.#to) {
       limit.start(this.#next);
       const address = await this.#choose();
+      limit.server = address;
       const reader = this.#open(address);
       const openedMs = clock.now();
       let longestWaitMs = 0;

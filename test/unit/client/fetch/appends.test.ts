@@ -44,6 +44,26 @@ test.each([
   expect(await failure).toMatchObject({ code: "unavailable", outcome: "not_applied" });
 });
 
+test.each(["hung", "gone"] as const)("a timeout names the only server if it's %s", async (life) => {
+  const { clock, client, servers } = sceneOf(1, { deliveryTimeoutMs: 1000 });
+  await client.produce("first");
+  servers[0].life = life;
+  const added = failureOf(client.log("default").queue("q").add("x"));
+  await clock.advance(2000);
+  expect(await added).toMatchObject({ code: "unavailable", outcome: "not_applied" });
+  expect((await added).message).toContain(servers[0].url);
+});
+
+test("an append that times out during its first request names the server", async () => {
+  const { clock, client, servers } = sceneOf(1);
+  await client.produce("first");
+  servers[0].life = "hung";
+  const failure = failureOf(client.produce("x", { timeoutMs: 1000 }));
+  await clock.advance(2000);
+  expect(await failure).toMatchObject({ code: "outcome-unknown", outcome: "unknown" });
+  expect((await failure).message).toContain(`${servers[0].url} didn't answer`);
+});
+
 test("a request has at most 256 KiB of text, unless a single record is larger", async () => {
   const { web, client } = sceneOf(1);
   const sizes = [200_000, 200_000, 10, 300_000, 10];

@@ -30,3 +30,15 @@ test("a timeout names the node that is down, but not after the node has answered
   await table.waitFor((await log.produce("x", { key: "k" })).offset);
   expect(await table.waitFor(9).catch(String)).toMatch(/offset 9\. Context/);
 });
+
+test("loops and reads of a key name the only node if it has frozen", async () => {
+  const cluster = await TestCluster.start({ nodes: 1, seed: 1 });
+  onTestFinished(async () => cluster.close());
+  const node = present(cluster.leader(), "there is a leader");
+  const log = cluster.client({ readTimeoutMs: 2000 }).log("a", { create: { keys: true } });
+  await log.produce("x", { key: "k" });
+  node.pause();
+  const named = new RegExp(`${node.name}.* didn't answer`);
+  await expect(log.consume().next()).rejects.toThrow(named);
+  await expect(log.stream("k").last()).rejects.toThrow(named);
+});
