@@ -155,3 +155,22 @@ test("closes both sides of its connections when it stops", async () => {
   await client.ends();
   await eventually(() => a.sockets[0]?.readable === false, "the member's side ends");
 });
+
+test.each([
+  ["three members at most", false, 3],
+  ["no further member once its client has gone", true, 1],
+])("offers a connection to %s", async (_, isGone, expected) => {
+  let count = 0;
+  const neverAccept = (): Socket => {
+    count += 1;
+    return new Socket();
+  };
+  const { dial, a, members, clock, proxy, isEmpty } = await begin({ connect: neverAccept });
+  members.upstreams = Array.from({ length: 5 }, () => a.as("follower"));
+  dial();
+  await eventually(() => count === 1, "the proxy dials");
+  if (isGone) await proxy.close();
+  for (let nth = 0; nth < 5; nth += 1) await clock.advance(2000);
+  await isEmpty();
+  expect(count).toBe(expected);
+});

@@ -330,3 +330,37 @@ test("the channel to a member that has never answered is dropped after a failed 
   servers.writeTarget();
   await vi.waitFor(() => expect(onMembers).toHaveBeenLastCalledWith(new Set(["proxy:1"])));
 });
+
+test("a new list doesn't make the known members wait for another probe", async () => {
+  const { servers, reachable, targetsAfter } = knowingMembers("proxy:1");
+  reachable.add("a:1");
+  await targetsAfter(1000);
+  servers.take(listOf(["a:1", "b:1", "c:1"], "a:1", 2));
+  expect(servers.addresses()).toEqual(["a:1", "proxy:1"]);
+});
+
+test.each<[string, Partial<ServersParts>]>([
+  ["in a gateway", { seeds: ["proxy:1"], readsFromMembers: true }],
+  ["if only one of the seeds is a member", { seeds: ["proxy:1", "a:1"] }],
+])("members need no probe %s", (_, parts) => {
+  const servers = serversOf({}, parts);
+  servers.take(listOf(["a:1", "b:1"], "a:1"));
+  expect(servers.addresses()).toContain("b:1");
+});
+
+test("a member that is in use keeps its channel after a failed probe", async () => {
+  const call = vi.fn(async () => Promise.reject(new ProglogError("unavailable", "No answer.")));
+  const channels = { to: () => ({ call }) as unknown as NodeCalls };
+  const onMembers = vi.fn();
+  const servers = serversOf({}, { seeds: ["a:1"], clock: manualClock(), channels, onMembers });
+  servers.take(listOf(["a:1", "b:1"], "a:1"));
+  servers.lookout.lose("b:1");
+  servers.readTarget();
+  await new Promise(setImmediate);
+  expect(call).toHaveBeenCalledOnce();
+  expect(onMembers).toHaveBeenLastCalledWith(new Set(["a:1", "b:1"]));
+});
+
+test("behind a proxy, a read hasn't failed everywhere before it has tried the proxy", () => {
+  expect(knowingMembers("proxy:1").servers.haveAllFailed([])).toBe(false);
+});
