@@ -145,6 +145,11 @@ export class Servers {
       clock: parts.clock,
       ask: async (address, signal) => {
         const ballot = await this.#ballotOf(address, signal);
+        // Another cluster must be outvoted before its answer makes the address usable.
+        const { id } = this.choice;
+        const isStranger = ballot !== undefined && id !== null && ballot.clusterId !== id;
+        if (isStranger && this.#unverified.has(address))
+          await this.follows(address, ballot.clusterId);
         return ballot?.clusterId === this.choice.id
           ? { term: ballot.list.term, node: ballot.node }
           : undefined;

@@ -364,3 +364,15 @@ test("a member that is in use keeps its channel after a failed probe", async () 
 test("behind a proxy, a read hasn't failed everywhere before it has tried the proxy", () => {
   expect(knowingMembers("proxy:1").servers.haveAllFailed([])).toBe(false);
 });
+
+test("another cluster's answer to the first probe doesn't make an address usable", async () => {
+  const ours = listOf(["a:1", "b:1"], "a:1");
+  const ask = async (id: string): Promise<ServerList> =>
+    id === "tunnel:1" ? ours : { ...ours, clusterId: "local", node: { id, name: id } };
+  const channels = { to: (address: string) => ({ call: async () => ask(address) }) as never };
+  const servers = serversOf({}, { seeds: ["tunnel:1"], ask, channels });
+  await servers.refresh();
+  servers.addresses();
+  await new Promise(setImmediate);
+  expect([servers.writeTarget(), servers.readTarget()]).toEqual(["tunnel:1", "tunnel:1"]);
+});
