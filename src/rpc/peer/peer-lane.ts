@@ -1,10 +1,9 @@
 /**
  * An outgoing stream to a peer, which reconnects until it's closed.
  *
- * If a stable stream breaks, it opens again at once, which shows whether the peer's process has
- * ended. Further attempts follow after short random pauses. A stream counts as up when the peer has
- * answered the handshake. Each attempt has a new channel, so that the peer's name is resolved again
- * and nothing is left of the old connection.
+ * The stream opens at once. When it breaks, it opens again after a short random pause. It counts as
+ * up when the peer has answered the handshake. Each attempt has a new channel, so that the peer's
+ * name is resolved again and nothing is left of the old connection.
  *
  * Invariants: there is at most one attempt at a time, and `send` never waits. At most
  * `queueBytesMax` bytes wait for the socket.
@@ -61,7 +60,7 @@ interface Try {
   queuedBytes: number;
 }
 
-/** A stream that was up for this long is stable. The pauses then start short again. */
+/** If a stream was up for this long, the next pause is short again. */
 const stableMs = 1000;
 
 const identity = (wire: Buffer): Buffer => wire;
@@ -110,7 +109,7 @@ export class PeerLane {
     return true;
   }
 
-  /** Ends a pause before the next attempt, for example because the peer has just called. */
+  /** Ends a pause before the next attempt, because the peer has just called. */
   hurry(): void {
     if (this.#isClosed || this.#isLooking || this.#try !== undefined) return;
     this.#timer?.cancel();
@@ -197,12 +196,10 @@ export class PeerLane {
     started.call.cancel();
     void started.channel.drop();
     const { upSinceMs } = started;
-    const wasStable = upSinceMs !== undefined && this.#port.clock.now() - upSinceMs >= stableMs;
-    this.#pause(reason);
-    if (wasStable) {
+    if (upSinceMs !== undefined && this.#port.clock.now() - upSinceMs >= stableMs) {
       this.#failureCount = 0;
-      this.hurry();
     }
+    this.#pause(reason);
     if (upSinceMs !== undefined) this.#port.onBroken(this.#peer);
   }
 

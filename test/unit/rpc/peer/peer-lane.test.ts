@@ -130,9 +130,6 @@ test("pauses grow while a peer fails, and are short again after a stable stream"
   expect(await fail()).toBe(500);
   dialled.link.emit("metadata");
   await dialled.clock.advance(1000);
-  const stable = dialled.link;
-  stable.emit("error", new Error("reset"));
-  expect(dialled.link, "the first attempt needs no pause").not.toBe(stable);
   expect(await fail()).toBe(100);
   expect(dialled.broken).toBe(2);
 });
