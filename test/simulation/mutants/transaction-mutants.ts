@@ -63,7 +63,7 @@ export const transactionMutants: readonly Mutant[] = [
     rule: "R-L19",
     why: "a function has used an offset that wasn't known yet",
     file: "src/client/core/transactions/own-writes.ts",
-    find: "onEarlyUse?.();",
+    find: "onEarlyUse();",
     replace: "",
   },
   {

@@ -210,7 +210,13 @@ export class AtomicProducer<Records extends { readonly length: number }> {
     };
     let last: ProglogError | undefined;
     let open: OpenCall | undefined;
-    const late = (): ProglogError => givenUp({ type: "late", waitedMs: timeoutMs, last });
+    const late = (): ProglogError =>
+      givenUp({
+        type: "late",
+        waitedMs: timeoutMs,
+        last,
+        clientError: this.#calls.parts.transport.lastError,
+      });
     const timer = clock.setTimer(timeoutMs, () => open?.abort(late()));
     try {
       open = this.#calls.begin(signal);

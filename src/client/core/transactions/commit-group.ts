@@ -8,6 +8,7 @@
  * - No member gets its function's result unless the append was applied.
  * - The append has no run whose call has ended, and no run that saw the writes of such a run.
  */
+import { unlessAborted } from "../../../common/abort.js";
 import { atomicPartsMax, bytesOfAtomic } from "../../../common/api/atomic.js";
 import { keyConditionsMax } from "../../../common/api/keys.js";
 import { present } from "../../../common/assert.js";
@@ -25,6 +26,11 @@ import { idOf } from "./read-set.js";
 import type { SeenKey } from "./read-set.js";
 
 const groupBytesMax = 256 * 1024;
+/**
+ * The guests get as much time as the host's run took, within these bounds. A group that gathered
+ * for longer would block the event loop, and might always lose to other clients.
+ */
+const gatherMs = { min: 4, max: 50 };
 
 export type Queued<Records> = Contender<Invitation<Records>>;
 
@@ -44,6 +50,8 @@ export interface SharedCommit<Records> {
   readonly members: readonly Member<Records>[];
   /** Resolves with the append's error, or undefined if it was applied. Never rejects. */
   readonly failure: Promise<ProglogError | undefined>;
+  /** A writer calls this when it stops waiting. The last one aborts the append. */
+  readonly leave: () => void;
 }
 
 export interface Invitation<Records> {
@@ -60,9 +68,12 @@ export class CommitGroup<Records extends { readonly length: number }> {
   readonly #members: Member<Records>[] = [];
   readonly #seen = new Map<string, SeenKey>();
   readonly #logs = new Map<string, LogLookup>();
+  readonly #abandoned = new AbortController();
+  readonly #closesAtMs: number;
   #bytes = 0;
 
-  constructor(clock: Clock, atomic: AtomicProducer<Records>) {
+  constructor(clock: Clock, atomic: AtomicProducer<Records>, hostRunMs: number) {
+    this.#closesAtMs = clock.now() + Math.min(gatherMs.max, Math.max(gatherMs.min, hostRunMs));
     this.#clock = clock;
     this.#atomic = atomic;
   }
@@ -73,7 +84,11 @@ export class CommitGroup<Records extends { readonly length: number }> {
       if (this.#admit(host) === "admitted") await this.#gather(host, guests, started);
       const left = this.#members.findIndex(({ signal }) => signal.aborted);
       const members = this.#members.slice(0, left < 0 ? undefined : left);
-      return members.length < 2 ? undefined : { members, failure: this.#commit(members) };
+      let writers = writersOf(members).length;
+      const leave = (): void => {
+        if ((writers -= 1) === 0) this.#abandoned.abort();
+      };
+      return members.length < 2 ? undefined : { members, leave, failure: this.#commit(members) };
     });
     return started;
   }
@@ -96,10 +111,13 @@ export class CommitGroup<Records extends { readonly length: number }> {
       });
       // The group doesn't wait for a function that needs I/O or a timer.
       turn ??= nextTurn(this.#clock).then(() => (turn = undefined));
-      const member = await Promise.race([answered, turn]);
+      const member = await unlessAborted(Promise.race([answered, turn]), host.signal).catch(
+        () => undefined,
+      );
+      if (host.signal.aborted) return;
       const verdict = member && this.#admit(member);
       if (verdict !== "admitted") guest.canJoin = false;
-      if (verdict === "full") return;
+      if (verdict === "full" || this.#clock.now() >= this.#closesAtMs) return;
     }
   }
 
@@ -135,7 +153,7 @@ export class CommitGroup<Records extends { readonly length: number }> {
     }).filter(({ count, ifUnchanged }) => count > 0 || ifUnchanged !== undefined);
     const timeoutMs = Math.max(...members.map((member) => member.timeoutMs));
     const receipt = await this.#atomic
-      .commit(parts, { timeoutMs }, undefined)
+      .commit(parts, { timeoutMs, signal: this.#abandoned.signal }, undefined)
       .catch((error: unknown) => ProglogError.from(error));
     if (receipt instanceof ProglogError) {
       excludeSuspects(members, receipt);

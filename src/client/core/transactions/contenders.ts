@@ -27,10 +27,20 @@ export class Contender<Invitation> {
   readonly #options: KeyReadOptions;
   /** They stay for the next host if this one writes nothing. */
   #prefetched: { readonly reads: GuestReads; readonly untilMs: number } | undefined;
+  /** Runs one task at a time in the caller's async context, which a schema may use. */
+  #asCaller: (task: () => void) => void = () => undefined;
 
   constructor(clock: Clock, options: KeyReadOptions) {
     this.#clock = clock;
     this.#options = options;
+    this.#awaitTask();
+  }
+
+  #awaitTask(): void {
+    void new Promise<() => void>((resolve) => (this.#asCaller = resolve)).then((task) => {
+      this.#awaitTask();
+      task();
+    });
   }
 
   /** A restore may have replaced the records of older reads, which no condition detects. */
@@ -40,17 +50,19 @@ export class Contender<Invitation> {
   }
 
   /** Starts the reads that it needs behind a host that writes these keys. */
-  prefetch(written: readonly string[]): GuestReads | undefined {
+  prefetch(written: readonly string[]): Promise<void> | undefined {
     const calls = remoteCalls(this.calls, written);
     if (this.#fresh !== undefined || calls.length === 0) return undefined;
-    const reads = new GuestReads(this.#options, calls);
+    const reads = new GuestReads(this.#options);
     this.#prefetched = { reads, untilMs: this.#clock.now() + restoreMsMin };
-    return reads;
+    return new Promise((resolve) =>
+      this.#asCaller(() => resolve(reads.load(this.#options, calls))),
+    );
   }
 
   /** The reads for one run as a guest, or undefined if the run would wait for a server. */
   takeReads(written: readonly string[]): GuestReads | undefined {
-    if (remoteCalls(this.calls, written).length === 0) return new GuestReads(this.#options, []);
+    if (remoteCalls(this.calls, written).length === 0) return new GuestReads(this.#options);
     const reads = this.#fresh;
     if (reads?.isLoaded !== true) return undefined;
     this.#prefetched = undefined;

@@ -22,24 +22,21 @@ export function remoteCalls(calls: readonly ReadCall[], written: readonly string
 }
 
 export class GuestReads extends ReadSet {
-  /** Resolves when the prefetched reads have ended. Never rejects. */
-  readonly loaded: Promise<unknown>;
-  isLoaded: boolean;
+  isLoaded = false;
   /** The writes of the earlier members, oldest first. */
   earlier: readonly OwnWrites[] = [];
   /** True if the function has met something that only a committed record has, like its offset. */
   needsCommitted = false;
-  readonly #prefetches: Prefetch[];
+  #prefetches: Prefetch[] = [];
 
-  constructor(options: KeyReadOptions, expected: readonly ReadCall[]) {
-    super(options);
+  /** Sends the reads that the run will probably make. Never rejects. */
+  async load(options: KeyReadOptions, expected: readonly ReadCall[]): Promise<void> {
     this.#prefetches = expected.map(({ place, method }) => {
       const reads = new ReadSet(options);
       return { place, method, reads, result: reads.read(place, method) };
     });
-    this.isLoaded = expected.length === 0;
-    const results = this.#prefetches.map(async ({ result }) => result);
-    this.loaded = Promise.allSettled(results).then(() => (this.isLoaded = true));
+    await Promise.allSettled(this.#prefetches.map(async ({ result }) => result));
+    this.isLoaded = true;
   }
 
   override async read(place: KeyPlace, method: ReadMethod): Promise<unknown> {

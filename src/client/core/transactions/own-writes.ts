@@ -110,7 +110,8 @@ export class OwnWrites {
 
   /**
    * Makes a field throw until the commit. Meanwhile it isn't enumerable, so loggers skip it. But
-   * another transaction expects a stored record, so a copy must not lose the field silently.
+   * another transaction expects a stored record, and isn't prepared for an error. It gets -1, and
+   * its run is discarded.
    */
   #defer(
     target: object,
@@ -121,14 +122,18 @@ export class OwnWrites {
     let value: number | undefined;
     const get = (): number => {
       if (value !== undefined) return value;
-      onEarlyUse?.();
+      if (onEarlyUse !== undefined) {
+        onEarlyUse();
+        return -1;
+      }
       const why = `${name} isn't known until the transaction that wrote the record has committed.`;
       const remedy = "Return the read's result from your function, and use it after the commit.";
       const fields = { key };
       const error = new ProglogError("invalid-request", `The field ${why} ${remedy}`, { fields });
       throw errorIn(error, lookup.context);
     };
-    Object.defineProperty(target, name, { get, enumerable: onEarlyUse !== undefined });
+    const forOthers = onEarlyUse && { set: onEarlyUse, enumerable: true };
+    Object.defineProperty(target, name, { get, enumerable: false, ...forOthers });
     this.#settlers.push((receipt) => {
       value = valueIn(receipt);
       // Replace the getter with a plain value. If the program has frozen the object, this does

@@ -164,7 +164,7 @@ class TransactionCall<Records extends Sized> {
         // may do real I/O, and simulated time must stand still meanwhile.
         const result = await beforeChange(unlessAborted(draft.fill(fn, watch), signal));
         const endMs = clock.now();
-        this.#conflict = await this.#settle(draft, result);
+        this.#conflict = await this.#settle(draft, result, endMs - startMs);
         if (this.#conflict === undefined) return valueOf(result);
         if (clock.now() >= this.#deadlineMs) throw this.#contended(this.#conflict);
         this.#stuckAtMs = Infinity;
@@ -270,7 +270,7 @@ class TransactionCall<Records extends Sized> {
   /** This comes before the host's own reads, so that other clients have less time to interfere. */
   async #prefetchForGuests(host: Queued<Records>, waitMs: number): Promise<void> {
     const guests = host.canHost ? this.#contenders.guestsAt(host.updated) : [];
-    const loads = guests.flatMap((guest) => guest.prefetch(host.updated)?.loaded ?? []);
+    const loads = guests.flatMap((guest) => guest.prefetch(host.updated) ?? []);
     if (loads.length === 0) return;
     const waiting = linkedAbort();
     const late = sleep(this.#calls.parts.clock, waitMs, waiting.signal);
@@ -283,7 +283,7 @@ class TransactionCall<Records extends Sized> {
    * @returns The conflict, if the function must run again.
    */
   async #outcomeOf(
-    { failure }: SharedCommit<Records>,
+    { failure, leave }: SharedCommit<Records>,
     { draft, parts, timeoutMs }: Member<Records>,
   ): Promise<ProglogError | undefined> {
     // Without writes, the outcome is never in doubt.
@@ -292,6 +292,7 @@ class TransactionCall<Records extends Sized> {
     // If the append ends at the same time, its own error says more.
     const timer = this.#calls.parts.clock.setTimer(timeoutMs + 1, () => waiting.end());
     const error = await unlessAborted(failure, waiting.signal).catch((cause: unknown) => {
+      leave();
       const why = this.#callerSignal?.aborted === true ? "was aborted" : "timed out";
       const detail = `The transaction ${why} during its commit.`;
       return new ProglogError("outcome-unknown", detail, { retryable: false, cause });
@@ -317,7 +318,11 @@ class TransactionCall<Records extends Sized> {
    *
    * @returns The conflict, if the function must run again.
    */
-  async #settle(draft: Draft<Records>, result: Result<unknown>): Promise<ProglogError | undefined> {
+  async #settle(
+    draft: Draft<Records>,
+    result: Result<unknown>,
+    runMs: number,
+  ): Promise<ProglogError | undefined> {
     if (this.#conflict === undefined && "value" in result) {
       const { updated } = draft;
       // If another call has locked a key that this run updates, treat that as a conflict.
@@ -338,7 +343,7 @@ class TransactionCall<Records extends Sized> {
         signal: this.#open.signal,
         timeoutMs: this.#commitMs,
       };
-      const group = new CommitGroup(this.#calls.parts.clock, this.#atomic);
+      const group = new CommitGroup(this.#calls.parts.clock, this.#atomic, runMs);
       const commit = await this.#calls.attend(group.start(host, guests));
       if (commit !== undefined) return this.#outcomeOf(commit, host);
     }

@@ -266,3 +266,69 @@ test("a transaction with `after` moves its cursor while others share a commit", 
   }
   expect(handled).toEqual([0]);
 });
+
+test("a schema runs in its own caller's async context", async () => {
+  const { client, others, count, largestGroup } = await start();
+  await others.produce(1, { key });
+  const context = new AsyncLocalStorage<number>();
+  onTestFinished(() => context.disable());
+  const validate = () => ({ value: context.getStore() });
+  const schema = { "~standard": { version: 1 as const, vendor: "test", validate } };
+  const typed = client.log(`shared-${logCount}`, { schema });
+  const fn = async (tx: Transaction) => {
+    await count(tx);
+    return (await tx.last(typed, key))?.data;
+  };
+  const calls = nths.map(async (nth) => context.run(nth, async () => client.transaction(fn)));
+  expect(await Promise.all(calls)).toEqual(nths);
+  expect(largestGroup()).toBeGreaterThan(10);
+});
+
+test.each(["read", "assigned"])("the time of an uncommitted record can be %s", async (how) => {
+  const { counters, count, each } = await start();
+  const use = vi.fn((record: { timestampMs: number }) =>
+    how === "read" ? record.timestampMs : (record.timestampMs = 0),
+  );
+  const calls = each(async (tx) => {
+    use((await tx.last(counters, key)) ?? { timestampMs: 0 });
+    return count(tx);
+  });
+  expect(sorted(await Promise.all(calls))).toEqual(nths);
+  expect(use.mock.results.filter(({ type }) => type === "throw")).toEqual([]);
+});
+
+test("functions that compute for long form small groups", async () => {
+  const { count, each, largestGroup } = await start("HttpClient");
+  const calls = each(async (tx) => {
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 13);
+    return count(tx);
+  });
+  expect(sorted(await Promise.all(calls))).toEqual(nths);
+  expect(largestGroup()).toBeLessThanOrEqual(5);
+});
+
+test("every call ends if the client closes while a group gathers", async () => {
+  const { client, count, each } = await start();
+  const calls = each(async (tx) => {
+    if ((await count(tx)) === 4) client.close({ timeoutMs: 0 }).catch(() => undefined);
+  });
+  expect((await endsOf(calls)).filter((end) => end.endsWith("not_applied"))).toHaveLength(19);
+});
+
+test("a commit isn't tried again once all its members are aborted", async () => {
+  const { cluster, client } = await simulated();
+  const log = client.log<number>("a", { create: { keys: true }, json: true });
+  await log.produce(0, { key });
+  const controller = new AbortController();
+  const fn = async (tx: Transaction) => {
+    const value = ((await tx.last(log, key))?.data ?? 0) + 1;
+    tx.produce(log, value, { key });
+    if (value < 20) return;
+    for (const node of cluster.nodes) node.crash();
+    void cluster.clock.sleep(500).then(() => controller.abort());
+  };
+  await endsOf(nths.map(async () => client.transaction(fn, { signal: controller.signal })));
+  for (const node of cluster.nodes) await node.restart();
+  await cluster.advance(5000);
+  expect(await textsOf(log)).toEqual(range(2));
+});
