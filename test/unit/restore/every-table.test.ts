@@ -145,7 +145,7 @@ test.each([
   ["a restore of an older command's backup", async (source: Source) => fromFile(source, 7)],
   ["a restore from a bucket", async (source: Source) => source.revive()],
   ["a recovery", inPlace],
-])("after %s, new rows leave the old ones of every table alone", async (_, found) => {
+])("after %s, new rows leave the old ones of every table alone", async (how, found) => {
   const source = await startSource();
   await fillTables(source, "old");
   await source.mark();
@@ -166,7 +166,10 @@ test.each([
     const rows = rowsOf(state, table);
     const kept = fates[table] === "kept" ? rowsOf(old, table) : [];
     const dropped = fates[table] === "kept" ? [] : rowsOf(old, table);
-    for (const row of kept) expect.soft(rows, table).toContainEqual(row);
+    // An older format can't store the width of an index, so the restored one is narrow.
+    const lost = table === "logs" && how.includes("older") ? { hasWideKeys: undefined } : undefined;
+    for (const row of kept)
+      expect.soft(rows, table).toContainEqual(lost ? { ...Object(row), ...lost } : row);
     for (const row of dropped) expect.soft(rows, table).not.toContainEqual(row);
     expect.soft(rows.length, table).toBeGreaterThan(kept.length);
   }

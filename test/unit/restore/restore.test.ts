@@ -530,7 +530,7 @@ describe("a backup of a cluster", () => {
   test("is in format 3 for the command of release 0.3.0, and has every record", async () => {
     const started = await source();
     await settled(started, started.life.core.replica.formats.raise());
-    expect(started.life.core.replica.formats.applied).toBe(8);
+    expect(started.life.core.replica.formats.applied).toBe(9);
     const pieces: Buffer[] = [];
     await settled(
       started,
