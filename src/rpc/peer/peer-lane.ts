@@ -1,9 +1,10 @@
 /**
  * An outgoing stream to a peer, which reconnects until it's closed.
  *
- * The stream opens at once. When it breaks, it opens again after a short random pause. It counts as
- * up when the peer has answered the handshake. Each attempt has a new channel, so that the peer's
- * name is resolved again and nothing is left of the old connection.
+ * If a stable stream breaks, it opens again at once. That probe shows whether the peer's process
+ * has ended. Further attempts follow after short pauses. A stream counts as up when the peer has
+ * answered the handshake. Each attempt has a new channel, so that the peer's name is resolved again
+ * and nothing is left of the old connection.
  *
  * Invariants: there is at most one attempt at a time, and `send` never waits. At most
  * `queueBytesMax` bytes wait for the socket.
@@ -47,7 +48,7 @@ export interface LanePort {
   encode(message: Message): Buffer;
   /** Called when a stream that was up breaks. */
   onBroken(peer: Peer): void;
-  /** Called when an attempt to open the stream fails before its timeout. */
+  /** Called when the peer's address refuses connections for more than a moment. */
   onRefused(peer: Peer): void;
 }
 
@@ -72,6 +73,9 @@ export class PeerLane {
   #try: Try | undefined;
   /** Fires when the pause before the next attempt is over, or when a handshake takes too long. */
   #timer: Timer | undefined;
+  /** Reports a refused probe, unless the stream comes up first. */
+  #verdict: Timer | undefined;
+  #isProbing = false;
   #failureCount = 0;
   /** True while the peer's name is being resolved. */
   #isLooking = false;
@@ -109,7 +113,7 @@ export class PeerLane {
     return true;
   }
 
-  /** Ends a pause before the next attempt, because the peer has just called. */
+  /** Ends a pause before the next attempt, for example because the peer has just called. */
   hurry(): void {
     if (this.#isClosed || this.#isLooking || this.#try !== undefined) return;
     this.#timer?.cancel();
@@ -119,6 +123,7 @@ export class PeerLane {
   /** Closes the stream permanently. Resolves when its sockets are closed. */
   async close(): Promise<void> {
     this.#isClosed = true;
+    this.#verdict?.cancel();
     this.#timer?.cancel();
     const open = this.#try;
     this.#try = undefined;
@@ -168,9 +173,8 @@ export class PeerLane {
       this.#answered(started);
     });
     call.on("error", (error: Error) => {
-      const isRefused = this.#try === started && started.upSinceMs === undefined;
+      if (this.#try === started && started.upSinceMs === undefined) this.#refused();
       this.#lost(started, error.message);
-      if (isRefused) this.#port.onRefused(this.#peer);
     });
     call.on("end", () => {
       this.#lost(started, "ended by the peer");
@@ -181,8 +185,19 @@ export class PeerLane {
     });
   }
 
+  #refused(): void {
+    const report = (): void => this.#port.onRefused(this.#peer);
+    // A proxy may refuse for a moment, so the next attempt gets a chance. But that one may never
+    // end, because a killed container loses its address.
+    const waitMs = 2 * this.#port.limits.backoffMsMin;
+    if (this.#isProbing) this.#verdict = this.#port.clock.setTimer(waitMs, report);
+    else report();
+  }
+
   #answered(started: Try): void {
     if (this.#try !== started) return;
+    this.#isProbing = false;
+    this.#verdict?.cancel();
     this.#timer?.cancel();
     started.upSinceMs = this.#port.clock.now();
     this.#loggedReason = undefined;
@@ -196,10 +211,12 @@ export class PeerLane {
     started.call.cancel();
     void started.channel.drop();
     const { upSinceMs } = started;
+    this.#pause(reason);
     if (upSinceMs !== undefined && this.#port.clock.now() - upSinceMs >= stableMs) {
       this.#failureCount = 0;
+      this.#isProbing = true;
+      this.hurry();
     }
-    this.#pause(reason);
     if (upSinceMs !== undefined) this.#port.onBroken(this.#peer);
   }
 
@@ -212,9 +229,10 @@ export class PeerLane {
     const capMs = Math.min(backoffMsMax, backoffMsMin * 2 ** Math.min(this.#failureCount + 1, 20));
     this.#failureCount++;
     const delayMs = backoffMsMin + this.#port.random.next() * Math.max(0, capMs - backoffMsMin);
-    this.#timer = this.#port.clock.setTimer(delayMs, () => {
+    this.#timer = this.#port.clock.setTimer(this.#isProbing ? backoffMsMin : delayMs, () => {
       this.#dial();
     });
+    this.#isProbing = false;
   }
 
   #fields(): object {

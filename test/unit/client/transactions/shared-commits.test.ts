@@ -310,7 +310,7 @@ test("functions that compute for long form small groups", async () => {
 test("every call ends if the client closes while a group gathers", async () => {
   const { client, count, each } = await start();
   const calls = each(async (tx) => {
-    if ((await count(tx)) === 4) client.close({ timeoutMs: 0 }).catch(() => undefined);
+    if ((await count(tx)) === 4) client.close().catch(() => undefined);
   });
   expect((await endsOf(calls)).filter((end) => end.endsWith("not_applied"))).toHaveLength(19);
 });

@@ -130,7 +130,10 @@ test("pauses grow while a peer fails, and are short again after a stable stream"
   expect(await fail()).toBe(500);
   dialled.link.emit("metadata");
   await dialled.clock.advance(1000);
-  expect(await fail()).toBe(100);
+  const stable = dialled.link;
+  stable.emit("error", new Error("reset"));
+  expect(dialled.link, "the probe needs no pause").not.toBe(stable);
+  expect([await fail(), await fail()]).toEqual([50, 200]);
   expect(dialled.broken).toBe(2);
 });
 
@@ -265,4 +268,19 @@ test("a refusal is reported, but a reset, a slow handshake or a closed lane isn'
   await lane.close();
   dialled.link.emit("error", new Error("cancelled"));
   expect(refusals).toBe(1);
+});
+
+test.each([
+  ["succeeds", 0],
+  ["gets no answer", 1],
+])("if the attempt after a refused probe %s, there are %i reports", async (next, expected) => {
+  let refusals = 0;
+  const dialled = new Dialled("10.0.0.1", { onRefused: () => (refusals += 1) });
+  dialled.link.emit("metadata");
+  await dialled.clock.advance(1000);
+  for (const why of ["reset", "refused"]) dialled.link.emit("error", new Error(why));
+  await dialled.clock.advance(90);
+  if (next === "succeeds") dialled.link.emit("metadata");
+  await dialled.clock.advance(20);
+  expect(refusals).toBe(expected);
 });
