@@ -14,6 +14,7 @@ import type { Standing } from "../client/core/cluster-rules.js";
 import type { ClientChannels } from "../client/grpc/node-calls.js";
 import { Servers } from "../client/grpc/servers.js";
 import type { ServerInfo } from "../client/grpc/servers.js";
+import { linkedAbort } from "../common/abort.js";
 import { sleep } from "../common/clock.js";
 import type { Clock, Timer } from "../common/clock.js";
 import { ProglogError } from "../common/errors.js";
@@ -106,6 +107,7 @@ export class GatewayMembers {
   /** The leader of the highest term in which one is known, whether it answers or not. */
   #lastLeader: LeaderHint | undefined;
   #joinedMs = -Infinity;
+  #repeatedMs = -Infinity;
   #roundMs = -Infinity;
   #leaderlessSinceMs: number | undefined;
   #timer: Timer | undefined;
@@ -277,7 +279,22 @@ export class GatewayMembers {
     const pauseMs = this.#roundMs + roundPauseMs - clock.now();
     if (pauseMs > 0) await sleep(clock, pauseMs);
     this.#roundMs = clock.now();
-    await this.servers.refresh(former);
+    const waiting = linkedAbort();
+    const rounds = [this.servers.refresh(former), this.#askUntilNewLeader(former, waiting.signal)];
+    await Promise.race(rounds).finally(() => waiting.end());
+  }
+
+  /** A round waits for a silent member, such as a killed container, while the others elect. */
+  async #askUntilNewLeader(former: string | undefined, signal: AbortSignal): Promise<void> {
+    const { clock } = this.#parts;
+    const [before, pauseMs] = [this.leader?.rpcAddr, this.#options.urgentAskMs / 2];
+    while ([undefined, former, before].includes(this.leader?.rpcAddr)) {
+      if (clock.now() - this.#repeatedMs >= pauseMs) {
+        this.#repeatedMs = clock.now();
+        for (const address of this.#answers.keys()) this.#ask(address).catch(() => undefined);
+      }
+      await sleep(clock, pauseMs, signal);
+    }
   }
 
   /** The error for a request that needs the leader when there is none. */
