@@ -258,3 +258,17 @@ test("the upstreams start with the leader, end with one of an old term, and lack
     { rpcAddr: world.member(1).rpcAddr, role: "leaderless" },
   ]);
 });
+
+test("a request finds the new leader while the former one doesn't answer", async () => {
+  const { world, members, clock } = await begin();
+  const [{ rpcAddr: former }, status] = [world.member(0), world.status.bind(world)];
+  world.status = async (rpcAddr) =>
+    rpcAddr === former ? new Promise(() => undefined) : status(rpcAddr);
+  const found = vi.fn();
+  void members.refresh(former).then(found);
+  await clock.advance(150);
+  expect(found).not.toHaveBeenCalled();
+  world.elect(world.member(1));
+  await clock.advance(150);
+  expect(found).toHaveBeenCalled();
+});
