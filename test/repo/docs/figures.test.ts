@@ -31,7 +31,8 @@ test("the README has the figures for cloud disks", () => {
   expect(readme).toContain(`takes ${rowOf("time of a call, in ms", "appends")[2]} ms`);
   expect(readme).toContain(`appends reach ${rateOf("256 appends")} a second`);
   expect(readme).toContain(`reach ${rateOf("256 transactions")} a second`);
-  expect(readme).toContain(`only ${rateOf("transactions of 10 clients")} on one hot key`);
+  const [least, most] = ["a hot key, 10 clients", "a hot key, 3 clients"].map(rateOf);
+  expect(readme).toContain(`only ${least} to ${most} on one hot key`);
 });
 
 test("the README has fewer than 1000 words", () => {

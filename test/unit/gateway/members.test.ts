@@ -265,10 +265,12 @@ test("a request finds the new leader while the former one doesn't answer", async
   world.status = async (rpcAddr) =>
     rpcAddr === former ? new Promise(() => undefined) : status(rpcAddr);
   const found = vi.fn();
-  void members.refresh(former).then(found);
+  members.miss(former, new ProglogError("unavailable", "Connection refused."));
+  for (const member of world.members) member.leaderId = null;
+  void members.onLeader(found);
   await clock.advance(150);
   expect(found).not.toHaveBeenCalled();
   world.elect(world.member(1));
   await clock.advance(150);
-  expect(found).toHaveBeenCalled();
+  expect(found).toHaveBeenCalledWith(expect.objectContaining({ id: "id-2" }));
 });
