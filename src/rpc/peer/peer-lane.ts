@@ -63,6 +63,8 @@ interface Try {
 
 /** If a stream was up for this long, the next pause is short again. */
 const stableMs = 1000;
+/** Time for the shortest pause and one more handshake. */
+const verdictMs = 100;
 
 const identity = (wire: Buffer): Buffer => wire;
 
@@ -189,8 +191,7 @@ export class PeerLane {
     const report = (): void => this.#port.onRefused(this.#peer);
     // A proxy may refuse for a moment, so the next attempt gets a chance. But that one may never
     // end, because a killed container loses its address.
-    const waitMs = 2 * this.#port.limits.backoffMsMin;
-    if (this.#isProbing) this.#verdict = this.#port.clock.setTimer(waitMs, report);
+    if (this.#isProbing) this.#verdict = this.#port.clock.setTimer(verdictMs, report);
     else report();
   }
 
