@@ -137,7 +137,8 @@ export class Draft<Records> {
     }
     const ended = this.#lostUpdates.read(place, method);
     try {
-      if (method === "last") return await (this.own.last(place) ?? this.reads.read(place, method));
+      if (method === "last")
+        return await Promise.resolve(this.own.last(place) ?? this.reads.read(place, method));
       // Take the writes now, because the function may write the key again during the read.
       const writes = this.own.of(place);
       const stored = (await this.reads.read(place, method)) as KeyState<object>;

@@ -95,7 +95,7 @@ export class ReadSet {
     }
   }
 
-  protected note(now: SeenKey, earlierCount?: number): void {
+  note(now: SeenKey, earlierCount?: number): void {
     const first = this.#seen.get(idOf(now));
     if (first === undefined) {
       this.#latest = earlierCount === this.#seen.size ? now : undefined;

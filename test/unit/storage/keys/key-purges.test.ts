@@ -338,7 +338,7 @@ test("a purge that meets too many holes claims only the generations that it has 
   ];
   log.read = async () => Array<RecordBatch>(to - 1).fill(holeOf(0, to - 1, 1));
   const noted = new NotedLog(
-    { log: log, width: narrowKeys, onFault: () => undefined },
+    { log, width: narrowKeys, onFault: () => undefined },
     new AbortController().signal,
   );
   const { generation } = await holesIn(
