@@ -89,7 +89,7 @@ test.each([
   ["write", "outcome-unknown", "unknown"],
 ] as const)("a %s that isn't answered in time is %s", async (kind, code, outcome) => {
   const connection = connect(await startServer(() => undefined));
-  const asked = connection.ask(LogService.consume, read, { kind, timeoutMs: 50 });
+  const asked = connection.ask(LogService.consume, read, { kind, timeoutMs: 1000 });
   await expect(asked).rejects.toMatchObject({ code, outcome });
 });
 
