@@ -2,8 +2,8 @@
  * `npm run bench`: measures how fast three real nodes on this machine acknowledge records, and how
  * fast the machine itself is. docs/internals/performance.md explains the results.
  *
- * Only age, limits, growth, compaction, the bucket, queues and followers can fail. Other figures
- * hold only for their machine.
+ * Only age, growth, followers and the comparison with BullMQ have bounds that can fail. Other
+ * figures hold only for their machine.
  */
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
@@ -12,8 +12,6 @@ import { settleCollector } from "../../src/cli/proglog-node/gc-tuning.js";
 import { tryAge } from "./age/try-age.js";
 import { compareClients } from "./clients/compare-clients.js";
 import { measureCloud } from "./cloud/measure-cloud.js";
-import { compareKcat } from "./kafka/compare-kcat.js";
-import { tryLimits } from "./limits/try-limits.js";
 import { describeMachine, machineLine } from "./machine/machine.js";
 import { readOptions } from "./options.js";
 import type { BenchOptions } from "./options.js";
@@ -25,16 +23,10 @@ import { measureFailover } from "./points/failover.js";
 import { measurePoints } from "./points/measure-points.js";
 import { clientPoints, pointGroups, selected } from "./points/points.js";
 import { etcdTable, pointTable } from "./points/results.js";
-import { nodeFlags, runIn, withStage } from "./points/stage.js";
-import { startAll, startNames, startOne } from "./points/starts.js";
-import type { Start } from "./points/starts.js";
+import { runIn, withStage } from "./points/stage.js";
 import { compareBullmq, redisMissing, redisVersion } from "./queues/bullmq.js";
-import { tryQueues } from "./queues/try-queues.js";
 import { tryFollowers } from "./sizes/followers.js";
 import { tryGrowth } from "./sizes/growth/try-growth.js";
-import { compareLogs } from "./sizes/many-logs.js";
-import { watchMemory } from "./sizes/memory.js";
-import { growLoads, growLog, growthTable } from "./sizes/tenfold.js";
 
 const root = join(import.meta.dirname, "..", "..");
 const peerPrograms = {
@@ -46,27 +38,17 @@ const peerPrograms = {
 type Say = (line: string) => void;
 
 async function measureAll(options: BenchOptions, say: Say): Promise<object> {
-  const { only, isQuick, within, runInMs } = options;
-  const isWanted = (name: string): boolean => (only === undefined ? !isQuick : name.includes(only));
-  const starts: Start[] = [];
-  const add = (start: Start): void => {
-    starts.push(start);
-    say(`${start.name}: ${start.seconds.toFixed(2)} s, with ${start.records} records`);
-  };
-  const hasPoints = pointGroups(options).length > 0;
+  const { within, runInMs } = options;
+  if (pointGroups(options).length === 0) throw new Error("No point matches --only.");
   const measured = await withStage({ within }, async (stage) => {
-    const { cluster } = stage;
-    if (hasPoints || isWanted(startNames.all)) await runIn(cluster, runInMs);
-    const results = await measurePoints(stage, options, say);
-    if (isWanted(startNames.all)) add(await startAll(cluster));
-    return results;
+    await runIn(stage.cluster, runInMs);
+    return measurePoints(stage, options, say);
   });
-  if (isWanted(startNames.one)) add(await startOne({ flags: nodeFlags, within }));
   const { points } = measured;
   for (const table of [pointTable(points), etcdTable(points)]) {
     if (table.length > 0) say(["", ...table].join("\n"));
   }
-  return { ...measured, starts };
+  return measured;
 }
 
 async function comparePeer(
@@ -106,39 +88,19 @@ function describePeer({ peer }: BenchOptions): string | undefined {
 }
 
 async function measureWanted(options: BenchOptions, say: Say): Promise<object> {
-  const { records, logs, isTenfold, within, timing, runInMs, peer } = options;
+  const { within, peer } = options;
   if (options.set === "age") return tryAge(options, say);
   if (options.set === "failover") return measureFailover(options, say);
   if (options.isPaired) return compareClients(options, say);
   if (options.isCloud) return measureCloud(options, say);
-  if (options.isLimits) return tryLimits(options, say);
-  if (options.isGrowth || options.isCompaction || options.isBucket) return tryGrowth(options, say);
-  if (options.isKafka) return compareKcat(options, say);
-  if (options.isQueues) return tryQueues(options, say);
+  if (options.isGrowth) return tryGrowth(options, say);
   if (options.followers !== undefined) return tryFollowers(options.followers, options, say);
   if (peer === "nats" || peer === "redis") return comparePeer(peer, options, say);
   if (peer === "bullmq") {
     return withStage({ within }, async ({ cluster }) => compareBullmq(cluster, options, say));
   }
   if (options.set === "costs") return measureCosts(options, say);
-  if (records !== undefined) {
-    return withStage({ within }, async ({ cluster }) => watchMemory(cluster, records));
-  }
-  if (isTenfold) {
-    const sizes = await withStage({ within }, async ({ cluster }) => {
-      await runIn(cluster, runInMs);
-      return growLoads(cluster, timing, say);
-    });
-    const log = await growLog({ flags: nodeFlags, within }, say);
-    const rows = [...sizes, ...log];
-    say(["", ...growthTable(rows)].join("\n"));
-    return { tenfold: rows };
-  }
-  if (logs === undefined) return measureAll(options, say);
-  return withStage({ within }, async ({ cluster }) => {
-    await runIn(cluster, runInMs);
-    return compareLogs(cluster, logs, timing.measureMs, say);
-  });
+  return measureAll(options, say);
 }
 
 async function main(): Promise<void> {
@@ -161,8 +123,7 @@ async function main(): Promise<void> {
   if (peer !== undefined) say(peer);
   say("The nodes and the client share this machine and one disk.\n");
   const measured = await measureWanted(options, say);
-  const hasTable = options.isCompaction || options.isPaired;
-  if (options.isJson || (options.records !== undefined && !hasTable)) {
+  if (options.isJson) {
     process.stdout.write(`${JSON.stringify({ machine, peer, ...measured }, undefined, 2)}\n`);
   }
 }

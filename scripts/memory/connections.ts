@@ -10,8 +10,7 @@ import { workerCountMax } from "../../src/machine/queues/queue-table.js";
 import { framed } from "../../test/e2e/kafka/raw-client.js";
 import { Overload, recordCount, value } from "../../test/e2e/machines/overload.js";
 import { until } from "../../test/support/cluster/poll.js";
-import { empty } from "../bench/limits/batches.js";
-import { patienceMs } from "../bench/limits/stage.js";
+import { empty, patienceMs } from "../bench/loads/bulk.js";
 import { longName, repeat } from "./fill.js";
 import type { Fill, Target } from "./fill.js";
 

@@ -1,6 +1,6 @@
 /** What the rows of the memory table have in common. */
-import { inParallel } from "../bench/limits/stage.js";
-import type { Stage } from "../bench/limits/stage.js";
+import { inParallel } from "../bench/loads/bulk.js";
+import type { Stage } from "./stage.js";
 
 export interface Target {
   readonly stage: Stage;

@@ -6,7 +6,7 @@ import { randomUUID } from "node:crypto";
 
 import { Client } from "../../src/client/client.js";
 import { until } from "../../test/support/cluster/poll.js";
-import { patienceMs, times } from "../bench/limits/stage.js";
+import { patienceMs, times } from "../bench/loads/bulk.js";
 import type { Fill } from "./fill.js";
 
 const jobCount = 2_000_000;

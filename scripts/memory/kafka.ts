@@ -6,7 +6,7 @@ import * as t from "../../src/kafka/wire/types.js";
 import { appendCountMax } from "../../src/machine/producers.js";
 import { RawClient } from "../../test/e2e/kafka/raw-client.js";
 import { batchOf, recordWith } from "../../test/support/kafka-batches.js";
-import { inParallel, patienceMs, times } from "../bench/limits/stage.js";
+import { inParallel, patienceMs, times } from "../bench/loads/bulk.js";
 import { longName, repeat } from "./fill.js";
 import type { Fill, Target } from "./fill.js";
 

@@ -11,19 +11,17 @@ import { join } from "node:path";
 
 import { until } from "../../test/support/cluster/poll.js";
 import { freePort } from "../../test/support/cluster/ports.js";
-import { elect, mebibyte, patienceMs, Stage } from "../bench/limits/stage.js";
-import { checkpoint } from "../bench/limits/tables.js";
+import { mebibyte, patienceMs } from "../bench/loads/bulk.js";
 import { describeMachine, machineLine } from "../bench/machine/machine.js";
 import { usageOf } from "../bench/machine/usage.js";
 import { connectionFills } from "./connections.js";
 import type { Fill } from "./fill.js";
 import { failureFills } from "./jobs.js";
 import { kafkaFills } from "./kafka.js";
+import { Stage } from "./stage.js";
 import { tableFills } from "./tables.js";
 
 const scrapeCount = 5;
-const probe = new URL("../bench/queues/memory-probe.mjs", import.meta.url).href;
-process.env["NODE_OPTIONS"] = `${process.env["NODE_OPTIONS"] ?? ""} --import ${probe}`;
 
 /** The heap and the buffers that survive a garbage collection. */
 async function heldBytes({ cluster, leader: { pid } }: Stage): Promise<number> {
@@ -56,19 +54,19 @@ async function monitor(stage: Stage): Promise<void> {
 async function measure(fill: Fill, advisedBytes: number): Promise<{ held: number; peak: number }> {
   const kafkaAddr = `127.0.0.1:${await freePort()}`;
   const flags = ["--memory-bytes", String(advisedBytes), "--kafka-addr", kafkaAddr];
-  const stage = new Stage({ flags, limits: [] }, tmpdir());
+  const stage = new Stage();
   const ends: (() => unknown)[] = [];
   const disconnect = async () => Promise.all(ends.splice(0).map(async (end) => await end()));
   try {
-    await stage.addNode();
+    await stage.start(flags);
     const idleBytes = await heldBytes(stage);
     await fill({ stage, kafkaAddr, atEnd: (end) => ends.push(end) });
-    await checkpoint(stage);
+    await stage.checkpoint();
     const held = (await heldBytes(stage)) - idleBytes;
     await monitor(stage);
     const peak = peakBytes(stage);
     await disconnect();
-    await elect(stage);
+    await stage.restart();
     return { held, peak: Math.max(peak, peakBytes(stage)) };
   } finally {
     await disconnect();

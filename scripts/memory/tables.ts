@@ -6,8 +6,7 @@ import { queueCountMax } from "../../src/machine/queues/queue-table.js";
 import { scheduleBytesMax, scheduleCountMax } from "../../src/machine/schedule-table.js";
 import { cursorCountMax } from "../../src/service/cursors/cursors.js";
 import { producerNameBytesMax } from "../../src/service/records/producer.js";
-import { empty, oneRecord } from "../bench/limits/batches.js";
-import { times } from "../bench/limits/stage.js";
+import { empty, oneRecord, times } from "../bench/loads/bulk.js";
 import { longName, repeat } from "./fill.js";
 import type { Fill } from "./fill.js";
 

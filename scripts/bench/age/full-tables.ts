@@ -12,9 +12,8 @@ import { LogClient } from "../../../src/gen/log/v1/log.js";
 import { channelOptions } from "../../../src/wire/held-channel.js";
 import type { NodeProcess } from "../../../test/support/cluster/harness.js";
 import { until } from "../../../test/support/cluster/poll.js";
-import { oneRecord } from "../limits/batches.js";
-import { inParallel, patienceMs, produceMessages, times } from "../limits/stage.js";
-import type { Batch } from "../limits/stage.js";
+import { oneRecord, inParallel, patienceMs, produceMessages, times } from "../loads/bulk.js";
+import type { Batch } from "../loads/bulk.js";
 import { processorClock } from "../paired/processor-clock.js";
 
 /** Tables that refuse further rows keep some free for the measured calls. */

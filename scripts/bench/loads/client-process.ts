@@ -12,9 +12,7 @@ export type ClientUse =
   | "produce to one log"
   | "produce to many logs"
   | "produce twice"
-  | "produce two parts"
-  | "consume one key"
-  | "consume all keys";
+  | "produce two parts";
 
 /** Whom the program talks to. */
 export interface ClientTarget {

@@ -15,7 +15,6 @@ const consumedMin = 200_000;
 /** `consume` reads this many records from the start of the log, and then starts again. */
 const consumedMax = 3_000_000;
 const logCount = 1000;
-const keyedRecords = 20_000;
 
 async function connect() {
   if (system !== "proglog") return (await import("../peers/clients.mjs")).clients[system](servers);
@@ -40,8 +39,6 @@ const uses = {
     producePairs((logs) => Promise.all(logs.map((log) => log.produce(value)))),
   "produce two parts": async () =>
     producePairs((logs) => client.produceAtomic(logs.map((log) => ({ log, records: [value] })))),
-  "consume one key": async () => consumeKeyed({ key: "k1" }, keyedRecords / 2),
-  "consume all keys": async () => consumeKeyed({}, keyedRecords),
 };
 
 async function produceSingly(isOver, waits) {
@@ -124,35 +121,6 @@ async function consumeAgain(isOver) {
     }
   }
   return count;
-}
-
-let keyedLog;
-
-/** Reads a log with two keys. All its records count, so that the rates compare whole reads. */
-async function consumeKeyed(options, expected) {
-  keyedLog ??= await fillKeyed();
-  return async (isOver) => {
-    let count = 0;
-    do {
-      let found = 0;
-      for await (const _record of keyedLog.consume(options)) found += 1;
-      if (found !== expected) throw new Error(`read ${found} records instead of ${expected}`);
-      count += keyedRecords;
-    } while (!isOver());
-    return count;
-  };
-}
-
-async function fillKeyed() {
-  const name = `keyed-${process.pid}`;
-  await client.createLog(name, { keys: true });
-  const batch = Array.from({ length: 1000 }, (_, nth) => ({
-    value: JSON.stringify({ nth }),
-    key: `k${nth % 2}`,
-  }));
-  for (let at = 0; at < keyedRecords; at += batch.length)
-    await client.log(name).produceBatch(batch);
-  return client.log(name);
 }
 
 /** Returns a function that returns true once this time has passed. */

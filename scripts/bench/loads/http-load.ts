@@ -4,7 +4,6 @@
  * It uses plain sockets and minimal HTTP parsing, because the client shares the processors with the
  * nodes.
  */
-import { randomUUID } from "node:crypto";
 import { connect } from "node:net";
 import type { Socket } from "node:net";
 import { performance } from "node:perf_hooks";
@@ -17,18 +16,15 @@ export interface HttpLoadOptions {
   readonly valueBytes: number;
   /** The default is `/Data`. */
   readonly path?: string;
-  readonly headers?: Readonly<Record<string, string>>;
   /** A body with several records, instead of one message. */
   readonly batch?: { readonly body: string; readonly count: number };
-  /** Whether each request has a new Idempotency-Key. */
-  readonly hasKeys?: boolean;
 }
 
 const headEnd = "\r\n\r\n";
 
 export class HttpLoad implements Load {
   readonly #options: HttpLoadOptions;
-  readonly #request: () => Buffer | string;
+  readonly #request: Buffer;
   readonly #sockets: Socket[] = [];
   #isOver = false;
   #inFlight = 0;
@@ -37,20 +33,13 @@ export class HttpLoad implements Load {
   constructor(options: HttpLoadOptions) {
     this.#options = options;
     const body = options.batch?.body ?? JSON.stringify({ message: "a".repeat(options.valueBytes) });
-    const headers = {
-      Host: options.httpAddr,
-      "Content-Type": "application/json",
-      ...options.headers,
-    };
     const head = [
       `POST ${options.path ?? "/Data"} HTTP/1.1`,
-      ...Object.entries(headers).map(([name, value]) => `${name}: ${value}`),
+      `Host: ${options.httpAddr}`,
+      "Content-Type: application/json",
       `Content-Length: ${body.length}`,
     ].join("\r\n");
-    const plain = Buffer.from(`${head}${headEnd}${body}`);
-    this.#request = options.hasKeys
-      ? () => `${head}\r\nIdempotency-Key: ${randomUUID()}${headEnd}${body}`
-      : () => plain;
+    this.#request = Buffer.from(`${head}${headEnd}${body}`);
   }
 
   async start(meter: Meter): Promise<void> {
@@ -85,7 +74,7 @@ export class HttpLoad implements Load {
     const issue = (): void => {
       issuedMs = performance.now();
       this.#inFlight += 1;
-      socket.write(this.#request());
+      socket.write(this.#request);
     };
     const give = (): void => {
       this.#inFlight -= 1;

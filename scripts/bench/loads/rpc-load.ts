@@ -19,24 +19,21 @@ import type { Load, Meter } from "./load.js";
 /**
  * Number of batches that the records in flight are divided into. `batchBytesMax` can raise it.
  */
-const windowDefault = 2;
+const batchesInFlight = 2;
 const batchBytesMax = 256 * 1024;
 /**
- * Maximum size of a message without its records: the message's id, and the records' byte length,
- * count and log, each with its tag.
+ * Maximum size of a message without its records: the message's id, and the records' byte length
+ * and count, each with its tag.
  */
-const framingBytesMax = 8 + 6 + 6 + 6;
+const framingBytesMax = 8 + 6 + 6;
 
 export interface RpcLoadOptions {
   readonly rpcAddr: string;
   readonly inFlight: number;
   /** Size of each record's value. */
   readonly valueBytes: number;
-  readonly window?: number;
   /** The highest average rate. By default, there is no limit. */
   readonly recordsPerSecond?: number;
-  /** The numbers of the logs to append to, in turn. The default is the default log. */
-  readonly logs?: readonly number[];
 }
 
 interface Sent {
@@ -49,7 +46,6 @@ export class RpcLoad implements Load {
   readonly #options: RpcLoadOptions;
   readonly #batchCountMax: number;
   readonly #value: Buffer;
-  readonly #logs: readonly number[];
   readonly #sent = new Map<number, Sent>();
   #stream: ClientDuplexStream<Buffer, ProduceBatchResponse> | undefined;
   #meter: Meter | undefined;
@@ -64,9 +60,7 @@ export class RpcLoad implements Load {
 
   constructor(options: RpcLoadOptions) {
     this.#options = options;
-    this.#logs = options.logs ?? [0];
-    const batches = Math.max(options.window ?? windowDefault, this.#logs.length);
-    const share = Math.ceil(options.inFlight / batches);
+    const share = Math.ceil(options.inFlight / batchesInFlight);
     const fitting = Math.floor(batchBytesMax / (options.valueBytes + recordHeaderBytes));
     this.#batchCountMax = Math.max(1, Math.min(share, fitting));
     this.#value = Buffer.alloc(options.valueBytes, 0x61);
@@ -155,14 +149,9 @@ export class RpcLoad implements Load {
       at = writeRecord({ value: this.#value }, message, at);
     }
     at = writeVarint(count, message, writeTag(0x18, message, at));
-    const log = this.#logs[id % this.#logs.length] ?? 0;
-    if (log > 0) at = writeVarint(log, message, writeTag(logTag, message, at));
     return message.subarray(0, at);
   }
 }
-
-/** The tag of the log's number. */
-const logTag = 0x58;
 
 /** Writes a field number and wire type that fit into one byte. */
 function writeTag(tag: number, target: Buffer, position: number): number {

@@ -4,8 +4,6 @@ import { readdirSync, readFileSync } from "node:fs";
 export interface Usage {
   /** User and system time of the threads that the process has now. NaN without /proc. */
   readonly cpuMicroseconds: number;
-  /** How often these threads have gone to sleep. */
-  readonly wakeUps: number;
   readonly residentBytes: number;
   /** The highest value so far. */
   readonly residentBytesMax: number;
@@ -21,14 +19,12 @@ export function usageOf(pid: number): Usage {
     const status = readFileSync(`/proc/${pid}/status`, "utf8");
     return {
       cpuMicroseconds: sum("schedstat", /^(\d+)/) / 1000,
-      wakeUps: sum("status", /^voluntary_ctxt_switches:\s+(\d+)/m),
       residentBytes: kibibytes(status, "VmRSS") * 1024,
       residentBytesMax: kibibytes(status, "VmHWM") * 1024,
     };
   } catch {
     return {
       cpuMicroseconds: Number.NaN,
-      wakeUps: Number.NaN,
       residentBytes: Number.NaN,
       residentBytesMax: Number.NaN,
     };

@@ -8,7 +8,7 @@ import type { Point } from "./points.js";
 import { warmUp } from "./rounds.js";
 import type { ClientStage } from "./stage.js";
 
-export interface Comparison extends Pick<Point, "name" | "figures" | "yardstick"> {
+export interface Comparison extends Pick<Point, "name" | "yardstick"> {
   /** The rounds of this checkout, and then those of the other side if there is one. */
   readonly sides: readonly Measured[][];
 }
@@ -20,16 +20,14 @@ type Say = (line: string) => void;
 export async function compare<On extends ClientStage>(
   group: readonly Point<On>[],
   stages: readonly On[],
-  { rounds, timing, runInMs, warmCalls }: BenchOptions,
+  { rounds, timing, warmCalls }: BenchOptions,
   say: Say,
 ): Promise<Comparison[]> {
   const rows = group.map((point) => ({ ...point, sides: stages.map((): Measured[] => []) }));
   // Each point runs its own code, which V8 must compile first.
-  for (const { measure, needs } of group) {
-    const warm = async (stage: On): Promise<void> => {
-      if (needs === "guarded") await measure(stage, { warmUpMs: 0, measureMs: runInMs / 2 });
-      await warmUp(warmCalls, async (first) => measure(stage, first));
-    };
+  for (const { measure } of group) {
+    const warm = async (stage: On): Promise<void> =>
+      warmUp(warmCalls, async (first) => measure(stage, first));
     await Promise.all(stages.map(warm));
   }
   const order = [...stages.entries()];
@@ -40,33 +38,15 @@ export async function compare<On extends ClientStage>(
     }
   }
   await Promise.all(stages.map(async ({ client }) => client.close()));
-  for (const { name, sides, figures = speed } of rows) {
-    for (const figure of figures) {
-      const texts = sides.map((all) => all.map((round) => short(valueOf(round, figure))).join(" "));
-      say(`${name}, ${titleOf(figure)}: this ${texts.join("; other ")}`);
-    }
+  for (const { name, sides } of rows) {
+    const texts = sides.map((all) => all.map((round) => short(round.recordsPerSecond)).join(" "));
+    say(`${name}, records/s: this ${texts.join("; other ")}`);
   }
   return rows;
 }
 
-const speed: readonly Figure[] = ["recordsPerSecond"];
-
-function titleOf(figure: Figure): string {
-  const titles: Partial<Record<Figure, string>> = {
-    recordsPerSecond: "records/s",
-    leaderCpuMicrosecondsPerRecord: "leader µs/rec",
-    leaderResidentBytes: "leader RSS MiB",
-    leaderWakeUpsPerSecond: "leader wake-ups/s",
-  };
-  return titles[figure] ?? figure;
-}
-
-function valueOf(round: Measured, figure: Figure): number {
-  return (round[figure] ?? Number.NaN) / (figure === "leaderResidentBytes" ? 2 ** 20 : 1);
-}
-
 function mediansOf({ sides }: Comparison, figure: Figure): number[] {
-  return sides.map((rounds) => median(rounds.map((round) => valueOf(round, figure))));
+  return sides.map((rounds) => median(rounds.map((round) => round[figure] ?? Number.NaN)));
 }
 
 interface Line {
@@ -80,18 +60,18 @@ interface Line {
 
 export function comparisonTable(rows: readonly Comparison[]): string[] {
   const lines = rows.flatMap((row): Line[] => {
-    const { name, figures = speed } = row;
-    const plain = figures.map((figure) => ({
+    const { name } = row;
+    const plain = {
       name,
-      title: titleOf(figure),
-      values: mediansOf(row, figure),
-      ...(figure === "recordsPerSecond" ? { costsOf: row } : {}),
-    }));
+      title: "records/s",
+      values: mediansOf(row, "recordsPerSecond"),
+      costsOf: row,
+    };
     const yardstick = rows.find((other) => other.name === row.yardstick);
-    if (yardstick === undefined) return plain;
+    if (yardstick === undefined) return [plain];
     const wholes = mediansOf(yardstick, "recordsPerSecond");
-    const values = mediansOf(row, "recordsPerSecond").map((part, at) => part / (wholes[at] ?? 0));
-    return [...plain, { name, title: `speed ÷ ${yardstick.name}`, values }];
+    const values = plain.values.map((part, at) => part / (wholes[at] ?? 0));
+    return [plain, { name, title: `speed ÷ ${yardstick.name}`, values }];
   });
   return ["", "Medians. A ratio is this ÷ other.", ...markdownTable(columns, lines)];
 }

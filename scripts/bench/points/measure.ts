@@ -33,7 +33,6 @@ export interface Measured {
   readonly followerCpuMicrosecondsPerRecord: number;
   readonly clientCpuMicrosecondsPerRecord: number;
   readonly leaderResidentBytes: number;
-  readonly leaderWakeUpsPerSecond: number;
   /** The most memory that the client has used, if it runs in a process of its own. */
   readonly clientResidentBytesMax: number | undefined;
 }
@@ -96,19 +95,15 @@ interface Costs {
   readonly leaderCpuMicroseconds: number;
   readonly followerCpuMicroseconds: number;
   readonly leaderResidentBytes: number;
-  readonly leaderWakeUps: number;
-  readonly atMs: number;
 }
 
 function costsOf({ leader, followers }: ClusterPids): Costs {
-  const { cpuMicroseconds, residentBytes, wakeUps } = usageOf(leader);
+  const { cpuMicroseconds, residentBytes } = usageOf(leader);
   const all = followers.reduce((sum, pid) => sum + usageOf(pid).cpuMicroseconds, 0);
   return {
     leaderCpuMicroseconds: cpuMicroseconds,
     followerCpuMicroseconds: all / followers.length,
     leaderResidentBytes: residentBytes,
-    leaderWakeUps: wakeUps,
-    atMs: performance.now(),
   };
 }
 
@@ -118,10 +113,7 @@ function perRecord(
   count: number,
 ): Pick<
   Measured,
-  | "leaderCpuMicrosecondsPerRecord"
-  | "followerCpuMicrosecondsPerRecord"
-  | "leaderResidentBytes"
-  | "leaderWakeUpsPerSecond"
+  "leaderCpuMicrosecondsPerRecord" | "followerCpuMicrosecondsPerRecord" | "leaderResidentBytes"
 > {
   const leader = after.leaderCpuMicroseconds - before.leaderCpuMicroseconds;
   const follower = after.followerCpuMicroseconds - before.followerCpuMicroseconds;
@@ -129,8 +121,6 @@ function perRecord(
     leaderCpuMicrosecondsPerRecord: leader / count,
     followerCpuMicrosecondsPerRecord: follower / count,
     leaderResidentBytes: after.leaderResidentBytes,
-    leaderWakeUpsPerSecond:
-      (1000 * (after.leaderWakeUps - before.leaderWakeUps)) / (after.atMs - before.atMs),
   };
 }
 

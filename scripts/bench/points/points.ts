@@ -1,9 +1,5 @@
 /** The points that the benchmark measures on a cluster of three nodes. */
-import { ask } from "../../../test/support/cluster/http-client.js";
-import { bearer } from "../../../test/support/security/tokens.js";
 import type { ClientUse } from "../loads/client-process.js";
-import { FollowedLoad } from "../loads/followed-load.js";
-import type { Readers } from "../loads/followed-load.js";
 import { HttpLoad } from "../loads/http-load.js";
 import { RpcLoad } from "../loads/rpc-load.js";
 import type { BenchOptions } from "../options.js";
@@ -15,10 +11,6 @@ export interface Point<On = Stage> {
   readonly name: string;
   /** How many puts into etcd are comparable with the point. */
   readonly putsInFlight?: number;
-  /** Nodes that have had no load yet, or nodes with an access file. */
-  readonly needs?: "fresh" | "guarded";
-  /** What a comparison shows. The default is the speed. */
-  readonly figures?: readonly (keyof Measured)[];
   /** The point that this one is divided by. */
   readonly yardstick?: string;
   readonly measure: (stage: On, timing: Timing) => Promise<Measured>;
@@ -36,34 +28,20 @@ export const clientPoints = [
 /**
  * The points that the options ask for. The points of a group are compared with each other.
  */
-export function pointGroups({ isQuick, window, only, set }: BenchOptions): Point[][] {
-  const rpc = (inFlight: number, valueBytes = 128): Point => rpcPoint(inFlight, valueBytes, window);
+export function pointGroups({ only, set }: BenchOptions): Point[][] {
   const [single, many, reads] = clientPoints;
-  const depths = isQuick ? [1024] : [64, 1024, 16_384];
+  const depths = [64, 1024, 16_384];
   const usual = [
-    [rpc(1), single],
-    ...depths.map((inFlight) => [rpc(inFlight)]),
-    ...(isQuick ? [] : [1, ...depths]).map((inFlight) => [rpc(inFlight, 1024)]),
+    [rpcPoint(1), single],
+    ...depths.map((inFlight) => [rpcPoint(inFlight)]),
+    ...[1, ...depths].map((inFlight) => [rpcPoint(inFlight, 1024)]),
     [httpPoint],
     [many],
     [reads],
   ];
-  // Memory comes before other loads can raise it, and many logs come last because they stay.
+  // Many logs come last because they stay.
   const costs: Point[][] = [
-    [idlePoint],
-    [{ ...rpc(1024), figures: ["recordsPerSecond", "leaderResidentBytes"] }],
-    [{ ...rpc(1), figures: ["recordsPerSecond", "leaderCpuMicrosecondsPerRecord"] }],
-    [httpPoint],
-    [guardedPoint],
     [batchPoint("messages"), { ...batchPoint("lines"), yardstick: "HTTP 1000 messages" }],
-    ...(["gRPC", "SSE", "NDJSON"] as const).map((protocol) => [followedPoint(protocol)]),
-    [
-      clientPoint("keys: consume() all", "consume all keys"),
-      {
-        ...clientPoint("keys: consume() one", "consume one key"),
-        yardstick: "keys: consume() all",
-      },
-    ],
     pairPoints,
     // These don't take turns, because the files of many logs would be synced in the other's rounds.
     [clientPoint("logs: produce() to 1", "produce to one log")],
@@ -98,38 +76,11 @@ const pairPoints: Point[] = [
   },
 ];
 
-const idlePoint: Point = {
-  name: "idle",
-  needs: "fresh",
-  figures: ["leaderWakeUpsPerSecond", "leaderResidentBytes"],
-  measure: async (stage, timing) => {
-    const nothing = { start: async () => {}, end: async () => {} };
-    return measureLoad(nothing, await stage.pids(), timing);
-  },
-};
-
 const httpPoint: Point = {
   name: "HTTP 128 B × 64 connections",
   measure: async (stage, timing) => {
     const { httpAddr } = await stage.cluster.leader();
     return measureLoad(new HttpLoad({ httpAddr, ...httpShape }), await stage.pids(), timing);
-  },
-};
-
-const guardedPoint: Point = {
-  name: "HTTP with a log, a token and an Idempotency-Key",
-  needs: "guarded",
-  measure: async (stage, timing) => {
-    const { httpAddr, httpUrl } = await stage.cluster.leader();
-    const created = await ask(`${httpUrl}/logs/orders`, {
-      method: "PUT",
-      headers: { ...bearer("admin"), "content-type": "application/json" },
-      body: "{}",
-    });
-    if (created.status >= 300) throw new Error(created.text);
-    const request = { path: "/logs/orders/data", headers: bearer("write"), hasKeys: true };
-    const load = new HttpLoad({ httpAddr, ...httpShape, ...request });
-    return measureLoad(load, await stage.pids(), timing);
   },
 };
 
@@ -149,24 +100,13 @@ function batchPoint(kind: "messages" | "lines"): Point {
   };
 }
 
-function followedPoint(protocol: Readers["protocol"]): Point {
-  return {
-    name: `100 readers over ${protocol}`,
-    measure: async (stage, timing) => {
-      const load = new FollowedLoad(await stage.cluster.leader(), { protocol, count: 100 });
-      return measureLoad(load, await stage.pids(), timing);
-    },
-  };
-}
-
-function rpcPoint(inFlight: number, valueBytes: number, window: number | undefined): Point {
-  const batches = window === undefined ? {} : { window };
+function rpcPoint(inFlight: number, valueBytes = 128): Point {
   return {
     name: `gRPC ${valueBytes === 1024 ? "1 KiB" : `${valueBytes} B`} × ${inFlight}`,
     ...(valueBytes === 128 ? { putsInFlight: inFlight } : {}),
     measure: async (stage, timing) => {
       const { rpcAddr } = await stage.cluster.leader();
-      const load = new RpcLoad({ rpcAddr, inFlight, valueBytes, ...batches });
+      const load = new RpcLoad({ rpcAddr, inFlight, valueBytes });
       return measureLoad(load, await stage.pids(), timing);
     },
   };

@@ -13,7 +13,7 @@ export async function warmUp(
 ): Promise<void> {
   for (let left = count; left > 0;) {
     const { recordsPerSecond } = await measure({ warmUpMs: 0, measureMs: 2000 });
-    // The point of an idle node has no records.
+    // A load that makes no progress must not repeat forever.
     left -= recordsPerSecond > 0 ? 2 * recordsPerSecond : left;
   }
 }

@@ -1,14 +1,8 @@
 /** What points are measured on: three nodes, and a process with the client. */
-import { writeFileSync } from "node:fs";
-import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 
 import { TestCluster } from "../../../test/support/cluster/harness.js";
-import type { ClusterOptions, NodeProcess } from "../../../test/support/cluster/harness.js";
-import { ask } from "../../../test/support/cluster/http-client.js";
-import type { Status } from "../../../test/support/cluster/http-client.js";
-import { until } from "../../../test/support/cluster/poll.js";
-import { accessContent, bearer } from "../../../test/support/security/tokens.js";
+import type { ClusterOptions } from "../../../test/support/cluster/harness.js";
 import { ClientProcess } from "../loads/client-process.js";
 import { Meter } from "../loads/load.js";
 import { RpcLoad } from "../loads/rpc-load.js";
@@ -26,20 +20,12 @@ export interface Stage extends ClientStage {
   readonly cluster: TestCluster;
 }
 
-export interface StageOptions extends Pick<ClusterOptions, "within"> {
-  /** Whether the nodes have an access file. */
-  readonly isGuarded?: boolean;
-}
-
 /** Runs a part of the benchmark on three nodes. */
 export async function withStage<T>(
-  { isGuarded = false, ...place }: StageOptions,
+  place: Pick<ClusterOptions, "within">,
   run: (stage: Stage) => Promise<T>,
 ): Promise<T> {
-  const cluster = await (isGuarded ? GuardedCluster : TestCluster).start({
-    ...place,
-    flags: nodeFlags,
-  });
+  const cluster = await TestCluster.start({ ...place, flags: nodeFlags });
   const servers = cluster.nodes.map(({ rpcAddr }) => rpcAddr);
   const client = new ClientProcess({ system: "proglog", servers });
   try {
@@ -73,26 +59,4 @@ export async function pidsOf(cluster: TestCluster): Promise<ClusterPids> {
   const leader = await cluster.leader();
   const followers = cluster.nodes.filter((node) => node !== leader);
   return { leader: leader.pid, followers: followers.map(({ pid }) => pid) };
-}
-
-class GuardedCluster extends TestCluster {
-  static override async start(options: ClusterOptions): Promise<GuardedCluster> {
-    const cluster = new GuardedCluster(options);
-    const file = join(cluster.directory, "access.json");
-    writeFileSync(file, JSON.stringify(accessContent), { mode: 0o600 });
-    const flags = [...(options.flags ?? []), "--access-file", file];
-    for (let at = 0; at < 3; at += 1) (await cluster.prepare(flags)).start();
-    await cluster.leader();
-    return cluster;
-  }
-
-  /** Also waits until all nodes vote. */
-  override async leader(): Promise<NodeProcess> {
-    return until("a leader of three voters", async () => {
-      const { body } = await ask(`${this.node(0).httpUrl}/cluster`, { headers: bearer("read") });
-      const { leader, members } = body as Status;
-      if (members.filter(({ voter }) => voter).length < this.nodes.length) return undefined;
-      return this.nodes.find(({ name }) => name === leader?.name);
-    });
-  }
 }

@@ -24,6 +24,7 @@ export function redisVersion(): string | undefined {
 
 /** proglog's nodes are compiled while they run, so they need more rounds to warm up than Redis. */
 const warmUpRounds = 10;
+const jobsPerRound = 20_000;
 
 /** Runs Redis on a free port of 127.0.0.1, with its files in the directory. */
 export async function withRedis<T>(
@@ -86,7 +87,7 @@ class Side {
 
 export async function compareBullmq(
   cluster: TestCluster,
-  { jobs = 20_000, rounds }: BenchOptions,
+  { rounds }: BenchOptions,
   say: (line: string) => void,
 ): Promise<object> {
   await usePeerPackages();
@@ -95,10 +96,10 @@ export async function compareBullmq(
     const ours = new Side("proglog", new QueueProcess(serversOf(cluster)));
     const theirs = new Side("BullMQ", new QueueProcess({ redisPort }));
     try {
-      await theirs.round(jobs);
-      for (let round = 0; round < warmUpRounds; round += 1) await ours.round(jobs);
+      await theirs.round(jobsPerRound);
+      for (let round = 0; round < warmUpRounds; round += 1) await ours.round(jobsPerRound);
       for (let round = 0; round < rounds; round += 1) {
-        for (const side of [ours, theirs]) await side.round(jobs);
+        for (const side of [ours, theirs]) await side.round(jobsPerRound);
       }
       return [await ours.figures(rounds), await theirs.figures(rounds)] as const;
     } finally {

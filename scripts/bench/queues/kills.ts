@@ -8,7 +8,6 @@ import { join } from "node:path";
 import type { Client } from "../../../src/client/client.js";
 import type { TestCluster } from "../../../test/support/cluster/harness.js";
 import { until } from "../../../test/support/cluster/poll.js";
-import type { Verdict } from "./queue-process.js";
 import { QueueProcess, createQueue, patience, serversOf } from "./queue-process.js";
 
 export interface KillSizes {
@@ -21,7 +20,6 @@ export interface KillSizes {
 }
 
 export interface KillFigures {
-  readonly seconds: number;
   /** Jobs without a result. */
   readonly missing: number;
   /** Results beyond the first of their job. */
@@ -126,19 +124,17 @@ export async function tryKills(cluster: TestCluster, sizes: KillSizes): Promise<
   try {
     await Promise.all(Array.from({ length: sizes.workers }, async () => trial.addWorker()));
     await trial.untilCalm();
-    const startMs = Date.now();
     for (let round = 1; round <= 2 * sizes.kills; round += 1) {
       const end = Math.round((sizes.jobs * round) / (2 * sizes.kills));
       await trial.round(end, round % 2 === 1 ? "leader" : "worker");
     }
-    const seconds = (Date.now() - startMs) / 1000;
     const { finishedMs, ...counts } = await checkResults(client, sizes);
     const runs = trial.workers.flatMap(runsOf).sort((one, other) => one.atMs - other.atMs);
     const flowMs = trial.deathsMs.map((deathMs) => {
       const run = runs.find(({ offset }) => (finishedMs.get(offset - sizes.keys) ?? 0) > deathMs);
       return (run?.atMs ?? NaN) - electionAfter(cluster, deathMs);
     });
-    return { seconds, ...counts, repeated: repeatsOf(runs), flowMs };
+    return { ...counts, repeated: repeatsOf(runs), flowMs };
   } finally {
     for (const { program } of trial.workers) program.kill();
     await client.close();
@@ -184,22 +180,4 @@ function electionAfter(cluster: TestCluster, deathMs: number): number {
     .filter((line) => line.includes('"raft-state"') && line.includes('"role":"leader"'))
     .map((line) => new Date((JSON.parse(line) as { time: string }).time).getTime());
   return Math.min(...times.filter((atMs) => atMs >= deathMs));
-}
-
-export function killVerdicts(figures: KillFigures): Verdict[] {
-  const { missing, doubled, misplaced, repeated, flowMs } = figures;
-  return [
-    {
-      text: `results: ${missing} missing, ${doubled} doubled, ${misplaced} out of order`,
-      isMet: missing === 0 && doubled === 0 && misplaced === 0,
-    },
-    {
-      text: `repeated runs: ${repeated.killed} of killed workers, ${repeated.living} of others`,
-      isMet: repeated.living === 0,
-    },
-    {
-      text: `from each election to flowing jobs: ${flowMs.join(", ")} ms (at most 1000)`,
-      isMet: flowMs.every((ms) => ms >= 0 && ms <= 1000),
-    },
-  ];
 }

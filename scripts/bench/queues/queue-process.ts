@@ -11,16 +11,9 @@ import type { TestCluster } from "../../../test/support/cluster/harness.js";
 /** proglog's nodes, or BullMQ's Redis on this machine. */
 type Place = { readonly servers: readonly string[] } | { readonly redisPort: number };
 
-interface Adding {
-  readonly count: number;
-  readonly keys?: number;
-  readonly delayMs?: number;
-  readonly isFailing?: boolean;
-}
-
 /** The terms and the result of each task. `add` and `process` return jobs per second. */
 interface Tasks {
-  readonly add: [Adding, number];
+  readonly add: [{ readonly count: number }, number];
   readonly process: [{ readonly count: number }, number];
   readonly startTimes: [{ readonly count: number }, number[]];
   readonly work: [{ readonly runsPath: string }, undefined];

@@ -21,7 +21,7 @@ async function openProglog() {
   const log = client.log("jobs", { json: true });
   return {
     client,
-    add: (items, options) => log.produceBatch(items, options),
+    add: (items) => log.produceBatch(items),
     work: (handler, concurrency) =>
       log.queue("bench").work(handler, { concurrency, onError: () => undefined }),
   };
@@ -48,17 +48,15 @@ async function perSecond(count, run) {
 }
 
 const tasks = {
-  /** With `isFailing`, each batch gets ten more jobs, whose key always fails. */
-  async add({ count, keys, delayMs, isFailing }) {
+  async add({ count }) {
     let next = 0;
     const addSome = async () => {
       while (next < count) {
         const items = Array.from({ length: Math.min(batchJobs, count - next) }, () => {
           next += 1;
-          return keys ? { data: dataOf(next), key: `key-${next % keys}` } : { data: dataOf(next) };
+          return { data: dataOf(next) };
         });
-        if (isFailing) items.unshift(...Array(10).fill({ data: dataOf(0), key: "failing" }));
-        await system.add(items, delayMs === undefined ? {} : { delayMs });
+        await system.add(items);
       }
     };
     return perSecond(count, () => Promise.all(Array.from({ length: batchesAtOnce }, addSome)));
@@ -70,8 +68,7 @@ const tasks = {
       let rest = count;
       let worker;
       await new Promise((resolve) => {
-        worker = system.work(async (job) => {
-          if (job.key === "failing") throw new Error("This key always fails.");
+        worker = system.work(async () => {
           rest -= 1;
           if (rest === 0) resolve();
         }, 100);

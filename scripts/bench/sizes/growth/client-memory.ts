@@ -5,7 +5,7 @@ import { runInNewContext } from "node:vm";
 
 import { encodeRecords } from "../../../../src/common/record.js";
 import { Client } from "../../../../src/index.js";
-import { mebibyte, times } from "../../limits/stage.js";
+import { mebibyte, times } from "../../loads/bulk.js";
 import { fill, startNodes } from "./nodes.js";
 import type { Batch, Nodes } from "./nodes.js";
 import { forEachSize } from "./trial.js";

@@ -3,7 +3,7 @@ import { randomInt, randomUUID } from "node:crypto";
 
 import { encodeRecords, recordPosition } from "../../../../src/common/record.js";
 import { median, until } from "../../../../test/support/cluster/poll.js";
-import { times } from "../../limits/stage.js";
+import { times } from "../../loads/bulk.js";
 import { batchesOf, filesIn, fill, restart, startNodes, untilIdle, untilZero } from "./nodes.js";
 import type { Batch, Nodes } from "./nodes.js";
 import { forEachSize, spaced } from "./trial.js";

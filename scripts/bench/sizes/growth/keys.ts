@@ -2,7 +2,7 @@
 import { encodeRecords } from "../../../../src/common/record.js";
 import { ask } from "../../../../test/support/cluster/http-client.js";
 import { until } from "../../../../test/support/cluster/poll.js";
-import { inParallel, times } from "../../limits/stage.js";
+import { inParallel, times } from "../../loads/bulk.js";
 import { batchesOf, filesIn, fill, patience, startNodes } from "./nodes.js";
 import { trafficOf, untilIdle, untilZero } from "./nodes.js";
 import type { Nodes } from "./nodes.js";

@@ -4,7 +4,7 @@
  */
 import type { ClientLog } from "../../../../src/client/grpc/client-log.js";
 import { encodeRecords } from "../../../../src/common/record.js";
-import { expectCount, times } from "../../limits/stage.js";
+import { times } from "../../loads/bulk.js";
 import { processorClock } from "../../paired/processor-clock.js";
 import { batchesOf, fill, startNodes, untilIdle, untilZero } from "./nodes.js";
 import type { Nodes } from "./nodes.js";
@@ -93,7 +93,7 @@ async function costsOf(sides: readonly Side[], within: string): Promise<Cost[]> 
       const startMs = performance.now();
       const { records } = await one.side.page(one.log, ((round * shuffler) % many) / many);
       const [waitMs, micros] = [performance.now() - startMs, lap()];
-      expectCount("records", { found: records.length, wanted: limit });
+      if (records.length !== limit) throw new Error(`A page has ${records.length} records.`);
       if (round < rounds.warming) continue;
       one.waits.push(waitMs);
       one.micros += micros;

@@ -2,7 +2,7 @@
 import { encodeRecords } from "../../../../src/common/record.js";
 import { kafkaAddrOf, kafkaJs } from "../../../../test/e2e/kafka/kafka-cluster.js";
 import { until } from "../../../../test/support/cluster/poll.js";
-import { mebibyte, times } from "../../limits/stage.js";
+import { mebibyte, times } from "../../loads/bulk.js";
 import { batchesOf, fill, patience, restart, startNodes, trafficOf, untilIdle } from "./nodes.js";
 import type { Nodes } from "./nodes.js";
 import { forEachSize } from "./trial.js";

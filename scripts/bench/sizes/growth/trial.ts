@@ -12,8 +12,7 @@ export interface Figure {
   readonly row: Row;
   /** Such as "500 000 records". Missing if the figure doesn't depend on a size. */
   readonly size?: string;
-  /** Undefined if it can't be measured here. The detail then says why. */
-  readonly value: number | undefined;
+  readonly value: number;
   readonly detail?: string;
 }
 

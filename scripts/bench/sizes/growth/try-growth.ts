@@ -1,24 +1,19 @@
 /**
  * `npm run bench -- --growth`: measures costs that must stay low while a log grows, and compares
- * each with its aim. To add a cost, add a trial. `--compaction` and `--bucket` do the same with
- * other trials.
+ * each with its aim. To add a cost, add a trial.
  */
 import { inspect } from "node:util";
 
-import { coldTrial } from "../../bucket/cold-reads.js";
-import { uploadTrial } from "../../bucket/uploads.js";
 import { markdownTable } from "../../markdown-table.js";
 import type { BenchOptions } from "../../options.js";
 import { clientTrials } from "./client-memory.js";
-import { compactionTrials } from "./compaction.js";
 import { compressionTrials } from "./compression.js";
-import { kafkaTrial } from "./kafka.js";
 import { keyTrials } from "./keys.js";
 import { pageTrial } from "./pages.js";
 import { plainLogTrial } from "./plain-log.js";
 import { segmentTrial } from "./segments.js";
 import { spaced } from "./trial.js";
-import type { Figure, Row, Trial } from "./trial.js";
+import type { Figure, Row } from "./trial.js";
 
 const growthTrials = [
   ...keyTrials,
@@ -27,17 +22,11 @@ const growthTrials = [
   ...clientTrials,
   segmentTrial,
   ...compressionTrials,
-  kafkaTrial,
 ];
 
-function trialsOf({ isBucket, isCompaction }: BenchOptions): readonly Trial[] {
-  if (isBucket) return [uploadTrial, coldTrial];
-  return isCompaction ? compactionTrials : growthTrials;
-}
-
-/** Undefined if there is no figure, or no aim. */
+/** Undefined if there is no aim. */
 function isMet({ row: { aim }, value }: Figure): boolean | undefined {
-  if (value === undefined || aim === undefined) return undefined;
+  if (aim === undefined) return undefined;
   return "most" in aim ? value <= aim.most : value >= aim.least;
 }
 
@@ -55,7 +44,7 @@ function cellsOf(figure: Figure) {
   return {
     row: row.name,
     size,
-    figure: value === undefined ? "–" : short(value),
+    figure: short(value),
     aim: aimText(row),
     met: isMet(figure) === undefined ? "–" : isMet(figure) === true ? "yes" : "NO",
     detail,
@@ -70,7 +59,7 @@ export async function tryGrowth(
   const { only = "" } = options;
   const isWanted = ({ name }: Row): boolean =>
     only.split("|").some((text) => name.toLowerCase().includes(text));
-  const wanted = trialsOf(options).filter(({ rows }) => rows.some(isWanted));
+  const wanted = growthTrials.filter(({ rows }) => rows.some(isWanted));
   if (wanted.length === 0) throw new Error(`No row has "${only}" in its name.`);
   const figures: Figure[] = [];
   for (const trial of wanted) {

@@ -1,6 +1,6 @@
 /**
  * Loaded into a node with `--import`. At SIGUSR2, it collects the garbage, and writes the memory of
- * the process as JSON to the file `$TURNS_DIRECTORY/<pid>.memory`.
+ * the process as JSON to the file `$PROBE_DIRECTORY/<pid>.memory`.
  */
 import { writeFileSync } from "node:fs";
 import process from "node:process";
@@ -13,6 +13,6 @@ process.on("SIGUSR2", () => {
   // The second collection waits until the first has freed its buffers.
   collect();
   collect();
-  const path = `${process.env.TURNS_DIRECTORY}/${process.pid}.memory`;
+  const path = `${process.env.PROBE_DIRECTORY}/${process.pid}.memory`;
   writeFileSync(path, JSON.stringify(process.memoryUsage()));
 });
