@@ -10,10 +10,10 @@
  *   dist/THIRD-PARTY-LICENSES.txt  the licences of what is bundled
  *
  * Invariant: a package in `dependencies` is never bundled, so that users can audit and replace it.
- * The one exception is jose in dist/commonjs (ADR-0085).
- * Development dependencies that the code imports are bundled (ADR-0026, ADR-0046, ADR-0055).
+ * The one exception is jose in dist/commonjs.
+ * Development dependencies that the code imports are bundled (ADR-0026, ADR-0055).
  *
- * There are no source maps, so the code must stay readable: never minify it (ADR-0113).
+ * There are no source maps, so the code must stay readable: never minify it (ADR-0026).
  *
  * The build doesn't check types, so that it's quick. `npm run types` does.
  */

@@ -1,6 +1,6 @@
 /**
  * Starts the node of a program from the options that the program gives. The library loads this
- * module only then, so a program that only has a client loads nothing of a node (ADR-0085).
+ * module only then, so a program that only has a client loads nothing of a node (ADR-0026).
  */
 import { hostname } from "node:os";
 
