@@ -11,8 +11,16 @@ const heading = "# Written by `npm run test:sort`. Don't edit it by hand.";
 
 /** A file with more processor time than this is lengthy. */
 const quickMsMax = 1000;
-/** `npm test` has these, whatever they cost. */
-const alwaysQuick = /^(unit\/raft\/|simulation\/families$|formats\/priorities$)/;
+/** `npm test` has these and all of Raft's, whatever they cost. */
+const alwaysQuick = new Set([
+  "formats/open",
+  "formats/priorities",
+  "simulation/families",
+  "unit/http/append",
+  "unit/replica/replica",
+  "unit/storage/commit-log/commit-log",
+  "unit/storage/raft-log/raft-log",
+]);
 /** It tests what only newer versions of Node.js do, and CI runs `lengthy` on 24. */
 const alwaysLengthy = "unit/common/parse-json";
 
@@ -28,7 +36,8 @@ export function writeLengthyTests(processorMs: ReadonlyMap<string, number>): voi
   const names = new Set(lengthyTests());
   for (const [file, ms] of processorMs) {
     const name = file.replace(/^test\/(.*)\.test\.ts$/, "$1");
-    if (ms > quickMsMax && !alwaysQuick.test(name)) names.add(name);
+    const isCore = alwaysQuick.has(name) || name.startsWith("unit/raft/");
+    if (ms > quickMsMax && !isCore) names.add(name);
     else names.delete(name);
   }
   names.add(alwaysLengthy);
