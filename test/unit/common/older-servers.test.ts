@@ -2,8 +2,10 @@
 import { expect, test } from "vitest";
 
 import { ownLevel } from "../../../src/common/api/levels.js";
+import { logSettings } from "../../../src/common/api/log-settings.js";
 import { sendUnlessOlder } from "../../../src/common/api/older-servers.js";
 import type { In, Name } from "../../../src/common/api/operations.js";
+import { queueSettings } from "../../../src/common/api/queue-settings.js";
 import { ProglogError } from "../../../src/common/errors.js";
 import type { ErrorCode } from "../../../src/common/errors.js";
 import { suitsUnreported } from "../../../src/common/api/release-probes.js";
@@ -36,6 +38,11 @@ test.each<[Name, In<Name>, Name]>([
   ["listSchedules", { log: "jobs" }, "listSchedules"],
 ])("%s is refused: %o", async (name, request, sent) => {
   expect(await ask(name, request)).toMatchObject([refused, [sent]]);
+});
+
+test("no setting needs a higher level than this release reports", () => {
+  const rows = [...Object.entries(logSettings), ...Object.entries(queueSettings)];
+  expect(rows.filter(([, { since }]) => since > ownLevel)).toEqual([]);
 });
 
 test("what release 0.3.0 knows is sent as it is", async () => {
