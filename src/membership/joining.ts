@@ -47,6 +47,8 @@ export interface JoinParts {
 const retry = Object.freeze({ baseMs: 100, maxMs: 2000 });
 /** How long a node that isn't a member keeps asking while only another cluster answers. */
 const strangeMsMax = 60_000;
+/** Other nodes may take this long to start and to elect a leader, before this node warns. */
+const startupGraceMs = 10_000;
 
 /** A cluster's answer to a node that it has added. */
 export interface Joined {
@@ -61,6 +63,7 @@ export interface Joined {
  */
 export async function join(parts: JoinParts): Promise<Joined> {
   const { self, clusterId, wasMember, logger, clock, signal } = parts;
+  const graceEndMs = clock.now() + startupGraceMs;
   let strangeSinceMs: number | undefined;
   for (let attempt = 0; ; attempt += 1) {
     const addresses = await allAddresses(parts);
@@ -88,9 +91,11 @@ export async function join(parts: JoinParts): Promise<Joined> {
         // The error's message says to empty the data directory. That is wrong advice if the members
         // of this node's cluster are at other addresses. So the message isn't logged.
         const why = isStranger ? { clusterId: fields["clusterId"] } : { error: message };
-        // The first attempts often fail because the other nodes haven't started yet. So only the
-        // fourth attempt is logged, and then every tenth.
-        if (attempt % 10 === 3) logger.warn({ address, code, ...why }, "join-refused");
+        const isExpected = clock.now() < graceEndMs && mayBeStarting({ code, message });
+        // Only the fourth attempt is logged, and then every tenth.
+        const isDue = attempt % 10 === 3;
+        if (isDue && isExpected) logger.info({ address, code, ...why }, "join-refused");
+        else if (isDue) logger.warn({ address, code, ...why }, "join-refused");
       }
       signal.throwIfAborted();
     }
@@ -104,6 +109,12 @@ export async function join(parts: JoinParts): Promise<Joined> {
     if (isStrange && isOver) throw strangers[0];
     await sleep(parts.clock, 20 + backoffMs(parts.random, attempt, retry), signal);
   }
+}
+
+/** True for the errors of a node that is still starting. Waiting doesn't fix a TLS error. */
+function mayBeStarting({ code, message }: Pick<ProglogError, "code" | "message">): boolean {
+  if (code === "unavailable") return !/\bTLS\b|\btlsCa\b/.test(message);
+  return code === "no-leader" || code === "no-quorum";
 }
 
 /** Greets all addresses at once. Yields each address as soon as it has answered or failed. */

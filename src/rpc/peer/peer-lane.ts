@@ -65,6 +65,8 @@ interface Try {
 const stableMs = 1000;
 /** Time for the shortest pause and one more handshake. */
 const verdictMs = 100;
+/** A new peer may take this long to start and to join, before its failures are warnings. */
+const startupGraceMs = 10_000;
 
 const identity = (wire: Buffer): Buffer => wire;
 
@@ -87,11 +89,14 @@ export class PeerLane {
    * row, unless the stream was up in between.
    */
   #loggedReason: string | undefined;
+  /** When the peer's time to start ends. Undefined once that has passed, or the stream was up. */
+  #graceEndMs: number | undefined;
 
   constructor(port: LanePort, peer: Peer, lane: Lane) {
     this.#port = port;
     this.#peer = peer;
     this.#lane = lane;
+    this.#graceEndMs = port.clock.now() + startupGraceMs;
     this.#dial();
   }
 
@@ -202,6 +207,7 @@ export class PeerLane {
     this.#timer?.cancel();
     started.upSinceMs = this.#port.clock.now();
     this.#loggedReason = undefined;
+    this.#graceEndMs = undefined;
     this.#port.logger.info(this.#fields(), "peer-stream-up");
   }
 
@@ -221,11 +227,19 @@ export class PeerLane {
     if (upSinceMs !== undefined) this.#port.onBroken(this.#peer);
   }
 
+  #logFailure(reason: string): void {
+    const { clock, logger } = this.#port;
+    // When the grace period ends, the same reason is logged again, as a warning.
+    if (clock.now() >= (this.#graceEndMs ?? Infinity)) this.#graceEndMs = undefined;
+    else if (reason === this.#loggedReason) return;
+    this.#loggedReason = reason;
+    const fields = { ...this.#fields(), reason };
+    if (this.#graceEndMs === undefined) logger.warn(fields, "peer-stream-down");
+    else logger.info(fields, "peer-stream-down");
+  }
+
   #pause(reason: string): void {
-    if (reason !== this.#loggedReason) {
-      this.#loggedReason = reason;
-      this.#port.logger.warn({ ...this.#fields(), reason }, "peer-stream-down");
-    }
+    this.#logFailure(reason);
     const { backoffMsMin, backoffMsMax } = this.#port.limits;
     const capMs = Math.min(backoffMsMax, backoffMsMin * 2 ** Math.min(this.#failureCount + 1, 20));
     this.#failureCount++;

@@ -231,9 +231,10 @@ export class PeerTransport implements Transport {
     const local = { self: self(), clusterId: clusterId(), format: format?.() ?? 1 };
     const outcome = readHandshake(call.metadata, local);
     if (!isRefusal(outcome)) return outcome;
-    this.#tellRefusal(call.getPeer(), outcome.details);
+    // An invitation is a normal step of joining. The caller warns if this node never joins.
+    if (outcome.invitedBy === undefined) this.#tellRefusal(call.getPeer(), outcome.details);
+    else this.#reportInvitation?.(outcome.invitedBy);
     if (outcome.stranger !== undefined) this.#parts.onStranger?.(outcome.stranger);
-    if (outcome.invitedBy !== undefined) this.#reportInvitation?.(outcome.invitedBy);
     return outcome;
   }
 

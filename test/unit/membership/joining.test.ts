@@ -112,6 +112,25 @@ test("joins its cluster although another cluster answers at one of the addresses
   expect(JSON.stringify(logged)).not.toContain("empty");
 });
 
+test.each([
+  ["unavailable", "later"],
+  ["no-leader", "later"],
+  ["no-quorum", "later"],
+  ["unauthenticated", "within ten seconds"],
+] as const)("the first warning about %s comes %s", async (code, when) => {
+  const warnedMs: number[] = [];
+  const { parts, clock } = partsOf(async () => Promise.reject(new ProglogError(code, "No.")));
+  const startMs = clock.now();
+  const warn = (): void => void warnedMs.push(clock.now() - startMs);
+  void join({ ...parts, logger: { ...parts.logger, warn } });
+  for (let second = 0; second < 30; second += 1) {
+    await settled();
+    clock.advance(1000);
+  }
+  expect(warnedMs).not.toEqual([]);
+  expect(Math.min(...warnedMs) < 10_000 ? "within ten seconds" : "later").toBe(when);
+});
+
 test("a node that has left waits a minute for silent members if only another cluster answers", async () => {
   const ask: JoinParts["ask"] = async (address) => {
     if (address === "b:1") throw new ProglogError("unavailable", "No node answers.");

@@ -149,6 +149,21 @@ test("the reason of a broken stream is logged again only after the stream was up
   expect(events).toEqual(["peer-stream-down", "peer-stream-up", "peer-stream-down"]);
 });
 
+test("warns about a new peer after ten seconds, and about a broken stream at once", async () => {
+  const warnings: string[] = [];
+  const warn = (_: object, event: string): void => void warnings.push(event);
+  const logger = { info: () => undefined, warn };
+  const { clock } = new Dialled("10.0.0.1", { logger });
+  await clock.advance(9999);
+  expect(warnings).toEqual([]);
+  await clock.advance(60_000);
+  expect(warnings.splice(0)).toEqual(["peer-stream-down"]);
+  const { link } = new Dialled("10.0.0.1", { logger });
+  link.emit("metadata");
+  link.emit("error", new Error("reset"));
+  expect(warnings).toEqual(["peer-stream-down"]);
+});
+
 test("a call from the peer ends a pause, and otherwise changes nothing", async () => {
   const { lane, link, links, clock } = new Dialled();
   link.emit("end");

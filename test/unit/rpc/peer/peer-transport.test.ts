@@ -152,6 +152,14 @@ describe("handshake", () => {
     expect(invitations).toEqual(["127.0.0.1:1"]);
   });
 
+  test("a node without a cluster doesn't warn about a member that invites it", async () => {
+    const fresh = await node({ clusterId: undefined });
+    await rawStream(fresh).ended;
+    expect(fresh.events).toEqual([]);
+    await rawStream(fresh, { "proglog-to": randomUUID() }).ended;
+    expect(fresh.events.map(({ event }) => event)).toEqual(["peer-refused"]);
+  });
+
   test("refuses a stream to a peer's address if another node answers there", async () => {
     const [a, b] = [await node(), await node()];
     const swapped = { ...b.member, id: randomUUID() };
