@@ -15,8 +15,8 @@ const chartFiles = "deploy/helm/proglog/files";
 interface Panel {
   readonly title: string;
   readonly description?: string;
-  /** One of Grafana's units. */
-  readonly unit: string;
+  /** One of Grafana's units. The default is a plain number. */
+  readonly unit?: string;
   readonly kind?: "stat" | "names";
   /** The queries, by the legend of their lines. */
   readonly lines: Readonly<Record<string, string>>;
@@ -53,13 +53,11 @@ const rows: Readonly<Record<string, readonly Panel[]>> = {
   Cluster: [
     {
       title: "Leader",
-      unit: "none",
       kind: "names",
       lines: { "{{instance}}": `proglog_raft_is_leader{${cluster}} == 1` },
     },
     {
       title: "Members",
-      unit: "none",
       kind: "stat",
       lines: {
         running: `max(proglog_members_alive{${cluster}})`,
@@ -67,15 +65,15 @@ const rows: Readonly<Record<string, readonly Panel[]>> = {
       },
     },
     {
-      title: "End of the log",
-      unit: "none",
+      title: "Records in all logs",
+      description: "Before compression, and without the records that are only in the bucket.",
+      unit: "bytes",
       kind: "stat",
-      lines: { offset: `max(proglog_log_end_offset{${cluster}})` },
+      lines: { size: `max(proglog_records_bytes{${cluster}})` },
     },
     {
       title: "Damaged segments",
       description: "Segments that aren't repaired yet.",
-      unit: "none",
       kind: "stat",
       lines: { segments: `sum(proglog_segments_unrepaired{${cluster}})` },
     },
@@ -83,7 +81,6 @@ const rows: Readonly<Record<string, readonly Panel[]>> = {
   Appends: [
     {
       title: "Records per second",
-      unit: "short",
       lines: { records: `sum(${rate("proglog_append_records_total")})` },
     },
     {
@@ -106,7 +103,6 @@ const rows: Readonly<Record<string, readonly Panel[]>> = {
     },
     {
       title: "Appends per second by outcome",
-      unit: "short",
       lines: { "{{outcome}}": `sum by (outcome) (${rate("proglog_append_seconds_count")})` },
     },
     {
@@ -119,7 +115,6 @@ const rows: Readonly<Record<string, readonly Panel[]>> = {
   "Logs and cursors": [
     {
       title: "Records per second by log",
-      unit: "short",
       lines: {
         "{{log}}": largest(
           "log",
@@ -136,7 +131,6 @@ const rows: Readonly<Record<string, readonly Panel[]>> = {
     {
       title: "Cursors furthest behind",
       description: "Records that the reader hasn't finished.",
-      unit: "short",
       lines: { "{{log}} {{cursor}}": largest("log, cursor", `proglog_cursor_lag{${cluster}}`) },
     },
     {
@@ -150,21 +144,18 @@ const rows: Readonly<Record<string, readonly Panel[]>> = {
     {
       title: "Series left out",
       description: "Above 0, some logs, cursors or queues are missing. Raise --metrics-series-max.",
-      unit: "short",
       lines: { series: `max(proglog_series_left_out{${cluster}})` },
     },
   ],
   Queues: [
     {
       title: "Jobs done per second",
-      unit: "short",
       lines: {
         "{{log}} {{queue}}": largest("log, queue", `deriv(${jobs("done")}[$__rate_interval])`),
       },
     },
     {
       title: "Waiting jobs",
-      unit: "short",
       lines: { "{{log}} {{queue}}": largest("log, queue", jobs("waiting")) },
     },
     {
@@ -177,7 +168,6 @@ const rows: Readonly<Record<string, readonly Panel[]>> = {
     {
       title: "Dead and skipped jobs",
       description: "Retention by size has deleted the skipped jobs before they were done.",
-      unit: "short",
       lines: {
         "{{log}} {{queue}} dead": largest("log, queue", jobs("dead")),
         "{{log}} {{queue}} skipped": largest("log, queue", jobs("skipped")),
@@ -203,7 +193,6 @@ const rows: Readonly<Record<string, readonly Panel[]>> = {
     },
     {
       title: "Erasures that aren't done",
-      unit: "short",
       lines: { "{{state}}": `max by (state) (proglog_erasures{${cluster}})` },
     },
     {
@@ -242,7 +231,6 @@ const rows: Readonly<Record<string, readonly Panel[]>> = {
     {
       title: "Faults of the bucket",
       description: "Above 0, run proglog status --explain.",
-      unit: "short",
       lines: {
         "missing objects": `max(proglog_bucket_missing_objects{${cluster}})`,
         "damaged backup": `max(proglog_backup_is_damaged{${cluster}})`,
@@ -254,14 +242,13 @@ const rows: Readonly<Record<string, readonly Panel[]>> = {
   Members: [
     {
       title: "Behind the leader",
-      description: "How long each node has lacked entries that the leader has committed.",
+      description: "How long each node has lacked committed entries, or heard from no leader.",
       unit: "s",
       lines: { "{{instance}}": `proglog_lag_seconds{${nodes}}` },
     },
     {
       title: "Unconfirmed entries",
       description: "Entries that the leader has and the member hasn't confirmed.",
-      unit: "short",
       lines: { "{{member}}": `max by (member) (proglog_member_lag_entries{${cluster}})` },
     },
     {
@@ -273,12 +260,10 @@ const rows: Readonly<Record<string, readonly Panel[]>> = {
     {
       title: "Nodes that aren't fit to lead",
       description: "A fit majority replaces such a leader.",
-      unit: "short",
       lines: { "{{reason}}": `sum by (reason) (proglog_raft_is_unfit{${cluster}})` },
     },
     {
       title: "Elections and lost leaderships",
-      unit: "short",
       lines: Object.fromEntries(
         ["elections", "leaderships_lost"].map((event) => [
           `${event.split("_")[0]}: {{cause}}`,
@@ -332,7 +317,6 @@ const rows: Readonly<Record<string, readonly Panel[]>> = {
     },
     {
       title: "Processors",
-      unit: "short",
       lines: { "{{instance}}": rate("process_cpu_seconds_total") },
     },
     {
@@ -342,7 +326,6 @@ const rows: Readonly<Record<string, readonly Panel[]>> = {
     },
     {
       title: "Open streams",
-      unit: "short",
       lines: { "{{instance}} {{protocol}}": `proglog_streams{${nodes}}` },
     },
   ],
@@ -359,29 +342,18 @@ function dashboard(): object {
   let y = 0;
   for (const [title, content] of Object.entries(rows)) {
     const gridPos = { x: 0, y, w: gridWidth, h: 1 };
-    panels.push({
-      id: panels.length + 1,
-      type: "row",
-      title,
-      collapsed: false,
-      gridPos,
-      panels: [],
-    });
+    const id = panels.length + 1;
+    panels.push({ id, type: "row", title, collapsed: false, gridPos, panels: [] });
     y += 1;
-    const height = content.every(({ kind }) => kind !== undefined) ? 4 : 8;
+    const h = content.every(({ kind }) => kind !== undefined) ? 4 : 8;
     const lineCount = Math.ceil(content.length / linePanelsMax);
     const perLine = Math.ceil(content.length / lineCount);
     const w = gridWidth / perLine;
     for (const [at, panel] of content.entries()) {
-      const place = {
-        x: (at % perLine) * w,
-        y: y + Math.floor(at / perLine) * height,
-        w,
-        h: height,
-      };
+      const place = { x: (at % perLine) * w, y: y + Math.floor(at / perLine) * h, w, h };
       panels.push({ id: panels.length + 1, ...grafanaPanel(panel), gridPos: place });
     }
-    y += lineCount * height;
+    y += lineCount * h;
   }
   return {
     title: "proglog",
@@ -396,10 +368,10 @@ function dashboard(): object {
   };
 }
 
-function grafanaPanel({ title, description, unit, kind, lines }: Panel): object {
+function grafanaPanel({ title, description, unit = "short", kind, lines }: Panel): object {
   return {
     title,
-    ...(description === undefined ? {} : { description }),
+    description,
     type: kind === undefined ? "timeseries" : "stat",
     datasource,
     fieldConfig: { defaults: { unit, min: 0 }, overrides: [] },
@@ -411,6 +383,8 @@ function grafanaPanel({ title, description, unit, kind, lines }: Panel): object 
       datasource,
       expr,
       legendFormat,
+      // Over a range, a tile would also show series that have ended, such as former leaders.
+      ...(kind === undefined ? {} : { instant: true, range: false }),
     })),
   };
 }

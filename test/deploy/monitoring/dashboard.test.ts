@@ -14,7 +14,10 @@ interface Dashboard {
   readonly templating: {
     readonly list: readonly { readonly name: string; readonly query: string }[];
   };
-  readonly panels: readonly { readonly targets?: readonly { readonly expr: string }[] }[];
+  readonly panels: readonly {
+    readonly type: string;
+    readonly targets?: readonly { readonly expr: string }[];
+  }[];
 }
 
 const { templating, panels } = JSON.parse(read("deploy/grafana/proglog.json")) as Dashboard;
@@ -61,4 +64,11 @@ test("the dashboard offers the namespaces of the chosen job, and the nodes of bo
       instance: 'label_values(proglog_raft_term{job="$job",namespace="$namespace"}, instance)',
     },
   );
+});
+
+test("tiles show the present, and no panel covers only the default log", () => {
+  const tiles = panels.flatMap(({ type, targets = [] }) => (type === "stat" ? targets : []));
+  expect(tiles.length).toBeGreaterThan(0);
+  for (const tile of tiles) expect(tile).toMatchObject({ instant: true, range: false });
+  expect(queries.filter((query) => query.includes("proglog_log_"))).toEqual([]);
 });
