@@ -24,6 +24,17 @@ groups:
           summary: "{{ $labels.job }} has no leader."
           description: Writes are refused. Start the missing voters, or repair the network.
           runbook_url: docs/troubleshooting.md#there-is-no-leader
+      - alert: ProglogMultipleLeaders
+        # Prometheus may repeat a dead leader's last sample for five minutes, so only recent ones count.
+        expr: |
+          count by (namespace, job) (proglog_raft_is_leader == 1 and last_over_time(proglog_raft_is_leader[2m])) > 1
+        for: 3m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.job }} has {{ $value }} leaders."
+          description: Its nodes form separate clusters, which all accept writes. Stop all but one, and keep their data.
+          runbook_url: docs/troubleshooting.md#there-are-two-leaders
       - alert: ProglogMemberDown
         expr: max by (namespace, job) (proglog_members - proglog_members_alive) > 0
         for: 5m
@@ -40,8 +51,32 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.instance }} is behind the leader."
-          description: It shows new records late. Its disk or its network may be too slow.
+          description: It shows new records late. It doesn't hear from a leader, or its disk or network is too slow.
           runbook_url: docs/troubleshooting.md#a-member-is-behind
+      - alert: ProglogDiskFillingUp
+        # Retention makes free space rise and fall, so this compares its low points. The three cases:
+        # 1. The last half hour's loss would fill the disk in 2 hours.
+        # 2. The part of that loss below the past day's low point would fill it in 6 hours.
+        # 3. The loss on each of the last two days would fill it in 4 days.
+        # `for` exceeds half an hour, so a single burst or a finished catch-up doesn't count.
+        expr: |
+          (
+            min_over_time(proglog_disk_free_bytes[30m])
+              < 4 * (min_over_time(proglog_disk_free_bytes[30m] offset 30m) - min_over_time(proglog_disk_free_bytes[30m]))
+            or min_over_time(proglog_disk_free_bytes[30m])
+              < 12 * (min_over_time(proglog_disk_free_bytes[1d] offset 30m) - min_over_time(proglog_disk_free_bytes[30m]))
+            or min_over_time(proglog_disk_free_bytes[30m])
+              < 4 * (min_over_time(proglog_disk_free_bytes[1d] offset 1d) - min_over_time(proglog_disk_free_bytes[1d]))
+              < 4 * (min_over_time(proglog_disk_free_bytes[1d] offset 2d) - min_over_time(proglog_disk_free_bytes[1d] offset 1d))
+          )
+          unless min_over_time(proglog_lag_seconds[10m]) > 60
+        for: 40m
+        labels:
+          severity: warning
+        annotations:
+          summary: The disk of {{ $labels.instance }} is filling up, and has {{ $value | humanize1024 }}B left.
+          description: At this rate, it's full within hours or a few days. Set a retention limit, or enlarge the disk.
+          runbook_url: docs/troubleshooting.md#the-disk-is-filling-up
       - alert: ProglogDiskLow
         expr: proglog_disk_is_low == 1
         for: 1m
@@ -49,7 +84,7 @@ groups:
           severity: critical
         annotations:
           summary: The disk of {{ $labels.instance }} is nearly full.
-          description: If this node leads, writes are refused. Make room.
+          description: If this node leads, writes are refused. Free some disk space.
           runbook_url: docs/troubleshooting.md#the-disk-is-full
       - alert: ProglogDamage
         expr: proglog_segments_unrepaired > 0

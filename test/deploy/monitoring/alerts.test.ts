@@ -136,6 +136,22 @@ const situations: Readonly<
     differs: { proglog_lag_seconds: ["0+0", "0+0", "Inf+0"] },
     fires: { ProglogMemberBehind: 1 },
   },
+  "two nodes lead": {
+    differs: { proglog_raft_is_leader: ["1+0", "0+0x85 1+0x4", "0+0"] },
+    fires: { ProglogMultipleLeaders: 1 },
+  },
+  "scrapes see both leaders of an election": {
+    differs: { proglog_raft_is_leader: ["1+0", "0+0x88 1 1", "0+0"] },
+    fires: {},
+  },
+  "a dead leader's last sample isn't marked as stale": {
+    differs: { proglog_raft_is_leader: ["0 1+0x85", "0+0x85 1+0x4", "0+0"] },
+    fires: {},
+  },
+  "a disk is full in three hours": {
+    differs: { proglog_disk_free_bytes: ["270-1x90", "9000-1x90", "270+0"] },
+    fires: { ProglogDiskFillingUp: 1 },
+  },
   "a disk is nearly full": {
     differs: { proglog_disk_is_low: ["0+0", "1+0", "0+0"] },
     fires: { ProglogDiskLow: 1 },
