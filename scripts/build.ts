@@ -8,6 +8,7 @@
  *   dist/bin                       the two commands, bundled
  *   dist/vendor                    AWS's and OpenTelemetry's code, which all of the above share
  *   dist/THIRD-PARTY-LICENSES.txt  the licences of what is bundled
+ *   dist/proglog.cdx.json          the same packages as a CycloneDX SBOM, for scanners
  *
  * Invariant: a package in `dependencies` is never bundled, so that users can audit and replace it.
  * The one exception is jose in dist/commonjs.
@@ -233,7 +234,25 @@ async function writeBundles(): Promise<void> {
       alias: { "string-width": "./src/cli/text-width.ts" },
     }),
   ]);
-  writeLicences([...packages.flat(), ...dashboardPackages]);
+  const directories = [...new Set([...packages.flat(), ...dashboardPackages])].sort();
+  writeLicences(directories);
+  writeSbom(directories);
+}
+
+function componentOf(directory: string): Record<string, unknown> {
+  const { name, version, license } = manifestOf(directory);
+  const purl = `pkg:npm/${name.replace("@", "%40")}@${version}`;
+  const licenses = license === undefined ? [] : [{ expression: license }];
+  return { type: "library", "bom-ref": purl, name, version, purl, licenses };
+}
+
+/** It has no timestamp or serial number, so that every build writes the same bytes. */
+function writeSbom(directories: readonly string[]): void {
+  // npm may install one version in several directories.
+  const unique = new Map(directories.map(componentOf).map((one) => [one["purl"], one]));
+  const content = { metadata: { component: componentOf(".") }, components: [...unique.values()] };
+  const sbom = { bomFormat: "CycloneDX", specVersion: "1.5", version: 1, ...content };
+  writeFileSync(join(root, "dist", "proglog.cdx.json"), `${JSON.stringify(sbom, null, 2)}\n`);
 }
 
 /** The licence files of a package. @throws Error if it has none, because we must ship the text. */
@@ -254,7 +273,7 @@ function licenceOf(directory: string): string {
 }
 
 function writeLicences(directories: readonly string[]): void {
-  const packages = [...new Set(directories)].sort().map((directory) => {
+  const packages = directories.map((directory) => {
     const { name, version, license = "see its text" } = manifestOf(directory);
     return { title: `${name} ${version} (${license})`, text: licenceOf(directory) };
   });

@@ -22,12 +22,15 @@ const manifestOf = (directory: string): Manifest =>
 
 /** The directories of the packages whose code is in dist, as esbuild's comments tell. */
 function bundled(except?: string): string[] {
-  const directories = readdirSync(join(root, "dist"), { recursive: true, encoding: "utf8" })
+  const found = readdirSync(join(root, "dist"), { recursive: true, encoding: "utf8" })
     .filter((path) => /\.c?js$/.test(path) && path !== except)
     .flatMap((path) => read(join("dist", path)).match(/(?<=^\/\/ )node_modules\/.*/gm) ?? [])
     .flatMap((source) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(source) ?? []);
-  return [...new Set(directories)];
+  return [...new Set(found)];
 }
+
+const inDashboard = bundledForBrowsers("main.tsx").packages.map((name) => `node_modules/${name}`);
+const directories = [...bundled(), ...inDashboard];
 
 test("packages that read from the network are dependencies, and no dependency is bundled", () => {
   const dependencies = Object.keys(manifestOf(".").dependencies);
@@ -44,8 +47,6 @@ test("loaders that can't require an ES module get a copy of jose", () => {
 
 test("each bundled package is listed with its version and the text of its licence", () => {
   const list = read("dist/THIRD-PARTY-LICENSES.txt");
-  const inDashboard = bundledForBrowsers("main.tsx").packages.map((name) => `node_modules/${name}`);
-  const directories = [...bundled(), ...inDashboard];
   expect(directories).toContain("node_modules/yargs");
   expect(directories).toContain("node_modules/preact");
   expect(directories).toContain("node_modules/@aws-sdk/client-s3");
@@ -57,4 +58,23 @@ test("each bundled package is listed with its version and the text of its licenc
     const path = file === undefined ? awsLicence : join(directory, file);
     expect(list).toContain(read(path).replaceAll("\r\n", "\n").trim());
   }
+});
+
+test("the SBOM has each bundled package once, and nothing that differs between builds", () => {
+  const { components, ...head } = JSON.parse(read("dist/proglog.cdx.json")) as {
+    readonly components: readonly { readonly purl: string }[];
+  };
+  const purlOf = (directory: string): string => {
+    const { name, version } = manifestOf(directory);
+    return `pkg:npm/${name.split("/").map(encodeURIComponent).join("/")}@${version}`;
+  };
+  const purls = components.map(({ purl }) => purl);
+  expect(purls).toEqual(expect.arrayContaining(directories.map(purlOf)));
+  expect(purls).toEqual([...new Set(purls)]);
+  expect(head).toEqual({
+    bomFormat: "CycloneDX",
+    specVersion: "1.5",
+    version: 1,
+    metadata: { component: expect.objectContaining({ purl: purlOf(".") }) as unknown },
+  });
 });
