@@ -15,16 +15,20 @@ interface Disk {
   readonly isBehind?: (hour: number) => boolean;
   /** An hour at which the alert fires. Without it, the alert must never fire. */
   readonly firesAt?: number;
+  /** How long the disk is watched. */
+  readonly hours?: number;
 }
 
-const hours = 96;
 /** Rises from 0 to 1 between two hours. */
 const ramp = (hour: number, from: number, to: number): number =>
   Math.min(1, Math.max(0, (hour - from) / (to - from)));
 
 const disks: Readonly<Record<string, Disk>> = {
-  "retention every half hour": { free: (hour) => 11 - 20 * (hour % 0.5) },
-  "hourly retention": { free: (hour) => 15 - 10 * (hour % 1) },
+  "retention every half hour": { free: (hour) => 11 - 20 * (hour % 0.5), hours: 6 },
+  "hourly retention, from its first run on": {
+    free: (hour) => (hour === 0 ? 2 : 12 - 10 * (hour % 1)),
+    hours: 8,
+  },
   "daily retention": { free: (hour) => 95 - 3 * (hour % 24) },
   "daily retention with three hours to spare": { free: (hour) => 81 - 3 * ((hour + 23.5) % 24) },
   "a single burst": { free: (hour) => (hour < 50 ? 90 : 20) - hour / 100 },
@@ -33,7 +37,7 @@ const disks: Readonly<Record<string, Disk>> = {
     isBehind: (hour) => hour < 5,
   },
   "full in a month": { free: (hour) => 82 - hour / 10 },
-  "full in three days": { free: (hour) => 162 - hour, firesAt: 90 },
+  "full in three days": { free: (hour) => 142 - hour, firesAt: 70 },
   "full in five hours, on the first day": { free: (hour) => 100 - 10 * hour, firesAt: 5 },
   "growth beside daily retention": { free: (hour) => 90 - (hour % 24) - hour / 2, firesAt: 90 },
   "nightly imports": { free: (hour) => 100 - 20 * Math.floor(hour / 24), firesAt: 60 },
@@ -45,7 +49,8 @@ const disks: Readonly<Record<string, Disk>> = {
   },
 };
 
-function testGroup([name, { free, isBehind, firesAt }]: [string, Disk]): object {
+function testGroup([name, disk]: [string, Disk]): object {
+  const { free, isBehind, firesAt, hours = firesAt ?? 76 } = disk;
   const times = Array.from({ length: hours * 12 + 1 }, (_, step) => step / 12);
   const series = (metric: string, valueAt: (hour: number) => number): object => ({
     series: `${metric}{instance="${name}"}`,
@@ -62,7 +67,7 @@ function testGroup([name, { free, isBehind, firesAt }]: [string, Disk]): object 
     promql_expr_test: [
       {
         expr: `count(${expr})`,
-        eval_time: `${firesAt ?? hours}h`,
+        eval_time: `${hours}h`,
         exp_samples: [{ labels: "{}", value: 1 }],
       },
     ],

@@ -55,14 +55,14 @@ groups:
           runbook_url: docs/troubleshooting.md#a-member-is-behind
       - alert: ProglogDiskFillingUp
         # Retention makes free space rise and fall, so this compares its low points. The three cases:
-        # 1. The last half hour's loss would fill the disk in 2 hours.
-        # 2. The part of that loss below the past day's low point would fill it in 6 hours.
+        # 1. The last half hour's loss below the past 3 hours' low point would fill the disk in 2 hours.
+        # 2. Its loss below the past day's low point would fill it in 6 hours.
         # 3. The loss on each of the last two days would fill it in 4 days.
         # `for` exceeds half an hour, so a single burst or a finished catch-up doesn't count.
         expr: |
           (
             min_over_time(proglog_disk_free_bytes[30m])
-              < 4 * (min_over_time(proglog_disk_free_bytes[30m] offset 30m) - min_over_time(proglog_disk_free_bytes[30m]))
+              < 4 * (min_over_time(proglog_disk_free_bytes[3h] offset 30m) - min_over_time(proglog_disk_free_bytes[30m]))
             or min_over_time(proglog_disk_free_bytes[30m])
               < 12 * (min_over_time(proglog_disk_free_bytes[1d] offset 30m) - min_over_time(proglog_disk_free_bytes[30m]))
             or min_over_time(proglog_disk_free_bytes[30m])
