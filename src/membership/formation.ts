@@ -389,8 +389,10 @@ export class Formation {
 
   /** Logs from time to time what the node waits for. */
   #report(fields: object): void {
-    const { clock, logger } = this.#parts;
-    if (clock.now() - this.#reportedMs < reportMs) return;
+    const { clock, logger, state } = this.#parts;
+    // After a pledge, the cluster is about to form. On a busy machine, that takes a while.
+    const quietMs = state().pledge === null ? reportMs : 3 * reportMs;
+    if (clock.now() - this.#reportedMs < quietMs) return;
     this.#reportedMs = clock.now();
     logger.warn(fields, "no-cluster-yet");
   }

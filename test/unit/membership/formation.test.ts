@@ -398,6 +398,9 @@ test("the node with the lowest id founds nothing while any node, even itself, is
       if (node !== undefined) node.state = { pledge, nth: 0 };
     }
     startAll(made, 10);
+    await runUntil(simulation, 20_000);
+    const early = expect.objectContaining({ pledgedTo: pledge.founderId }) as object;
+    expect(made.warnings).not.toContainEqual(early);
     await runUntil(simulation, 60_000);
     expect(made.founded).toEqual([]);
     // The log names the pledge and the nodes that have given it.
