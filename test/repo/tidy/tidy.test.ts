@@ -43,7 +43,6 @@ describe("source files", () => {
     expect(linesThat(sourceFiles(), (line) => line.length > columnsMax)).toEqual([]);
   });
 
-  // test/support/speed-ups.ts relies on this.
   test("export no variable that can be reassigned", () => {
     expect(linesThat(sourceFiles(), (line) => /^export (let|var) /.test(line))).toEqual([]);
   });
