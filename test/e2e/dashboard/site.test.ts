@@ -91,6 +91,13 @@ test("the site has no dead links, and a reader finds pages on a desktop and a ph
     pagination: "/guide/postgres.html#pagination",
     "unique constraint": "/guide/postgres.html#unique-constraints",
     "how do I migrate from BullMQ": "/guide/from-bullmq.html",
+    "tail a log": "/guide/faq.html#how-do-i-tail",
+    "change the port": "/guide/faq.html#how-do-i-change-the-port",
+    "API key": "/guide/faq.html#how-do-i-require-an-api-key",
+    Swagger: "/guide/faq.html#is-there-a-swagger",
+    "reset everything": "/guide/faq.html#how-do-i-reset",
+    "TTL for a key": "/guide/faq.html#how-do-i-set-a-ttl",
+    "copy a log to another cluster": "/guide/faq.html#how-do-i-copy",
   })) {
     expect((await find(page, query))[0], query).toContain(best);
   }
