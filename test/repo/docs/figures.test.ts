@@ -13,6 +13,16 @@ function rowOf(firstHeading: string, name: string): readonly string[] {
   return table?.rows.find(([first]) => first?.startsWith(name)) ?? expect.unreachable(name);
 }
 
+test("the README's table has the figures against etcd", () => {
+  const [, , single, batched] = rowOf("system", "etcd");
+  const [, failoverMs, , failover] = rowOf("the leader is", "killed");
+  expect(tablesOf("README.md")[0]?.rows.map((row) => row.slice(1))).toEqual([
+    [`${rowOf("point", "gRPC 128 B × 1")[1]}/s`, `${single}× its rate`],
+    [`${rowOf("point", "gRPC 128 B × 1024")[1]}/s`, `${batched}× its concurrent puts`],
+    [`${failoverMs} ms`, `${failover}× its time`],
+  ]);
+});
+
 test("the README has both ratios against Redis", () => {
   const [, , single, batched] = rowOf("system", "Redis");
   expect(readme).toContain(`${single} times the rate of Redis`);
