@@ -6,8 +6,9 @@
 import type { Argv } from "yargs";
 
 import type { ClusterStatus, Explanation } from "../../client/grpc/cluster-admin.js";
-import type { BucketStatus } from "../../common/api/cluster-status.js";
+import type { BucketStatus, MemberStatus, NamedMember } from "../../common/api/cluster-status.js";
 import type { LogDescription } from "../../common/api/log-description.js";
+import { memberLabel } from "../../common/api/member-label.js";
 import { atMost } from "../../common/api/record-count.js";
 import { counted, countedEntries, timeText } from "../../service/explain/types.js";
 import type { Session, ProglogCommand } from "./command.js";
@@ -16,7 +17,7 @@ import { isOn } from "./flags.js";
 import { harmless } from "./queue-lines.js";
 import { memberLines } from "./members/member-lines.js";
 
-/** How long the status waits for the list of logs. */
+/** How long the status waits for the list of logs, and an explanation for that of members. */
 const listMsMax = 2000;
 /** A busy node is always a few entries behind. */
 const behindCountMin = 100;
@@ -69,27 +70,51 @@ async function allLogs(
 async function showExplanation(isJsonPrinted: boolean, session: Session): Promise<number> {
   const { client, output, stopping, timeoutMs } = session;
   const explanation = await client.cluster.explain({ timeoutMs, signal: stopping });
-  const lines = isJsonPrinted ? [JSON.stringify(explanation)] : explanationLines(explanation);
+  const lines = isJsonPrinted
+    ? [JSON.stringify(explanation)]
+    : explanationLines(explanation, await membersForLabels(explanation, session));
   for (const line of lines) await output.line(line);
   return exitCodes.done;
 }
 
+/** An explanation lacks the members' addresses, so this fetches them if two have the same name. */
+async function membersForLabels(
+  { node, asked }: Explanation,
+  { client, stopping, timeoutMs }: Session,
+): Promise<readonly MemberStatus[]> {
+  const names = [node.name, ...asked.map(({ member }) => member.name)];
+  if (new Set(names).size === names.length) return [];
+  const limits = { timeoutMs: Math.min(timeoutMs, listMsMax), signal: stopping };
+  // The explanation is still useful with bare names.
+  const status = await client.cluster.status(limits).catch(() => undefined);
+  return status?.members ?? [];
+}
+
 /** Formats an explanation: each finding is followed by what to do about it. */
-export function explanationLines(explanation: Explanation): string[] {
+export function explanationLines(
+  explanation: Explanation,
+  members: readonly MemberStatus[] = [],
+): string[] {
   const { summary, findings, refusals, ifStopped, leader, bucket } = explanation;
-  const lines = [summary, ...(bucket === undefined ? [] : [bucketLine(bucket)])];
-  for (const { severity, code, detail, action } of findings) {
+  const label = (member: NamedMember): string => memberLabel(member, members);
+  const opening =
+    leader !== null && summary.startsWith(`${leader.name} leads`)
+      ? label(leader) + summary.slice(leader.name.length)
+      : summary;
+  const lines = [opening, ...(bucket === undefined ? [] : [bucketLine(bucket)])];
+  for (const { severity, code, detail, action, member } of findings) {
     lines.push("", harmless(`${severity}: ${detail} (${code})`));
+    if (member !== null && label(member) !== member.name) lines.push(`  Member: ${label(member)}`);
     if (action !== "") lines.push(`  ${action}`);
   }
   if (leader === null && refusals.length > 0) lines.push("", "Votes refused in the last minute:");
   for (const { candidate, voter, reason, count, preVote } of leader === null ? refusals : []) {
     const what = preVote ? "a pre-vote" : "a vote";
-    const why = reason ?? `only ${voter.name} knows why`;
-    lines.push(`  ${voter.name} refused ${candidate.name} ${what} (${String(count)}x): ${why}`);
+    const why = reason ?? `only ${label(voter)} knows why`;
+    lines.push(`  ${label(voter)} refused ${label(candidate)} ${what} (${count}x): ${why}`);
   }
   if (ifStopped.length > 0) lines.push("", "If one more member stopped now:");
-  for (const { member, detail } of ifStopped) lines.push(`  ${member.name}: ${detail}`);
+  for (const { member, detail } of ifStopped) lines.push(`  ${label(member)}: ${detail}`);
   return lines;
 }
 
@@ -108,7 +133,7 @@ function summaryLines(status: ClusterStatus, logs: LogDescription[] | undefined)
   const place = count === 0 ? "" : `, offsets ${String(startOffset)} to ${String(endOffset - 1)}`;
   const lines = [
     `cluster  ${clusterId ?? "none yet"}`,
-    `leader   ${leader?.name ?? "none"}, in term ${String(term)}`,
+    `leader   ${leader === null ? "none" : memberLabel(leader, status.members)}, in term ${term}`,
     `quorum   ${quorum ? "yes" : "no"}${readOnly ? "; writes are refused" : ""}`,
     `log      ${named?.length === 0 ? "" : "default: "}${most}${counted(count, "record")}${place}`,
   ];
@@ -117,15 +142,14 @@ function summaryLines(status: ClusterStatus, logs: LogDescription[] | undefined)
     const records = `${atMost(named)}${counted(sum, "record")}`;
     lines.push(`         ${counted(named.length, "named log")}: ${records}`);
   }
+  const node = memberLabel(status.node, status.members);
   const left = status.commitIndex - status.appliedIndex;
   if (left >= behindCountMin) {
     const entries = countedEntries(left);
-    lines.push(
-      `behind   ${status.node.name} has ${entries} left to apply, so its record counts are too low`,
-    );
+    lines.push(`behind   ${node} has ${entries} left to apply, so its record counts are too low`);
   }
   if (source === "local" && leader?.id !== status.node.id) {
-    lines.push(`source   only ${status.node.name}, which gets no answer from a leader`);
+    lines.push(`source   only ${node}, which gets no answer from a leader`);
   }
   return lines;
 }

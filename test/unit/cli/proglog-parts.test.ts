@@ -233,6 +233,30 @@ describe("members", () => {
     expect(() => leavingNamed([a, b, other], "b")).toThrow("use one of the ids 2, 3.");
   });
 
+  test("that were demoted on purpose are shown as standbys", () => {
+    const learner = { ...member("1", "a"), role: "learner", voter: false } as const;
+    const lines = memberLines([learner, { ...learner, isStandby: true }]);
+    expect(lines.map((line) => line.split(/ +/)[1])).toEqual(["ROLE", "learner", "standby"]);
+  });
+
+  test("that share a name have their addresses in an explanation", () => {
+    const [leader, other] = [member("1", "vm"), { ...member("2", "vm"), rpcAddr: "a:3" }];
+    const explanation = {
+      leader,
+      summary: "vm leads in term 1.",
+      findings: [{ severity: "info", code: "c", detail: "vm lags.", action: "", member: other }],
+      refusals: [],
+      ifStopped: [{ member: other, detail: "Writes would stop." }],
+    } as unknown as Explanation;
+    expect(explanationLines(explanation, [leader, other]).filter(Boolean)).toEqual([
+      "vm (a:1) leads in term 1.",
+      "info: vm lags. (c)",
+      "  Member: vm (a:3)",
+      "If one more member stopped now:",
+      "  vm (a:3): Writes would stop.",
+    ]);
+  });
+
   test("have a column for tags if one of them has any", () => {
     const [plain, tagged] = [
       member("1", "a"),

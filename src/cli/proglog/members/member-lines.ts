@@ -12,7 +12,7 @@ import { tableLines } from "../table.js";
 export function memberLines(members: readonly MemberStatus[]): string[] {
   const rows = members.map((member) => [
     member.name,
-    member.role,
+    member.isStandby === true ? "standby" : member.role,
     member.voter ? "yes" : "no",
     member.alive ? "yes" : "no",
     member.lag === null || !member.alive ? "-" : String(member.lag),

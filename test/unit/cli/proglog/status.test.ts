@@ -46,6 +46,20 @@ test("the status says if the node that counts the records is far behind", async 
   expect(lines.at(-1)).toMatch(/^behind +n1 has 750 entries left to apply/);
 });
 
+test("the leader's address is added if another member has its name", async () => {
+  const members = ["a", "b"].map((id) => {
+    return { id, name: "n1", role: "follower", rpcAddr: `${id}:1`, httpAddr: "" };
+  });
+  const explanation = { node, leader: node, summary: "n1 leads.", findings: [], ifStopped: [] };
+  const cluster = {
+    status: async () => ({ ...status, members }),
+    explain: async () => ({ ...explanation, asked: [{ member: members[1] }] }),
+  };
+  const client = { cluster, logs: async () => [] };
+  expect((await runWith(client, ["status"])).printed).toContain("leader   n1 (a:1), in term 2");
+  expect((await runWith(client, ["status", "--explain"])).printed).toBe("n1 (a:1) leads.\n");
+});
+
 test("the list of cursors shows deleted records only if there are any", async () => {
   const cursor = { log: "a", name: "c", offset: 10, lag: 30, holder: null, movedAt: "then" };
   const words = async (listed: object): Promise<string> => {
