@@ -180,28 +180,29 @@ ate-columns:repeat(3,minmax(0,1fr))}.split.open{grid-template-columns:minmax\
 (0,1fr) min(42%,540px);align-items:start}.beside{position:sticky;top:16px;or\
 der:1;max-height:calc(100vh - 32px);overflow-y:auto}.open .preview{-webkit-l\
 ine-clamp:1}.open tr>:nth-child(2){display:none}tbody th:not(.tight),td:not(\
-.wide,.number,.tight,.actions){min-width:112px}}@media(max-width:1099px){.fr\
-ame{display:flex;flex-direction:column;background:none}header{position:stati\
-c;flex-flow:row wrap;align-items:center;gap:10px 16px;height:auto;padding:10\
-px 6px}header nav{display:flex}.server{display:flex;flex-wrap:wrap;align-ite\
-ms:center;margin:0 0 0 auto}main{flex:1;padding:16px 12px 0}.tiles{grid-temp\
-late-columns:repeat(3,minmax(0,1fr))}}@media(max-width:860px){table,thead,tb\
-ody{display:block}tr{display:grid;grid-auto-flow:dense;grid-template-columns\
-:repeat(3,minmax(0,1fr));gap:8px 12px;padding:12px 16px;border-top:1px solid\
- var(--line)}.card tr>*{width:auto;padding:0;border:0;text-align:left;white-\
-space:normal}thead tr{display:flex;flex-wrap:wrap;background:var(--soft)}the\
-ad th:not(.sorts),thead:not(:has(.sorts)){display:none}tbody th,td.wide,td.l\
-ong,td.actions{grid-column:1 / -1}th.tight{grid-column:auto;align-self:cente\
-r}td.tight,td:not([class]):has(code){grid-column:span 2}td:not(.wide,.action\
-s):before{content:attr(data-title);display:block;color:var(--muted);font-siz\
-e:11.5px}td button{min-height:34px}}@media(max-width:600px){header nav{order\
-:1;flex-wrap:wrap;width:100%}header nav a{flex:1 1 auto;justify-content:cent\
-er;gap:6px;padding-inline:2px;font-size:13px;white-space:nowrap}header nav s\
-vg{display:none}.tiles{gap:8px}.tiles>div{align-content:space-between;paddin\
-g:8px 10px}.tiles dt{font-size:12px}.tiles dd{font-size:17px}.tabs{column-ga\
-p:14px}.fields{grid-template-columns:minmax(0,1fr)}.row[role=search]>input{f\
-lex:1;width:100px}.heading .joined input{width:112px}.toolbar form{width:100\
-%}.toolbar form input{flex:1;width:100px}}
+.wide,.number,.tight,.actions){min-width:112px}#verdict+.tiles{display:flex;\
+flex-wrap:wrap}#verdict+.tiles>div{flex:auto}}@media(max-width:1099px){.fram\
+e{display:flex;flex-direction:column;background:none}header{position:static;\
+flex-flow:row wrap;align-items:center;gap:10px 16px;height:auto;padding:10px\
+ 6px}header nav{display:flex}.server{display:flex;flex-wrap:wrap;align-items\
+:center;margin:0 0 0 auto}main{flex:1;padding:16px 12px 0}.tiles{grid-templa\
+te-columns:repeat(3,minmax(0,1fr))}}@media(max-width:860px){table,thead,tbod\
+y{display:block}tr{display:grid;grid-auto-flow:dense;grid-template-columns:r\
+epeat(3,minmax(0,1fr));gap:8px 12px;padding:12px 16px;border-top:1px solid v\
+ar(--line)}.card tr>*{width:auto;padding:0;border:0;text-align:left;white-sp\
+ace:normal}thead tr{display:flex;flex-wrap:wrap;background:var(--soft)}thead\
+ th:not(.sorts),thead:not(:has(.sorts)){display:none}tbody th,td.wide,td.lon\
+g,td.actions{grid-column:1 / -1}th.tight{grid-column:auto;align-self:center}\
+td.tight,td:not([class]):has(code){grid-column:span 2}td:not(.wide,.actions)\
+:before{content:attr(data-title);display:block;color:var(--muted);font-size:\
+11.5px}td button{min-height:34px}}@media(max-width:600px){header nav{order:1\
+;flex-wrap:wrap;width:100%}header nav a{flex:1 1 auto;justify-content:center\
+;gap:6px;padding-inline:2px;font-size:13px;white-space:nowrap}header nav svg\
+{display:none}.tiles{gap:8px}.tiles>div{align-content:space-between;padding:\
+8px 10px}.tiles dt{font-size:12px}.tiles dd{font-size:17px}.tabs{column-gap:\
+14px}.fields{grid-template-columns:minmax(0,1fr)}.row[role=search]>input{fle\
+x:1;width:100px}.heading .joined input{width:112px}.toolbar form{width:100%}\
+.toolbar form input{flex:1;width:100px}}
 `,
   "icon.svg": `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 24 24">
 <rect width="24" height="24" rx="6" fill="#1f5fd0" />
@@ -236,201 +237,201 @@ Data">/Data</a>.
 `,
   "main.js": `/*! Contains Preact and uPlot. Licences: dist/THIRD-PARTY-LICENSES.txt of pr\
 oglog. */
-var ke,Ul,zm,Bn,Bi,_s,Yl,ys,Zl,Ki,Gi,Wm,Rr=Symbol.for("pv"),xs={},ks=[],Bm=/\
-^m(i|n|o|s|text|space)$/,Xl=Array.isArray,eu=ks.slice,go=Object.assign;funct\
+var ke,Yl,Bm,Bn,Gi,_s,Zl,ys,Xl,Ui,Ki,Gm,Rr=Symbol.for("pv"),xs={},ks=[],Km=/\
+^m(i|n|o|s|text|space)$/,eu=Array.isArray,tu=ks.slice,go=Object.assign;funct\
 ion po(e){e&&e.parentNode&&e.remove()}function bs(e,t,n,o,r){var i={type:e,p\
 rops:t,key:n,ref:o,__k:null,__:null,__b:0,__e:null,__c:null,constructor:Rr,_\
-_v:r||++Ul,__i:-1,__u:0};return!r&&ke.vnode&&ke.vnode(i),i}function M(e){ret\
+_v:r||++Yl,__i:-1,__u:0};return!r&&ke.vnode&&ke.vnode(i),i}function M(e){ret\
 urn e.children}function vs(e,t){this.props=e,this.context=t,this.__g=0}funct\
 ion ho(e,t){if(t!=null){for(var n;t<e.__k.length;t++)if((n=e.__k[t])&&n.__e)\
 return n.__e;if(typeof e.type!="function"||e.props.__P)return null}return e.\
-__&&ho(e.__,e.__i+1)}function Gl(e){(8&e.__g||(e.__g|=8,Bn.push(e),_s++))&&B\
-i==ke.debounceRendering||((Bi=ke.debounceRendering)||queueMicrotask)(tu)}fun\
-ction tu(){try{for(var e,t,n,o,r,i,a,l=1;Bn.length;)if(ke.__k&&ke.__k(),Bn.l\
-ength>l&&Bn.sort(Yl),e=Bn.shift(),l=Bn.length,e&&8&e.__g&&(r=e.__P)&&(o=(t=e\
+__&&ho(e.__,e.__i+1)}function Kl(e){(8&e.__g||(e.__g|=8,Bn.push(e),_s++))&&G\
+i==ke.debounceRendering||((Gi=ke.debounceRendering)||queueMicrotask)(nu)}fun\
+ction nu(){try{for(var e,t,n,o,r,i,a,l=1;Bn.length;)if(ke.__k&&ke.__k(),Bn.l\
+ength>l&&Bn.sort(Zl),e=Bn.shift(),l=Bn.length,e&&8&e.__g&&(r=e.__P)&&(o=(t=e\
 .__v).__e,i=[],a=[],(n=go({constructor:Rr},t)).__v=t.__v+1,ke.vnode&&ke.vnod\
-e(n),Ui(r,n,t,e.__n,r.namespaceURI,32&t.__u?[o]:null,i,o||ho(t),32&t.__u,a),\
-n.__v=t.__v,n.__.__k[n.__i]=n,su(i,n,a),t.__=t.__e=null,n.__e!=o))for(;(n=n.\
+e(n),Yi(r,n,t,e.__n,r.namespaceURI,32&t.__u?[o]:null,i,o||ho(t),32&t.__u,a),\
+n.__v=t.__v,n.__.__k[n.__i]=n,iu(i,n,a),t.__=t.__e=null,n.__e!=o))for(;(n=n.\
 __)&&n.__c&&!n.props.__P;)n.__e=null,n.__k.some(function(u){return u&&(n.__e\
-=u.__e)})}finally{(_s=Bn.length)&&(Bi||queueMicrotask)(tu)}}function nu(e,t,\
-n,o,r,i,a,l,u,d,f){var p,b,y,x,T,C,O,_=o.__k||ks;for(Xl(t)||(t=[t]),u=Gm(n,t\
-,_,u,C=t.length),p=0;p<C;p++)(y=n.__k[p])!=null&&(b=~y.__i&&_[y.__i]||xs,y._\
-_i=p,O=Ui(e,y,b,r,i,a,l,u,d,f),x=y.__e,(b.ref!=y.ref||8&b.__u)&&(b.ref&&Yi(b\
-.ref,null,y,b),y.ref&&f.push(y.ref,y.__c||x,y)),T=T||x,!(4&y.__u)||y.__v&&u&\
-&u==b.__e&&typeof y.type=="function"?typeof y.type=="function"&&O!==void 0?u\
-=O:x&&(u=x.nextSibling):u=ou(y,u,e,!b.__v),b.__&&(b.__=b.__e=null),y.__u&=-2\
-1);return n.__e=T,u}function Gm(e,t,n,o,r){var i,a,l,u,d,f,p,b,y,x=n.length,\
+=u.__e)})}finally{(_s=Bn.length)&&(Gi||queueMicrotask)(nu)}}function ou(e,t,\
+n,o,r,i,a,l,u,f,d){var p,y,b,x,T,C,O,_=o.__k||ks;for(eu(t)||(t=[t]),u=Um(n,t\
+,_,u,C=t.length),p=0;p<C;p++)(b=n.__k[p])!=null&&(y=~b.__i&&_[b.__i]||xs,b._\
+_i=p,O=Yi(e,b,y,r,i,a,l,u,f,d),x=b.__e,(y.ref!=b.ref||8&y.__u)&&(y.ref&&Zi(y\
+.ref,null,b,y),b.ref&&d.push(b.ref,b.__c||x,b)),T=T||x,!(4&b.__u)||b.__v&&u&\
+&u==y.__e&&typeof b.type=="function"?typeof b.type=="function"&&O!==void 0?u\
+=O:x&&(u=x.nextSibling):u=ru(b,u,e,!y.__v),y.__&&(y.__=y.__e=null),b.__u&=-2\
+1);return n.__e=T,u}function Um(e,t,n,o,r){var i,a,l,u,f,d,p,y,b,x=n.length,\
 T=x,C=0,O=0,_=e.__k=Array(r);for(i=0;i<r;i++)(a=t[i])!=null&&typeof a!="bool\
 ean"&&typeof a!="function"?(typeof a!="object"||a.constructor===String?a=_[i\
-]=bs(null,a):Xl(a)?a=_[i]=bs(M,{children:a}):a.constructor===Rr&&a.__b?a=_[i\
+]=bs(null,a):eu(a)?a=_[i]=bs(M,{children:a}):a.constructor===Rr&&a.__b?a=_[i\
 ]=bs(a.type,a.props,a.key,a.ref,a.__v):_[i]=a,u=i+C,a.__=e,a.__b=e.__b+1,l=n\
-ull,~(d=a.__i=Km(a,n,u,T))&&(T--,(l=n[d])&&(l.__u|=2)),l&&l.__v?(a.__u|=16,d\
-==u-1?C--:d==u+1?C++:d!=u&&(d>u?C--:C++,O=1)):(~d||(r>x?C--:r<x&&C++),typeof\
- a.type!="function"&&(a.__u|=4))):_[i]=null;if(O){for(f=[],p=[],i=0;i<r;i++)\
-if((a=_[i])&&16&a.__u){for(C=0,b=f.length;C<b;)f[y=C+b>>1]<a.__i?C=y+1:b=y;f\
-[C]=a.__i,p[i]=C+1}for(C=f.length;i--;)p[i]&&(p[i]==C?C--:_[i].__u|=4)}if(T)\
-for(i=0;i<x;i++)!(l=n[i])||2&l.__u||(l.__e==o&&(o=ho(l)),Zi(l,l));return o}f\
-unction ou(e,t,n,o){var r,i,a,l,u;if(typeof e.type=="function"){if(e.props._\
-_P)return t;if(r=e.__k)for(i=0;i<r.length;i++)(a=r[i])&&(a.__=e,t=ou(a,t,n,!\
+ull,~(f=a.__i=Ym(a,n,u,T))&&(T--,(l=n[f])&&(l.__u|=2)),l&&l.__v?(a.__u|=16,f\
+==u-1?C--:f==u+1?C++:f!=u&&(f>u?C--:C++,O=1)):(~f||(r>x?C--:r<x&&C++),typeof\
+ a.type!="function"&&(a.__u|=4))):_[i]=null;if(O){for(d=[],p=[],i=0;i<r;i++)\
+if((a=_[i])&&16&a.__u){for(C=0,y=d.length;C<y;)d[b=C+y>>1]<a.__i?C=b+1:y=b;d\
+[C]=a.__i,p[i]=C+1}for(C=d.length;i--;)p[i]&&(p[i]==C?C--:_[i].__u|=4)}if(T)\
+for(i=0;i<x;i++)!(l=n[i])||2&l.__u||(l.__e==o&&(o=ho(l)),Xi(l,l));return o}f\
+unction ru(e,t,n,o){var r,i,a,l,u;if(typeof e.type=="function"){if(e.props._\
+_P)return t;if(r=e.__k)for(i=0;i<r.length;i++)(a=r[i])&&(a.__=e,t=ru(a,t,n,!\
 1));return t}for(t&&!t.parentNode&&(t=ho(e))&&!t.parentNode&&(t=null),l=e.__\
 e,u=t;u&&u.nodeType==8;)u=u.nextSibling;for(l!=u&&(!o&&n.moveBefore&&l.paren\
 tNode?n.moveBefore(l,t):n.insertBefore(l,t||null)),t=l;(t=t&&t.nextSibling)&\
-&t.nodeType==8&&!t.data.startsWith("$s"););return t}function Km(e,t,n,o){var\
+&t.nodeType==8&&!t.data.startsWith("$s"););return t}function Ym(e,t,n,o){var\
  r,i=e.key,a=e.type,l=t[n],u=l&&!(2&l.__u);if(l===null&&i==null||u&&i==l.key\
 &&a==l.type)return n;if(o>(u?1:0)){for(r=n-1;r>=0;r--)if((l=t[r])&&!(2&l.__u\
 )&&i==l.key&&a==l.type)return r;for(r=n+1;r<t.length;r++)if((l=t[r])&&!(2&l.\
-__u)&&i==l.key&&a==l.type)return r}return-1}function Kl(e,t,n){n==null&&(n="\
+__u)&&i==l.key&&a==l.type)return r}return-1}function Ul(e,t,n){n==null&&(n="\
 "),t[0]=="-"?e.setProperty(t,n):e[t]=n}function hs(e,t,n,o,r){var i,a;if(t==\
 "style")if(typeof n=="string")e.style.cssText=n;else{if(typeof o=="string"&&\
-(e.style.cssText=o=""),o)for(t in o)n&&t in n||Kl(e.style,t);if(n)for(t in n\
-)o&&n[t]===o[t]||Kl(e.style,t,n[t])}else if(t[0]=="o"&&t[1]=="n")typeof n!="\
-function"&&(n=null),(e.__e||(e.__e={}))[t]=n,n&&typeof o=="function"||(a=Gi[\
-t]||(Gi[t]=Um(t)),(e.__a||(e.__a={}))[t]=Ki,i=t!=(t=t.replace(Zl,"$1")),(t=t\
+(e.style.cssText=o=""),o)for(t in o)n&&t in n||Ul(e.style,t);if(n)for(t in n\
+)o&&n[t]===o[t]||Ul(e.style,t,n[t])}else if(t[0]=="o"&&t[1]=="n")typeof n!="\
+function"&&(n=null),(e.__e||(e.__e={}))[t]=n,n&&typeof o=="function"||(a=Ki[\
+t]||(Ki[t]=Zm(t)),(e.__a||(e.__a={}))[t]=Ui,i=t!=(t=t.replace(Xl,"$1")),(t=t\
 .slice(2))[0]<"a"&&(t=t.toLowerCase()),n?e.addEventListener(t,a,i):e.removeE\
 ventListener(t,a,i));else{if(r=="http://www.w3.org/2000/svg")t=t.replace(/xl\
 ink(H|:h)/,"h").replace(/sName$/,"s");else if(t!="width"&&t!="height"&&t!="h\
 ref"&&t!="list"&&t!="form"&&t!="tabIndex"&&t!="download"&&t!="rowSpan"&&t!="\
 colSpan"&&t!="role"&&t!="popover"&&t in e)try{return void(e[t]=n??"")}catch{\
 }if(typeof n=="function")return;n==null||n===!1&&t[4]!="-"?e.removeAttribute\
-(t):e.setAttribute(t,t=="popover"&&n==1?"":n)}}function Um(e){return functio\
-n(t){var n=this.__e;if(n){if(n=n[e],t[ys]==null)t[ys]=Ki++;else if(t[ys]<thi\
-s.__a[e])return;return n(ke.event?ke.event(t):t)}}}function Ui(e,t,n,o,r,i,a\
-,l,u,d){var f,p,b,y,x,T,C,O,_,j,N,ne,F,ie,U,le,Y,D,X=t.type;if(t.constructor\
-!==Rr)return null;128&n.__u&&(u=32&n.__u,f=n.__c.__z)&&(t.__u|=u,p=i=[],f.no\
-deType==8?l=ws(f,i):i.push(f),l=i[0]||l),(f=ke.__b)&&f(t);e:if(typeof X=="fu\
-nction"){b=a.length;try{if(O=t.props,_=(f=X.prototype)&&f.render,j=(f=X.cont\
-extType)&&o[f.__c],N=f?j?j.props.value:f.__:o,(y=n.__c)?(t.__c=y,2&y.__g&&(y\
-.__g|=1)):(_?t.__c=y=new X(O,N):(t.__c=y=new vs(O,N),y.constructor=X,y.rende\
-r=Zm),j&&j.sub(y),y.state||(y.state={}),y.__n=o,y.__g|=8,y.__h=[],y.__k=[]),\
-_&&(y.__s||(y.__s=y.state),X.getDerivedStateFromProps&&(y.__s==y.state&&(y._\
-_s=go({},y.__s)),go(y.__s,X.getDerivedStateFromProps(O,y.__s)))),x=y.props,T\
-=y.state,y.__v=t,n.__c){if(O!==x&&_&&!X.getDerivedStateFromProps&&y.componen\
-tWillReceiveProps&&y.componentWillReceiveProps(O,N),t.__v==n.__v&&!(8&y.__g)\
-||!(4&y.__g)&&y.shouldComponentUpdate&&y.shouldComponentUpdate(O,y.__s,N)===\
-!1){t.__v!=n.__v&&(y.props=O,y.state=y.__s,y.__g&=-9),t.__e=n.__e,t.__k=n.__\
-k,t.__k.some(function(E){E&&(E.__=t)}),ks.push.apply(y.__h,y.__k),y.__k=[],y\
-.__h.length&&a.push(y),l=ho(n);break e}y.componentWillUpdate&&y.componentWil\
-lUpdate(O,y.__s,N),_&&y.componentDidUpdate&&y.__h.push(function(){y.componen\
-tDidUpdate(x,T,C)})}else _&&!X.getDerivedStateFromProps&&y.componentWillMoun\
-t&&y.componentWillMount(),_&&y.componentDidMount&&y.__h.push(y.componentDidM\
-ount);y.context=N,y.props=O,y.__P=e,y.__g&=-5,ne=ke.__r,F=_?1:25;do y.__g&=-\
-9,ne&&ne(t),f=y.render(y.props,y.state=y.__s,y.context);while(8&y.__g&&--F);\
-_&&(ks.push.apply(y.__h,y.__k),y.__k=[]),y.state=y.__s,y.getChildContext&&(o\
-=go({},o,y.getChildContext())),_&&n.__c&&y.getSnapshotBeforeUpdate&&(C=y.get\
-SnapshotBeforeUpdate(x,T)),ie=f&&f.type===M&&f.key==null?f.props.children:f,\
-O.__P&&(f=l,r=(e=O.__P).namespaceURI,u=i=null,n.props&&n.props.__P!=e&&(n.__\
-k.some(function(E){E&&Zi(E,E)}),n.__k=null),l=n.__k&&ho(n,0)),l=nu(e,ie,t,n,\
-o,r,i,a,l,u,d),O.__P&&(t.__e=null,l=f),t.__u&=-161,p&&p.some(po),y.__h.lengt\
-h&&a.push(y),1&y.__g&&(y.__g&=-4)}catch(E){if(a.length=b,t.__v=null,u||i)if(\
+(t):e.setAttribute(t,t=="popover"&&n==1?"":n)}}function Zm(e){return functio\
+n(t){var n=this.__e;if(n){if(n=n[e],t[ys]==null)t[ys]=Ui++;else if(t[ys]<thi\
+s.__a[e])return;return n(ke.event?ke.event(t):t)}}}function Yi(e,t,n,o,r,i,a\
+,l,u,f){var d,p,y,b,x,T,C,O,_,j,N,ne,F,ie,U,le,Y,D,X=t.type;if(t.constructor\
+!==Rr)return null;128&n.__u&&(u=32&n.__u,d=n.__c.__z)&&(t.__u|=u,p=i=[],d.no\
+deType==8?l=ws(d,i):i.push(d),l=i[0]||l),(d=ke.__b)&&d(t);e:if(typeof X=="fu\
+nction"){y=a.length;try{if(O=t.props,_=(d=X.prototype)&&d.render,j=(d=X.cont\
+extType)&&o[d.__c],N=d?j?j.props.value:d.__:o,(b=n.__c)?(t.__c=b,2&b.__g&&(b\
+.__g|=1)):(_?t.__c=b=new X(O,N):(t.__c=b=new vs(O,N),b.constructor=X,b.rende\
+r=ep),j&&j.sub(b),b.state||(b.state={}),b.__n=o,b.__g|=8,b.__h=[],b.__k=[]),\
+_&&(b.__s||(b.__s=b.state),X.getDerivedStateFromProps&&(b.__s==b.state&&(b._\
+_s=go({},b.__s)),go(b.__s,X.getDerivedStateFromProps(O,b.__s)))),x=b.props,T\
+=b.state,b.__v=t,n.__c){if(O!==x&&_&&!X.getDerivedStateFromProps&&b.componen\
+tWillReceiveProps&&b.componentWillReceiveProps(O,N),t.__v==n.__v&&!(8&b.__g)\
+||!(4&b.__g)&&b.shouldComponentUpdate&&b.shouldComponentUpdate(O,b.__s,N)===\
+!1){t.__v!=n.__v&&(b.props=O,b.state=b.__s,b.__g&=-9),t.__e=n.__e,t.__k=n.__\
+k,t.__k.some(function(E){E&&(E.__=t)}),ks.push.apply(b.__h,b.__k),b.__k=[],b\
+.__h.length&&a.push(b),l=ho(n);break e}b.componentWillUpdate&&b.componentWil\
+lUpdate(O,b.__s,N),_&&b.componentDidUpdate&&b.__h.push(function(){b.componen\
+tDidUpdate(x,T,C)})}else _&&!X.getDerivedStateFromProps&&b.componentWillMoun\
+t&&b.componentWillMount(),_&&b.componentDidMount&&b.__h.push(b.componentDidM\
+ount);b.context=N,b.props=O,b.__P=e,b.__g&=-5,ne=ke.__r,F=_?1:25;do b.__g&=-\
+9,ne&&ne(t),d=b.render(b.props,b.state=b.__s,b.context);while(8&b.__g&&--F);\
+_&&(ks.push.apply(b.__h,b.__k),b.__k=[]),b.state=b.__s,b.getChildContext&&(o\
+=go({},o,b.getChildContext())),_&&n.__c&&b.getSnapshotBeforeUpdate&&(C=b.get\
+SnapshotBeforeUpdate(x,T)),ie=d&&d.type===M&&d.key==null?d.props.children:d,\
+O.__P&&(d=l,r=(e=O.__P).namespaceURI,u=i=null,n.props&&n.props.__P!=e&&(n.__\
+k.some(function(E){E&&Xi(E,E)}),n.__k=null),l=n.__k&&ho(n,0)),l=ou(e,ie,t,n,\
+o,r,i,a,l,u,f),O.__P&&(t.__e=null,l=d),t.__u&=-161,p&&p.some(po),b.__h.lengt\
+h&&a.push(b),1&b.__g&&(b.__g&=-4)}catch(E){if(a.length=y,t.__v=null,u||i)if(\
 E&&E.then){if(t.__u|=128|u,i){for(~(Y=i.indexOf(l||void 0))||(Y=i.length);(D\
 =i[Y-1])&&D.nodeType==8;)Y--;for(;Y<i.length;Y++)if(D=i[Y])if(i[Y]=null,U){i\
 f(D==le)break}else{if(D.nodeType!=8)break;D.data.startsWith("$s")&&(le=ws(U=\
-D))}}if(!U){for(;l&&l.nodeType==8&&l.nextSibling;)l=l.nextSibling;U=l}(f=ws(\
-U=t.__c.__z||(t.__c.__z=U)))?(t.__e=U,l=f):t.__e=l,l=l&&l.nextSibling}else i\
+D))}}if(!U){for(;l&&l.nodeType==8&&l.nextSibling;)l=l.nextSibling;U=l}(d=ws(\
+U=t.__c.__z||(t.__c.__z=U)))?(t.__e=U,l=d):t.__e=l,l=l&&l.nextSibling}else i\
 &&i.some(po);else t.__e=n.__e;t.__k||(t.__k=n.__k||[]),t.__k.some(function(o\
-e){oe&&(oe.__=t)}),E&&E.then||ru(t),(f=n.__c)&&f.__v!=t&&((t.__c=f).__v=t),k\
-e.__e(E,t,n)}}else l=t.__e=Ym(n.__e,t,n,o,r,i,a,u,d,e);return(f=ke.diffed)&&\
-f(t),l}function ws(e,t){if(e&&e.nodeType==8&&e.data.startsWith("$s"))for(var\
+e){oe&&(oe.__=t)}),E&&E.then||su(t),(d=n.__c)&&d.__v!=t&&((t.__c=d).__v=t),k\
+e.__e(E,t,n)}}else l=t.__e=Xm(n.__e,t,n,o,r,i,a,u,f,e);return(d=ke.diffed)&&\
+d(t),l}function ws(e,t){if(e&&e.nodeType==8&&e.data.startsWith("$s"))for(var\
  n=1;e=e.nextSibling;){if(e.nodeType==8){if(e.data.startsWith("$s"))n++;else\
- if(e.data.startsWith("/$s")&&!--n)return e}t&&t.push(e)}}function ru(e){e&&\
-(e.__c&&(e.__c.__g|=4),e.__k&&e.__k.some(ru))}function su(e,t,n){for(var o=0\
-;o<n.length;)Yi(n[o++],n[o++],n[o++]);ke.__c&&ke.__c(t,e),e.some(function(r)\
+ if(e.data.startsWith("/$s")&&!--n)return e}t&&t.push(e)}}function su(e){e&&\
+(e.__c&&(e.__c.__g|=4),e.__k&&e.__k.some(su))}function iu(e,t,n){for(var o=0\
+;o<n.length;)Zi(n[o++],n[o++],n[o++]);ke.__c&&ke.__c(t,e),e.some(function(r)\
 {try{e=r.__h,r.__h=[],e.some(function(i){i.call(r)})}catch(i){ke.__e(i,r.__v\
-)}})}function Ym(e,t,n,o,r,i,a,l,u,d){var f,p,b,y,x,T,C,O,_=n.props||xs,j=t.\
+)}})}function Xm(e,t,n,o,r,i,a,l,u,f){var d,p,y,b,x,T,C,O,_=n.props||xs,j=t.\
 props,N=t.type;if(N=="svg"?r="http://www.w3.org/2000/svg":N=="math"?r="http:\
 //www.w3.org/1998/Math/MathML":r||(r="http://www.w3.org/1999/xhtml"),i){for(\
-f=0;f<i.length;f++)if((x=i[f])&&(N?x.localName==N:x.nodeType==3)){e=x,i[f]=n\
-ull;break}}if(!e){if(O=d.ownerDocument||document,!N)return O.createTextNode(\
-j);e=O.createElementNS(r,N,j.is?j:d),l&&(ke.__m&&ke.__m(t,i),l=!1),i=null}if\
-(N){if(d=N=="template"&&e.content||e,i=N=="textarea"&&j.defaultValue!=null?n\
-ull:i&&eu.call(d.childNodes),!l&&i)for(_={},f=0;f<e.attributes.length;f++)_[\
-(x=e.attributes[f]).name]=x.value;for(f in _)x=_[f],f=="dangerouslySetInnerH\
-TML"?b=x:f=="children"||f in j||f=="value"&&"defaultValue"in j||f=="checked"\
-&&"defaultChecked"in j||hs(e,f,null,x,r);for(f in j)x=j[f],f=="children"?y=x\
-:f=="dangerouslySetInnerHTML"?p=x:f=="value"?T=x:f=="checked"?C=x:l&&typeof \
-x!="function"||_[f]===x||hs(e,f,x,_[f],r);p?(l||b&&(p.__html==b.__html||p.__\
-html==e.innerHTML)||(e.innerHTML=p.__html),t.__k=[]):(b&&(e.textContent=""),\
-(N=="foreignObject"||r=="http://www.w3.org/1998/Math/MathML"&&Bm.test(N))&&(\
-r="http://www.w3.org/1999/xhtml"),nu(d,y,t,n,o,r,i,a,i?i[0]:n.__k&&ho(n,0),l\
-,u),i&&i.some(po)),l&&N!="textarea"||(f="value",N=="progress"&&T==null?e.rem\
-oveAttribute(f):T==null||T===e[f]&&(N!="progress"||T)||hs(e,f,T,_[f],r),f="c\
-hecked",C!=null&&C!=e[f]&&hs(e,f,C,_[f],r))}else _===j||l&&e.data==j||(e.dat\
-a=j);return e}function Yi(e,t,n,o){try{typeof e=="function"?t?t.__x=e(t)||1:\
+d=0;d<i.length;d++)if((x=i[d])&&(N?x.localName==N:x.nodeType==3)){e=x,i[d]=n\
+ull;break}}if(!e){if(O=f.ownerDocument||document,!N)return O.createTextNode(\
+j);e=O.createElementNS(r,N,j.is?j:f),l&&(ke.__m&&ke.__m(t,i),l=!1),i=null}if\
+(N){if(f=N=="template"&&e.content||e,i=N=="textarea"&&j.defaultValue!=null?n\
+ull:i&&tu.call(f.childNodes),!l&&i)for(_={},d=0;d<e.attributes.length;d++)_[\
+(x=e.attributes[d]).name]=x.value;for(d in _)x=_[d],d=="dangerouslySetInnerH\
+TML"?y=x:d=="children"||d in j||d=="value"&&"defaultValue"in j||d=="checked"\
+&&"defaultChecked"in j||hs(e,d,null,x,r);for(d in j)x=j[d],d=="children"?b=x\
+:d=="dangerouslySetInnerHTML"?p=x:d=="value"?T=x:d=="checked"?C=x:l&&typeof \
+x!="function"||_[d]===x||hs(e,d,x,_[d],r);p?(l||y&&(p.__html==y.__html||p.__\
+html==e.innerHTML)||(e.innerHTML=p.__html),t.__k=[]):(y&&(e.textContent=""),\
+(N=="foreignObject"||r=="http://www.w3.org/1998/Math/MathML"&&Km.test(N))&&(\
+r="http://www.w3.org/1999/xhtml"),ou(f,b,t,n,o,r,i,a,i?i[0]:n.__k&&ho(n,0),l\
+,u),i&&i.some(po)),l&&N!="textarea"||(d="value",N=="progress"&&T==null?e.rem\
+oveAttribute(d):T==null||T===e[d]&&(N!="progress"||T)||hs(e,d,T,_[d],r),d="c\
+hecked",C!=null&&C!=e[d]&&hs(e,d,C,_[d],r))}else _===j||l&&e.data==j||(e.dat\
+a=j);return e}function Zi(e,t,n,o){try{typeof e=="function"?t?t.__x=e(t)||1:\
 o&&(o=o.__c||o.__e)&&(t=o.__x)&&(o.__x=null,typeof t=="function"?t():e(null)\
-):e.current=t}catch(r){ke.__e(r,n)}}function Zi(e,t,n){var o,r,i,a;if(ke.unm\
-ount&&ke.unmount(e),!(o=e.ref)||o.current&&o.current!=e.__e||Yi(o,null,t,e),\
+):e.current=t}catch(r){ke.__e(r,n)}}function Xi(e,t,n){var o,r,i,a;if(ke.unm\
+ount&&ke.unmount(e),!(o=e.ref)||o.current&&o.current!=e.__e||Zi(o,null,t,e),\
 o=e.__c){if(o.componentWillUnmount)try{o.componentWillUnmount()}catch(l){ke.\
-__e(l,t)}o.__P=o.__n=null}if(o=e.__k)for(a=0;a<o.length;a++)o[a]&&Zi(o[a],t,\
+__e(l,t)}o.__P=o.__n=null}if(o=e.__k)for(a=0;a<o.length;a++)o[a]&&Xi(o[a],t,\
 typeof e.type!="function"||n&&!e.props.__P);n||((o=e.__c)&&(o=o.__z)&&(r=ws(\
 o,i=[]))&&(o==e.__e&&i.some(po),po(r),po(o)),po(e.__e)),e.__e=e.__c=e.__=nul\
-l}function Zm(e,t,n){return this.constructor(e,n)}function iu(e,t){var n,o,r\
+l}function ep(e,t,n){return this.constructor(e,n)}function au(e,t){var n,o,r\
 ,i;ke.__&&ke.__(e,t),t.nodeType==9&&(t=t.documentElement),o=(n=e&&32&e.__u)?\
-null:t.__k,t.__k=bs(M,{children:[e]}),r=[],i=[],Ui(t,t.__k,o||xs,xs,t.namesp\
-aceURI,o?null:t.firstChild?eu.call(t.childNodes):null,r,o?o.__e:t.firstChild\
-,n,i),su(r,t.__k,i),t.__k.props.children=null}ke={__e:function(e,t,n,o){for(\
+null:t.__k,t.__k=bs(M,{children:[e]}),r=[],i=[],Yi(t,t.__k,o||xs,xs,t.namesp\
+aceURI,o?null:t.firstChild?tu.call(t.childNodes):null,r,o?o.__e:t.firstChild\
+,n,i),iu(r,t.__k,i),t.__k.props.children=null}ke={__e:function(e,t,n,o){for(\
 var r,i,a;t=t.__;)if((r=t.__c)&&(t=r.__v)&&!(1&r.__g)){r.__g|=4;try{if((a=(i\
 =r.constructor)&&i.getDerivedStateFromError)&&r.setState(i.getDerivedStateFr\
 omError(e)),r.componentDidCatch&&(r.componentDidCatch(e,o||{}),a=1),a&&8&r._\
-_g)return void(r.__g|=2)}catch(l){e=l}}throw _s=0,e}},Ul=0,zm=function(e){re\
+_g)return void(r.__g|=2)}catch(l){e=l}}throw _s=0,e}},Yl=0,Bm=function(e){re\
 turn e!=null&&e.constructor===Rr},vs.prototype.setState=function(e,t){var n=\
 this.__s;n&&n!=this.state||(n=this.__s=go({},this.state)),typeof e=="functio\
-n"&&(e=e(go({},n),this.props)),e&&(go(n,e),this.__v&&(t&&this.__k.push(t),Gl\
+n"&&(e=e(go({},n),this.props)),e&&(go(n,e),this.__v&&(t&&this.__k.push(t),Kl\
 (this)))},vs.prototype.forceUpdate=function(e){this.__v&&(this.__g|=4,e&&thi\
-s.__h.push(e),Gl(this))},vs.prototype.render=M,Bn=[],_s=0,Yl=function(e,t){r\
-eturn e.__v.__b-t.__v.__b},ys=Symbol(),Zl=/(PointerCapture)$|Capture$/i,Ki=0\
-,Gi={},Wm=0;var pu,$t,au,Xi=Object.is,Ss=0,gu=[],Ps=[],gt=ke,lu=gt.__r,uu=gt\
-.diffed,cu=gt.__c,du=gt.unmount;function Lr(e){var t=pu++;gt.__h&&gt.__h($t,\
+s.__h.push(e),Kl(this))},vs.prototype.render=M,Bn=[],_s=0,Zl=function(e,t){r\
+eturn e.__v.__b-t.__v.__b},ys=Symbol(),Xl=/(PointerCapture)$|Capture$/i,Ui=0\
+,Ki={},Gm=0;var gu,$t,lu,ea=Object.is,Ss=0,hu=[],Ps=[],gt=ke,uu=gt.__r,cu=gt\
+.diffed,du=gt.__c,fu=gt.unmount;function Lr(e){var t=gu++;gt.__h&&gt.__h($t,\
 t,Ss||e),Ss=0;var n=$t.__H||($t.__H={__:[],__h:[]});return n.__[t]||(n.__[t]\
-={})}function re(e){return Ss=1,Xm(yu,e)}function Xm(e,t,n){var o,r=Lr(2);re\
-turn r.t=e,r.__c||(r.__=[n?n(t):yu(void 0,t),function(i){var a=(r.__N||r.__)\
-[0],l=r.t(a,i);Xi(a,l)||(r.__N=[l,r.__[1]],r.__c.setState({}))}],r.__c=$t,$t\
+={})}function re(e){return Ss=1,tp(bu,e)}function tp(e,t,n){var o,r=Lr(2);re\
+turn r.t=e,r.__c||(r.__=[n?n(t):bu(void 0,t),function(i){var a=(r.__N||r.__)\
+[0],l=r.t(a,i);ea(a,l)||(r.__N=[l,r.__[1]],r.__c.setState({}))}],r.__c=$t,$t\
 .__f||($t.__f=!0,$t.shouldComponentUpdate=(o=$t.shouldComponentUpdate,functi\
-on(i,a,l){var u=this.__H;if(!u)return!0;var d=!1,f=this.props!=i;if(u.__.som\
-e(function(b){b.__N&&(d=!0,Xi(b.__[0],b.__N[0])||(f=!0))}),o){var p=o.call(t\
-his,i,a,l);return d?p||f:p}return!d||f}))),r.__}function Ze(e,t){var n=Lr(3)\
-;!gt.__s&&ta(n.__H,t)&&(n.__P=!0,n.__=e,n.u=t,$t.__H.__h.push(n))}function P\
-n(e,t){var n=Lr(4);!gt.__s&&ta(n.__H,t)&&(n.__P=!1,n.__=e,n.u=t,$t.__h.push(\
+on(i,a,l){var u=this.__H;if(!u)return!0;var f=!1,d=this.props!=i;if(u.__.som\
+e(function(y){y.__N&&(f=!0,ea(y.__[0],y.__N[0])||(d=!0))}),o){var p=o.call(t\
+his,i,a,l);return f?p||d:p}return!f||d}))),r.__}function Ze(e,t){var n=Lr(3)\
+;!gt.__s&&na(n.__H,t)&&(n.__P=!0,n.__=e,n.u=t,$t.__H.__h.push(n))}function P\
+n(e,t){var n=Lr(4);!gt.__s&&na(n.__H,t)&&(n.__P=!1,n.__=e,n.u=t,$t.__h.push(\
 n))}function ze(e){return Ss=5,Jt(function(){return{current:e}},[])}function\
- Jt(e,t){var n=Lr(7);return ta(n.__H,t)&&(n.__=e(),n.__H=t),n.__}function Bo\
+ Jt(e,t){var n=Lr(7);return na(n.__H,t)&&(n.__=e(),n.__H=t),n.__}function Bo\
 (){for(var e=Lr(11),t=$t.__v;!e.__;){var n=t.__c||t,o=n.__m||!t.__&&(n.__m=[\
-"P0",0]);o&&(e.__=o[0]+"-"+o[1]++),t=t.__}return e.__}function hu(e){for(var\
+"P0",0]);o&&(e.__=o[0]+"-"+o[1]++),t=t.__}return e.__}function yu(e){for(var\
  t,n=[],o=function(){try{Or(t)}catch(r){e?gt.__e(r,{__:(t=t.__P)&&t.__v}):(t\
-.__c=function(){throw r},n.push(t))}};t=Ps.shift();)o();Ps=n}function ep(){v\
-ar e;do for(hu(1);e=gu.shift();){var t=e.__H;if(e.__P&&t)try{t.__h.some(Or),\
-t.__h.some(ea),t.__h=[]}catch(n){t.__h=[],gt.__e(n,e.__v)}}while(Ps.length)}\
-gt.__k=hu,gt.__r=function(e){lu&&lu(e);var t=e.__c,n=t.__H;n&&($t==t?t.__h=[\
-]:(n.__h.some(Or),n.__h.some(ea)),n.__h=[],n.__.some(function(o){o.__N&&(o._\
-_=o.__N),o.u=o.__N=void 0})),$t=t,pu=0},gt.diffed=function(e){uu&&uu(e);var \
-t=e.__c;t&&t.__H&&(t.__H.__h.length&&mu(gu.push(t)),t.__H.__.some(function(n\
+.__c=function(){throw r},n.push(t))}};t=Ps.shift();)o();Ps=n}function np(){v\
+ar e;do for(yu(1);e=hu.shift();){var t=e.__H;if(e.__P&&t)try{t.__h.some(Or),\
+t.__h.some(ta),t.__h=[]}catch(n){t.__h=[],gt.__e(n,e.__v)}}while(Ps.length)}\
+gt.__k=yu,gt.__r=function(e){uu&&uu(e);var t=e.__c,n=t.__H;n&&($t==t?t.__h=[\
+]:(n.__h.some(Or),n.__h.some(ta)),n.__h=[],n.__.some(function(o){o.__N&&(o._\
+_=o.__N),o.u=o.__N=void 0})),$t=t,gu=0},gt.diffed=function(e){cu&&cu(e);var \
+t=e.__c;t&&t.__H&&(t.__H.__h.length&&pu(hu.push(t)),t.__H.__.some(function(n\
 ){n.u&&(n.__H=n.u)})),$t=null},gt.__c=function(e,t){t.some(function(n){try{n\
-.__h.some(Or),n.__h=n.__h.filter(function(o){return!o.__||ea(o)})}catch(o){n\
-.__h=[function(){throw o}]}}),cu&&cu(e,t)},gt.unmount=function(e){du&&du(e);\
+.__h.some(Or),n.__h=n.__h.filter(function(o){return!o.__||ta(o)})}catch(o){n\
+.__h=[function(){throw o}]}}),du&&du(e,t)},gt.unmount=function(e){fu&&fu(e);\
 var t,n,o=e.__c;o&&o.__H&&(o.__H.__.some(function(r){try{if(r.__P&&r.__c){if\
-(n===void 0){for(n=e.__;n&&(!n.__c||!n.__c.__P);)n=n.__;n=n&&n.__c}r.__P=n,m\
+(n===void 0){for(n=e.__;n&&(!n.__c||!n.__c.__P);)n=n.__;n=n&&n.__c}r.__P=n,p\
 u(Ps.push(r))}else Or(r)}catch(i){t=i}}),o.__H=void 0,t&&gt.__e(t,o.__v))};v\
-ar fu=typeof requestAnimationFrame=="function";function tp(e){var t=function\
-(){clearTimeout(n),fu&&cancelAnimationFrame(o),setTimeout(e)},n=setTimeout(t\
-,35),o=fu&&requestAnimationFrame(t)}function mu(e){e!=1&&au==gt.requestAnima\
-tionFrame||((au=gt.requestAnimationFrame)||tp)(ep)}function Or(e){var t=e.__\
-c;typeof t=="function"&&(e.__c=void 0,t())}function ea(e){e.__c=e.__()}funct\
-ion ta(e,t){return!e||e.length!=t.length||t.some(function(n,o){return!Xi(n,e\
-[o])})}function yu(e,t){return typeof t=="function"?t(e):t}function bu(e,t){\
+ar mu=typeof requestAnimationFrame=="function";function op(e){var t=function\
+(){clearTimeout(n),mu&&cancelAnimationFrame(o),setTimeout(e)},n=setTimeout(t\
+,35),o=mu&&requestAnimationFrame(t)}function pu(e){e!=1&&lu==gt.requestAnima\
+tionFrame||((lu=gt.requestAnimationFrame)||op)(np)}function Or(e){var t=e.__\
+c;typeof t=="function"&&(e.__c=void 0,t())}function ta(e){e.__c=e.__()}funct\
+ion na(e,t){return!e||e.length!=t.length||t.some(function(n,o){return!ea(n,e\
+[o])})}function bu(e,t){return typeof t=="function"?t(e):t}function vu(e,t){\
 return t===0?e:\`\${e}~\${String(t)}\`}function rt(e){return e.includes("~")\
 ?e.replace(/~[1-9]\\d{0,3}$/,""):e}function st(e){return Number(e.slice(rt(e\
 ).length+1))}var Et=class{#t;#e=new Set;constructor(t){this.#t=t}get value()\
 {return this.#t}set(t){this.#t=t;for(let n of this.#e)n()}listen(t){return t\
 his.#e.add(t),()=>this.#e.delete(t)}};function Ln(e){let[,t]=re({});return P\
-n(()=>e.listen(()=>t({})),[e]),e.value}var Z=new Et(na());addEventListener("\
-hashchange",()=>Z.set(na()));function na(){let[,e="",t=""]=/^#?([^?]*)\\??(.\
+n(()=>e.listen(()=>t({})),[e]),e.value}var Z=new Et(oa());addEventListener("\
+hashchange",()=>Z.set(oa()));function oa(){let[,e="",t=""]=/^#?([^?]*)\\??(.\
 *)$/s.exec(location.hash)??[];return{path:e.split("/").filter(o=>o!=="").map\
-(np),query:Object.fromEntries(new URLSearchParams(t))}}function np(e){try{re\
+(rp),query:Object.fromEntries(new URLSearchParams(t))}}function rp(e){try{re\
 turn decodeURIComponent(e)}catch{return e}}function $(e,t={}){let n=Object.e\
 ntries(t).filter(([,o])=>o!==void 0&&o!=="").map(([o,r])=>\`\${o}=\${encodeU\
 RIComponent(r??"")}\`);return e.map(encodeURIComponent).join("/")+(n.length?\
 \`?\${n.join("&")}\`:"")}function H(e,t={}){return\`#/\${$(e,t)}\`}function \
 W(e){let{path:t,query:n}=Z.value;return H(t,{...n,...e})}function Ke(e,t="pu\
-sh"){history[\`\${t}State\`](null,"",e),Z.set(na())}var op=new Intl.NumberFo\
-rmat("en",{maximumFractionDigits:0});function k(e){return op.format(e).repla\
+sh"){history[\`\${t}State\`](null,"",e),Z.set(oa())}var sp=new Intl.NumberFo\
+rmat("en",{maximumFractionDigits:0});function k(e){return sp.format(e).repla\
 ceAll(",","\\u202F")}function he(e,t){return\`\${k(e)} \${t}\${e===1?"":"s"}\
 \`}function Cs(e,t){return\`\${t&&e>0?"\\u2264\\xA0":""}\${k(e)}\`}function \
 Go(e){return e?"Records (approx.)":"Records"}function Qt(e){return e>=1e6?\`\
@@ -440,15 +441,15 @@ iB","TiB"],n=Math.min(4,Math.floor(Math.log2(Math.max(1,e))/10));return\`\${\
 Dn(e/1024**n)} \${t[n]??""}\`}function He(e){if(e>0&&e<1)return\`\${Dn(e*1e3\
 )} \\xB5s\`;if(e<1e3)return\`\${Dn(e)} ms\`;let t=e/1e3;return t<120?\`\${Dn\
 (t)} s\`:t<7200?\`\${k(t/60)} min\`:t<172800?\`\${Dn(t/3600)} h\`:\`\${Dn(t/\
-86400)} days\`}function ge(e,t){return e==null?"\\u2013":t(e)}var oa=e=>Stri\
+86400)} days\`}function ge(e,t){return e==null?"\\u2013":t(e)}var ra=e=>Stri\
 ng(e).padStart(2,"0");function Dr(e){let t=new Date(e);return[t.getHours(),t\
-.getMinutes(),t.getSeconds()].map(oa).join(":")}function Rt(e){let t=new Dat\
+.getMinutes(),t.getSeconds()].map(ra).join(":")}function Rt(e){let t=new Dat\
 e(e);if(Number.isNaN(t.getTime()))return\`\${e} ms since 1970\`;let n=[t.get\
-FullYear(),t.getMonth()+1,t.getDate()].map(oa).join("-"),o=String(t.getMilli\
-seconds()).padStart(3,"0");return\`\${n} \${Dr(e)}.\${o} \${vu(e)}\`}functio\
-n jn(e){return\`\${Dr(e)} \${vu(e)}\`}function vu(e){let t=Math.round(new Da\
+FullYear(),t.getMonth()+1,t.getDate()].map(ra).join("-"),o=String(t.getMilli\
+seconds()).padStart(3,"0");return\`\${n} \${Dr(e)}.\${o} \${wu(e)}\`}functio\
+n jn(e){return\`\${Dr(e)} \${wu(e)}\`}function wu(e){let t=Math.round(new Da\
 te(e).getTimezoneOffset());if(t===0)return"UTC";let n=Math.abs(t),o=n%60===0\
-?"":\`:\${oa(n%60)}\`;return\`UTC\${t<0?"+":"-"}\${Math.floor(n/60)}\${o}\`}\
+?"":\`:\${ra(n%60)}\`;return\`UTC\${t<0?"+":"-"}\${Math.floor(n/60)}\${o}\`}\
 var zt=new Intl.DateTimeFormat().resolvedOptions().timeZone;function Wt(e){l\
 et t=e.replace(/\\s/g,"");return/^\\d+$/.test(t)&&Number.isSafeInteger(Numbe\
 r(t))?Number(t):void 0}var Ue={now:()=>typeof performance>"u"?Date.now():per\
@@ -460,76 +461,76 @@ in(""),n=(e[8]??0)&63|128,[o,r,i]=[t.slice(0,8),t.slice(8,12),t.slice(13,16)\
 ],a=n.toString(16)+t.slice(18,20);return\`\${o}-\${r}-4\${i}-\${a}-\${t.slic\
 e(20)}\`}};function nn({compact:e,compactedOffset:t,purgeCount:n,erasing:o})\
 {return(e??t??n??o)!==void 0}function Ts(e){return e.some(nn)?"at most ":""}\
-async function wu(e,{start:t,end:n},o){let[r,i,a]=[e,n,e],l=1/0;for(;r>0&&i>\
-t;){let u=Math.max(t,i-a),d=await o({start:u,end:i},r);d===void 0&&i-u>1?l=u\
-:[r,i]=[r-(d??1),u],a=i>l?Math.ceil((i-l)/2):a*8}return i}var rp="proglog-er\
+async function _u(e,{start:t,end:n},o){let[r,i,a]=[e,n,e],l=1/0;for(;r>0&&i>\
+t;){let u=Math.max(t,i-a),f=await o({start:u,end:i},r);f===void 0&&i-u>1?l=u\
+:[r,i]=[r-(f??1),u],a=i>l?Math.ceil((i-l)/2):a*8}return i}var ip="proglog-er\
 ased",Ko={compactAfterMs:0,tombstoneMs:864e5};function jr({isNull:e,produced\
 AtMs:t,headerList:n,headers:o}){return e!==!0||t!==void 0||n!==void 0?!1:o?.\
-[rp]==="true"&&Object.keys(o).length===1}var sp=/\\\\.[^"\\\\]*"\\s*:/,_u=/\\\
-s*:/y;function Re(e){let t=JSON.parse(e);if(!e.includes("\\\\")||!sp.test(e)\
-)return t;let{numbered:n,names:o}=ip(e);return ap(JSON.parse(n),o)}function \
-ip(e){let t=[],[n,o]=["",0];for(let r=e.indexOf('"');r>=0;){let i=r+1;for(;e\
-[i]!=='"';)i+=e[i]==="\\\\"?2:1;i+=1,_u.lastIndex=i,_u.test(e)&&(n+=\`\${e.s\
+[ip]==="true"&&Object.keys(o).length===1}var ap=/\\\\.[^"\\\\]*"\\s*:/,xu=/\\\
+s*:/y;function Re(e){let t=JSON.parse(e);if(!e.includes("\\\\")||!ap.test(e)\
+)return t;let{numbered:n,names:o}=lp(e);return up(JSON.parse(n),o)}function \
+lp(e){let t=[],[n,o]=["",0];for(let r=e.indexOf('"');r>=0;){let i=r+1;for(;e\
+[i]!=='"';)i+=e[i]==="\\\\"?2:1;i+=1,xu.lastIndex=i,xu.test(e)&&(n+=\`\${e.s\
 lice(o,r)}"\${t.length}"\`,t.push(JSON.parse(e.slice(r,i))),o=i),r=e.indexOf\
-('"',i)}return{numbered:n+e.slice(o),names:t}}function ap(e,t){let n={root:e\
+('"',i)}return{numbered:n+e.slice(o),names:t}}function up(e,t){let n={root:e\
 },o=[n];for(let r=o.pop();r!==void 0;r=o.pop())for(let[i,a]of Object.entries\
-(r)){if(typeof a!="object"||a===null)continue;let l=Array.isArray(a)?a:lp(a,\
-t);r[i]=l,o.push(l)}return n.root}function lp(e,t){let n=Object.entries(e);r\
-eturn Object.fromEntries(n.map(([o,r])=>[t[Number(o)]??"",r]))}var ra=/"[^"\\\
+(r)){if(typeof a!="object"||a===null)continue;let l=Array.isArray(a)?a:cp(a,\
+t);r[i]=l,o.push(l)}return n.root}function cp(e,t){let n=Object.entries(e);r\
+eturn Object.fromEntries(n.map(([o,r])=>[t[Number(o)]??"",r]))}var sa=/"[^"\\\
 \\]*(?:\\\\.[^"\\\\]*)*"|[{}[\\]:,]|[^\\s{}[\\]:,"]+/g;function Uo(e){return\
- xu(Re(e),ku(e,1)[0])}function An(e){let{messages:t,jobs:n,...o}=Re(e),r=ku(\
-e,3);return{...o,records:(t??n??[]).map((i,a)=>xu(i,r[a]))}}function xu(e,t=\
+ ku(Re(e),Su(e,1)[0])}function An(e){let{messages:t,jobs:n,...o}=Re(e),r=Su(\
+e,3);return{...o,records:(t??n??[]).map((i,a)=>ku(i,r[a]))}}function ku(e,t=\
 ""){let{message:n,isNull:o,encoding:r}=e;return o===!0?{...e,message:"",form\
 :"null"}:typeof n!="string"||e.json?{...e,message:t,form:"JSON"}:{...e,messa\
-ge:n,form:r==="base64"?"bytes":"text"}}function ku(e,t){let n=[],[o,r,i]=[0,\
--1,""];for(let{0:a,index:l}of e.matchAll(ra))o===t&&a===":"&&i==='"message"'\
+ge:n,form:r==="base64"?"bytes":"text"}}function Su(e,t){let n=[],[o,r,i]=[0,\
+-1,""];for(let{0:a,index:l}of e.matchAll(sa))o===t&&a===":"&&i==='"message"'\
 &&(r=l+1),o===t&&r>=0&&(a===","||a==="}")&&(n.push(e.slice(r,l)),r=-1),o+=Ns\
-(a),i=a;return n}function Su(e){let t=[],[n,o]=[0,0];for(let{0:r,index:i}of \
-e.matchAll(ra))n===2&&r==="{"&&(o=i),n+=Ns(r),n===2&&r==="}"&&t.push(e.slice\
+(a),i=a;return n}function Pu(e){let t=[],[n,o]=[0,0];for(let{0:r,index:i}of \
+e.matchAll(sa))n===2&&r==="{"&&(o=i),n+=Ns(r),n===2&&r==="}"&&t.push(e.slice\
 (o,i+1));return t.map(r=>r.replace(/[\\r\\n]/g," "))}function Ns(e){return e\
-==="{"||e==="["?1:e==="}"||e==="]"?-1:0}function Pu(e,t=1/0){try{Re(e)}catch\
-{return}let n=[];for(let{0:r,index:i}of e.matchAll(ra)){if(i>=t)break;n.push\
+==="{"||e==="["?1:e==="}"||e==="]"?-1:0}function Cu(e,t=1/0){try{Re(e)}catch\
+{return}let n=[];for(let{0:r,index:i}of e.matchAll(sa)){if(i>=t)break;n.push\
 (r.slice(0,t-i))}let o=0;return n.map((r,i)=>{let a=Ns(r);o+=a;let l=Ns(n[i+\
 a]??"")===-a,u=a!==0&&l?"":\`
 \${"  ".repeat(Math.min(o,16))}\`;return a<0?{kind:"plain",text:u+r}:a>0||r=\
 ==","?{kind:"plain",text:r+u}:r===":"?{kind:"plain",text:": "}:r.startsWith(\
 '"')?{kind:n[i+1]===":"?"name":"string",text:r}:{kind:"literal",text:r}})}fu\
-nction Cu(e){let t=[];for(let n=0;n<e.length;n+=8){let o=e.subarray(n,n+8),r\
+nction Mu(e){let t=[];for(let n=0;n<e.length;n+=8){let o=e.subarray(n,n+8),r\
 =String.fromCharCode(...o).replace(/[^ -~]/g,".");t.push(\`\${n.toString(16)\
-.padStart(4,"0")}  \${Mu(o).padEnd(23)}  \${r}\`)}return t.join(\`
-\`)}function Mu(e){return Array.from(e,t=>t.toString(16).padStart(2,"0")).jo\
-in(" ")}function Tu(e,t){let n=atob(e),o=Uint8Array.from(n.slice(0,t),r=>r.c\
-harCodeAt(0));return Mu(o)+(n.length>t?" \\u2026":"")}var up=/(?![\\t\\n])[\\\
+.padStart(4,"0")}  \${Tu(o).padEnd(23)}  \${r}\`)}return t.join(\`
+\`)}function Tu(e){return Array.from(e,t=>t.toString(16).padStart(2,"0")).jo\
+in(" ")}function Nu(e,t){let n=atob(e),o=Uint8Array.from(n.slice(0,t),r=>r.c\
+harCodeAt(0));return Tu(o)+(n.length>t?" \\u2026":"")}var dp=/(?![\\t\\n])[\\\
 p{Cc}\\p{Cf}\\p{Cs}\\u2028\\u2029]/gu;function S(e,t=1/0){return e.slice(0,t\
-).replace(up,n=>{let o=(n.codePointAt(0)??0).toString(16).padStart(4,"0").to\
+).replace(dp,n=>{let o=(n.codePointAt(0)??0).toString(16).padStart(4,"0").to\
 UpperCase();return o.length>4?\`\\\\u{\${o}}\`:\`\\\\u\${o}\`})}var Rs="prog\
 log-token",$n=new Et({token:Os(e=>e.getItem(Rs))??"",state:"open"}),Yo=new E\
-t(""),Nu=0;function Ru(){return Ue.wallNow()+Nu}var St=class extends Error{c\
+t(""),Ru=0;function Ou(){return Ue.wallNow()+Ru}var St=class extends Error{c\
 ode;outcome;constructor(t={}){super(t.detail??"The node didn't answer."),thi\
 s.code=t.code??"no-answer",this.outcome=t.outcome===void 0?"unknown":t.outco\
 me}};function ht(e){return e instanceof St?e:new St({detail:\`The page can't\
  use the answer: \${String(e)}\`,code:"page"})}function Os(e){try{return e(s\
-essionStorage)}catch{return}}function Ou(e){$n.set({token:e,state:"open"})}f\
-unction Lu(){$n.set({token:"",state:"open"}),Os(e=>e.removeItem(Rs)),locatio\
-n.reload()}async function it(e,t={}){return(await Du(e,t)).body}async functi\
-on Du(e,t){let{token:n,state:o}=$n.value;if(o!=="open")throw new St;let{time\
+essionStorage)}catch{return}}function Lu(e){$n.set({token:e,state:"open"})}f\
+unction Du(){$n.set({token:"",state:"open"}),Os(e=>e.removeItem(Rs)),locatio\
+n.reload()}async function it(e,t={}){return(await ju(e,t)).body}async functi\
+on ju(e,t){let{token:n,state:o}=$n.value;if(o!=="open")throw new St;let{time\
 outMs:r=15e3,...i}=t,a=new Headers(i.headers);i.body!==void 0&&a.set("Conten\
 t-Type","application/json"),n!==""&&a.set("Authorization",\`Bearer \${encode\
-URI(n)}\`);let l=new AbortController,u=()=>l.abort(),d=Ue.setTimer(r,u);i.si\
-gnal?.addEventListener("abort",u);try{let f={cache:"no-store",redirect:"erro\
-r",signal:l.signal},p=await fetch(e,{...i,...f,headers:a});if(n===$n.value.t\
-oken&&cp(p,n),p.ok)return{status:p.status,body:await p.blob()};throw new St(\
-await p.json())}catch(f){throw f instanceof St?f:new St}finally{d.cancel(),i\
+URI(n)}\`);let l=new AbortController,u=()=>l.abort(),f=Ue.setTimer(r,u);i.si\
+gnal?.addEventListener("abort",u);try{let d={cache:"no-store",redirect:"erro\
+r",signal:l.signal},p=await fetch(e,{...i,...d,headers:a});if(n===$n.value.t\
+oken&&fp(p,n),p.ok)return{status:p.status,body:await p.blob()};throw new St(\
+await p.json())}catch(d){throw d instanceof St?d:new St}finally{f.cancel(),i\
 .signal?.removeEventListener("abort",u)}}async function Ye(e,t){return it(aw\
-ait ju(e),t)}async function Zo(e,t,n){let o=JSON.stringify({...t,ifNew:!0}),\
-{status:r}=await Du(await ju(e),{method:"PUT",body:o});if(r!==201)throw new \
+ait Au(e),t)}async function Zo(e,t,n){let o=JSON.stringify({...t,ifNew:!0}),\
+{status:r}=await ju(await Au(e),{method:"PUT",body:o});if(r!==201)throw new \
 St({code:"exists",detail:\`\${n} already exists.\`,outcome:"not_applied"})}f\
 unction yo(e){let{code:t,message:n}=ht(e);throw new St({code:t,detail:n,outc\
-ome:"not_applied"})}async function ju(e){try{let{ticket:t}=Re(await(await it\
+ome:"not_applied"})}async function Au(e){try{let{ticket:t}=Re(await(await it\
 ("ticket")).text());return\`\${e}\${e.includes("?")?"&":"?"}ticket=\${encode\
 URIComponent(t)}\`}catch(t){let{code:n}=ht(t);return n==="unsafe-change"||n=\
-=="not-found"?e:yo(t)}}function cp({status:e,ok:t,headers:n},o){let r=Date.p\
-arse(n.get("Date")??"");Number.isNaN(r)||(Nu=r-Ue.wallNow());let i=n.get("X-\
+=="not-found"?e:yo(t)}}function fp({status:e,ok:t,headers:n},o){let r=Date.p\
+arse(n.get("Date")??"");Number.isNaN(r)||(Ru=r-Ue.wallNow());let i=n.get("X-\
 Proglog-Node");i!==null&&i!==Yo.value&&Yo.set(i),t&&o!==""&&Os(a=>a.setItem(\
 Rs,o)),!(e!==401||$n.value.state!=="open")&&(Os(a=>a.removeItem(Rs)),$n.set(\
 {token:"",state:o===""?"asking":"refused"}))}function Ls(e){$n.value.token==\
@@ -538,53 +539,53 @@ t.href).catch(t=>new Blob([ht(t).message],{type:"text/plain"})).then(t=>loca\
 tion.assign(URL.createObjectURL(t))))}function bo(e=[],t){let{atMs:n,values:\
 o}=t,i=n-(e.at(-1)?.atMs??n)>45e3?[{atMs:n-1,values:o.map(()=>null)}]:[];ret\
 urn[...e.filter(a=>a.atMs>=n-3e5),...i,t]}function Ar(e,t){return e>=0&&t>0&\
-&t<=45e3?1e3*e/t:null}function Au(e){let t=[],n=[];for(let o of e.split(\`
+&t<=45e3?1e3*e/t:null}function $u(e){let t=[],n=[];for(let o of e.split(\`
 \`)){if(!o.startsWith("proglog_append_seconds_bucket{"))continue;let r=/[{,]\
 le="([^"]+)".*\\} (\\d+)/.exec(o);r===null||!o.includes('outcome="applied"')\
 ||(t.push(r[1]==="+Inf"?1/0:Number(r[1])),n.push(Number(r[2])))}return{bound\
-s:t,counts:n}}function $u(e,t,n){if(e===void 0)return null;let o=t.counts.ma\
-p((f,p)=>f-(e.counts[p]??0)),r=o.at(-1)??0;if(r<=0||o.some(f=>f<0))return nu\
-ll;let i=r*n,a=o.findIndex(f=>f>=i),l=t.bounds[a-1]??0,u=t.bounds[a]??1/0;if\
-(u===1/0)return l;let d=o[a-1]??0;return l+(u-l)*(i-d)/((o[a]??0)-d)}functio\
-n Eu(e){if(!(e>0))return 1;let t=10**Math.floor(Math.log10(e));return([1,2,5\
-,10].find(o=>o*t>=e*(1-1e-9))??10)*t}function Vu(e,t){let n=new Map;for(let \
+s:t,counts:n}}function Eu(e,t,n){if(e===void 0)return null;let o=t.counts.ma\
+p((d,p)=>d-(e.counts[p]??0)),r=o.at(-1)??0;if(r<=0||o.some(d=>d<0))return nu\
+ll;let i=r*n,a=o.findIndex(d=>d>=i),l=t.bounds[a-1]??0,u=t.bounds[a]??1/0;if\
+(u===1/0)return l;let f=o[a-1]??0;return l+(u-l)*(i-f)/((o[a]??0)-f)}functio\
+n Vu(e){if(!(e>0))return 1;let t=10**Math.floor(Math.log10(e));return([1,2,5\
+,10].find(o=>o*t>=e*(1-1e-9))??10)*t}function Fu(e,t){let n=new Map;for(let \
 r of e){let i=Math.floor(r.atMs/t)*t;n.set(i,[...n.get(i)??[],r])}let o=(r,i\
 )=>{let a=r.flatMap(({values:l})=>l[i]??[]);return a.length===0?null:ae(a,l=\
 >l)/a.length};return Array.from(n,([r,i])=>({atMs:r,values:(i[0]?.values??[]\
 ).map((a,l)=>o(i,l))})).reverse()}function ae(e,t){return e.reduce((n,o)=>n+\
-t(o),0)}var Fu=50,$r=100;function er(e,t){let n=Ue.wallNow(),o=n-(t?.points.\
+t(o),0)}var Iu=50,$r=100;function er(e,t){let n=Ue.wallNow(),o=n-(t?.points.\
 at(-1)?.atMs??n),r=new Map(t?.logs.map(({id:l,endOffset:u})=>[l,u])),i=e.map\
 (l=>{let u=Ar(l.endOffset-(r.get(l.id)??0),o);return{...l,rate:u}}),a=Ar(0,o\
 )===null?null:ae(i,({rate:l})=>l??0);return{logs:i,points:bo(t?.points,{atMs\
 :n,values:[a]})}}function Vr({name:e,id:t},n){return $(["logs",e,"data"],{id\
 :t,...n,consistency:"local"})}async function Xo(e,t,n){return An(await e.tex\
-t(Vr(t,n)))}function sa(e,t){return async({start:n,end:o},r)=>Xo(e,t,{from:n\
+t(Vr(t,n)))}function ia(e,t){return async({start:n,end:o},r)=>Xo(e,t,{from:n\
 ,to:o,limit:r})}async function Er(e,t){let n=await e.read(t),{length:o}=n.re\
-cords,r=Hu(n,e.end);if(o>0&&o<t&&(n.next??0)<r)return Er(e,Math.min(o,Math.f\
-loor(t/2)));if(e.further===void 0)return n;let a=n.records.filter(({offset:b\
-})=>b<r),l={start:n.startOffset??0,end:a[0]?.offset??r},{found:u,isAll:d}=aw\
-ait Iu(l,t-a.length,e.further),f=[...u,...a],p=d?f[0]?.offset??r:l.start;ret\
-urn{...n,records:f,startOffset:p,next:Math.min(n.next??r,r)}}async function \
-Iu(e,t,n){let o=[],r=e.end;return await wu(t,e,async(i,a)=>{let{records:l,ne\
+cords,r=Ju(n,e.end);if(o>0&&o<t&&(n.next??0)<r)return Er(e,Math.min(o,Math.f\
+loor(t/2)));if(e.further===void 0)return n;let a=n.records.filter(({offset:y\
+})=>y<r),l={start:n.startOffset??0,end:a[0]?.offset??r},{found:u,isAll:f}=aw\
+ait qu(l,t-a.length,e.further),d=[...u,...a],p=f?d[0]?.offset??r:l.start;ret\
+urn{...n,records:d,startOffset:p,next:Math.min(n.next??r,r)}}async function \
+qu(e,t,n){let o=[],r=e.end;return await _u(t,e,async(i,a)=>{let{records:l,ne\
 xt:u}=await n(i,a+1);if(!(l.length>a))return(u??0)<i.end?o.length>0?a:void 0\
 :(o.unshift(...l),r=i.start,l.length)}),{found:o,isAll:r<=e.start}}function \
-qu(e,t){return async n=>{let o=await Xo(n,e,{from:t+1,limit:1}),r={start:o.s\
-tartOffset??0,end:t},[i]=(await Iu(r,1,sa(n,e))).found;return[i?.offset??-1,\
-o.records[0]?.offset??o.next??t+1]}}function dp(e){let t=e.filter(jr),n=(o,{\
+Hu(e,t){return async n=>{let o=await Xo(n,e,{from:t+1,limit:1}),r={start:o.s\
+tartOffset??0,end:t},[i]=(await qu(r,1,ia(n,e))).found;return[i?.offset??-1,\
+o.records[0]?.offset??o.next??t+1]}}function mp(e){let t=e.filter(jr),n=(o,{\
 offset:r,key:i,keyBytes:a})=>r<o.offset&&i===o.key&&a===o.keyBytes;return e.\
-filter(o=>!t.some(r=>n(r,o)))}var Hu=({endOffset:e=0},t=1/0)=>Math.min(t,e);\
-function Ju(e,t,n){let o=Number(/^before:(\\d+)$/.exec(t)?.[1]);return async\
- r=>{if(Number.isNaN(o))return Xo(r,e,{from:t,key:n,limit:Fu});let i=async u\
-=>Xo(r,e,{from:Math.max(0,o-u),key:n,limit:u}),a=n===""?sa(r,e):void 0,l=Mat\
-h.max(1,Math.min(Fu,o-e.startOffset));return Er({read:i,further:a,end:o},l)}\
-}function Qu(e,t){return async(n,o)=>{let i={read:async d=>Xo(n,e,t===""?{fr\
-om:-d}:{key:t,last:d}),further:t===""?sa(n,e):void 0};if(o?.next==null)retur\
-n Er(i,$r);let a={from:o.next,key:t,limit:$r},l=await Xo(n,e,a).catch(d=>{if\
-(!(d instanceof St&&d.code==="offset-trimmed"))throw d});if(l===void 0)retur\
-n Er(i,$r);if((l.next??0)<Hu(l))return Er(i,l.records.length||$r);let u=dp([\
-...o.records,...l.records]);return{...l,records:u.slice(-$r)}}}var fp=60,mp=\
-1e4,pp=2e4,zu=new Et(void 0);document.addEventListener("visibilitychange",()\
-=>{document.hidden||vo()});function vo(){zu.set(void 0)}var Fr=class{bytes=0\
+filter(o=>!t.some(r=>n(r,o)))}var Ju=({endOffset:e=0},t=1/0)=>Math.min(t,e);\
+function Qu(e,t,n){let o=Number(/^before:(\\d+)$/.exec(t)?.[1]);return async\
+ r=>{if(Number.isNaN(o))return Xo(r,e,{from:t,key:n,limit:Iu});let i=async u\
+=>Xo(r,e,{from:Math.max(0,o-u),key:n,limit:u}),a=n===""?ia(r,e):void 0,l=Mat\
+h.max(1,Math.min(Iu,o-e.startOffset));return Er({read:i,further:a,end:o},l)}\
+}function zu(e,t){return async(n,o)=>{let i={read:async f=>Xo(n,e,t===""?{fr\
+om:-f}:{key:t,last:f}),further:t===""?ia(n,e):void 0};if(o?.next==null)retur\
+n Er(i,$r);let a={from:o.next,key:t,limit:$r},l=await Xo(n,e,a).catch(f=>{if\
+(!(f instanceof St&&f.code==="offset-trimmed"))throw f});if(l===void 0)retur\
+n Er(i,$r);if((l.next??0)<Ju(l))return Er(i,l.records.length||$r);let u=mp([\
+...o.records,...l.records]);return{...l,records:u.slice(-$r)}}}var pp=60,gp=\
+1e4,hp=2e4,Wu=new Et(void 0);document.addEventListener("visibilitychange",()\
+=>{document.hidden||vo()});function vo(){Wu.set(void 0)}var Fr=class{bytes=0\
 ;#t;constructor(t){this.#t=t}async blob(t,n={}){let o=await it(t,{...n,signa\
 l:this.#t});return this.bytes+=o.size,o}async text(t,n){return(await this.bl\
 ob(t,n)).text()}async json(t,n){return Re(await this.text(t,n))}async list(t\
@@ -592,745 +593,750 @@ ob(t,n)).text()}async json(t,n){return Re(await this.text(t,n))}async list(t\
 t.at(-1)??""]??[]),r=i.next??void 0}while(r!==void 0);return o}};function J(\
 e,t,n={}){let[,o]=re({}),r=ze({key:e,polled:{}});r.current.key!==e&&(r.curre\
 nt={key:e,polled:{}});let i=r.current;return Ze(()=>{if(n.isPaused!==!0)retu\
-rn gp(t,n,i.polled,a=>{i.polled=a,o({})})},[i,n.isPaused]),n.isPaused===!0?{\
-...i.polled,isPaused:!0}:i.polled}function gp(e,{everyMs:t=2e3,everyMsMax:n=\
-3e4,weight:o=1,hasRates:r=!1},i,a){let l,u,[d,f]=[0,0],p=()=>{l?.cancel(),u?\
-.abort()},b=async()=>{p();let{signal:x}=u=new AbortController,T=new Fr(x),C=\
+rn yp(t,n,i.polled,a=>{i.polled=a,o({})})},[i,n.isPaused]),n.isPaused===!0?{\
+...i.polled,isPaused:!0}:i.polled}function yp(e,{everyMs:t=2e3,everyMsMax:n=\
+3e4,weight:o=1,hasRates:r=!1},i,a){let l,u,[f,d]=[0,0],p=()=>{l?.cancel(),u?\
+.abort()},y=async()=>{p();let{signal:x}=u=new AbortController,T=new Fr(x),C=\
 await e(T,i.value).then(ne=>({value:ne,atMs:Ue.wallNow()}),ne=>({...i,proble\
-m:ht(ne)}));if(x.aborted)return;a(i=C),d=C.problem===void 0?0:d+1,f+=1;let O\
-=Math.min(n,o*T.bytes/fp),_=r&&f===1?0:O,j=d>0?Math.min(mp,500*2**d):t,N=Mat\
-h.max(j,_,document.hidden?pp:0);N<1/0&&(l=Ue.setTimer(N,()=>{b()}))};b();let\
- y=zu.listen(()=>{b()});return()=>{y(),p()}}function Ds(e){let{leader:t,memb\
-ers:n,node:o,quorum:r,readOnly:i}=e,a=n.filter(({alive:f})=>!f);if(t===null)\
-return{tone:"bad",title:r?"No leader":"No leader, no quorum",text:"Writes ar\
-e refused until a leader is elected. Reads from this node still work."};if(!\
-r)return{tone:"bad",title:"No quorum",text:"Too few voters can be reached. W\
-rites are refused, and reads still work."};if(i)return{tone:"bad",title:"Rea\
-d-only",text:\`\${t.name} leads, but refuses writes because its disk is almo\
-st full.\`};if(e.source==="local"&&t.id!==o.id)return{tone:"warn",title:"The\
- leader doesn't answer",text:\`\${o.name} gets no answer from \${t.name}, an\
-d shows only its own view.\`};let l=\`\${t.name} leads\`;if(a.length>0){let \
-f=a.map(({name:b})=>b).join(", "),p=\`\${l}. The others form a quorum, but t\
-hese can't be reached: \${f}.\`;return{tone:"warn",title:\`\${a.length} of \$\
-{n.length} unreachable\`,text:p}}let u=\`, and all \${n.length} members are \
-reachable\`;return{tone:"good",title:"Healthy",text:\`\${l}\${n.length===1?"\
- and is the only member":u}.\`}}function Wu(e,t){return/^(?:[A-Za-z0-9._-]{1\
-,253}|\\[[0-9A-Fa-f:.]{2,45}\\]):\\d{1,5}$/.test(e)?\`\${t.protocol}//\${e}/\
-#/cluster\`:void 0}var ia={newMax:500,againMax:25,atOnce:4};async function B\
-u(e,t,n=new Map){let o=new Map(e.map(l=>[l.id,l])),r=new Map([...n].filter((\
-[l])=>o.has(l))),i=[...e.filter(({id:l})=>!r.has(l)).slice(0,ia.newMax),...[\
-...r.keys()].slice(0,ia.againMax).flatMap(l=>o.get(l)??[])],a=async l=>{let \
-u=await t(l);r.delete(l.id),r.set(l.id,u)};for(;i.length>0;)await Promise.al\
-l(i.splice(0,ia.atOnce).map(a));return r}var hp=Symbol.for("pv"),yp=0;functi\
-on s(e,t,n,o,r,i){t||(t={});var a,l,u=t;if("ref"in u&&typeof e!="function")f\
-or(l in u={},t)l=="ref"?a=t[l]:u[l]=t[l];var d={type:e,props:u,key:n,ref:a,_\
-_k:null,__:null,__b:0,__e:null,__c:null,constructor:hp,__v:--yp,__i:-1,__u:0\
-};return(r||i)&&(d.__source=r,d.__self=i),ke.vnode&&ke.vnode(d),d}function G\
-n({value:e,problem:t,isPaused:n}){return e===void 0&&t===void 0&&n!==!0}func\
-tion tr(){return s("span",{class:"pending",hidden:!0})}var js=new Et(new Map\
-);function fn({children:e}){let t=Bo(),n=js.value;return Ze(()=>js.set(n.set\
-(t,e))),Ze(()=>()=>{n.delete(t),js.set(n)},[]),null}function Gu(){return s("\
-div",{id:"tray",children:[...Ln(js)].map(([e,t])=>s("div",{children:t},e))})\
-}var nr=new Et(void 0),Kn=new Et(void 0);Z.listen(()=>{nr.set(void 0),Kn.set\
-(void 0)});var Ku="Your permissions are still loading.",Uu="The node hasn't \
-reported your permissions yet.",bp={not_applied:"Nothing was changed.",unkno\
-wn:"The change may have been made."};function vt(e,t="write"){let n=$(e===vo\
-id 0?["dashboard","rights"]:["logs",e,"rights"]),{value:o,problem:r}=J(n,asy\
-nc i=>i.json(n),{everyMs:3e4});return o===void 0?r===void 0?Ku:Uu:o[t==="wri\
-te"?"reason":"adminReason"]??void 0}function or({reason:e}){return e===Ku?s(\
-tr,{}):e===void 0||e===Uu?null:s("p",{class:"notice plain",children:[s("stro\
-ng",{children:"You can't change anything here."})," ",e]})}function aa({deta\
-il:e}){return e>1}function we(e){let{refusal:t}=e,[n,o]=re(!1),r=async()=>{t\
-!==void 0&&Kn.set({tone:"bad",text:t}),!(t!==void 0||n)&&(Kn.set(void 0),"fo\
-rm"in e?nr.set(e.form):e.question?nr.set({...e.question,change:e.change}):(o\
-(!0),Kn.set(await Yu(e.change)),o(!1)))};return s("button",{type:"button",cl\
-ass:e.isDangerous?"danger":e.isPrimary?"primary":void 0,"aria-label":e.label\
-,"aria-disabled":t!==void 0||n,title:t,onClick:i=>aa(i)||void r(),onKeyDown:\
-i=>i.repeat&&i.key==="Enter"&&i.preventDefault(),children:e.children})}async\
- function As(e){let t=new AbortController,n=Z.listen(()=>t.abort());try{let \
-o=await e(new Fr(t.signal));t.signal.aborted||Ke(o)}catch(o){t.signal.aborte\
-d||Kn.set({tone:"bad",text:ht(o).message})}finally{n()}}async function Yu(e)\
-{try{return{tone:"good",text:await e()}}catch(t){let{message:n,outcome:o}=ht\
-(t);return{tone:"bad",text:\`\${n} \${bp[o??""]??""}\`}}finally{vo()}}functi\
-on Zu(){let e=Ln(nr),t=Ln(Kn);return s(M,{children:[e&&s(vp,{shown:e}),s("di\
-v",{id:"result",role:"status",children:t&&s("p",{class:\`notice \${t.tone}\`\
-,children:[s("span",{children:S(t.text,500)}),s("button",{type:"button",onCl\
-ick:()=>Kn.set(void 0),children:"Dismiss"})]})})]})}function vp({shown:e}){l\
-et t=ze(null),[n,o]=re(""),[r,i]=re(void 0);Pn(()=>t.current?.showModal(),[]\
-);let a="change"in e?e.name:void 0,l=r!=="busy"&&(a===void 0||n.trim()===a),\
-u=()=>{t.current?.close(),nr.value===e&&nr.set(void 0)},d=async f=>{i("busy"\
-),"change"in e&&u();let p=await Yu("change"in e?e.change:async()=>e.submit(f\
-));if(p.tone==="bad"&&t.current?.open===!0){i(p);return}u(),Kn.set(p)};retur\
-n s("dialog",{ref:t,"aria-labelledby":"question",onClose:u,children:s("form"\
-,{autocomplete:"off",onSubmit:f=>{f.preventDefault(),l&&d(f.currentTarget)},\
-children:[s("h2",{id:"question",children:e.title}),e.body,a!==void 0&&s(wp,{\
-name:a,onType:o}),typeof r=="object"&&s("p",{class:"notice bad",role:"alert"\
-,children:S(r.text,500)}),s("div",{class:"row end",children:[s("button",{typ\
-e:"button",onClick:u,children:"Cancel"}),s("button",{type:"submit",class:"ch\
-ange"in e?"primary danger":"primary","aria-disabled":!l,children:e.verb})]})\
-]})})}function wp(e){return s("label",{children:[s("span",{children:["Type "\
-,s("code",{children:S(e.name)})," to confirm"]}),s("input",{type:"text",spel\
-lcheck:!1,autocapitalize:"off",onInput:t=>e.onType(t.currentTarget.value)})]\
-})}function Je(e){return s("div",{class:"heading",children:[s("div",{childre\
-n:[e.above&&s("nav",{class:"crumbs","aria-label":"Breadcrumb",children:e.abo\
-ve.map(([t,n])=>s("a",{href:n,children:S(t)}))}),s("div",{class:"row",childr\
-en:[s("h1",{children:S(e.title)}),e.beside]})]}),s("div",{class:"row",childr\
-en:e.children})]})}function te(e){let t=Bo();return s("section",{class:"card\
-",id:e.id,"aria-labelledby":t,children:[s("div",{class:"card-head",children:\
-[s("h2",{id:t,children:e.title}),e.tools&&s("div",{class:"row",children:e.to\
-ols})]}),e.children]})}function Ce(e){return s("dl",{class:e.as,children:e.f\
-acts.map(([t,n,o])=>s("div",{children:[s("dt",{children:t}),s("dd",{class:o|\
-|void 0,children:n})]}))})}function Oe({tone:e="plain",children:t}){return s\
-("span",{class:\`chip \${e}\`,children:t})}function on({of:e}){let t=e.lengt\
-h>0?e:[{tone:"good",text:"OK"}];return s("span",{class:"chips",children:t.ma\
-p(({tone:n,text:o})=>s(Oe,{tone:n,children:o}))})}function rr(e){let{lag:t,d\
-eleted:n=0}=e;return s(M,{children:[ge(t,k),n>0&&s("small",{children:[s("br"\
-,{}),"+ ",k(n)," deleted"]})]})}function Un(e){let{path:t,query:n}=Z.value;r\
-eturn s("nav",{class:"tabs","aria-label":"Parts of this page",children:e.tab\
-s.map(([o,r,i],a)=>s("a",{href:H(t,{...e.kept,tab:a===0?"":o,append:n.append\
-}),"aria-current":o===e.current?"page":void 0,children:[r," ",i!==void 0&&s(\
-"span",{class:"count",children:i})]}))})}function ye({to:e,children:t}){retu\
-rn e===!1?s("a",{class:"button",role:"link",tabIndex:0,"aria-disabled":"true\
-",children:t}):s("a",{class:"button",href:e,children:t})}function B(e){let{p\
-roblem:t,value:n}=e.of;if(t===void 0)return Gn(e.of)?s(tr,{}):null;if(t.code\
-==="no-answer"&&n!==void 0)return null;let o=s("p",{class:"notice warn",role\
-:"status",children:[s("strong",{children:["Can't ",n===void 0?"show":"update\
-"," ",e.what,"."]})," ",S(t.message,500)]});return n===void 0?o:s(fn,{childr\
-en:o})}function wt({at:e}){return s("time",{dateTime:e,title:e,children:Rt(D\
-ate.parse(e))})}function sr(e){let[t,n]=re(""),o=ze(-1/0);return Ze(()=>{let\
- r=Math.max(0,o.current+e.everyMs-Ue.now()),i=Ue.setTimer(r,()=>{e.text!==""\
-&&(o.current=Ue.now()),n(e.text)});return()=>i.cancel()},[e.text]),s("p",{cl\
-ass:"hidden","aria-live":"polite",children:t})}function fe(e,t){let n=new Fo\
-rmData(e).get(t);return typeof n=="string"?n:""}var la=50,_p=new Intl.Collat\
-or("en",{numeric:!0});function We(e){let{title:t,columns:n,rows:o,idOf:r,hea\
-d:i=Xu}=e;return o===void 0&&e.hasFailed===!0?null:o?.length?s("table",{"ari\
-a-label":t,children:[s("thead",{children:s("tr",{children:n.map(i)})}),s("tb\
-ody",{children:o.map(a=>s("tr",{class:r(a)===e.chosenId?"chosen":void 0,chil\
-dren:n.map(({title:l,cell:u,kind:d},f)=>f===0?s("th",{scope:"row",class:d,ch\
-ildren:u(a)}):s("td",{class:d,"data-title":l,children:u(a)}))},r(a)))})]}):s\
-("p",{class:"empty",children:o===void 0?"Loading\\u2026":e.empty})}function \
-Xu({title:e,kind:t}){return s("th",{scope:"col",class:t,children:e})}functio\
-n _t(e){let{title:t,columns:n,rows:o,textOf:r}=e,{search:i="",sort:a=e.order\
-}=Z.value.query,l=Jt(()=>{let f=i.trim().toLowerCase(),p=o?.filter(b=>r(b).t\
-oLowerCase().includes(f));return p&&xp(p,n,a)},[o,i,a]),u=l&&Ir(l),d=s(M,{ch\
-ildren:[s("input",{type:"search",placeholder:"Filter","aria-label":\`Filter \
-\${t.toLowerCase()}\`,value:i,onInput:f=>Ke(W({search:f.currentTarget.value,\
-page:""}),"replace")}),e.tools]});return s(te,{title:t,tools:d,children:[s(W\
-e,{...e,rows:u?.rows,empty:o?.length===0?e.empty:"Nothing matches the filter\
-.",head:f=>kp(f,a)}),u?.foot]})}function Ir(e){let t=Math.ceil(e.length/la),\
-n=Math.max(1,Math.min(Wt(Z.value.query.page??"")??1,t)),o=t>1&&s("div",{clas\
-s:"card-foot",children:[s("span",{class:"note",children:["Page ",k(n)," of "\
-,k(t)]}),s(ye,{to:n>1&&W({page:n-1}),children:"Previous"}),s(ye,{to:n<t&&W({\
-page:n+1}),children:"Next"})]});return{rows:e.slice((n-1)*la,n*la),foot:o}}f\
-unction xp(e,t,n){let{rank:o=()=>0}=t.find(({title:a})=>a===n.replace(/^-/,"\
-"))??{},r=n.startsWith("-")?-1:1,i=(a,l)=>typeof a=="string"?_p.compare(a,St\
-ring(l)):Number(l)-a;return e.map(a=>({row:a,place:o(a)})).sort((a,l)=>r*i(a\
-.place,l.place)).map(({row:a})=>a)}function kp(e,t){let{title:n,kind:o,rank:\
-r}=e;if(r===void 0)return Xu(e);let a=t===n==(n==="Name")?"ascending":"desce\
-nding",l=t===n||t===\`-\${n}\`;return s("th",{scope:"col",class:\`sorts \${o\
-??""}\`,"aria-sort":l?a:void 0,children:s("a",{href:W({sort:t===n?\`-\${n}\`\
-:n,page:""}),children:n})})}var Ot={logs:2,cursors:2,queues:3,topics:3,detai\
-ls:3,floors:3,formatEntries:3,cursorTerms:3,separateProducers:3,describedBac\
-kups:3,groups:4,schedules:4,holes:4,wipes:4,bucket:4,compression:4,newerQueu\
-es:4,producerDigests:4,statedFormat:4,uniqueSchedules:5,jobOutcomes:5,provis\
-ionalQueues:5,notedJobs:5,bucketNotes:5,losses:5,atomicAppends:5,recoveries:\
-6,jobOptions:6,chainedAppends:7,newerGroupsRefused:7,queueEvents:7,keyPages:\
-8,wideKeys:9};var qr=1440*60*1e3,En={since:3,format:Ot.queues},$s={since:4,f\
-ormat:Ot.newerQueues},ir={attempts:{kind:"count",range:{minimum:1,maximum:1e\
-3},default:5,...En,flag:{name:"attempts",help:"maximum attempts per job"},ti\
-tle:"Attempts"},backoffMs:{kind:"duration",range:{minimum:0,maximum:qr},defa\
-ult:1e3,...En,flag:{name:"backoff",help:"initial retry delay, such as 1s"},t\
-itle:"Initial backoff"},backoffMsMax:{kind:"duration",range:{minimum:0,maxim\
-um:qr},default:6e5,...En,flag:{name:"backoff-max",help:"maximum retry delay,\
- such as 10m"},title:"Maximum backoff"},leaseMs:{kind:"duration",range:{mini\
-mum:100,maximum:36e5},default:1e4,...En,flag:{name:"lease",help:"how long an\
- unresponsive worker keeps a job"},title:"Lease"},deadMs:{kind:"duration",ra\
-nge:{minimum:1,maximum:36500*qr},default:14*qr,...En,flag:{name:"keep-dead",\
-help:"retention of dead jobs, such as 14d"},title:"Dead job retention"},orde\
-r:{kind:"choice",choices:{key:"by key",none:"none"},default:"key",...En,flag\
-:{name:"order",help:"key or none"},title:"Order"},paused:{kind:"switch",defa\
-ult:!1,...En},activeMax:{kind:"limit",range:{minimum:0,maximum:1e6},default:\
-0,...$s,flag:{name:"active-max",help:"global concurrency; 0 is no limit"},ti\
-tle:"Concurrency limit"},startsMax:{kind:"limit",range:{minimum:0,maximum:1e\
-9},default:0,...$s,flag:{name:"starts-max",help:"rate limit, in jobs per per\
-iod; 0 is no limit"},title:"Rate limit"},startsPerMs:{kind:"duration",range:\
-{minimum:1,maximum:qr},default:1e3,...$s,flag:{name:"starts-per",help:"the p\
-eriod of --starts-max, such as 1s"},title:"Rate limit window"},only:{kind:"c\
-hoice",choices:{all:"all",newest:"only the newest"},default:"all",...$s,flag\
-:{name:"only",help:"all, or newest job of a key"},title:"Jobs run per key"},\
-priorities:{kind:"switch",default:!1,since:6,format:Ot.jobOptions,flag:{name\
-:"priorities",help:"start urgent jobs first"},title:"Priorities"},events:{ki\
-nd:"log",default:null,since:7,format:Ot.queueEvents,flag:{name:"events",help\
-:"log for events; --no-events: none"}}},Sp=Object.keys(ir);function ua(...e)\
-{let t=new Set([...e,...Sp]);return Array.from(t,n=>({name:n,...ir[n]}))}fun\
-ction ec(e){let t=ua().filter(e);return Object.fromEntries(t.map(n=>[n.name,\
-n.default]))}var tc=ec(e=>e.format===En.format),ca=ec(e=>e.format>En.format)\
-;var nc="proglog-scheduled-at",oc={minimum:100,maximum:316224e5};var Hr=Obje\
-ct.entries({days:864e5,h:36e5,min:6e4,s:1e3,ms:1}),Pp=Object.entries({GiB:2*\
-*30,MiB:2**20,KiB:2**10,B:1}),da=[[!1,"off"],[!0,"on"]],rc={range:{minimum:0\
-,maximum:31536e7},units:Hr},sc={range:{minimum:1e3,maximum:31536e7},units:Hr\
-},ic={range:{minimum:2**20,maximum:2**50},units:Pp},ma=[{name:"retentionMs",\
-title:"Retention by age",...sc,hasNoLimit:!0},{name:"retentionBytes",title:"\
-Retention by size",...ic,hasNoLimit:!0},{name:"keys",title:"Index by key",ch\
-oices:da},{name:"compact",title:"Compaction",choices:da},{name:"compactAfter\
-Ms",title:"Compact after",...rc},{name:"tombstoneMs",title:"Tombstone retent\
-ion",...rc},{name:"localMs",title:"Local retention by age",...sc,hasNoLimit:\
-!0},{name:"localBytes",title:"Local retention by size",...ic,hasNoLimit:!0}]\
-;function Cp(e){let{name:t,title:n,kind:o}=e;if(!("range"in e))return{name:t\
-,title:n,choices:e.kind==="choice"?Object.entries(e.choices):da};let{range:r\
-}=e;return{name:t,title:n,range:r,hasNoLimit:o==="limit",...o==="duration"&&\
-{units:Hr}}}var pa=ua("attempts","leaseMs").flatMap(({title:e,...t})=>e===vo\
-id 0?[]:[Cp({...t,title:e})]).sort((e,t)=>+("choices"in e)-+("choices"in t))\
-,ga=[{name:"everyMs",title:"Every",range:oc,units:Hr}];function ha(e,t=[]){r\
-eturn t.find(([,n])=>e%n===0)??["",1]}function mn(e){return fa(e,Hr)}functio\
-n fa(e,t){let[n,o]=ha(e,e===0?[]:t);return\`\${k(e/o)} \${e===o?n.replace("d\
-ays","day"):n}\`.trim()}function ac(e,t,n){let o={};for(let r of e){let{name\
-:i}=r,a=n(i).trim(),l="choices"in r?r.choices.find(([d])=>String(d)===a)?.[0\
-]:Number(a)*Number(n(\`\${i}-unit\`)||1);if(a===""||l===void 0||l===t[i])con\
-tinue;let u="range"in r?Mp(r,Number(l)):void 0;if(u!==void 0)return u;o[i]=t\
-ypeof l=="number"?Math.round(l):l}return o}function Mp(e,t){let{title:n,rang\
-e:o,units:r,hasNoLimit:i=!1}=e;if((r!==void 0||Number.isInteger(t))&&t>=o.mi\
-nimum&&t<=o.maximum||t===0&&i)return;let l=\`from \${fa(o.minimum,r)} to \${\
-fa(o.maximum,r)}\`;return\`\${n} must be \${i&&o.minimum>0?"0, or ":""}\${l}\
-.\`}function Yn({fields:e,values:t}){return s("div",{class:"settings",childr\
-en:e.map(n=>s(Tp,{field:n,value:t[n.name]}))})}function Tp(e){let{field:t,va\
-lue:n}=e,o=Bo();return s("div",{children:[s("label",{for:o,children:t.title}\
-),"choices"in t?s("select",{id:o,name:t.name,children:t.choices.map(([r,i])=\
->s("option",{value:String(r),selected:r===n,children:i}))}):s(Np,{id:o,field\
-:t,value:typeof n=="number"?n:void 0})]})}function Np(e){let{id:t,field:n,va\
-lue:o}=e,{name:r,title:i,units:a,hasNoLimit:l=!1}=n,[,u]=ha(o??0,a);return s\
-(M,{children:[s("div",{class:"quantity",children:[s("input",{id:t,name:r,typ\
-e:"number",min:0,step:a?"any":1,required:o!==void 0,placeholder:o===void 0?"\
-default":"",defaultValue:o===void 0?"":String(o/u),"aria-describedby":l?\`\$\
+m:ht(ne)}));if(x.aborted)return;a(i=C),f=C.problem===void 0?0:f+1,d+=1;let O\
+=Math.min(n,o*T.bytes/pp),_=r&&d===1?0:O,j=f>0?Math.min(gp,500*2**f):t,N=Mat\
+h.max(j,_,document.hidden?hp:0);N<1/0&&(l=Ue.setTimer(N,()=>{y()}))};y();let\
+ b=Wu.listen(()=>{y()});return()=>{b(),p()}}function Ds({id:e,name:t},n){let\
+ o=n.filter(a=>a.name===t&&a.id!==e);if(o.length===0)return t;let r=n.find(a\
+=>a.id===e)?.rpcAddr,i=r!==void 0&&o.every(({rpcAddr:a})=>a!==r);return\`\${\
+t} (\${i?r:e})\`}function js(e){let{leader:t,members:n,node:o,quorum:r,readO\
+nly:i}=e,a=y=>Ds(y,n),l=n.filter(({alive:y})=>!y);if(t===null)return{tone:"b\
+ad",title:r?"No leader":"No leader, no quorum",text:"Writes are refused unti\
+l a leader is elected. Reads from this node still work."};if(!r)return{tone:\
+"bad",title:"No quorum",text:"Too few voters can be reached. Writes are refu\
+sed, and reads still work."};if(i)return{tone:"bad",title:"Read-only",text:\`\
+\${a(t)} leads, but refuses writes because its disk is almost full.\`};if(e.\
+source==="local"&&t.id!==o.id)return{tone:"warn",title:"The leader doesn't a\
+nswer",text:\`\${a(o)} gets no answer from \${a(t)}, and shows its own view.\
+\`};let u=\`\${a(t)} leads\`;if(l.length>0){let y=l.map(a).join(", "),b=\`\$\
+{u}. The others form a quorum, but these can't be reached: \${y}.\`;return{t\
+one:"warn",title:\`\${l.length} of \${n.length} unreachable\`,text:b}}let f=\
+n.filter(({fitness:y="fit"})=>y!=="fit");if(f.length>0){let y=\`\${u}. Not f\
+it to lead: \${f.map(a).join(", ")}.\`;return{tone:"warn",title:\`\${f.lengt\
+h} of \${n.length} unfit\`,text:y}}let d=\`, and all \${n.length} members ar\
+e reachable\`;return{tone:"good",title:"Healthy",text:\`\${u}\${n.length===1\
+?" and is the only member":d}.\`}}function Bu(e,t){return/^(?:[A-Za-z0-9._-]\
+{1,253}|\\[[0-9A-Fa-f:.]{2,45}\\]):\\d{1,5}$/.test(e)?\`\${t.protocol}//\${e\
+}/#/cluster\`:void 0}var aa={newMax:500,againMax:25,atOnce:4};async function\
+ Gu(e,t,n=new Map){let o=new Map(e.map(l=>[l.id,l])),r=new Map([...n].filter\
+(([l])=>o.has(l))),i=[...e.filter(({id:l})=>!r.has(l)).slice(0,aa.newMax),..\
+.[...r.keys()].slice(0,aa.againMax).flatMap(l=>o.get(l)??[])],a=async l=>{le\
+t u=await t(l);r.delete(l.id),r.set(l.id,u)};for(;i.length>0;)await Promise.\
+all(i.splice(0,aa.atOnce).map(a));return r}var bp=Symbol.for("pv"),vp=0;func\
+tion s(e,t,n,o,r,i){t||(t={});var a,l,u=t;if("ref"in u&&typeof e!="function"\
+)for(l in u={},t)l=="ref"?a=t[l]:u[l]=t[l];var f={type:e,props:u,key:n,ref:a\
+,__k:null,__:null,__b:0,__e:null,__c:null,constructor:bp,__v:--vp,__i:-1,__u\
+:0};return(r||i)&&(f.__source=r,f.__self=i),ke.vnode&&ke.vnode(f),f}function\
+ Gn({value:e,problem:t,isPaused:n}){return e===void 0&&t===void 0&&n!==!0}fu\
+nction tr(){return s("span",{class:"pending",hidden:!0})}var As=new Et(new M\
+ap);function fn({children:e}){let t=Bo(),n=As.value;return Ze(()=>As.set(n.s\
+et(t,e))),Ze(()=>()=>{n.delete(t),As.set(n)},[]),null}function Ku(){return s\
+("div",{id:"tray",children:[...Ln(As)].map(([e,t])=>s("div",{children:t},e))\
+})}var nr=new Et(void 0),Kn=new Et(void 0);Z.listen(()=>{nr.set(void 0),Kn.s\
+et(void 0)});var Uu="Your permissions are still loading.",Yu="The node hasn'\
+t reported your permissions yet.",wp={not_applied:"Nothing was changed.",unk\
+nown:"The change may have been made."};function vt(e,t="write"){let n=$(e===\
+void 0?["dashboard","rights"]:["logs",e,"rights"]),{value:o,problem:r}=J(n,a\
+sync i=>i.json(n),{everyMs:3e4});return o===void 0?r===void 0?Uu:Yu:o[t==="w\
+rite"?"reason":"adminReason"]??void 0}function or({reason:e}){return e===Uu?\
+s(tr,{}):e===void 0||e===Yu?null:s("p",{class:"notice plain",children:[s("st\
+rong",{children:"You can't change anything here."})," ",e]})}function la({de\
+tail:e}){return e>1}function we(e){let{refusal:t}=e,[n,o]=re(!1),r=async()=>\
+{t!==void 0&&Kn.set({tone:"bad",text:t}),!(t!==void 0||n)&&(Kn.set(void 0),"\
+form"in e?nr.set(e.form):e.question?nr.set({...e.question,change:e.change}):\
+(o(!0),Kn.set(await Zu(e.change)),o(!1)))};return s("button",{type:"button",\
+class:e.isDangerous?"danger":e.isPrimary?"primary":void 0,"aria-label":e.lab\
+el,"aria-disabled":t!==void 0||n,title:t,onClick:i=>la(i)||void r(),onKeyDow\
+n:i=>i.repeat&&i.key==="Enter"&&i.preventDefault(),children:e.children})}asy\
+nc function $s(e){let t=new AbortController,n=Z.listen(()=>t.abort());try{le\
+t o=await e(new Fr(t.signal));t.signal.aborted||Ke(o)}catch(o){t.signal.abor\
+ted||Kn.set({tone:"bad",text:ht(o).message})}finally{n()}}async function Zu(\
+e){try{return{tone:"good",text:await e()}}catch(t){let{message:n,outcome:o}=\
+ht(t);return{tone:"bad",text:\`\${n} \${wp[o??""]??""}\`}}finally{vo()}}func\
+tion Xu(){let e=Ln(nr),t=Ln(Kn);return s(M,{children:[e&&s(_p,{shown:e}),s("\
+div",{id:"result",role:"status",children:t&&s("p",{class:\`notice \${t.tone}\
+\`,children:[s("span",{children:S(t.text,500)}),s("button",{type:"button",on\
+Click:()=>Kn.set(void 0),children:"Dismiss"})]})})]})}function _p({shown:e})\
+{let t=ze(null),[n,o]=re(""),[r,i]=re(void 0);Pn(()=>t.current?.showModal(),\
+[]);let a="change"in e?e.name:void 0,l=r!=="busy"&&(a===void 0||n.trim()===a\
+),u=()=>{t.current?.close(),nr.value===e&&nr.set(void 0)},f=async d=>{i("bus\
+y"),"change"in e&&u();let p=await Zu("change"in e?e.change:async()=>e.submit\
+(d));if(p.tone==="bad"&&t.current?.open===!0){i(p);return}u(),Kn.set(p)};ret\
+urn s("dialog",{ref:t,"aria-labelledby":"question",onClose:u,children:s("for\
+m",{autocomplete:"off",onSubmit:d=>{d.preventDefault(),l&&f(d.currentTarget)\
+},children:[s("h2",{id:"question",children:e.title}),e.body,a!==void 0&&s(xp\
+,{name:a,onType:o}),typeof r=="object"&&s("p",{class:"notice bad",role:"aler\
+t",children:S(r.text,500)}),s("div",{class:"row end",children:[s("button",{t\
+ype:"button",onClick:u,children:"Cancel"}),s("button",{type:"submit",class:"\
+change"in e?"primary danger":"primary","aria-disabled":!l,children:e.verb})]\
+})]})})}function xp(e){return s("label",{children:[s("span",{children:["Type\
+ ",s("code",{children:S(e.name)})," to confirm"]}),s("input",{type:"text",sp\
+ellcheck:!1,autocapitalize:"off",onInput:t=>e.onType(t.currentTarget.value)}\
+)]})}function Je(e){return s("div",{class:"heading",children:[s("div",{child\
+ren:[e.above&&s("nav",{class:"crumbs","aria-label":"Breadcrumb",children:e.a\
+bove.map(([t,n])=>s("a",{href:n,children:S(t)}))}),s("div",{class:"row",chil\
+dren:[s("h1",{children:S(e.title)}),e.beside]})]}),s("div",{class:"row",chil\
+dren:e.children})]})}function te(e){let t=Bo();return s("section",{class:"ca\
+rd",id:e.id,"aria-labelledby":t,children:[s("div",{class:"card-head",childre\
+n:[s("h2",{id:t,children:e.title}),e.tools&&s("div",{class:"row",children:e.\
+tools})]}),e.children]})}function Ce(e){return s("dl",{class:e.as,children:e\
+.facts.map(([t,n,o])=>s("div",{children:[s("dt",{children:t}),s("dd",{class:\
+o||void 0,children:n})]}))})}function Oe({tone:e="plain",children:t}){return\
+ s("span",{class:\`chip \${e}\`,children:t})}function on({of:e}){let t=e.len\
+gth>0?e:[{tone:"good",text:"OK"}];return s("span",{class:"chips",children:t.\
+map(({tone:n,text:o})=>s(Oe,{tone:n,children:o}))})}function rr(e){let{lag:t\
+,deleted:n=0}=e;return s(M,{children:[ge(t,k),n>0&&s("small",{children:[s("b\
+r",{}),"+ ",k(n)," deleted"]})]})}function Un(e){let{path:t,query:n}=Z.value\
+;return s("nav",{class:"tabs","aria-label":"Parts of this page",children:e.t\
+abs.map(([o,r,i],a)=>s("a",{href:H(t,{...e.kept,tab:a===0?"":o,append:n.appe\
+nd}),"aria-current":o===e.current?"page":void 0,children:[r," ",i!==void 0&&\
+s("span",{class:"count",children:i})]}))})}function ye({to:e,children:t}){re\
+turn e===!1?s("a",{class:"button",role:"link",tabIndex:0,"aria-disabled":"tr\
+ue",children:t}):s("a",{class:"button",href:e,children:t})}function B(e){let\
+{problem:t,value:n}=e.of;if(t===void 0)return Gn(e.of)?s(tr,{}):null;if(t.co\
+de==="no-answer"&&n!==void 0)return null;let o=s("p",{class:"notice warn",ro\
+le:"status",children:[s("strong",{children:["Can't ",n===void 0?"show":"upda\
+te"," ",e.what,"."]})," ",S(t.message,500)]});return n===void 0?o:s(fn,{chil\
+dren:o})}function wt({at:e}){return s("time",{dateTime:e,title:e,children:Rt\
+(Date.parse(e))})}function sr(e){let[t,n]=re(""),o=ze(-1/0);return Ze(()=>{l\
+et r=Math.max(0,o.current+e.everyMs-Ue.now()),i=Ue.setTimer(r,()=>{e.text!==\
+""&&(o.current=Ue.now()),n(e.text)});return()=>i.cancel()},[e.text]),s("p",{\
+class:"hidden","aria-live":"polite",children:t})}function fe(e,t){let n=new \
+FormData(e).get(t);return typeof n=="string"?n:""}var ua=50,kp=new Intl.Coll\
+ator("en",{numeric:!0});function We(e){let{title:t,columns:n,rows:o,idOf:r,h\
+ead:i=ec}=e;return o===void 0&&e.hasFailed===!0?null:o?.length?s("table",{"a\
+ria-label":t,children:[s("thead",{children:s("tr",{children:n.map(i)})}),s("\
+tbody",{children:o.map(a=>s("tr",{class:r(a)===e.chosenId?"chosen":void 0,ch\
+ildren:n.map(({title:l,cell:u,kind:f},d)=>d===0?s("th",{scope:"row",class:f,\
+children:u(a)}):s("td",{class:f,"data-title":l,children:u(a)}))},r(a)))})]})\
+:s("p",{class:"empty",children:o===void 0?"Loading\\u2026":e.empty})}functio\
+n ec({title:e,kind:t}){return s("th",{scope:"col",class:t,children:e})}funct\
+ion _t(e){let{title:t,columns:n,rows:o,textOf:r}=e,{search:i="",sort:a=e.ord\
+er}=Z.value.query,l=Jt(()=>{let d=i.trim().toLowerCase(),p=o?.filter(y=>r(y)\
+.toLowerCase().includes(d));return p&&Sp(p,n,a)},[o,i,a]),u=l&&Ir(l),f=s(M,{\
+children:[s("input",{type:"search",placeholder:"Filter","aria-label":\`Filte\
+r \${t.toLowerCase()}\`,value:i,onInput:d=>Ke(W({search:d.currentTarget.valu\
+e,page:""}),"replace")}),e.tools]});return s(te,{title:t,tools:f,children:[s\
+(We,{...e,rows:u?.rows,empty:o?.length===0?e.empty:"Nothing matches the filt\
+er.",head:d=>Pp(d,a)}),u?.foot]})}function Ir(e){let t=Math.ceil(e.length/ua\
+),n=Math.max(1,Math.min(Wt(Z.value.query.page??"")??1,t)),o=t>1&&s("div",{cl\
+ass:"card-foot",children:[s("span",{class:"note",children:["Page ",k(n)," of\
+ ",k(t)]}),s(ye,{to:n>1&&W({page:n-1}),children:"Previous"}),s(ye,{to:n<t&&W\
+({page:n+1}),children:"Next"})]});return{rows:e.slice((n-1)*ua,n*ua),foot:o}\
+}function Sp(e,t,n){let{rank:o=()=>0}=t.find(({title:a})=>a===n.replace(/^-/\
+,""))??{},r=n.startsWith("-")?-1:1,i=(a,l)=>typeof a=="string"?kp.compare(a,\
+String(l)):Number(l)-a;return e.map(a=>({row:a,place:o(a)})).sort((a,l)=>r*i\
+(a.place,l.place)).map(({row:a})=>a)}function Pp(e,t){let{title:n,kind:o,ran\
+k:r}=e;if(r===void 0)return ec(e);let a=t===n==(n==="Name")?"ascending":"des\
+cending",l=t===n||t===\`-\${n}\`;return s("th",{scope:"col",class:\`sorts \$\
+{o??""}\`,"aria-sort":l?a:void 0,children:s("a",{href:W({sort:t===n?\`-\${n}\
+\`:n,page:""}),children:n})})}var Ot={logs:2,cursors:2,queues:3,topics:3,det\
+ails:3,floors:3,formatEntries:3,cursorTerms:3,separateProducers:3,describedB\
+ackups:3,groups:4,schedules:4,holes:4,wipes:4,bucket:4,compression:4,newerQu\
+eues:4,producerDigests:4,statedFormat:4,uniqueSchedules:5,jobOutcomes:5,prov\
+isionalQueues:5,notedJobs:5,bucketNotes:5,losses:5,atomicAppends:5,recoverie\
+s:6,jobOptions:6,chainedAppends:7,newerGroupsRefused:7,queueEvents:7,keyPage\
+s:8,wideKeys:9};var qr=1440*60*1e3,En={since:3,format:Ot.queues},Es={since:4\
+,format:Ot.newerQueues},ir={attempts:{kind:"count",range:{minimum:1,maximum:\
+1e3},default:5,...En,flag:{name:"attempts",help:"maximum attempts per job"},\
+title:"Attempts"},backoffMs:{kind:"duration",range:{minimum:0,maximum:qr},de\
+fault:1e3,...En,flag:{name:"backoff",help:"initial retry delay, such as 1s"}\
+,title:"Initial backoff"},backoffMsMax:{kind:"duration",range:{minimum:0,max\
+imum:qr},default:6e5,...En,flag:{name:"backoff-max",help:"maximum retry dela\
+y, such as 10m"},title:"Maximum backoff"},leaseMs:{kind:"duration",range:{mi\
+nimum:100,maximum:36e5},default:1e4,...En,flag:{name:"lease",help:"how long \
+an unresponsive worker keeps a job"},title:"Lease"},deadMs:{kind:"duration",\
+range:{minimum:1,maximum:36500*qr},default:14*qr,...En,flag:{name:"keep-dead\
+",help:"retention of dead jobs, such as 14d"},title:"Dead job retention"},or\
+der:{kind:"choice",choices:{key:"by key",none:"none"},default:"key",...En,fl\
+ag:{name:"order",help:"key or none"},title:"Order"},paused:{kind:"switch",de\
+fault:!1,...En},activeMax:{kind:"limit",range:{minimum:0,maximum:1e6},defaul\
+t:0,...Es,flag:{name:"active-max",help:"global concurrency; 0 is no limit"},\
+title:"Concurrency limit"},startsMax:{kind:"limit",range:{minimum:0,maximum:\
+1e9},default:0,...Es,flag:{name:"starts-max",help:"rate limit, in jobs per p\
+eriod; 0 is no limit"},title:"Rate limit"},startsPerMs:{kind:"duration",rang\
+e:{minimum:1,maximum:qr},default:1e3,...Es,flag:{name:"starts-per",help:"the\
+ period of --starts-max, such as 1s"},title:"Rate limit window"},only:{kind:\
+"choice",choices:{all:"all",newest:"only the newest"},default:"all",...Es,fl\
+ag:{name:"only",help:"all, or newest job of a key"},title:"Jobs run per key"\
+},priorities:{kind:"switch",default:!1,since:6,format:Ot.jobOptions,flag:{na\
+me:"priorities",help:"start urgent jobs first"},title:"Priorities"},events:{\
+kind:"log",default:null,since:7,format:Ot.queueEvents,flag:{name:"events",he\
+lp:"log for events; --no-events: none"}}},Cp=Object.keys(ir);function ca(...\
+e){let t=new Set([...e,...Cp]);return Array.from(t,n=>({name:n,...ir[n]}))}f\
+unction tc(e){let t=ca().filter(e);return Object.fromEntries(t.map(n=>[n.nam\
+e,n.default]))}var nc=tc(e=>e.format===En.format),da=tc(e=>e.format>En.forma\
+t);var oc="proglog-scheduled-at",rc={minimum:100,maximum:316224e5};var Hr=Ob\
+ject.entries({days:864e5,h:36e5,min:6e4,s:1e3,ms:1}),Mp=Object.entries({GiB:\
+2**30,MiB:2**20,KiB:2**10,B:1}),fa=[[!1,"off"],[!0,"on"]],sc={range:{minimum\
+:0,maximum:31536e7},units:Hr},ic={range:{minimum:1e3,maximum:31536e7},units:\
+Hr},ac={range:{minimum:2**20,maximum:2**50},units:Mp},pa=[{name:"retentionMs\
+",title:"Retention by age",...ic,hasNoLimit:!0},{name:"retentionBytes",title\
+:"Retention by size",...ac,hasNoLimit:!0},{name:"keys",title:"Index by key",\
+choices:fa},{name:"compact",title:"Compaction",choices:fa},{name:"compactAft\
+erMs",title:"Compact after",...sc},{name:"tombstoneMs",title:"Tombstone rete\
+ntion",...sc},{name:"localMs",title:"Local retention by age",...ic,hasNoLimi\
+t:!0},{name:"localBytes",title:"Local retention by size",...ac,hasNoLimit:!0\
+}];function Tp(e){let{name:t,title:n,kind:o}=e;if(!("range"in e))return{name\
+:t,title:n,choices:e.kind==="choice"?Object.entries(e.choices):fa};let{range\
+:r}=e;return{name:t,title:n,range:r,hasNoLimit:o==="limit",...o==="duration"\
+&&{units:Hr}}}var ga=ca("attempts","leaseMs").flatMap(({title:e,...t})=>e===\
+void 0?[]:[Tp({...t,title:e})]).sort((e,t)=>+("choices"in e)-+("choices"in t\
+)),ha=[{name:"everyMs",title:"Every",range:rc,units:Hr}];function ya(e,t=[])\
+{return t.find(([,n])=>e%n===0)??["",1]}function mn(e){return ma(e,Hr)}funct\
+ion ma(e,t){let[n,o]=ya(e,e===0?[]:t);return\`\${k(e/o)} \${e===o?n.replace(\
+"days","day"):n}\`.trim()}function lc(e,t,n){let o={};for(let r of e){let{na\
+me:i}=r,a=n(i).trim(),l="choices"in r?r.choices.find(([f])=>String(f)===a)?.\
+[0]:Number(a)*Number(n(\`\${i}-unit\`)||1);if(a===""||l===void 0||l===t[i])c\
+ontinue;let u="range"in r?Np(r,Number(l)):void 0;if(u!==void 0)return u;o[i]\
+=typeof l=="number"?Math.round(l):l}return o}function Np(e,t){let{title:n,ra\
+nge:o,units:r,hasNoLimit:i=!1}=e;if((r!==void 0||Number.isInteger(t))&&t>=o.\
+minimum&&t<=o.maximum||t===0&&i)return;let l=\`from \${ma(o.minimum,r)} to \$\
+{ma(o.maximum,r)}\`;return\`\${n} must be \${i&&o.minimum>0?"0, or ":""}\${l\
+}.\`}function Yn({fields:e,values:t}){return s("div",{class:"settings",child\
+ren:e.map(n=>s(Rp,{field:n,value:t[n.name]}))})}function Rp(e){let{field:t,v\
+alue:n}=e,o=Bo();return s("div",{children:[s("label",{for:o,children:t.title\
+}),"choices"in t?s("select",{id:o,name:t.name,children:t.choices.map(([r,i])\
+=>s("option",{value:String(r),selected:r===n,children:i}))}):s(Op,{id:o,fiel\
+d:t,value:typeof n=="number"?n:void 0})]})}function Op(e){let{id:t,field:n,v\
+alue:o}=e,{name:r,title:i,units:a,hasNoLimit:l=!1}=n,[,u]=ya(o??0,a);return \
+s(M,{children:[s("div",{class:"quantity",children:[s("input",{id:t,name:r,ty\
+pe:"number",min:0,step:a?"any":1,required:o!==void 0,placeholder:o===void 0?\
+"default":"",defaultValue:o===void 0?"":String(o/u),"aria-describedby":l?\`\$\
 {t}-note\`:void 0}),a&&s("select",{name:\`\${r}-unit\`,"aria-label":\`\${i}:\
- unit\`,children:a.map(([d,f])=>s("option",{value:f,selected:f===u,children:\
-d}))})]}),l&&s("span",{class:"note",id:\`\${t}-note\`,children:"0 is no limi\
+ unit\`,children:a.map(([f,d])=>s("option",{value:d,selected:d===u,children:\
+f}))})]}),l&&s("span",{class:"note",id:\`\${t}-note\`,children:"0 is no limi\
 t"})]})}function Zn(e){return new St({code:"invalid-request",detail:e,outcom\
-e:null})}function Xn(e,{fields:t,values:n}){let o=ac(t,n,r=>fe(e,r));if(type\
+e:null})}function Xn(e,{fields:t,values:n}){let o=lc(t,n,r=>fe(e,r));if(type\
 of o=="string")throw Zn(o);return o}function ar(e){return s("label",{childre\
 n:[e.title,s("input",{name:e.name,type:"text",required:!0,spellcheck:!1,auto\
 capitalize:"off"})]})}function Vn(e,t){let n=fe(e,t).trim();if(/^\\.{0,2}$/.\
 test(n))throw Zn("A name can't be empty, or one or two dots.");return n}var \
-Es={spellcheck:!1,autocapitalize:"off"},cc={message:btoa("{}"),json:!0,heade\
-rs:{}};function dc({log:e,refusal:t}){return s(we,{form:{title:"Create a sch\
-edule",body:s(M,{children:[s(ar,{title:"Name",name:"name"}),s(pc,{cron:""}),\
-s(gc,{content:cc,recordKey:""})]}),verb:"Create",submit:async r=>{let i=Vn(r\
-,"name");if(await ya(e,i))throw Zn(\`The schedule \${i} already exists.\`);r\
-eturn\`Created the schedule \${i}. \${await mc(e,r,{name:i,key:i})}\`}},refu\
-sal:t,children:"Create a schedule"})}function fc(e){let{log:t,refusal:n,sche\
-dule:o}=e,{name:r,cron:i,timeZone:a,everyMs:l}=o,u=async p=>{let b=await ya(\
-t,r);if(b===void 0)throw Zn(\`The schedule \${r} was deleted.\`);return\`Cha\
-nged the schedule \${r}. \${await mc(t,p,b)}\`},d=s(M,{children:[s(pc,{cron:\
-i,timeZone:a,everyMs:l}),s(Rp,{log:t,name:r}),s("p",{class:"note",children:"\
-A program that declares it at startup will change it back."})]}),f=\`Change \
-the schedule \${S(r)}\`;return s(we,{form:{title:f,body:d,verb:"Save",submit\
-:u},refusal:n,label:\`Change \${S(r)}\`,children:"Change"})}async function y\
+Vs={spellcheck:!1,autocapitalize:"off"},dc={message:btoa("{}"),json:!0,heade\
+rs:{}};function fc({log:e,refusal:t}){return s(we,{form:{title:"Create a sch\
+edule",body:s(M,{children:[s(ar,{title:"Name",name:"name"}),s(gc,{cron:""}),\
+s(hc,{content:dc,recordKey:""})]}),verb:"Create",submit:async r=>{let i=Vn(r\
+,"name");if(await ba(e,i))throw Zn(\`The schedule \${i} already exists.\`);r\
+eturn\`Created the schedule \${i}. \${await pc(e,r,{name:i,key:i})}\`}},refu\
+sal:t,children:"Create a schedule"})}function mc(e){let{log:t,refusal:n,sche\
+dule:o}=e,{name:r,cron:i,timeZone:a,everyMs:l}=o,u=async p=>{let y=await ba(\
+t,r);if(y===void 0)throw Zn(\`The schedule \${r} was deleted.\`);return\`Cha\
+nged the schedule \${r}. \${await pc(t,p,y)}\`},f=s(M,{children:[s(gc,{cron:\
+i,timeZone:a,everyMs:l}),s(Lp,{log:t,name:r}),s("p",{class:"note",children:"\
+A program that declares it at startup will change it back."})]}),d=\`Change \
+the schedule \${S(r)}\`;return s(we,{form:{title:d,body:f,verb:"Save",submit\
+:u},refusal:n,label:\`Change \${S(r)}\`,children:"Change"})}async function b\
 a(e,t){let n=$(["logs",e.name,"schedules"],{logId:e.id,schedule:t}),o=await \
 it(n).catch(yo),[r]=Re(await o.text()).schedules;if(r===void 0||r.content!==\
 void 0)return r;throw Zn("A member runs a release that is too old for this. \
-Upgrade it first.")}async function mc(e,t,{name:n,key:o,content:r=cc}){let i\
+Upgrade it first.")}async function pc(e,t,{name:n,key:o,content:r=dc}){let i\
 =fe(t,"kind")==="cron"?{cron:fe(t,"cron").trim(),timeZone:fe(t,"timeZone").t\
-rim()}:Xn(t,{fields:ga,values:{}}),a=lc(t,"value"),l=lc(t,"key"),u=fe(t,"as"\
-),d=JSON.stringify({...i,...r,...a!==void 0&&{message:hc(a)},...u!==""&&{jso\
-n:u==="json"},key:l===""?n:l??o,encoding:"base64",logId:e.id}),f=$(["logs",e\
-.name,"schedules",n]),p=await Ye(f,{method:"PUT",body:d});return\`Its next r\
-un is at \${Rt(Re(await p.text()).nextMs)}.\`}function lc(e,t){return e.quer\
-ySelector(\`[name=\${t}][data-edited]\`)?.value}function uc({currentTarget:e\
-}){e.setAttribute("data-edited","")}function pc({cron:e,timeZone:t=zt,everyM\
+rim()}:Xn(t,{fields:ha,values:{}}),a=uc(t,"value"),l=uc(t,"key"),u=fe(t,"as"\
+),f=JSON.stringify({...i,...r,...a!==void 0&&{message:yc(a)},...u!==""&&{jso\
+n:u==="json"},key:l===""?n:l??o,encoding:"base64",logId:e.id}),d=$(["logs",e\
+.name,"schedules",n]),p=await Ye(d,{method:"PUT",body:f});return\`Its next r\
+un is at \${Rt(Re(await p.text()).nextMs)}.\`}function uc(e,t){return e.quer\
+ySelector(\`[name=\${t}][data-edited]\`)?.value}function cc({currentTarget:e\
+}){e.setAttribute("data-edited","")}function gc({cron:e,timeZone:t=zt,everyM\
 s:n=36e5}){let[o,r]=re(e===void 0?"interval":"cron");return s(M,{children:[s\
 ("label",{children:["Runs",s("select",{name:"kind",value:o,onChange:i=>r(i.c\
 urrentTarget.value),children:[s("option",{value:"cron",children:"by a cron r\
 ule"}),s("option",{value:"interval",children:"at an interval"})]})]}),o==="c\
 ron"?s("div",{class:"settings",children:[s("label",{children:["Cron rule",s(\
-"input",{name:"cron",...Es,required:!0,placeholder:"0 9 * * 1-5",defaultValu\
-e:e})]}),s("label",{children:["Time zone",s("input",{name:"timeZone",...Es,r\
-equired:!0,defaultValue:t})]})]}):s(Yn,{fields:ga,values:{everyMs:n}})]})}fu\
-nction Rp({log:e,name:t}){let n=J(t,async()=>ya(e,t),{everyMs:1/0}),{content\
-:o,key:r=""}=n.value??{};return o===void 0?s(B,{of:n,what:"its record"}):s(g\
-c,{content:o,recordKey:r})}function gc(e){let t=Op(e.content.message),[n,o]=\
+"input",{name:"cron",...Vs,required:!0,placeholder:"0 9 * * 1-5",defaultValu\
+e:e})]}),s("label",{children:["Time zone",s("input",{name:"timeZone",...Vs,r\
+equired:!0,defaultValue:t})]})]}):s(Yn,{fields:ha,values:{everyMs:n}})]})}fu\
+nction Lp({log:e,name:t}){let n=J(t,async()=>ba(e,t),{everyMs:1/0}),{content\
+:o,key:r=""}=n.value??{};return o===void 0?s(B,{of:n,what:"its record"}):s(h\
+c,{content:o,recordKey:r})}function hc(e){let t=Dp(e.content.message),[n,o]=\
 re(e.content.json?"json":"text");return s(M,{children:[s("div",{class:"setti\
-ngs",children:[s("label",{children:["Key",s("input",{name:"key",...Es,placeh\
-older:"the schedule's name",defaultValue:e.recordKey,onInput:uc})]}),s("labe\
+ngs",children:[s("label",{children:["Key",s("input",{name:"key",...Vs,placeh\
+older:"the schedule's name",defaultValue:e.recordKey,onInput:cc})]}),s("labe\
 l",{children:["Store the value as",s("select",{name:"as",value:n,onChange:r=\
 >o(r.currentTarget.value),children:[s("option",{value:"json",children:"JSON"\
 }),s("option",{value:"text",children:"text"})]})]})]}),s("label",{children:[\
-"Value",s("textarea",{name:"value",...Es,rows:3,placeholder:t===void 0?"Bina\
-ry value, kept unless you type here":"",defaultValue:t,onInput:uc})]})]})}fu\
-nction hc(e){return btoa(Array.from(new TextEncoder().encode(e),t=>String.fr\
-omCharCode(t)).join(""))}function Op(e){let t=new TextDecoder().decode(Uint8\
-Array.from(atob(e),n=>n.charCodeAt(0)));return hc(t)===e?t:void 0}var Lp=50,\
-yc=30,ba=[{title:"Rule",kind:"wide",cell:e=>s(jp,{...e})},{title:"Next run",\
-kind:"long",cell:({nextMs:e})=>bc(e),rank:({nextMs:e})=>-e},{title:"Last run\
-",kind:"long",cell:({lastMs:e})=>bc(e)},{title:"Last record",kind:"number",c\
+"Value",s("textarea",{name:"value",...Vs,rows:3,placeholder:t===void 0?"Bina\
+ry value, kept unless you type here":"",defaultValue:t,onInput:cc})]})]})}fu\
+nction yc(e){return btoa(Array.from(new TextEncoder().encode(e),t=>String.fr\
+omCharCode(t)).join(""))}function Dp(e){let t=new TextDecoder().decode(Uint8\
+Array.from(atob(e),n=>n.charCodeAt(0)));return yc(t)===e?t:void 0}var jp=50,\
+bc=30,va=[{title:"Rule",kind:"wide",cell:e=>s($p,{...e})},{title:"Next run",\
+kind:"long",cell:({nextMs:e})=>vc(e),rank:({nextMs:e})=>-e},{title:"Last run\
+",kind:"long",cell:({lastMs:e})=>vc(e)},{title:"Last record",kind:"number",c\
 ell:({log:e,lastOffset:t})=>t===null?"\\u2013":s("a",{href:H(["logs",e],{fro\
-m:t,record:t}),children:k(t)})}];function Vs(e){let{log:t}=e,{from:n}=Z.valu\
-e.query,o={logId:t.id,after:n,limit:Lp},r=$(["logs",t.name,"schedules"],o),i\
-=J(r,async u=>u.json(r)),a=[{title:"Name",cell:u=>s(Dp,{...u})},...ba,{title\
-:"Actions",kind:"actions",cell:u=>s(M,{children:[s(va,{...e,name:u.name}),s(\
-fc,{...e,schedule:u}),s(Ap,{...e,name:u.name})]})}],l=i.value?.next??void 0;\
-return s(te,{id:"schedules",title:"Schedules",tools:s(dc,{...e}),children:[s\
+m:t,record:t}),children:k(t)})}];function Fs(e){let{log:t}=e,{from:n}=Z.valu\
+e.query,o={logId:t.id,after:n,limit:jp},r=$(["logs",t.name,"schedules"],o),i\
+=J(r,async u=>u.json(r)),a=[{title:"Name",cell:u=>s(Ap,{...u})},...va,{title\
+:"Actions",kind:"actions",cell:u=>s(M,{children:[s(wa,{...e,name:u.name}),s(\
+mc,{...e,schedule:u}),s(Ep,{...e,name:u.name})]})}],l=i.value?.next??void 0;\
+return s(te,{id:"schedules",title:"Schedules",tools:s(fc,{...e}),children:[s\
 (B,{of:i,what:"the schedules"}),s(We,{title:"Schedules",columns:a,rows:i.val\
 ue?.schedules,hasFailed:i.problem!==void 0,idOf:({name:u})=>u,empty:\`This l\
 og has no \${n===void 0?"":"more "}schedules.\`}),(n!==void 0||l!==void 0)&&\
 s("div",{class:"card-foot",children:[s(ye,{to:n!==void 0&&W({from:""}),child\
 ren:"First"}),s(ye,{to:l!==void 0&&W({from:l}),children:"Next"})]})]})}funct\
-ion bc(e){return e===null?"\\u2013":s(wt,{at:new Date(e).toISOString()})}fun\
-ction Dp({name:e,key:t}){let n=S(t,yc)+(t.length>yc?"\\u2026":"");return s(M\
+ion vc(e){return e===null?"\\u2013":s(wt,{at:new Date(e).toISOString()})}fun\
+ction Ap({name:e,key:t}){let n=S(t,bc)+(t.length>bc?"\\u2026":"");return s(M\
 ,{children:[S(e)," ",t!==e&&s("span",{class:"sub",children:["key ",n]})]})}f\
-unction jp({cron:e,timeZone:t="UTC",everyMs:n=0}){return e===void 0?s(M,{chi\
+unction $p({cron:e,timeZone:t="UTC",everyMs:n=0}){return e===void 0?s(M,{chi\
 ldren:["every ",mn(n)]}):s(M,{children:[s("code",{children:S(e,200)})," ",s(\
-"span",{class:"sub",children:S(t)})]})}function va({log:e,refusal:t,name:n})\
+"span",{class:"sub",children:S(t)})]})}function wa({log:e,refusal:t,name:n})\
 {let o=ze(void 0);return s(we,{change:async()=>{let i=JSON.stringify({logId:\
 e.id,idempotencyKey:o.current??=Ms.uuid()}),a=$(["logs",e.name,"schedules",n\
 ,"run"]),l=await it(a,{method:"POST",body:i}),{offset:u}=Re(await l.text());\
 return o.current=void 0,\`Appended a run of \${n} at offset \${k(u)}. The sc\
 hedule is unchanged.\`},refusal:t,label:\`Run now: \${S(n)}\`,children:"Run \
-now"})}function Ap({log:e,refusal:t,name:n}){let o=S(n),r=async()=>{let a=$(\
+now"})}function Ep({log:e,refusal:t,name:n}){let o=S(n),r=async()=>{let a=$(\
 ["logs",e.name,"schedules",n],{logId:e.id});return await Ye(a,{method:"DELET\
 E"}),\`Deleted the schedule \${o}.\`},i=s("p",{children:"Its records stay in\
  the log. A program that declares it at startup will create it again."});ret\
 urn s(we,{change:r,refusal:t,label:\`Delete \${o}\`,question:{title:\`Delete\
  the schedule \${o}?\`,body:i,verb:"Delete"},isDangerous:!0,children:"Delete\
-"})}var vc=1e3,wc=e=>H(["logs",e],{tab:"schedules"}),$p=[{title:"Name",cell:\
-({log:e,name:t})=>s(M,{children:[s("a",{href:wc(e),children:S(t)}),s("span",\
-{class:"sub",children:S(e)})]}),rank:({name:e})=>e},...ba,{title:"Actions",k\
-ind:"actions",cell:e=>s(Vp,{row:e})}],Ep=async(e,t)=>{let n=await e.list(["l\
-ogs"]);return{logs:n,survey:await Bu(n,async({name:r,id:i})=>{let a=$(["logs\
-",r,"schedules"],{logId:i,limit:vc});return e.json(a).catch(l=>{if(!["unknow\
+"})}var wc=1e3,_c=e=>H(["logs",e],{tab:"schedules"}),Vp=[{title:"Name",cell:\
+({log:e,name:t})=>s(M,{children:[s("a",{href:_c(e),children:S(t)}),s("span",\
+{class:"sub",children:S(e)})]}),rank:({name:e})=>e},...va,{title:"Actions",k\
+ind:"actions",cell:e=>s(Ip,{row:e})}],Fp=async(e,t)=>{let n=await e.list(["l\
+ogs"]);return{logs:n,survey:await Gu(n,async({name:r,id:i})=>{let a=$(["logs\
+",r,"schedules"],{logId:i,limit:wc});return e.json(a).catch(l=>{if(!["unknow\
 n-log","permission-denied"].includes(ht(l).code))throw l;return{schedules:[]\
-,next:null}})},t?.survey)}};function _c(){let e=J("schedules",Ep,{everyMs:5e\
+,next:null}})},t?.survey)}};function xc(){let e=J("schedules",Fp,{everyMs:5e\
 3}),{logs:t=[],survey:n}=e.value??{},o=Jt(()=>n&&t.flatMap(r=>n.get(r.id)?.s\
 chedules.map(i=>({...i,owner:r}))??[]),[n]);return s(M,{children:[s(Je,{titl\
 e:"Schedules"}),s(B,{of:e,what:"the schedules"}),n&&n.size<t.length&&s("p",{\
 class:"notice plain",children:[s("strong",{children:"Still looking."})," So \
 far, the list covers ",k(n.size)," of"," ",k(t.length)," logs."]}),t.filter(\
 ({id:r})=>n?.get(r)?.next!=null).map(({name:r})=>s("p",{class:"notice plain"\
-,children:["The log ",s("a",{href:wc(r),children:S(r)})," has more than the"\
-," ",k(vc)," schedules in this list."]})),s(_t,{title:"All schedules",column\
-s:$p,rows:o,hasFailed:e.problem!==void 0,idOf:({owner:r,name:i})=>\`\${r.id}\
+,children:["The log ",s("a",{href:_c(r),children:S(r)})," has more than the"\
+," ",k(wc)," schedules in this list."]})),s(_t,{title:"All schedules",column\
+s:Vp,rows:o,hasFailed:e.problem!==void 0,idOf:({owner:r,name:i})=>\`\${r.id}\
 /\${i}\`,textOf:({log:r,name:i})=>\`\${r}/\${i}\`,order:"Name",empty:"There \
-are no schedules. You can create one on the page of a log."})]})}function Vp\
-({row:{owner:e,name:t}}){return s(va,{log:e,name:t,refusal:vt(e.name)})}var \
-Fp={error:"bad",warning:"warn",info:"plain"};function Jr(e=!1){let t="cluste\
+are no schedules. You can create one on the page of a log."})]})}function Ip\
+({row:{owner:e,name:t}}){return s(wa,{log:e,name:t,refusal:vt(e.name)})}var \
+qp={error:"bad",warning:"warn",info:"plain"};function Jr(e=!1){let t="cluste\
 r/explain";return J(t,async o=>o.json(t),{everyMs:1e4,isPaused:e}).value}fun\
-ction xc({codes:e}){let t=Jr()?.findings??[];return s(Qr,{findings:t.filter(\
+ction kc({codes:e}){let t=Jr()?.findings??[];return s(Qr,{findings:t.filter(\
 ({code:n})=>e.includes(n))})}function Qr({findings:e}){return e.length===0?n\
 ull:s(te,{id:"findings",title:"Findings",children:s("ul",{class:"card-body",\
 children:e.map(({code:t,severity:n,detail:o,action:r})=>s("li",{children:[s(\
-Oe,{tone:Fp[n],children:t})," ",S(o),s("span",{class:"sub",children:S(r)})]}\
-))})})}function kc(e){return e?.findings.filter(({code:t})=>/^(bucket|backup\
-|local)-/.test(t))??[]}function Sc(){let[e,t]=re(!1),n=Jr(e),o=kc(n),r=n!==v\
+Oe,{tone:qp[n],children:t})," ",S(o),s("span",{class:"sub",children:S(r)})]}\
+))})})}function Sc(e){return e?.findings.filter(({code:t})=>/^(bucket|backup\
+|local)-/.test(t))??[]}function Pc(){let[e,t]=re(!1),n=Jr(e),o=Sc(n),r=n!==v\
 oid 0&&!n.bucket&&o.length===0;return Ze(()=>t(r),[r]),s(M,{children:[o.some\
 (({severity:i})=>i!=="info")&&s(fn,{children:s("p",{class:"notice warn",chil\
 dren:[s("strong",{children:"The bucket needs attention."})," See the finding\
-s at the end of this page."]})}),s(Qr,{findings:o})]})}function Pc({of:e}){i\
+s at the end of this page."]})}),s(Qr,{findings:o})]})}function Cc({of:e}){i\
 f(e?.bucket===void 0)return null;let{address:t,backupLagMs:n,pendingBytes:o,\
-verifiedAt:r}=e.bucket,i=kc(e).find(({severity:d})=>d!=="info"),a=e.findings\
-.some(({code:d})=>d==="backup-behind"),l=n===0?"up to date":\`\${He(n??0)} b\
+verifiedAt:r}=e.bucket,i=Sc(e).find(({severity:f})=>f!=="info"),a=e.findings\
+.some(({code:f})=>f==="backup-behind"),l=n===0?"up to date":\`\${He(n??0)} b\
 ehind\`,u=i?s(Oe,{tone:i.severity==="error"?"bad":"warn",children:i.code}):e\
 .source==="leader"&&s(Oe,{tone:"good",children:"OK"});return s(te,{id:"bucke\
 t",title:"Bucket",tools:u,children:s("div",{class:"card-body",children:s(Ce,\
 {as:"list",facts:[["Address",s("code",{children:S(t)})],["Backup",n===null?"\
 the leader reports none":l,a&&"warn"],["Segments to upload",ge(o,Xe)],["Last\
- verified",r?Rt(Date.parse(r)):"not yet"]]})})})}function Cc(e,t){if(t.every\
+ verified",r?Rt(Date.parse(r)):"not yet"]]})})})}function Mc(e,t){if(t.every\
 (({localOffset:l})=>l===void 0))return[];let{localMs:n=0,localBytes:o=0,loca\
 lOffset:r}=e,i=Xe(ae(t,l=>l.localBytesUsed??l.bytes)),a=t.length===1?\`, fro\
 m offset \${ge(r,k)}\`:"";return[["Local retention by age",n===0?"no limit":\
 mn(n)],["Local retention by size",o===0?"no limit":Xe(o)],["Local disk usage\
-",\`\${i} of \${Xe(ae(t,({bytes:l})=>l))}\${a}\`]]}var Ip="uplot",qp="u-hz",\
-Hp="u-vt",Jp="u-title",Qp="u-wrap",zp="u-under",Wp="u-over",Bp="u-axis",xo="\
-u-off",Gp="u-select",Kp="u-cursor-x",Up="u-cursor-y",Yp="u-cursor-pt",Zp="u-\
-legend",Xp="u-live",eg="u-inline",tg="u-series",ng="u-marker",Mc="u-label",o\
-g="u-value",Wr="width",Br="height";var Tc="bottom",lr="left",wa="right",Ea="\
-#000",Nc=Ea+"0",_a="mousemove",Rc="mousedown",xa="mouseup",Oc="mouseenter",L\
-c="mouseleave",Dc="dblclick",rg="resize",sg="scroll",jc="change",Js="dppxcha\
-nge",Va="--",gr=typeof window<"u",Ma=gr?document:null,cr=gr?window:null,ig=g\
-r?navigator:null,Se,Fs;function Ta(){let e=devicePixelRatio;Se!=e&&(Se=e,Fs&\
-&Ra(jc,Fs,Ta),Fs=matchMedia(\`(min-resolution: \${Se-.001}dppx) and (max-res\
-olution: \${Se+.001}dppx)\`),ko(jc,Fs,Ta),cr.dispatchEvent(new CustomEvent(J\
+",\`\${i} of \${Xe(ae(t,({bytes:l})=>l))}\${a}\`]]}var Hp="uplot",Jp="u-hz",\
+Qp="u-vt",zp="u-title",Wp="u-wrap",Bp="u-under",Gp="u-over",Kp="u-axis",xo="\
+u-off",Up="u-select",Yp="u-cursor-x",Zp="u-cursor-y",Xp="u-cursor-pt",eg="u-\
+legend",tg="u-live",ng="u-inline",og="u-series",rg="u-marker",Tc="u-label",s\
+g="u-value",Wr="width",Br="height";var Nc="bottom",lr="left",_a="right",Va="\
+#000",Rc=Va+"0",xa="mousemove",Oc="mousedown",ka="mouseup",Lc="mouseenter",D\
+c="mouseleave",jc="dblclick",ig="resize",ag="scroll",Ac="change",Qs="dppxcha\
+nge",Fa="--",gr=typeof window<"u",Ta=gr?document:null,cr=gr?window:null,lg=g\
+r?navigator:null,Se,Is;function Na(){let e=devicePixelRatio;Se!=e&&(Se=e,Is&\
+&Oa(Ac,Is,Na),Is=matchMedia(\`(min-resolution: \${Se-.001}dppx) and (max-res\
+olution: \${Se+.001}dppx)\`),ko(Ac,Is,Na),cr.dispatchEvent(new CustomEvent(Q\
 s)))}function Bt(e,t){if(t!=null){let n=e.classList;!n.contains(t)&&n.add(t)\
-}}function Na(e,t){let n=e.classList;n.contains(t)&&n.remove(t)}function Ve(\
-e,t,n){e.style[t]=n+"px"}function pn(e,t,n,o){let r=Ma.createElement(e);retu\
+}}function Ra(e,t){let n=e.classList;n.contains(t)&&n.remove(t)}function Ve(\
+e,t,n){e.style[t]=n+"px"}function pn(e,t,n,o){let r=Ta.createElement(e);retu\
 rn t!=null&&Bt(r,t),n?.insertBefore(r,o),r}function rn(e,t){return pn("div",\
-e,t)}var Ac=new WeakMap;function Cn(e,t,n,o,r){let i="translate("+t+"px,"+n+\
-"px)",a=Ac.get(e);i!=a&&(e.style.transform=i,Ac.set(e,i),t<0||n<0||t>o||n>r?\
-Bt(e,xo):Na(e,xo))}var $c=new WeakMap;function Ec(e,t,n){let o=t+n,r=$c.get(\
-e);o!=r&&($c.set(e,o),e.style.background=t,e.style.borderColor=n)}var Vc=new\
- WeakMap;function Fc(e,t,n,o){let r=t+""+n,i=Vc.get(e);r!=i&&(Vc.set(e,r),e.\
+e,t)}var $c=new WeakMap;function Cn(e,t,n,o,r){let i="translate("+t+"px,"+n+\
+"px)",a=$c.get(e);i!=a&&(e.style.transform=i,$c.set(e,i),t<0||n<0||t>o||n>r?\
+Bt(e,xo):Ra(e,xo))}var Ec=new WeakMap;function Vc(e,t,n){let o=t+n,r=Ec.get(\
+e);o!=r&&(Ec.set(e,o),e.style.background=t,e.style.borderColor=n)}var Fc=new\
+ WeakMap;function Ic(e,t,n,o){let r=t+""+n,i=Fc.get(e);r!=i&&(Fc.set(e,r),e.\
 style.height=n+"px",e.style.width=t+"px",e.style.marginLeft=o?-t/2+"px":0,e.\
-style.marginTop=o?-n/2+"px":0)}var Fa={passive:!0},ag={...Fa,capture:!0};fun\
-ction ko(e,t,n,o){t.addEventListener(e,n,o?ag:Fa)}function Ra(e,t,n,o){t.rem\
-oveEventListener(e,n,Fa)}gr&&Ta();function gn(e,t,n,o){let r;n=n||0,o=o||t.l\
+style.marginTop=o?-n/2+"px":0)}var Ia={passive:!0},ug={...Ia,capture:!0};fun\
+ction ko(e,t,n,o){t.addEventListener(e,n,o?ug:Ia)}function Oa(e,t,n,o){t.rem\
+oveEventListener(e,n,Ia)}gr&&Na();function gn(e,t,n,o){let r;n=n||0,o=o||t.l\
 ength-1;let i=o<=2147483647;for(;o-n>1;)r=i?n+o>>1:Gt((n+o)/2),t[r]<e?n=r:o=\
-r;return e-t[n]<=t[o]-e?n:o}function md(e){return(n,o,r)=>{let i=-1,a=-1;for\
+r;return e-t[n]<=t[o]-e?n:o}function pd(e){return(n,o,r)=>{let i=-1,a=-1;for\
 (let l=o;l<=r;l++)if(e(n[l])){i=l;break}for(let l=r;l>=o;l--)if(e(n[l])){a=l\
-;break}return[i,a]}}var pd=e=>e!=null,gd=e=>e!=null&&e>0,Ws=md(pd),lg=md(gd)\
-;function ug(e,t,n,o=0,r=!1){let i=r?lg:Ws,a=r?gd:pd;[t,n]=i(e,t,n);let l=e[\
+;break}return[i,a]}}var gd=e=>e!=null,hd=e=>e!=null&&e>0,Bs=pd(gd),cg=pd(hd)\
+;function dg(e,t,n,o=0,r=!1){let i=r?cg:Bs,a=r?hd:gd;[t,n]=i(e,t,n);let l=e[\
 t],u=e[t];if(t>-1)if(o==1)l=e[t],u=e[n];else if(o==-1)l=e[n],u=e[t];else for\
-(let d=t;d<=n;d++){let f=e[d];a(f)&&(f<l?l=f:f>u&&(u=f))}return[l??Le,u??-Le\
-]}function Bs(e,t,n,o){let r=Hc(e),i=Hc(t);e==t&&(r==-1?(e*=n,t/=n):(e/=n,t*\
-=n));let a=n==10?Fn:hd,l=r==1?Gt:sn,u=i==1?sn:Gt,d=l(a(lt(e))),f=u(a(lt(t)))\
-,p=dr(n,d),b=dr(n,f);return n==10&&(d<0&&(p=De(p,-d)),f<0&&(b=De(b,-f))),o||\
-n==2?(e=p*r,t=b*i):(e=wd(e,p),t=Gs(t,b)),[e,t]}function Ia(e,t,n,o){let r=Bs\
-(e,t,n,o);return e==0&&(r[0]=0),t==0&&(r[1]=0),r}var qa=.1,Ic={mode:3,pad:qa\
-},Kr={pad:0,soft:null,mode:0},cg={min:Kr,max:Kr};function Qs(e,t,n,o){return\
- Ks(n)?qc(e,t,n):(Kr.pad=n,Kr.soft=o?0:null,Kr.mode=o?3:0,qc(e,t,cg))}functi\
-on _e(e,t){return e??t}function dg(e,t,n){for(t=_e(t,0),n=_e(n,e.length-1);t\
-<=n;){if(e[t]!=null)return!0;t++}return!1}function qc(e,t,n){let o=n.min,r=n\
-.max,i=_e(o.pad,0),a=_e(r.pad,0),l=_e(o.hard,-Le),u=_e(r.hard,Le),d=_e(o.sof\
-t,Le),f=_e(r.soft,-Le),p=_e(o.mode,0),b=_e(r.mode,0),y=t-e,x=Fn(y),T=Lt(lt(e\
-),lt(t)),C=Fn(T),O=lt(C-x);(y<1e-24||O>10)&&(y=0,(e==0||t==0)&&(y=1e-24,p==2\
-&&d!=Le&&(i=0),b==2&&f!=-Le&&(a=0)));let _=y||T||1e3,j=Fn(_),N=dr(10,Gt(j)),\
-ne=_*(y==0?e==0?.1:1:i),F=De(wd(e-ne,N/10),24),ie=e>=d&&(p==1||p==3&&F<=d||p\
-==2&&F>=d)?d:Le,U=Lt(l,F<ie&&e>=ie?ie:hn(ie,F)),le=_*(y==0?t==0?.1:1:a),Y=De\
-(Gs(t+le,N/10),24),D=t<=f&&(b==1||b==3&&Y>=f||b==2&&Y<=f)?f:-Le,X=hn(u,Y>D&&\
-t<=D?D:Lt(D,Y));return U==X&&U==0&&(X=100),[U,X]}var fg=new Intl.NumberForma\
-t(gr?ig.language:"en-US"),Ha=e=>fg.format(e),Kt=Math,Hs=Kt.PI,lt=Kt.abs,Gt=K\
-t.floor,at=Kt.round,sn=Kt.ceil,hn=Kt.min,Lt=Kt.max,dr=Kt.pow,Hc=Kt.sign,Fn=K\
-t.log10,hd=Kt.log2,mg=(e,t=1)=>Kt.sinh(e)*t,ka=(e,t=1)=>Kt.asinh(e/t),Le=1/0\
-;function Jc(e){return(Fn((e^e>>31)-(e>>31))|0)+1}function Oa(e,t,n){return \
-hn(Lt(e,t),n)}function yd(e){return typeof e=="function"}function me(e){retu\
-rn yd(e)?e:()=>e}var pg=()=>{},bd=e=>e,vd=(e,t)=>t,gg=e=>null,Qc=e=>!0,zc=(e\
-,t)=>e==t,hg=/\\.\\d*?(?=9{6,}|0{6,})/gm,So=e=>{if(xd(e)||to.has(e))return e\
-;let t=\`\${e}\`,n=t.match(hg);if(n==null)return e;let o=n[0].length-1;if(t.\
+(let f=t;f<=n;f++){let d=e[f];a(d)&&(d<l?l=d:d>u&&(u=d))}return[l??Le,u??-Le\
+]}function Gs(e,t,n,o){let r=Jc(e),i=Jc(t);e==t&&(r==-1?(e*=n,t/=n):(e/=n,t*\
+=n));let a=n==10?Fn:yd,l=r==1?Gt:sn,u=i==1?sn:Gt,f=l(a(lt(e))),d=u(a(lt(t)))\
+,p=dr(n,f),y=dr(n,d);return n==10&&(f<0&&(p=De(p,-f)),d<0&&(y=De(y,-d))),o||\
+n==2?(e=p*r,t=y*i):(e=_d(e,p),t=Ks(t,y)),[e,t]}function qa(e,t,n,o){let r=Gs\
+(e,t,n,o);return e==0&&(r[0]=0),t==0&&(r[1]=0),r}var Ha=.1,qc={mode:3,pad:Ha\
+},Kr={pad:0,soft:null,mode:0},fg={min:Kr,max:Kr};function zs(e,t,n,o){return\
+ Us(n)?Hc(e,t,n):(Kr.pad=n,Kr.soft=o?0:null,Kr.mode=o?3:0,Hc(e,t,fg))}functi\
+on _e(e,t){return e??t}function mg(e,t,n){for(t=_e(t,0),n=_e(n,e.length-1);t\
+<=n;){if(e[t]!=null)return!0;t++}return!1}function Hc(e,t,n){let o=n.min,r=n\
+.max,i=_e(o.pad,0),a=_e(r.pad,0),l=_e(o.hard,-Le),u=_e(r.hard,Le),f=_e(o.sof\
+t,Le),d=_e(r.soft,-Le),p=_e(o.mode,0),y=_e(r.mode,0),b=t-e,x=Fn(b),T=Lt(lt(e\
+),lt(t)),C=Fn(T),O=lt(C-x);(b<1e-24||O>10)&&(b=0,(e==0||t==0)&&(b=1e-24,p==2\
+&&f!=Le&&(i=0),y==2&&d!=-Le&&(a=0)));let _=b||T||1e3,j=Fn(_),N=dr(10,Gt(j)),\
+ne=_*(b==0?e==0?.1:1:i),F=De(_d(e-ne,N/10),24),ie=e>=f&&(p==1||p==3&&F<=f||p\
+==2&&F>=f)?f:Le,U=Lt(l,F<ie&&e>=ie?ie:hn(ie,F)),le=_*(b==0?t==0?.1:1:a),Y=De\
+(Ks(t+le,N/10),24),D=t<=d&&(y==1||y==3&&Y>=d||y==2&&Y<=d)?d:-Le,X=hn(u,Y>D&&\
+t<=D?D:Lt(D,Y));return U==X&&U==0&&(X=100),[U,X]}var pg=new Intl.NumberForma\
+t(gr?lg.language:"en-US"),Ja=e=>pg.format(e),Kt=Math,Js=Kt.PI,lt=Kt.abs,Gt=K\
+t.floor,at=Kt.round,sn=Kt.ceil,hn=Kt.min,Lt=Kt.max,dr=Kt.pow,Jc=Kt.sign,Fn=K\
+t.log10,yd=Kt.log2,gg=(e,t=1)=>Kt.sinh(e)*t,Sa=(e,t=1)=>Kt.asinh(e/t),Le=1/0\
+;function Qc(e){return(Fn((e^e>>31)-(e>>31))|0)+1}function La(e,t,n){return \
+hn(Lt(e,t),n)}function bd(e){return typeof e=="function"}function me(e){retu\
+rn bd(e)?e:()=>e}var hg=()=>{},vd=e=>e,wd=(e,t)=>t,yg=e=>null,zc=e=>!0,Wc=(e\
+,t)=>e==t,bg=/\\.\\d*?(?=9{6,}|0{6,})/gm,So=e=>{if(kd(e)||to.has(e))return e\
+;let t=\`\${e}\`,n=t.match(bg);if(n==null)return e;let o=n[0].length-1;if(t.\
 indexOf("e-")!=-1){let[r,i]=t.split("e");return+\`\${So(r)}e\${i}\`}return D\
-e(e,o)};function wo(e,t){return So(De(So(e/t))*t)}function Gs(e,t){return So\
-(sn(So(e/t))*t)}function wd(e,t){return So(Gt(So(e/t))*t)}function De(e,t=0)\
-{if(xd(e))return e;let n=10**t,o=e*n*(1+Number.EPSILON);return at(o)/n}var t\
-o=new Map;function _d(e){return((""+e).split(".")[1]||"").length}function Yr\
-(e,t,n,o){let r=[],i=o.map(_d);for(let a=t;a<n;a++){let l=lt(a),u=De(dr(e,a)\
-,l);for(let d=0;d<o.length;d++){let f=e==10?+\`\${o[d]}e\${a}\`:o[d]*u,p=(a>\
-=0?0:l)+(a>=i[d]?0:i[d]),b=e==10?f:De(f,p);r.push(b),to.set(b,p)}}return r}v\
-ar Ur={},Ja=[],fr=[null,null],eo=Array.isArray,xd=Number.isInteger,yg=e=>e==\
-=void 0;function Wc(e){return typeof e=="string"}function Ks(e){let t=!1;if(\
-e!=null){let n=e.constructor;t=n==null||n==Object}return t}function bg(e){re\
-turn e!=null&&typeof e=="object"}var vg=Object.getPrototypeOf(Uint8Array),kd\
-="__proto__";function mr(e,t=Ks){let n;if(eo(e)){let o=e.find(r=>r!=null);if\
+e(e,o)};function wo(e,t){return So(De(So(e/t))*t)}function Ks(e,t){return So\
+(sn(So(e/t))*t)}function _d(e,t){return So(Gt(So(e/t))*t)}function De(e,t=0)\
+{if(kd(e))return e;let n=10**t,o=e*n*(1+Number.EPSILON);return at(o)/n}var t\
+o=new Map;function xd(e){return((""+e).split(".")[1]||"").length}function Yr\
+(e,t,n,o){let r=[],i=o.map(xd);for(let a=t;a<n;a++){let l=lt(a),u=De(dr(e,a)\
+,l);for(let f=0;f<o.length;f++){let d=e==10?+\`\${o[f]}e\${a}\`:o[f]*u,p=(a>\
+=0?0:l)+(a>=i[f]?0:i[f]),y=e==10?d:De(d,p);r.push(y),to.set(y,p)}}return r}v\
+ar Ur={},Qa=[],fr=[null,null],eo=Array.isArray,kd=Number.isInteger,vg=e=>e==\
+=void 0;function Bc(e){return typeof e=="string"}function Us(e){let t=!1;if(\
+e!=null){let n=e.constructor;t=n==null||n==Object}return t}function wg(e){re\
+turn e!=null&&typeof e=="object"}var _g=Object.getPrototypeOf(Uint8Array),Sd\
+="__proto__";function mr(e,t=Us){let n;if(eo(e)){let o=e.find(r=>r!=null);if\
 (eo(o)||t(o)){n=Array(e.length);for(let r=0;r<e.length;r++)n[r]=mr(e[r],t)}e\
-lse n=e.slice()}else if(e instanceof vg)n=e.slice();else if(t(e)){n={};for(l\
-et o in e)o!=kd&&(n[o]=mr(e[o],t))}else n=e;return n}function tt(e){let t=ar\
-guments;for(let n=1;n<t.length;n++){let o=t[n];for(let r in o)r!=kd&&(Ks(e[r\
-])?tt(e[r],mr(o[r])):e[r]=mr(o[r]))}return e}var wg=0,_g=1,xg=2;function kg(\
+lse n=e.slice()}else if(e instanceof _g)n=e.slice();else if(t(e)){n={};for(l\
+et o in e)o!=Sd&&(n[o]=mr(e[o],t))}else n=e;return n}function tt(e){let t=ar\
+guments;for(let n=1;n<t.length;n++){let o=t[n];for(let r in o)r!=Sd&&(Us(e[r\
+])?tt(e[r],mr(o[r])):e[r]=mr(o[r]))}return e}var xg=0,kg=1,Sg=2;function Pg(\
 e,t,n){for(let o=0,r,i=-1;o<t.length;o++){let a=t[o];if(a>i){for(r=a-1;r>=0&\
 &e[r]==null;)e[r--]=null;for(r=a+1;r<n&&e[r]==null;)e[i=r++]=null}}}function\
- Sg(e,t){if(Mg(e)){let a=e[0].slice();for(let l=1;l<e.length;l++)a.push(...e\
-[l].slice(1));return Tg(a[0])||(a=Cg(a)),a}let n=new Set;for(let a=0;a<e.len\
-gth;a++){let u=e[a][0],d=u.length;for(let f=0;f<d;f++)n.add(u[f])}let o=[Arr\
+ Cg(e,t){if(Ng(e)){let a=e[0].slice();for(let l=1;l<e.length;l++)a.push(...e\
+[l].slice(1));return Rg(a[0])||(a=Tg(a)),a}let n=new Set;for(let a=0;a<e.len\
+gth;a++){let u=e[a][0],f=u.length;for(let d=0;d<f;d++)n.add(u[d])}let o=[Arr\
 ay.from(n).sort((a,l)=>a-l)],r=o[0].length,i=new Map;for(let a=0;a<r;a++)i.s\
-et(o[0][a],a);for(let a=0;a<e.length;a++){let l=e[a],u=l[0];for(let d=1;d<l.\
-length;d++){let f=l[d],p=Array(r).fill(void 0),b=t?t[a][d]:_g,y=[];for(let x\
-=0;x<f.length;x++){let T=f[x],C=i.get(u[x]);T===null?b!=wg&&(p[C]=T,b==xg&&y\
-.push(C)):p[C]=T}kg(p,y,r),o.push(p)}}return o}var Pg=typeof queueMicrotask>\
-"u"?e=>Promise.resolve().then(e):queueMicrotask;function Cg(e){let t=e[0],n=\
+et(o[0][a],a);for(let a=0;a<e.length;a++){let l=e[a],u=l[0];for(let f=1;f<l.\
+length;f++){let d=l[f],p=Array(r).fill(void 0),y=t?t[a][f]:kg,b=[];for(let x\
+=0;x<d.length;x++){let T=d[x],C=i.get(u[x]);T===null?y!=xg&&(p[C]=T,y==Sg&&b\
+.push(C)):p[C]=T}Pg(p,b,r),o.push(p)}}return o}var Mg=typeof queueMicrotask>\
+"u"?e=>Promise.resolve().then(e):queueMicrotask;function Tg(e){let t=e[0],n=\
 t.length,o=Array(n);for(let i=0;i<o.length;i++)o[i]=i;o.sort((i,a)=>t[i]-t[a\
 ]);let r=[];for(let i=0;i<e.length;i++){let a=e[i],l=Array(n);for(let u=0;u<\
-n;u++)l[u]=a[o[u]];r.push(l)}return r}function Mg(e){let t=e[0][0],n=t.lengt\
+n;u++)l[u]=a[o[u]];r.push(l)}return r}function Ng(e){let t=e[0][0],n=t.lengt\
 h;for(let o=1;o<e.length;o++){let r=e[o][0];if(r.length!=n)return!1;if(r!=t)\
-{for(let i=0;i<n;i++)if(r[i]!=t[i])return!1}}return!0}function Tg(e,t=100){l\
+{for(let i=0;i<n;i++)if(r[i]!=t[i])return!1}}return!0}function Rg(e,t=100){l\
 et n=e.length;if(n<=1)return!0;let o=0,r=n-1;for(;o<=r&&e[o]==null;)o++;for(\
 ;r>=o&&e[r]==null;)r--;if(r<=o)return!0;let i=Lt(1,Gt((r-o+1)/t));for(let a=\
 e[o],l=o+i;l<=r;l+=i){let u=e[l];if(u!=null){if(u<=a)return!1;a=u}}return!0}\
-var Sd=["January","February","March","April","May","June","July","August","S\
-eptember","October","November","December"],Pd=["Sunday","Monday","Tuesday","\
-Wednesday","Thursday","Friday","Saturday"];function Cd(e){return e.slice(0,3\
-)}var Ng=Pd.map(Cd),Rg=Sd.map(Cd),Og={MMMM:Sd,MMM:Rg,WWWW:Pd,WWW:Ng};functio\
-n zr(e){return(e<10?"0":"")+e}function Lg(e){return(e<10?"00":e<100?"0":"")+\
-e}var Dg={YYYY:e=>e.getFullYear(),YY:e=>(e.getFullYear()+"").slice(2),MMMM:(\
+var Pd=["January","February","March","April","May","June","July","August","S\
+eptember","October","November","December"],Cd=["Sunday","Monday","Tuesday","\
+Wednesday","Thursday","Friday","Saturday"];function Md(e){return e.slice(0,3\
+)}var Og=Cd.map(Md),Lg=Pd.map(Md),Dg={MMMM:Pd,MMM:Lg,WWWW:Cd,WWW:Og};functio\
+n zr(e){return(e<10?"0":"")+e}function jg(e){return(e<10?"00":e<100?"0":"")+\
+e}var Ag={YYYY:e=>e.getFullYear(),YY:e=>(e.getFullYear()+"").slice(2),MMMM:(\
 e,t)=>t.MMMM[e.getMonth()],MMM:(e,t)=>t.MMM[e.getMonth()],MM:e=>zr(e.getMont\
 h()+1),M:e=>e.getMonth()+1,DD:e=>zr(e.getDate()),D:e=>e.getDate(),WWWW:(e,t)\
 =>t.WWWW[e.getDay()],WWW:(e,t)=>t.WWW[e.getDay()],HH:e=>zr(e.getHours()),H:e\
 =>e.getHours(),h:e=>{let t=e.getHours();return t==0?12:t>12?t-12:t},AA:e=>e.\
 getHours()>=12?"PM":"AM",aa:e=>e.getHours()>=12?"pm":"am",a:e=>e.getHours()>\
 =12?"p":"a",mm:e=>zr(e.getMinutes()),m:e=>e.getMinutes(),ss:e=>zr(e.getSecon\
-ds()),s:e=>e.getSeconds(),fff:e=>Lg(e.getMilliseconds())};function Qa(e,t){t\
-=t||Og;let n=[],o=/\\{([a-z]+)\\}|[^{]+/gi,r;for(;r=o.exec(e);)n.push(r[0][0\
-]=="{"?Dg[r[1]]:r[0]);return i=>{let a="";for(let l=0;l<n.length;l++)a+=type\
-of n[l]=="string"?n[l]:n[l](i,t);return a}}var jg=new Intl.DateTimeFormat().\
-resolvedOptions().timeZone;function Ag(e,t){let n;return t=="UTC"||t=="Etc/U\
-TC"?n=new Date(+e+e.getTimezoneOffset()*6e4):t==jg?n=e:(n=new Date(e.toLocal\
+ds()),s:e=>e.getSeconds(),fff:e=>jg(e.getMilliseconds())};function za(e,t){t\
+=t||Dg;let n=[],o=/\\{([a-z]+)\\}|[^{]+/gi,r;for(;r=o.exec(e);)n.push(r[0][0\
+]=="{"?Ag[r[1]]:r[0]);return i=>{let a="";for(let l=0;l<n.length;l++)a+=type\
+of n[l]=="string"?n[l]:n[l](i,t);return a}}var $g=new Intl.DateTimeFormat().\
+resolvedOptions().timeZone;function Eg(e,t){let n;return t=="UTC"||t=="Etc/U\
+TC"?n=new Date(+e+e.getTimezoneOffset()*6e4):t==$g?n=e:(n=new Date(e.toLocal\
 eString("en-US",{timeZone:t})),n.setMilliseconds(e.getMilliseconds())),n}var\
- Md=e=>e%1==0,zs=[1,2,2.5,5],$g=Yr(10,-32,0,zs),Td=Yr(10,0,32,zs),Eg=Td.filt\
-er(Md),_o=$g.concat(Td),za=\`
-\`,Nd="{YYYY}",Bc=za+Nd,Rd="{M}/{D}",Gr=za+Rd,Is=Gr+"/{YY}",Od="{aa}",Vg="{h\
-}:{mm}",ur=Vg+Od,Gc=za+ur,Kc=":{ss}",Me=null;function Ld(e){let t=e*1e3,n=t*\
-60,o=n*60,r=o*24,i=r*30,a=r*365,u=(e==1?Yr(10,0,3,zs).filter(Md):Yr(10,-3,0,\
-zs)).concat([t,t*5,t*10,t*15,t*30,n,n*5,n*10,n*15,n*30,o,o*2,o*3,o*4,o*6,o*8\
+ Td=e=>e%1==0,Ws=[1,2,2.5,5],Vg=Yr(10,-32,0,Ws),Nd=Yr(10,0,32,Ws),Fg=Nd.filt\
+er(Td),_o=Vg.concat(Nd),Wa=\`
+\`,Rd="{YYYY}",Gc=Wa+Rd,Od="{M}/{D}",Gr=Wa+Od,qs=Gr+"/{YY}",Ld="{aa}",Ig="{h\
+}:{mm}",ur=Ig+Ld,Kc=Wa+ur,Uc=":{ss}",Me=null;function Dd(e){let t=e*1e3,n=t*\
+60,o=n*60,r=o*24,i=r*30,a=r*365,u=(e==1?Yr(10,0,3,Ws).filter(Td):Yr(10,-3,0,\
+Ws)).concat([t,t*5,t*10,t*15,t*30,n,n*5,n*10,n*15,n*30,o,o*2,o*3,o*4,o*6,o*8\
 ,o*12,r,r*2,r*3,r*4,r*5,r*6,r*7,r*8,r*9,r*10,r*15,i,i*2,i*3,i*4,i*6,a,a*2,a*\
-5,a*10,a*25,a*50,a*100]),d=[[a,Nd,Me,Me,Me,Me,Me,Me,1],[r*28,"{MMM}",Bc,Me,M\
-e,Me,Me,Me,1],[r,Rd,Bc,Me,Me,Me,Me,Me,1],[o,"{h}"+Od,Is,Me,Gr,Me,Me,Me,1],[n\
-,ur,Is,Me,Gr,Me,Me,Me,1],[t,Kc,Is+" "+ur,Me,Gr+" "+ur,Me,Gc,Me,1],[e,Kc+".{f\
-ff}",Is+" "+ur,Me,Gr+" "+ur,Me,Gc,Me,1]];function f(p){return(b,y,x,T,C,O)=>\
-{let _=[],j=C>=a,N=C>=i&&C<a,ne=p(x),F=De(ne*e,3),ie=Sa(ne.getFullYear(),j?0\
+5,a*10,a*25,a*50,a*100]),f=[[a,Rd,Me,Me,Me,Me,Me,Me,1],[r*28,"{MMM}",Gc,Me,M\
+e,Me,Me,Me,1],[r,Od,Gc,Me,Me,Me,Me,Me,1],[o,"{h}"+Ld,qs,Me,Gr,Me,Me,Me,1],[n\
+,ur,qs,Me,Gr,Me,Me,Me,1],[t,Uc,qs+" "+ur,Me,Gr+" "+ur,Me,Kc,Me,1],[e,Uc+".{f\
+ff}",qs+" "+ur,Me,Gr+" "+ur,Me,Kc,Me,1]];function d(p){return(y,b,x,T,C,O)=>\
+{let _=[],j=C>=a,N=C>=i&&C<a,ne=p(x),F=De(ne*e,3),ie=Pa(ne.getFullYear(),j?0\
 :ne.getMonth(),N||j?1:ne.getDate()),U=De(ie*e,3);if(N||j){let le=N?C/i:0,Y=j\
-?C/a:0,D=F==U?F:De(Sa(ie.getFullYear()+Y,ie.getMonth()+le,1)*e,3),X=new Date\
-(at(D/e)),E=X.getFullYear(),oe=X.getMonth();for(let K=0;D<=T;K++){let pe=Sa(\
+?C/a:0,D=F==U?F:De(Pa(ie.getFullYear()+Y,ie.getMonth()+le,1)*e,3),X=new Date\
+(at(D/e)),E=X.getFullYear(),oe=X.getMonth();for(let K=0;D<=T;K++){let pe=Pa(\
 E+Y*K,oe+le*K,1),G=pe-p(De(pe*e,3));D=De((+pe+G)*e,3),D<=T&&_.push(D)}}else{\
-let le=C>=r?r:C,Y=Gt(x)-Gt(F),D=U+Y+Gs(F-U,le);_.push(D);let X=p(D),E=X.getH\
-ours()+X.getMinutes()/n+X.getSeconds()/o,oe=C/o,K=b.axes[y]._space,pe=O/K;fo\
+let le=C>=r?r:C,Y=Gt(x)-Gt(F),D=U+Y+Ks(F-U,le);_.push(D);let X=p(D),E=X.getH\
+ours()+X.getMinutes()/n+X.getSeconds()/o,oe=C/o,K=y.axes[b]._space,pe=O/K;fo\
 r(;D=De(D+C,e==1?0:3),!(D>T);)if(oe>1){let G=Gt(De(E+oe,6))%24,be=p(D).getHo\
 urs()-G;be>1&&(be=-1),D-=be*o,E=(E+oe)%24;let Te=_[_.length-1];De((D-Te)/C,3\
-)*pe>=.7&&_.push(D)}else _.push(D)}return _}}return[u,d,f]}var[Fg,Ig,qg]=Ld(\
-1),[Hg,Jg,Qg]=Ld(.001);Yr(2,-53,53,[1]);function Uc(e,t){return e.map(n=>n.m\
-ap((o,r)=>r==0||r==8||o==null?o:t(r==1||n[8]==0?o:n[1]+o)))}function Yc(e,t)\
-{return(n,o,r,i,a)=>{let l=t.find(x=>a>=x[0])||t[t.length-1],u,d,f,p,b,y;ret\
+)*pe>=.7&&_.push(D)}else _.push(D)}return _}}return[u,f,d]}var[qg,Hg,Jg]=Dd(\
+1),[Qg,zg,Wg]=Dd(.001);Yr(2,-53,53,[1]);function Yc(e,t){return e.map(n=>n.m\
+ap((o,r)=>r==0||r==8||o==null?o:t(r==1||n[8]==0?o:n[1]+o)))}function Zc(e,t)\
+{return(n,o,r,i,a)=>{let l=t.find(x=>a>=x[0])||t[t.length-1],u,f,d,p,y,b;ret\
 urn o.map(x=>{let T=e(x),C=T.getFullYear(),O=T.getMonth(),_=T.getDate(),j=T.\
-getHours(),N=T.getMinutes(),ne=T.getSeconds(),F=C!=u&&l[2]||O!=d&&l[3]||_!=f\
-&&l[4]||j!=p&&l[5]||N!=b&&l[6]||ne!=y&&l[7]||l[1];return u=C,d=O,f=_,p=j,b=N\
-,y=ne,F(T)})}}function zg(e,t){let n=Qa(t);return(o,r,i,a,l)=>r.map(u=>n(e(u\
-)))}function Sa(e,t,n){return new Date(e,t,n)}function Zc(e,t){return t(e)}v\
-ar Wg="{YYYY}-{MM}-{DD} {h}:{mm}{aa}";function Xc(e,t){return(n,o,r,i)=>i==n\
-ull?Va:t(e(o))}function Bg(e,t){let n=e.series[t];return n.width?n.stroke(e,\
-t):n.points.width?n.points.stroke(e,t):null}function Gg(e,t){return e.series\
-[t].fill(e,t)}var Kg={show:!0,live:!0,isolate:!1,mount:pg,markers:{show:!0,w\
-idth:2,stroke:Bg,fill:Gg,dash:"solid"},idx:null,idxs:null,values:[]};functio\
-n Ug(e,t){let n=e.cursor.points,o=rn(),r=n.size(e,t);Ve(o,Wr,r),Ve(o,Br,r);l\
+getHours(),N=T.getMinutes(),ne=T.getSeconds(),F=C!=u&&l[2]||O!=f&&l[3]||_!=d\
+&&l[4]||j!=p&&l[5]||N!=y&&l[6]||ne!=b&&l[7]||l[1];return u=C,f=O,d=_,p=j,y=N\
+,b=ne,F(T)})}}function Bg(e,t){let n=za(t);return(o,r,i,a,l)=>r.map(u=>n(e(u\
+)))}function Pa(e,t,n){return new Date(e,t,n)}function Xc(e,t){return t(e)}v\
+ar Gg="{YYYY}-{MM}-{DD} {h}:{mm}{aa}";function ed(e,t){return(n,o,r,i)=>i==n\
+ull?Fa:t(e(o))}function Kg(e,t){let n=e.series[t];return n.width?n.stroke(e,\
+t):n.points.width?n.points.stroke(e,t):null}function Ug(e,t){return e.series\
+[t].fill(e,t)}var Yg={show:!0,live:!0,isolate:!1,mount:hg,markers:{show:!0,w\
+idth:2,stroke:Kg,fill:Ug,dash:"solid"},idx:null,idxs:null,values:[]};functio\
+n Zg(e,t){let n=e.cursor.points,o=rn(),r=n.size(e,t);Ve(o,Wr,r),Ve(o,Br,r);l\
 et i=r/-2;Ve(o,"marginLeft",i),Ve(o,"marginTop",i);let a=n.width(e,t,r);retu\
-rn a&&Ve(o,"borderWidth",a),o}function Yg(e,t){let n=e.series[t].points;retu\
-rn n._fill||n._stroke}function Zg(e,t){let n=e.series[t].points;return n._st\
-roke||n._fill}function Xg(e,t){return e.series[t].points.size}var Pa=[0,0];f\
-unction eh(e,t,n){return Pa[0]=t,Pa[1]=n,Pa}function qs(e,t,n,o=!0){return r\
-=>{r.button==0&&(!o||r.target==t)&&n(r)}}function Ca(e,t,n,o=!0){return r=>{\
-(!o||r.target==t)&&n(r)}}var th={show:!0,x:!0,y:!0,lock:!1,move:eh,points:{o\
-ne:!1,show:Ug,size:Xg,width:0,stroke:Zg,fill:Yg},bind:{mousedown:qs,mouseup:\
-qs,click:qs,dblclick:qs,mousemove:Ca,mouseleave:Ca,mouseenter:Ca},drag:{setS\
+rn a&&Ve(o,"borderWidth",a),o}function Xg(e,t){let n=e.series[t].points;retu\
+rn n._fill||n._stroke}function eh(e,t){let n=e.series[t].points;return n._st\
+roke||n._fill}function th(e,t){return e.series[t].points.size}var Ca=[0,0];f\
+unction nh(e,t,n){return Ca[0]=t,Ca[1]=n,Ca}function Hs(e,t,n,o=!0){return r\
+=>{r.button==0&&(!o||r.target==t)&&n(r)}}function Ma(e,t,n,o=!0){return r=>{\
+(!o||r.target==t)&&n(r)}}var oh={show:!0,x:!0,y:!0,lock:!1,move:nh,points:{o\
+ne:!1,show:Zg,size:th,width:0,stroke:eh,fill:Xg},bind:{mousedown:Hs,mouseup:\
+Hs,click:Hs,dblclick:Hs,mousemove:Ma,mouseleave:Ma,mouseenter:Ma},drag:{setS\
 cale:!0,x:!0,y:!1,dist:0,uni:null,click:(e,t)=>{t.stopPropagation(),t.stopIm\
 mediatePropagation()},_x:!1,_y:!1},focus:{dist:(e,t,n,o,r)=>o-r,prox:-1,bias\
 :0},hover:{skip:[void 0],prox:null,bias:0},left:-10,top:-10,idx:null,dataIdx\
-:null,idxs:null,event:null},Dd={show:!0,stroke:"rgba(0,0,0,0.07)",width:2},W\
-a=tt({},Dd,{filter:vd}),jd=tt({},Wa,{size:10}),Ad=tt({},Dd,{show:!1}),Ba='12\
+:null,idxs:null,event:null},jd={show:!0,stroke:"rgba(0,0,0,0.07)",width:2},B\
+a=tt({},jd,{filter:wd}),Ad=tt({},Ba,{size:10}),$d=tt({},jd,{show:!1}),Ga='12\
 px system-ui, -apple-system, "Segoe UI", Roboto, "Helvetica Neue", Arial, "N\
 oto Sans", sans-serif, "Apple Color Emoji", "Segoe UI Emoji", "Segoe UI Symb\
-ol", "Noto Color Emoji"',$d="bold "+Ba,Ed=1.5,ed={show:!0,scale:"x",stroke:E\
-a,space:50,gap:5,alignTo:1,size:50,labelGap:0,labelSize:30,labelFont:$d,side\
-:2,grid:Wa,ticks:jd,border:Ad,font:Ba,lineGap:Ed,rotate:0},nh="Value",oh="Ti\
-me",td={show:!0,scale:"x",auto:!1,sorted:1,min:Le,max:-Le,idxs:[]};function \
-rh(e,t,n,o,r){return t.map(i=>i==null?"":Ha(i))}function sh(e,t,n,o,r,i,a){l\
-et l=[],u=to.get(r)||0;n=a?n:De(Gs(n,r),u);for(let d=n;d<=o;d=De(d+r,u))l.pu\
-sh(Object.is(d,-0)?0:d);return l}function La(e,t,n,o,r,i,a){let l=[],u=e.sca\
-les[e.axes[t].scale].log,d=u==10?Fn:hd,f=Gt(d(n));r=dr(u,f),u==10&&(r=_o[gn(\
-r,_o)]);let p=n,b=r*u;u==10&&(b=_o[gn(b,_o)]);do l.push(p),p=p+r,u==10&&!to.\
-has(p)&&(p=De(p,to.get(r))),p>=b&&(r=p,b=r*u,u==10&&(b=_o[gn(b,_o)]));while(\
-p<=o);return l}function ih(e,t,n,o,r,i,a){let u=e.scales[e.axes[t].scale].as\
-inh,d=o>u?La(e,t,Lt(u,n),o,r):[u],f=o>=0&&n<=0?[0]:[];return(n<-u?La(e,t,Lt(\
-u,-o),-n,r):[u]).reverse().map(b=>-b).concat(f,d)}var Vd=/./,ah=/[12357]/,lh\
-=/[125]/,nd=/1/,Da=(e,t,n,o)=>e.map((r,i)=>t==4&&r==0||i%o==0&&n.test(r.toEx\
-ponential()[r<0?1:0])?r:null);function uh(e,t,n,o,r){let i=e.axes[n],a=i.sca\
-le,l=e.scales[a],u=e.valToPos,d=i._space,f=u(10,a),p=u(9,a)-f>=d?Vd:u(7,a)-f\
->=d?ah:u(5,a)-f>=d?lh:nd;if(p==nd){let b=lt(u(1,a)-f);if(b<d)return Da(t.sli\
-ce().reverse(),l.distr,p,sn(d/b)).reverse()}return Da(t,l.distr,p,1)}functio\
-n ch(e,t,n,o,r){let i=e.axes[n],a=i.scale,l=i._space,u=e.valToPos,d=lt(u(1,a\
-)-u(2,a));return d<l?Da(t.slice().reverse(),3,Vd,sn(l/d)).reverse():t}functi\
-on dh(e,t,n,o){return o==null?Va:t==null?"":Ha(t)}var od={show:!0,scale:"y",\
-stroke:Ea,space:30,gap:5,alignTo:1,size:50,labelGap:0,labelSize:30,labelFont\
-:$d,side:3,grid:Wa,ticks:jd,border:Ad,font:Ba,lineGap:Ed,rotate:0};function \
-fh(e,t){let n=3+(e||1)*2;return De(n*t,3)}function mh(e,t){let{scale:n,idxs:\
+ol", "Noto Color Emoji"',Ed="bold "+Ga,Vd=1.5,td={show:!0,scale:"x",stroke:V\
+a,space:50,gap:5,alignTo:1,size:50,labelGap:0,labelSize:30,labelFont:Ed,side\
+:2,grid:Ba,ticks:Ad,border:$d,font:Ga,lineGap:Vd,rotate:0},rh="Value",sh="Ti\
+me",nd={show:!0,scale:"x",auto:!1,sorted:1,min:Le,max:-Le,idxs:[]};function \
+ih(e,t,n,o,r){return t.map(i=>i==null?"":Ja(i))}function ah(e,t,n,o,r,i,a){l\
+et l=[],u=to.get(r)||0;n=a?n:De(Ks(n,r),u);for(let f=n;f<=o;f=De(f+r,u))l.pu\
+sh(Object.is(f,-0)?0:f);return l}function Da(e,t,n,o,r,i,a){let l=[],u=e.sca\
+les[e.axes[t].scale].log,f=u==10?Fn:yd,d=Gt(f(n));r=dr(u,d),u==10&&(r=_o[gn(\
+r,_o)]);let p=n,y=r*u;u==10&&(y=_o[gn(y,_o)]);do l.push(p),p=p+r,u==10&&!to.\
+has(p)&&(p=De(p,to.get(r))),p>=y&&(r=p,y=r*u,u==10&&(y=_o[gn(y,_o)]));while(\
+p<=o);return l}function lh(e,t,n,o,r,i,a){let u=e.scales[e.axes[t].scale].as\
+inh,f=o>u?Da(e,t,Lt(u,n),o,r):[u],d=o>=0&&n<=0?[0]:[];return(n<-u?Da(e,t,Lt(\
+u,-o),-n,r):[u]).reverse().map(y=>-y).concat(d,f)}var Fd=/./,uh=/[12357]/,ch\
+=/[125]/,od=/1/,ja=(e,t,n,o)=>e.map((r,i)=>t==4&&r==0||i%o==0&&n.test(r.toEx\
+ponential()[r<0?1:0])?r:null);function dh(e,t,n,o,r){let i=e.axes[n],a=i.sca\
+le,l=e.scales[a],u=e.valToPos,f=i._space,d=u(10,a),p=u(9,a)-d>=f?Fd:u(7,a)-d\
+>=f?uh:u(5,a)-d>=f?ch:od;if(p==od){let y=lt(u(1,a)-d);if(y<f)return ja(t.sli\
+ce().reverse(),l.distr,p,sn(f/y)).reverse()}return ja(t,l.distr,p,1)}functio\
+n fh(e,t,n,o,r){let i=e.axes[n],a=i.scale,l=i._space,u=e.valToPos,f=lt(u(1,a\
+)-u(2,a));return f<l?ja(t.slice().reverse(),3,Fd,sn(l/f)).reverse():t}functi\
+on mh(e,t,n,o){return o==null?Fa:t==null?"":Ja(t)}var rd={show:!0,scale:"y",\
+stroke:Va,space:30,gap:5,alignTo:1,size:50,labelGap:0,labelSize:30,labelFont\
+:Ed,side:3,grid:Ba,ticks:Ad,border:$d,font:Ga,lineGap:Vd,rotate:0};function \
+ph(e,t){let n=3+(e||1)*2;return De(n*t,3)}function gh(e,t){let{scale:n,idxs:\
 o}=e.series[0],r=e._data[0],i=e.valToPos(r[o[0]],n,!0),a=e.valToPos(r[o[1]],\
-n,!0),l=lt(a-i),u=e.series[t],d=l/(u.points.space*Se);return o[1]-o[0]<=d}va\
-r rd={scale:null,auto:!0,sorted:0,min:Le,max:-Le},Fd=(e,t,n,o,r)=>r,sd={show\
-:!0,auto:!0,sorted:0,gaps:Fd,alpha:1,facets:[tt({},rd,{scale:"x"}),tt({},rd,\
-{scale:"y"})]},id={scale:"y",auto:!0,sorted:0,show:!0,spanGaps:!1,gaps:Fd,al\
-pha:1,points:{show:mh,filter:null},values:null,min:Le,max:-Le,idxs:[],path:n\
-ull,clip:null};function ph(e,t,n,o,r){return n/10}var Id={time:!0,auto:!0,di\
-str:1,log:10,asinh:1,min:null,max:null,dir:1,ori:0},gh=tt({},Id,{time:!1,ori\
-:1}),ad={};function qd(e,t){let n=ad[e];return n||(n={key:e,plots:[],sub(o){\
-n.plots.push(o)},unsub(o){n.plots=n.plots.filter(r=>r!=o)},pub(o,r,i,a,l,u,d\
-){for(let f=0;f<n.plots.length;f++)n.plots[f]!=r&&n.plots[f].pub(o,r,i,a,l,u\
-,d)}},e!=null&&(ad[e]=n)),n}var pr=1,ja=2;function Po(e,t,n){let o=e.mode,r=\
-e.series[t],i=o==2?e._data[t]:e._data,a=e.scales,l=e.bbox,u=i[0],d=o==2?i[1]\
-:i[t],f=o==2?a[r.facets[0].scale]:a[e.series[0].scale],p=o==2?a[r.facets[1].\
-scale]:a[r.scale],b=l.left,y=l.top,x=l.width,T=l.height,C=e.valToPosH,O=e.va\
-lToPosV;return f.ori==0?n(r,u,d,f,p,C,O,b,y,x,T,Ys,hr,Xs,Jd,zd):n(r,u,d,f,p,\
-O,C,y,b,T,x,Zs,yr,Ua,Qd,Wd)}function Ga(e,t){let n=0,o=0,r=_e(e.bands,Ja);fo\
+n,!0),l=lt(a-i),u=e.series[t],f=l/(u.points.space*Se);return o[1]-o[0]<=f}va\
+r sd={scale:null,auto:!0,sorted:0,min:Le,max:-Le},Id=(e,t,n,o,r)=>r,id={show\
+:!0,auto:!0,sorted:0,gaps:Id,alpha:1,facets:[tt({},sd,{scale:"x"}),tt({},sd,\
+{scale:"y"})]},ad={scale:"y",auto:!0,sorted:0,show:!0,spanGaps:!1,gaps:Id,al\
+pha:1,points:{show:gh,filter:null},values:null,min:Le,max:-Le,idxs:[],path:n\
+ull,clip:null};function hh(e,t,n,o,r){return n/10}var qd={time:!0,auto:!0,di\
+str:1,log:10,asinh:1,min:null,max:null,dir:1,ori:0},yh=tt({},qd,{time:!1,ori\
+:1}),ld={};function Hd(e,t){let n=ld[e];return n||(n={key:e,plots:[],sub(o){\
+n.plots.push(o)},unsub(o){n.plots=n.plots.filter(r=>r!=o)},pub(o,r,i,a,l,u,f\
+){for(let d=0;d<n.plots.length;d++)n.plots[d]!=r&&n.plots[d].pub(o,r,i,a,l,u\
+,f)}},e!=null&&(ld[e]=n)),n}var pr=1,Aa=2;function Po(e,t,n){let o=e.mode,r=\
+e.series[t],i=o==2?e._data[t]:e._data,a=e.scales,l=e.bbox,u=i[0],f=o==2?i[1]\
+:i[t],d=o==2?a[r.facets[0].scale]:a[e.series[0].scale],p=o==2?a[r.facets[1].\
+scale]:a[r.scale],y=l.left,b=l.top,x=l.width,T=l.height,C=e.valToPosH,O=e.va\
+lToPosV;return d.ori==0?n(r,u,f,d,p,C,O,y,b,x,T,Zs,hr,ei,Qd,Wd):n(r,u,f,d,p,\
+O,C,b,y,T,x,Xs,yr,Ya,zd,Bd)}function Ka(e,t){let n=0,o=0,r=_e(e.bands,Qa);fo\
 r(let i=0;i<r.length;i++){let a=r[i];a.series[0]==t?n=a.dir:a.series[1]==t&&\
-(a.dir==1?o|=1:o|=2)}return[n,o==1?-1:o==2?1:o==3?2:0]}function hh(e,t,n,o,r\
+(a.dir==1?o|=1:o|=2)}return[n,o==1?-1:o==2?1:o==3?2:0]}function bh(e,t,n,o,r\
 ){let i=e.mode,a=e.series[t],l=i==2?a.facets[1].scale:a.scale,u=e.scales[l];\
 return r==-1?u.min:r==1?u.max:u.distr==3?u.dir==1?u.min:u.max:0}function In(\
-e,t,n,o,r,i){return Po(e,t,(a,l,u,d,f,p,b,y,x,T,C)=>{let O=a.pxRound,_=d.dir\
-*(d.ori==0?1:-1),j=d.ori==0?hr:yr,N,ne;_==1?(N=n,ne=o):(N=o,ne=n);let F=O(p(\
-l[N],d,T,y)),ie=O(b(u[N],f,C,x)),U=O(p(l[ne],d,T,y)),le=O(b(i==1?f.max:f.min\
-,f,C,x)),Y=new Path2D(r);return j(Y,U,le),j(Y,F,le),j(Y,F,ie),Y})}function U\
-s(e,t,n,o,r,i){let a=null;if(e.length>0){a=new Path2D;let l=t==0?Xs:Ua,u=n;f\
-or(let p=0;p<e.length;p++){let b=e[p];if(b[1]>b[0]){let y=b[0]-u;y>0&&l(a,u,\
-o,y,o+i),u=b[1]}}let d=n+r-u,f=10;d>0&&l(a,u,o-f/2,d,o+i+f)}return a}functio\
-n yh(e,t,n){let o=e[e.length-1];o&&o[0]==t?o[1]=n:e.push([t,n])}function Ka(\
-e,t,n,o,r,i,a){let l=[],u=e.length;for(let d=r==1?n:o;d>=n&&d<=o;d+=r)if(t[d\
-]===null){let p=d,b=d;if(r==1)for(;++d<=o&&t[d]===null;)b=d;else for(;--d>=n\
-&&t[d]===null;)b=d;let y=i(e[p]),x=b==p?y:i(e[b]),T=p-r;y=a<=0&&T>=0&&T<u?i(\
-e[T]):y;let O=b+r;x=a>=0&&O>=0&&O<u?i(e[O]):x,x>=y&&l.push([y,x])}return l}f\
-unction ld(e){return e==0?bd:e==1?at:t=>wo(t,e)}function Hd(e){let t=e==0?Ys\
-:Zs,n=e==0?(r,i,a,l,u,d)=>{r.arcTo(i,a,l,u,d)}:(r,i,a,l,u,d)=>{r.arcTo(a,i,u\
-,l,d)},o=e==0?(r,i,a,l,u)=>{r.rect(i,a,l,u)}:(r,i,a,l,u)=>{r.rect(a,i,u,l)};\
-return(r,i,a,l,u,d=0,f=0)=>{d==0&&f==0?o(r,i,a,l,u):(d=hn(d,l/2,u/2),f=hn(f,\
-l/2,u/2),t(r,i+d,a),n(r,i+l,a,i+l,a+u,d),n(r,i+l,a+u,i,a+u,f),n(r,i,a+u,i,a,\
-f),n(r,i,a,i+l,a,d),r.closePath())}}var Ys=(e,t,n)=>{e.moveTo(t,n)},Zs=(e,t,\
+e,t,n,o,r,i){return Po(e,t,(a,l,u,f,d,p,y,b,x,T,C)=>{let O=a.pxRound,_=f.dir\
+*(f.ori==0?1:-1),j=f.ori==0?hr:yr,N,ne;_==1?(N=n,ne=o):(N=o,ne=n);let F=O(p(\
+l[N],f,T,b)),ie=O(y(u[N],d,C,x)),U=O(p(l[ne],f,T,b)),le=O(y(i==1?d.max:d.min\
+,d,C,x)),Y=new Path2D(r);return j(Y,U,le),j(Y,F,le),j(Y,F,ie),Y})}function Y\
+s(e,t,n,o,r,i){let a=null;if(e.length>0){a=new Path2D;let l=t==0?ei:Ya,u=n;f\
+or(let p=0;p<e.length;p++){let y=e[p];if(y[1]>y[0]){let b=y[0]-u;b>0&&l(a,u,\
+o,b,o+i),u=y[1]}}let f=n+r-u,d=10;f>0&&l(a,u,o-d/2,f,o+i+d)}return a}functio\
+n vh(e,t,n){let o=e[e.length-1];o&&o[0]==t?o[1]=n:e.push([t,n])}function Ua(\
+e,t,n,o,r,i,a){let l=[],u=e.length;for(let f=r==1?n:o;f>=n&&f<=o;f+=r)if(t[f\
+]===null){let p=f,y=f;if(r==1)for(;++f<=o&&t[f]===null;)y=f;else for(;--f>=n\
+&&t[f]===null;)y=f;let b=i(e[p]),x=y==p?b:i(e[y]),T=p-r;b=a<=0&&T>=0&&T<u?i(\
+e[T]):b;let O=y+r;x=a>=0&&O>=0&&O<u?i(e[O]):x,x>=b&&l.push([b,x])}return l}f\
+unction ud(e){return e==0?vd:e==1?at:t=>wo(t,e)}function Jd(e){let t=e==0?Zs\
+:Xs,n=e==0?(r,i,a,l,u,f)=>{r.arcTo(i,a,l,u,f)}:(r,i,a,l,u,f)=>{r.arcTo(a,i,u\
+,l,f)},o=e==0?(r,i,a,l,u)=>{r.rect(i,a,l,u)}:(r,i,a,l,u)=>{r.rect(a,i,u,l)};\
+return(r,i,a,l,u,f=0,d=0)=>{f==0&&d==0?o(r,i,a,l,u):(f=hn(f,l/2,u/2),d=hn(d,\
+l/2,u/2),t(r,i+f,a),n(r,i+l,a,i+l,a+u,f),n(r,i+l,a+u,i,a+u,d),n(r,i,a+u,i,a,\
+d),n(r,i,a,i+l,a,f),r.closePath())}}var Zs=(e,t,n)=>{e.moveTo(t,n)},Xs=(e,t,\
 n)=>{e.moveTo(n,t)},hr=(e,t,n)=>{e.lineTo(t,n)},yr=(e,t,n)=>{e.lineTo(n,t)},\
-Xs=Hd(0),Ua=Hd(1),Jd=(e,t,n,o,r,i)=>{e.arc(t,n,o,r,i)},Qd=(e,t,n,o,r,i)=>{e.\
-arc(n,t,o,r,i)},zd=(e,t,n,o,r,i,a)=>{e.bezierCurveTo(t,n,o,r,i,a)},Wd=(e,t,n\
-,o,r,i,a)=>{e.bezierCurveTo(n,t,r,o,a,i)};function Bd(e){return(t,n,o,r,i)=>\
-Po(t,n,(a,l,u,d,f,p,b,y,x,T,C)=>{let{pxRound:O,points:_}=a,j,N;d.ori==0?(j=Y\
-s,N=Jd):(j=Zs,N=Qd);let ne=De(_.width*Se,3),F=(_.size-_.width)/2*Se,ie=De(F*\
-2,3),U=new Path2D,le=new Path2D,{left:Y,top:D,width:X,height:E}=t.bbox;Xs(le\
-,Y-ie,D-ie,X+ie*2,E+ie*2);let oe=K=>{if(u[K]!=null){let pe=O(p(l[K],d,T,y)),\
-G=O(b(u[K],f,C,x));j(U,pe+F,G),N(U,pe,G,F,0,Hs*2)}};if(i)i.forEach(oe);else \
+ei=Jd(0),Ya=Jd(1),Qd=(e,t,n,o,r,i)=>{e.arc(t,n,o,r,i)},zd=(e,t,n,o,r,i)=>{e.\
+arc(n,t,o,r,i)},Wd=(e,t,n,o,r,i,a)=>{e.bezierCurveTo(t,n,o,r,i,a)},Bd=(e,t,n\
+,o,r,i,a)=>{e.bezierCurveTo(n,t,r,o,a,i)};function Gd(e){return(t,n,o,r,i)=>\
+Po(t,n,(a,l,u,f,d,p,y,b,x,T,C)=>{let{pxRound:O,points:_}=a,j,N;f.ori==0?(j=Z\
+s,N=Qd):(j=Xs,N=zd);let ne=De(_.width*Se,3),F=(_.size-_.width)/2*Se,ie=De(F*\
+2,3),U=new Path2D,le=new Path2D,{left:Y,top:D,width:X,height:E}=t.bbox;ei(le\
+,Y-ie,D-ie,X+ie*2,E+ie*2);let oe=K=>{if(u[K]!=null){let pe=O(p(l[K],f,T,b)),\
+G=O(y(u[K],d,C,x));j(U,pe+F,G),N(U,pe,G,F,0,Js*2)}};if(i)i.forEach(oe);else \
 for(let K=o;K<=r;K++)oe(K);return{stroke:ne>0?U:null,fill:U,clip:le,flags:pr\
-|ja}})}function Gd(e){return(t,n,o,r,i,a)=>{o!=r&&(i!=o&&a!=o&&e(t,n,o),i!=r\
-&&a!=r&&e(t,n,r),e(t,n,a))}}var bh=Gd(hr),vh=Gd(yr);function Kd(e){let t=_e(\
-e?.alignGaps,0);return(n,o,r,i)=>Po(n,o,(a,l,u,d,f,p,b,y,x,T,C)=>{[r,i]=Ws(u\
-,r,i);let O=a.pxRound,_=E=>O(p(E,d,T,y)),j=E=>O(b(E,f,C,x)),N,ne;d.ori==0?(N\
-=hr,ne=bh):(N=yr,ne=vh);let F=d.dir*(d.ori==0?1:-1),ie={stroke:new Path2D,fi\
+|Aa}})}function Kd(e){return(t,n,o,r,i,a)=>{o!=r&&(i!=o&&a!=o&&e(t,n,o),i!=r\
+&&a!=r&&e(t,n,r),e(t,n,a))}}var wh=Kd(hr),_h=Kd(yr);function Ud(e){let t=_e(\
+e?.alignGaps,0);return(n,o,r,i)=>Po(n,o,(a,l,u,f,d,p,y,b,x,T,C)=>{[r,i]=Bs(u\
+,r,i);let O=a.pxRound,_=E=>O(p(E,f,T,b)),j=E=>O(y(E,d,C,x)),N,ne;f.ori==0?(N\
+=hr,ne=wh):(N=yr,ne=_h);let F=f.dir*(f.ori==0?1:-1),ie={stroke:new Path2D,fi\
 ll:null,clip:null,band:null,gaps:null,flags:pr},U=ie.stroke,le=!1;if(i-r>=T*\
-4){let E=Q=>n.posToVal(Q,d.key,!0),oe=null,K=null,pe,G,Dt,Fe=_(l[F==1?r:i]),\
+4){let E=Q=>n.posToVal(Q,f.key,!0),oe=null,K=null,pe,G,Dt,Fe=_(l[F==1?r:i]),\
 be=_(l[r]),Te=_(l[i]),ce=E(F==1?be+1:Te-1);for(let Q=F==1?r:i;Q>=r&&Q<=i;Q+=\
 F){let nt=l[Q],Ie=(F==1?nt<ce:nt>ce)?Fe:_(nt),Pe=u[Q];Ie==Fe?Pe!=null?(G=Pe,\
 oe==null?(N(U,Ie,j(G)),pe=oe=K=G):G<oe?oe=G:G>K&&(K=G)):Pe===null&&(le=!0):(\
 oe!=null&&ne(U,Fe,j(oe),j(K),j(pe),j(G)),Pe!=null?(G=Pe,N(U,Ie,j(G)),oe=K=pe\
 =G):(oe=K=null,Pe===null&&(le=!0)),Fe=Ie,ce=E(Fe+F))}oe!=null&&oe!=K&&Dt!=Fe\
 &&ne(U,Fe,j(oe),j(K),j(pe),j(G))}else for(let E=F==1?r:i;E>=r&&E<=i;E+=F){le\
-t oe=u[E];oe===null?le=!0:oe!=null&&N(U,_(l[E]),j(oe))}let[D,X]=Ga(n,o);if(a\
+t oe=u[E];oe===null?le=!0:oe!=null&&N(U,_(l[E]),j(oe))}let[D,X]=Ka(n,o);if(a\
 .fill!=null||D!=0){let E=ie.fill=new Path2D(U),oe=a.fillTo(n,o,a.min,a.max,D\
 ),K=j(oe),pe=_(l[r]),G=_(l[i]);F==-1&&([G,pe]=[pe,G]),N(E,G,K),N(E,pe,K)}if(\
-!a.spanGaps){let E=[];le&&E.push(...Ka(l,u,r,i,F,_,t)),ie.gaps=E=a.gaps(n,o,\
-r,i,E),ie.clip=Us(E,d.ori,y,x,T,C)}return X!=0&&(ie.band=X==2?[In(n,o,r,i,U,\
--1),In(n,o,r,i,U,1)]:In(n,o,r,i,U,X)),ie})}function wh(e){let t=_e(e.align,1\
+!a.spanGaps){let E=[];le&&E.push(...Ua(l,u,r,i,F,_,t)),ie.gaps=E=a.gaps(n,o,\
+r,i,E),ie.clip=Ys(E,f.ori,b,x,T,C)}return X!=0&&(ie.band=X==2?[In(n,o,r,i,U,\
+-1),In(n,o,r,i,U,1)]:In(n,o,r,i,U,X)),ie})}function xh(e){let t=_e(e.align,1\
 ),n=_e(e.ascDesc,!1),o=_e(e.alignGaps,0),r=_e(e.extend,!1);return(i,a,l,u)=>\
-Po(i,a,(d,f,p,b,y,x,T,C,O,_,j)=>{[l,u]=Ws(p,l,u);let N=d.pxRound,{left:ne,wi\
-dth:F}=i.bbox,ie=be=>N(x(be,b,_,C)),U=be=>N(T(be,y,j,O)),le=b.ori==0?hr:yr,Y\
+Po(i,a,(f,d,p,y,b,x,T,C,O,_,j)=>{[l,u]=Bs(p,l,u);let N=f.pxRound,{left:ne,wi\
+dth:F}=i.bbox,ie=be=>N(x(be,y,_,C)),U=be=>N(T(be,b,j,O)),le=y.ori==0?hr:yr,Y\
 ={stroke:new Path2D,fill:null,clip:null,band:null,gaps:null,flags:pr},D=Y.st\
-roke,X=b.dir*(b.ori==0?1:-1),E=U(p[X==1?l:u]),oe=ie(f[X==1?l:u]),K=oe,pe=oe;\
+roke,X=y.dir*(y.ori==0?1:-1),E=U(p[X==1?l:u]),oe=ie(d[X==1?l:u]),K=oe,pe=oe;\
 r&&t==-1&&(pe=ne,le(D,pe,E)),le(D,oe,E);for(let be=X==1?l:u;be>=l&&be<=u;be+\
-=X){let Te=p[be];if(Te==null)continue;let ce=ie(f[be]),Q=U(Te);t==1?le(D,ce,\
+=X){let Te=p[be];if(Te==null)continue;let ce=ie(d[be]),Q=U(Te);t==1?le(D,ce,\
 E):le(D,K,Q),le(D,ce,Q),E=Q,K=ce}let G=K;r&&t==1&&(G=ne+F,le(D,G,E));let[Dt,\
-Fe]=Ga(i,a);if(d.fill!=null||Dt!=0){let be=Y.fill=new Path2D(D),Te=d.fillTo(\
-i,a,d.min,d.max,Dt),ce=U(Te);le(be,G,ce),le(be,pe,ce)}if(!d.spanGaps){let be\
-=[];be.push(...Ka(f,p,l,u,X,ie,o));let Te=d.width*Se/2,ce=n||t==1?Te:-Te,Q=n\
-||t==-1?-Te:Te;be.forEach(nt=>{nt[0]+=ce,nt[1]+=Q}),Y.gaps=be=d.gaps(i,a,l,u\
-,be),Y.clip=Us(be,b.ori,C,O,_,j)}return Fe!=0&&(Y.band=Fe==2?[In(i,a,l,u,D,-\
-1),In(i,a,l,u,D,1)]:In(i,a,l,u,D,Fe)),Y})}function ud(e,t,n,o,r,i,a=Le){if(e\
-.length>1){let l=null;for(let u=0,d=1/0;u<e.length;u++)if(t[u]!==void 0){if(\
-l!=null){let f=lt(e[u]-e[l]);f<d&&(d=f,a=lt(n(e[u],o,r,i)-n(e[l],o,r,i)))}l=\
-u}}return a}function _h(e){e=e||Ur;let t=_e(e.size,[.6,Le,1]),n=e.align||0,o\
+Fe]=Ka(i,a);if(f.fill!=null||Dt!=0){let be=Y.fill=new Path2D(D),Te=f.fillTo(\
+i,a,f.min,f.max,Dt),ce=U(Te);le(be,G,ce),le(be,pe,ce)}if(!f.spanGaps){let be\
+=[];be.push(...Ua(d,p,l,u,X,ie,o));let Te=f.width*Se/2,ce=n||t==1?Te:-Te,Q=n\
+||t==-1?-Te:Te;be.forEach(nt=>{nt[0]+=ce,nt[1]+=Q}),Y.gaps=be=f.gaps(i,a,l,u\
+,be),Y.clip=Ys(be,y.ori,C,O,_,j)}return Fe!=0&&(Y.band=Fe==2?[In(i,a,l,u,D,-\
+1),In(i,a,l,u,D,1)]:In(i,a,l,u,D,Fe)),Y})}function cd(e,t,n,o,r,i,a=Le){if(e\
+.length>1){let l=null;for(let u=0,f=1/0;u<e.length;u++)if(t[u]!==void 0){if(\
+l!=null){let d=lt(e[u]-e[l]);d<f&&(f=d,a=lt(n(e[u],o,r,i)-n(e[l],o,r,i)))}l=\
+u}}return a}function kh(e){e=e||Ur;let t=_e(e.size,[.6,Le,1]),n=e.align||0,o\
 =e.gap||0,r=e.radius;r=r==null?[0,0]:typeof r=="number"?[r,0]:r;let i=me(r),\
-a=1-t[0],l=_e(t[1],Le),u=_e(t[2],1),d=_e(e.disp,Ur),f=_e(e.each,y=>{}),{fill\
-:p,stroke:b}=d;return(y,x,T,C)=>Po(y,x,(O,_,j,N,ne,F,ie,U,le,Y,D)=>{let X=O.\
-pxRound,E=n,oe=o*Se,K=l*Se,pe=u*Se,G,Dt;N.ori==0?[G,Dt]=i(y,x):[Dt,G]=i(y,x)\
-;let Fe=N.dir*(N.ori==0?1:-1),be=N.ori==0?Xs:Ua,Te=N.ori==0?f:(I,je,ot,Oo,so\
-,vn,io)=>{f(I,je,ot,so,Oo,io,vn)},ce=_e(y.bands,Ja).find(I=>I.series[0]==x),\
-Q=ce!=null?ce.dir:0,nt=O.fillTo(y,x,O.min,O.max,Q),Pt=X(ie(nt,ne,D,le)),Ie,P\
+a=1-t[0],l=_e(t[1],Le),u=_e(t[2],1),f=_e(e.disp,Ur),d=_e(e.each,b=>{}),{fill\
+:p,stroke:y}=f;return(b,x,T,C)=>Po(b,x,(O,_,j,N,ne,F,ie,U,le,Y,D)=>{let X=O.\
+pxRound,E=n,oe=o*Se,K=l*Se,pe=u*Se,G,Dt;N.ori==0?[G,Dt]=i(b,x):[Dt,G]=i(b,x)\
+;let Fe=N.dir*(N.ori==0?1:-1),be=N.ori==0?ei:Ya,Te=N.ori==0?d:(I,je,ot,Oo,so\
+,vn,io)=>{d(I,je,ot,so,Oo,io,vn)},ce=_e(b.bands,Qa).find(I=>I.series[0]==x),\
+Q=ce!=null?ce.dir:0,nt=O.fillTo(b,x,O.min,O.max,Q),Pt=X(ie(nt,ne,D,le)),Ie,P\
 e,an,Vt=Y,Qe=X(O.width*Se),bn=!1,Nn=null,Ut=null,qn=null,To=null;p!=null&&(Q\
-e==0||b!=null)&&(bn=!0,Nn=p.values(y,x,T,C),Ut=new Map,new Set(Nn).forEach(I\
-=>{I!=null&&Ut.set(I,new Path2D)}),Qe>0&&(qn=b.values(y,x,T,C),To=new Map,ne\
-w Set(qn).forEach(I=>{I!=null&&To.set(I,new Path2D)})));let{x0:No,size:xr}=d\
-;if(No!=null&&xr!=null){E=1,_=No.values(y,x,T,C),No.unit==2&&(_=_.map(ot=>y.\
-posToVal(U+ot*Y,N.key,!0)));let I=xr.values(y,x,T,C);xr.unit==2?Pe=I[0]*Y:Pe\
-=F(I[0],N,Y,U)-F(0,N,Y,U),Vt=ud(_,j,F,N,Y,U,Vt),an=Vt-Pe+oe}else Vt=ud(_,j,F\
-,N,Y,U,Vt),an=Vt*a+oe,Pe=Vt-an;an<1&&(an=0),Qe>=Pe/2&&(Qe=0),an<5&&(X=bd);le\
-t is=an>0,oo=Vt-an-(is?Qe:0);Pe=X(Oa(oo,pe,K)),Ie=(E==0?Pe/2:E==Fe?0:Pe)-E*F\
+e==0||y!=null)&&(bn=!0,Nn=p.values(b,x,T,C),Ut=new Map,new Set(Nn).forEach(I\
+=>{I!=null&&Ut.set(I,new Path2D)}),Qe>0&&(qn=y.values(b,x,T,C),To=new Map,ne\
+w Set(qn).forEach(I=>{I!=null&&To.set(I,new Path2D)})));let{x0:No,size:xr}=f\
+;if(No!=null&&xr!=null){E=1,_=No.values(b,x,T,C),No.unit==2&&(_=_.map(ot=>b.\
+posToVal(U+ot*Y,N.key,!0)));let I=xr.values(b,x,T,C);xr.unit==2?Pe=I[0]*Y:Pe\
+=F(I[0],N,Y,U)-F(0,N,Y,U),Vt=cd(_,j,F,N,Y,U,Vt),an=Vt-Pe+oe}else Vt=cd(_,j,F\
+,N,Y,U,Vt),an=Vt*a+oe,Pe=Vt-an;an<1&&(an=0),Qe>=Pe/2&&(Qe=0),an<5&&(X=vd);le\
+t is=an>0,oo=Vt-an-(is?Qe:0);Pe=X(La(oo,pe,K)),Ie=(E==0?Pe/2:E==Fe?0:Pe)-E*F\
 e*((E==0?oe/2:0)+(is?Qe/2:0));let Ct={stroke:null,fill:null,clip:null,band:n\
-ull,gaps:null,flags:0},Ro=bn?null:new Path2D,Rn=null;if(ce!=null)Rn=y.data[c\
-e.series[1]];else{let{y0:I,y1:je}=d;I!=null&&je!=null&&(j=je.values(y,x,T,C)\
-,Rn=I.values(y,x,T,C))}let ro=G*Pe,ue=Dt*Pe;for(let I=Fe==1?T:C;I>=T&&I<=C;I\
+ull,gaps:null,flags:0},Ro=bn?null:new Path2D,Rn=null;if(ce!=null)Rn=b.data[c\
+e.series[1]];else{let{y0:I,y1:je}=f;I!=null&&je!=null&&(j=je.values(b,x,T,C)\
+,Rn=I.values(b,x,T,C))}let ro=G*Pe,ue=Dt*Pe;for(let I=Fe==1?T:C;I>=T&&I<=C;I\
 +=Fe){let je=j[I];if(je==null)continue;if(Rn!=null){let jt=Rn[I]??0;if(je-jt\
-==0)continue;Pt=ie(jt,ne,D,le)}let ot=N.distr!=2||d!=null?_[I]:I,Oo=F(ot,N,Y\
+==0)continue;Pt=ie(jt,ne,D,le)}let ot=N.distr!=2||f!=null?_[I]:I,Oo=F(ot,N,Y\
 ,U),so=ie(_e(je,nt),ne,D,le),vn=X(Oo-Ie),io=X(Lt(so,Pt)),Ft=X(hn(so,Pt)),Yt=\
 io-Ft;if(je!=null){let jt=je<0?ue:ro,ln=je<0?ro:ue;bn?(Qe>0&&qn[I]!=null&&be\
 (To.get(qn[I]),vn,Ft+Gt(Qe/2),Pe,Lt(0,Yt-Qe),jt,ln),Nn[I]!=null&&be(Ut.get(N\
 n[I]),vn,Ft+Gt(Qe/2),Pe,Lt(0,Yt-Qe),jt,ln)):be(Ro,vn,Ft+Gt(Qe/2),Pe,Lt(0,Yt-\
-Qe),jt,ln),Te(y,x,I,vn-Qe/2,Ft,Pe+Qe,Yt)}}return Qe>0?Ct.stroke=bn?To:Ro:bn|\
+Qe),jt,ln),Te(b,x,I,vn-Qe/2,Ft,Pe+Qe,Yt)}}return Qe>0?Ct.stroke=bn?To:Ro:bn|\
 |(Ct._fill=O.width==0?O._fill:O._stroke??O._fill,Ct.width=0),Ct.fill=bn?Ut:R\
-o,Ct})}function xh(e,t){let n=_e(t?.alignGaps,0);return(o,r,i,a)=>Po(o,r,(l,\
-u,d,f,p,b,y,x,T,C,O)=>{[i,a]=Ws(d,i,a);let _=l.pxRound,j=G=>_(b(G,f,C,x)),N=\
-G=>_(y(G,p,O,T)),ne,F,ie;f.ori==0?(ne=Ys,ie=hr,F=zd):(ne=Zs,ie=yr,F=Wd);let \
-U=f.dir*(f.ori==0?1:-1),le=j(u[U==1?i:a]),Y=le,D=[],X=[];for(let G=U==1?i:a;\
-G>=i&&G<=a;G+=U)if(d[G]!=null){let Fe=u[G],be=j(Fe);D.push(Y=be),X.push(N(d[\
+o,Ct})}function Sh(e,t){let n=_e(t?.alignGaps,0);return(o,r,i,a)=>Po(o,r,(l,\
+u,f,d,p,y,b,x,T,C,O)=>{[i,a]=Bs(f,i,a);let _=l.pxRound,j=G=>_(y(G,d,C,x)),N=\
+G=>_(b(G,p,O,T)),ne,F,ie;d.ori==0?(ne=Zs,ie=hr,F=Wd):(ne=Xs,ie=yr,F=Bd);let \
+U=d.dir*(d.ori==0?1:-1),le=j(u[U==1?i:a]),Y=le,D=[],X=[];for(let G=U==1?i:a;\
+G>=i&&G<=a;G+=U)if(f[G]!=null){let Fe=u[G],be=j(Fe);D.push(Y=be),X.push(N(f[\
 G]))}let E={stroke:e(D,X,ne,ie,F,_),fill:null,clip:null,band:null,gaps:null,\
-flags:pr},oe=E.stroke,[K,pe]=Ga(o,r);if(l.fill!=null||K!=0){let G=E.fill=new\
+flags:pr},oe=E.stroke,[K,pe]=Ka(o,r);if(l.fill!=null||K!=0){let G=E.fill=new\
  Path2D(oe),Dt=l.fillTo(o,r,l.min,l.max,K),Fe=N(Dt);ie(G,Y,Fe),ie(G,le,Fe)}i\
-f(!l.spanGaps){let G=[];G.push(...Ka(u,d,i,a,U,j,n)),E.gaps=G=l.gaps(o,r,i,a\
-,G),E.clip=Us(G,f.ori,x,T,C,O)}return pe!=0&&(E.band=pe==2?[In(o,r,i,a,oe,-1\
-),In(o,r,i,a,oe,1)]:In(o,r,i,a,oe,pe)),E})}function kh(e){return xh(Sh,e)}fu\
-nction Sh(e,t,n,o,r,i){let a=e.length;if(a<2)return null;let l=new Path2D;if\
-(n(l,e[0],t[0]),a==2)o(l,e[1],t[1]);else{let u=Array(a),d=Array(a-1),f=Array\
-(a-1),p=Array(a-1);for(let b=0;b<a-1;b++)f[b]=t[b+1]-t[b],p[b]=e[b+1]-e[b],d\
-[b]=f[b]/p[b];u[0]=d[0];for(let b=1;b<a-1;b++)d[b]===0||d[b-1]===0||d[b-1]>0\
-!=d[b]>0?u[b]=0:(u[b]=3*(p[b-1]+p[b])/((2*p[b]+p[b-1])/d[b-1]+(p[b]+2*p[b-1]\
-)/d[b]),isFinite(u[b])||(u[b]=0));u[a-1]=d[a-2];for(let b=0;b<a-1;b++)r(l,e[\
-b]+p[b]/3,t[b]+u[b]*p[b]/3,e[b+1]-p[b]/3,t[b+1]-u[b+1]*p[b]/3,e[b+1],t[b+1])\
-}return l}var Aa=new Set;function cd(){for(let e of Aa)e.syncRect(!0)}gr&&(k\
-o(rg,cr,cd),ko(sg,cr,cd,!0),ko(Js,cr,()=>{xt.pxRatio=Se}));var Ph=Kd(),Ch=Bd\
-();function dd(e,t,n,o){return(o?[e[0],e[1]].concat(e.slice(2)):[e[0]].conca\
-t(e.slice(1))).map((i,a)=>$a(i,a,t,n))}function Mh(e,t){return e.map((n,o)=>\
-o==0?{}:tt({},t,n))}function $a(e,t,n,o){return tt({},t==0?n:o,e)}function U\
-d(e,t,n){return t==null?fr:[t,n]}var Th=Ud;function Nh(e,t,n){return t==null\
-?fr:Qs(t,n,qa,!0)}function Yd(e,t,n,o){return t==null?fr:Bs(t,n,e.scales[o].\
-log,!1)}var Rh=Yd;function Zd(e,t,n,o){return t==null?fr:Ia(t,n,e.scales[o].\
-log,!1)}var Oh=Zd;function Lh(e,t,n,o,r){let i=Lt(Jc(e),Jc(t)),a=t-e,l=gn(r/\
-o*a,n);do{let u=n[l],d=o*u/a;if(d>=r&&i+(u<5?to.get(u):0)<=17)return[u,d]}wh\
-ile(++l<n.length);return[0,0]}function fd(e){let t,n;return e=e.replace(/(\\\
-d+)px/,(o,r)=>(t=at((n=+r)*Se))+"px"),[e,t,n]}function Dh(e){e.show&&[e.font\
+f(!l.spanGaps){let G=[];G.push(...Ua(u,f,i,a,U,j,n)),E.gaps=G=l.gaps(o,r,i,a\
+,G),E.clip=Ys(G,d.ori,x,T,C,O)}return pe!=0&&(E.band=pe==2?[In(o,r,i,a,oe,-1\
+),In(o,r,i,a,oe,1)]:In(o,r,i,a,oe,pe)),E})}function Ph(e){return Sh(Ch,e)}fu\
+nction Ch(e,t,n,o,r,i){let a=e.length;if(a<2)return null;let l=new Path2D;if\
+(n(l,e[0],t[0]),a==2)o(l,e[1],t[1]);else{let u=Array(a),f=Array(a-1),d=Array\
+(a-1),p=Array(a-1);for(let y=0;y<a-1;y++)d[y]=t[y+1]-t[y],p[y]=e[y+1]-e[y],f\
+[y]=d[y]/p[y];u[0]=f[0];for(let y=1;y<a-1;y++)f[y]===0||f[y-1]===0||f[y-1]>0\
+!=f[y]>0?u[y]=0:(u[y]=3*(p[y-1]+p[y])/((2*p[y]+p[y-1])/f[y-1]+(p[y]+2*p[y-1]\
+)/f[y]),isFinite(u[y])||(u[y]=0));u[a-1]=f[a-2];for(let y=0;y<a-1;y++)r(l,e[\
+y]+p[y]/3,t[y]+u[y]*p[y]/3,e[y+1]-p[y]/3,t[y+1]-u[y+1]*p[y]/3,e[y+1],t[y+1])\
+}return l}var $a=new Set;function dd(){for(let e of $a)e.syncRect(!0)}gr&&(k\
+o(ig,cr,dd),ko(ag,cr,dd,!0),ko(Qs,cr,()=>{xt.pxRatio=Se}));var Mh=Ud(),Th=Gd\
+();function fd(e,t,n,o){return(o?[e[0],e[1]].concat(e.slice(2)):[e[0]].conca\
+t(e.slice(1))).map((i,a)=>Ea(i,a,t,n))}function Nh(e,t){return e.map((n,o)=>\
+o==0?{}:tt({},t,n))}function Ea(e,t,n,o){return tt({},t==0?n:o,e)}function Y\
+d(e,t,n){return t==null?fr:[t,n]}var Rh=Yd;function Oh(e,t,n){return t==null\
+?fr:zs(t,n,Ha,!0)}function Zd(e,t,n,o){return t==null?fr:Gs(t,n,e.scales[o].\
+log,!1)}var Lh=Zd;function Xd(e,t,n,o){return t==null?fr:qa(t,n,e.scales[o].\
+log,!1)}var Dh=Xd;function jh(e,t,n,o,r){let i=Lt(Qc(e),Qc(t)),a=t-e,l=gn(r/\
+o*a,n);do{let u=n[l],f=o*u/a;if(f>=r&&i+(u<5?to.get(u):0)<=17)return[u,f]}wh\
+ile(++l<n.length);return[0,0]}function md(e){let t,n;return e=e.replace(/(\\\
+d+)px/,(o,r)=>(t=at((n=+r)*Se))+"px"),[e,t,n]}function Ah(e){e.show&&[e.font\
 ,e.labelFont].forEach(t=>{let n=De(t[2]*Se,1);t[0]=t[0].replace(/[0-9.]+px/,\
 n+"px"),t[1]=n})}function xt(e,t,n){let o={mode:_e(e.mode,1)},r=o.mode;funct\
 ion i(c,m,g,h){let v=m.valToPct(c);return h+g*(m.dir==-1?1-v:v)}function a(c\
 ,m,g,h){let v=m.valToPct(c);return h+g*(m.dir==-1?v:1-v)}function l(c,m,g,h)\
 {return m.ori==0?i(c,m,g,h):a(c,m,g,h)}o.valToPosH=i,o.valToPosV=a;let u=!1;\
-o.status=0;let d=o.root=rn(Ip);if(e.id!=null&&(d.id=e.id),Bt(d,e.class),e.ti\
-tle){let c=rn(Jp,d);c.textContent=e.title}let f=pn("canvas"),p=o.ctx=f.getCo\
-ntext("2d"),b=rn(Qp,d);ko("click",b,c=>{c.target===x&&(Ae!=Ho||qe!=Jo)&&bt.c\
-lick(o,c)},!0);let y=o.under=rn(zp,b);b.appendChild(f);let x=o.over=rn(Wp,b)\
-;e=mr(e);let T=+_e(e.pxAlign,1),C=ld(T);(e.plugins||[]).forEach(c=>{c.opts&&\
-(e=c.opts(o,e)||e)});let O=e.ms||.001,_=o.series=r==1?dd(e.series||[],td,id,\
-!1):Mh(e.series||[null],sd),j=o.axes=dd(e.axes||[],ed,od,!0),N=o.scales={},n\
+o.status=0;let f=o.root=rn(Hp);if(e.id!=null&&(f.id=e.id),Bt(f,e.class),e.ti\
+tle){let c=rn(zp,f);c.textContent=e.title}let d=pn("canvas"),p=o.ctx=d.getCo\
+ntext("2d"),y=rn(Wp,f);ko("click",y,c=>{c.target===x&&(Ae!=Ho||qe!=Jo)&&bt.c\
+lick(o,c)},!0);let b=o.under=rn(Bp,y);y.appendChild(d);let x=o.over=rn(Gp,y)\
+;e=mr(e);let T=+_e(e.pxAlign,1),C=ud(T);(e.plugins||[]).forEach(c=>{c.opts&&\
+(e=c.opts(o,e)||e)});let O=e.ms||.001,_=o.series=r==1?fd(e.series||[],nd,ad,\
+!1):Nh(e.series||[null],id),j=o.axes=fd(e.axes||[],td,rd,!0),N=o.scales={},n\
 e=o.bands=e.bands||[];ne.forEach(c=>{c.fill=me(c.fill||null),c.dir=_e(c.dir,\
--1)});let F=r==2?_[1].facets[0].scale:_[0].scale,ie={axes:Rm,series:Pm},U=(e\
+-1)});let F=r==2?_[1].facets[0].scale:_[0].scale,ie={axes:Lm,series:Mm},U=(e\
 .drawOrder||["axes","series"]).map(c=>ie[c]);function le(c){let m=c.distr==3\
-?g=>Fn(g>0?g:c.clamp(o,g,c.min,c.max,c.key)):c.distr==4?g=>ka(g,c.asinh):c.d\
+?g=>Fn(g>0?g:c.clamp(o,g,c.min,c.max,c.key)):c.distr==4?g=>Sa(g,c.asinh):c.d\
 istr==100?g=>c.fwd(g):g=>g;return g=>{let h=m(g),{_min:v,_max:w}=c,P=w-v;ret\
 urn(h-v)/P}}function Y(c){let m=N[c];if(m==null){let g=(e.scales||Ur)[c]||Ur\
 ;if(g.from!=null){Y(g.from);let h=tt({},N[g.from],g,{key:c});h.valToPct=le(h\
-),N[c]=h}else{m=N[c]=tt({},c==F?Id:gh,g),m.key=c;let h=m.time,v=m.range,w=eo\
-(v);if((c!=F||r==2&&!h)&&(w&&(v[0]==null||v[1]==null)&&(v={min:v[0]==null?Ic\
-:{mode:1,hard:v[0],soft:v[0]},max:v[1]==null?Ic:{mode:1,hard:v[1],soft:v[1]}\
-},w=!1),!w&&Ks(v))){let P=v;v=(R,L,A)=>L==null?fr:Qs(L,A,P)}m.range=me(v||(h\
-?Th:c==F?m.distr==3?Rh:m.distr==4?Oh:Ud:m.distr==3?Yd:m.distr==4?Zd:Nh)),m.a\
-uto=me(w?!1:m.auto),m.clamp=me(m.clamp||ph),m._min=m._max=null,m.valToPct=le\
+),N[c]=h}else{m=N[c]=tt({},c==F?qd:yh,g),m.key=c;let h=m.time,v=m.range,w=eo\
+(v);if((c!=F||r==2&&!h)&&(w&&(v[0]==null||v[1]==null)&&(v={min:v[0]==null?qc\
+:{mode:1,hard:v[0],soft:v[0]},max:v[1]==null?qc:{mode:1,hard:v[1],soft:v[1]}\
+},w=!1),!w&&Us(v))){let P=v;v=(R,L,A)=>L==null?fr:zs(L,A,P)}m.range=me(v||(h\
+?Rh:c==F?m.distr==3?Lh:m.distr==4?Dh:Yd:m.distr==3?Zd:m.distr==4?Xd:Oh)),m.a\
+uto=me(w?!1:m.auto),m.clamp=me(m.clamp||hh),m._min=m._max=null,m.valToPct=le\
 (m)}}}Y("x"),Y("y"),r==1&&_.forEach(c=>{Y(c.scale)}),j.forEach(c=>{Y(c.scale\
-)});for(let c in e.scales)Y(c);let D=N[F],X=D.distr,E,oe;D.ori==0?(Bt(d,qp),\
-E=i,oe=a):(Bt(d,Hp),E=a,oe=i);let K={};for(let c in N){let m=N[c];(m.min!=nu\
+)});for(let c in e.scales)Y(c);let D=N[F],X=D.distr,E,oe;D.ori==0?(Bt(f,Jp),\
+E=i,oe=a):(Bt(f,Qp),E=a,oe=i);let K={};for(let c in N){let m=N[c];(m.min!=nu\
 ll||m.max!=null)&&(K[c]={min:m.min,max:m.max},m.min=m.max=null)}let pe=e.tzD\
-ate||(c=>new Date(at(c/O))),G=e.fmtDate||Qa,Dt=O==1?qg(pe):Qg(pe),Fe=Yc(pe,U\
-c(O==1?Ig:Jg,G)),be=Xc(pe,Zc(Wg,G)),Te=[],ce=o.legend=tt({},Kg,e.legend),Q=o\
-.cursor=tt({},th,{drag:{y:r==2}},e.cursor),nt=ce.show,Pt=Q.show,Ie=ce.marker\
+ate||(c=>new Date(at(c/O))),G=e.fmtDate||za,Dt=O==1?Jg(pe):Wg(pe),Fe=Zc(pe,Y\
+c(O==1?Hg:zg,G)),be=ed(pe,Xc(Gg,G)),Te=[],ce=o.legend=tt({},Yg,e.legend),Q=o\
+.cursor=tt({},oh,{drag:{y:r==2}},e.cursor),nt=ce.show,Pt=Q.show,Ie=ce.marker\
 s;ce.idxs=Te,Ie.width=me(Ie.width),Ie.dash=me(Ie.dash),Ie.stroke=me(Ie.strok\
 e),Ie.fill=me(Ie.fill);let Pe,an,Vt,Qe=[],bn=[],Nn,Ut=!1,qn={};if(ce.live){l\
 et c=_[1]?_[1].values:null;Ut=c!=null,Nn=Ut?c(o,1,0):{_:0};for(let m in Nn)q\
-n[m]=Va}if(nt)if(Pe=pn("table",Zp,d),Vt=pn("tbody",null,Pe),ce.mount(o,Pe),U\
+n[m]=Fa}if(nt)if(Pe=pn("table",eg,f),Vt=pn("tbody",null,Pe),ce.mount(o,Pe),U\
 t){an=pn("thead",null,Pe,Vt);let c=pn("tr",null,an);pn("th",null,c);for(var \
-To in Nn)pn("th",Mc,c).textContent=To}else Bt(Pe,eg),ce.live&&Bt(Pe,Xp);let \
+To in Nn)pn("th",Tc,c).textContent=To}else Bt(Pe,ng),ce.live&&Bt(Pe,tg);let \
 No={show:!0},xr={show:!1};function is(c,m){if(m==0&&(Ut||!ce.live||r==2))ret\
-urn fr;let g=[],h=pn("tr",tg,Vt,Vt.childNodes[m]);Bt(h,c.class),c.show||Bt(h\
-,xo);let v=pn("th",null,h);if(Ie.show){let R=rn(ng,v);if(m>0){let L=Ie.width\
+urn fr;let g=[],h=pn("tr",og,Vt,Vt.childNodes[m]);Bt(h,c.class),c.show||Bt(h\
+,xo);let v=pn("th",null,h);if(Ie.show){let R=rn(rg,v);if(m>0){let L=Ie.width\
 (o,m);L&&(R.style.border=L+"px "+Ie.dash(o,m)+" "+Ie.stroke(o,m)),R.style.ba\
-ckground=Ie.fill(o,m)}}let w=rn(Mc,v);c.label instanceof HTMLElement?w.appen\
+ckground=Ie.fill(o,m)}}let w=rn(Tc,v);c.label instanceof HTMLElement?w.appen\
 dChild(c.label):w.textContent=c.label,m>0&&(Ie.show||(w.style.color=c.width>\
 0?Ie.stroke(o,m):Ie.fill(o,m)),Ct("click",v,R=>{if(Q._lock)return;lo(R);let \
 L=_.indexOf(c);if((R.ctrlKey||R.metaKey)!=ce.isolate){let A=_.some((V,q)=>q>\
 0&&q!=L&&V.show);_.forEach((V,q)=>{q>0&&_n(q,A?q==L?No:xr:No,!0,et.setSeries\
-)})}else _n(L,{show:!c.show},!0,et.setSeries)},!1),Do&&Ct(Oc,v,R=>{Q._lock||\
+)})}else _n(L,{show:!c.show},!0,et.setSeries)},!1),Do&&Ct(Lc,v,R=>{Q._lock||\
 (lo(R),_n(_.indexOf(c),zo,!0,et.setSeries))},!1));for(var P in Nn){let R=pn(\
-"td",og,h);R.textContent="--",g.push(R)}return[h,g]}let oo=new Map;function \
+"td",sg,h);R.textContent="--",g.push(R)}return[h,g]}let oo=new Map;function \
 Ct(c,m,g,h=!0){let v=oo.get(m)||{},w=Q.bind[c](o,m,g,h);w&&(ko(c,m,v[c]=w),o\
 o.set(m,v))}function Ro(c,m,g){let h=oo.get(m)||{};for(let v in h)(c==null||\
-v==c)&&(Ra(v,m,h[v]),delete h[v]);c==null&&oo.delete(m)}let Rn=0,ro=0,ue=0,I\
-=0,je=0,ot=0,Oo=je,so=ot,vn=ue,io=I,Ft=0,Yt=0,jt=0,ln=0;o.bbox={};let Si=!1,\
-as=!1,Lo=!1,ao=!1,ls=!1,Zt=!1;function Pi(c,m,g){(g||c!=o.width||m!=o.height\
-)&&bl(c,m),Vo(!1),Lo=!0,as=!0,Fo()}function bl(c,m){o.width=Rn=ue=c,o.height\
-=ro=I=m,je=ot=0,bm(),vm();let g=o.bbox;Ft=g.left=wo(je*Se,.5),Yt=g.top=wo(ot\
-*Se,.5),jt=g.width=wo(ue*Se,.5),ln=g.height=wo(I*Se,.5)}let gm=3;function hm\
-(){let c=!1,m=0;for(;!c;){m++;let g=Tm(m),h=Nm(m);c=m==gm||g&&h,c||(bl(o.wid\
-th,o.height),as=!0)}}function ym({width:c,height:m}){Pi(c,m)}o.setSize=ym;fu\
-nction bm(){let c=!1,m=!1,g=!1,h=!1;j.forEach((v,w)=>{if(v.show&&v._show){le\
+v==c)&&(Oa(v,m,h[v]),delete h[v]);c==null&&oo.delete(m)}let Rn=0,ro=0,ue=0,I\
+=0,je=0,ot=0,Oo=je,so=ot,vn=ue,io=I,Ft=0,Yt=0,jt=0,ln=0;o.bbox={};let Pi=!1,\
+as=!1,Lo=!1,ao=!1,ls=!1,Zt=!1;function Ci(c,m,g){(g||c!=o.width||m!=o.height\
+)&&vl(c,m),Vo(!1),Lo=!0,as=!0,Fo()}function vl(c,m){o.width=Rn=ue=c,o.height\
+=ro=I=m,je=ot=0,wm(),_m();let g=o.bbox;Ft=g.left=wo(je*Se,.5),Yt=g.top=wo(ot\
+*Se,.5),jt=g.width=wo(ue*Se,.5),ln=g.height=wo(I*Se,.5)}let ym=3;function bm\
+(){let c=!1,m=0;for(;!c;){m++;let g=Rm(m),h=Om(m);c=m==ym||g&&h,c||(vl(o.wid\
+th,o.height),as=!0)}}function vm({width:c,height:m}){Ci(c,m)}o.setSize=vm;fu\
+nction wm(){let c=!1,m=!1,g=!1,h=!1;j.forEach((v,w)=>{if(v.show&&v._show){le\
 t{side:P,_size:R}=v,L=P%2,A=v.label!=null?v.labelSize:0,V=R+A;V>0&&(L?(ue-=V\
 ,P==3?(je+=V,h=!0):g=!0):(I-=V,P==0?(ot+=V,c=!0):m=!0))}}),uo[0]=c,uo[1]=g,u\
-o[2]=m,uo[3]=h,ue-=Hn[1]+Hn[3],je+=Hn[3],I-=Hn[2]+Hn[0],ot+=Hn[0]}function v\
+o[2]=m,uo[3]=h,ue-=Hn[1]+Hn[3],je+=Hn[3],I-=Hn[2]+Hn[0],ot+=Hn[0]}function _\
 m(){let c=je+ue,m=ot+I,g=je,h=ot;function v(w,P){switch(w){case 1:return c+=\
 P,c-P;case 2:return m+=P,m-P;case 3:return g-=P,g+P;case 0:return h-=P,h+P}}\
 j.forEach((w,P)=>{if(w.show&&w._show){let R=w.side;w._pos=v(R,w._size),w.lab\
@@ -1346,204 +1352,204 @@ xe[ee],D,q,0),pt=se-Ee,Ne=Be-se;pt<=Ne?pt<=A&&(L=de):Ne<=A&&(L=ee)}else L=ee\
 ull);return L}}let lo=c=>{Q.event=c};Q.idxs=Te,Q._lock=!1;let kt=Q.points;kt\
 .show=me(kt.show),kt.size=me(kt.size),kt.stroke=me(kt.stroke),kt.width=me(kt\
 .width),kt.fill=me(kt.fill);let wn=o.focus=tt({},e.focus||{alpha:.3},Q.focus\
-),Do=wn.prox>=0,jo=Do&&kt.one,Xt=[],Ao=[],$o=[];function vl(c,m){let g=kt.sh\
-ow(o,m);if(g instanceof HTMLElement)return Bt(g,Yp),Bt(g,c.class),Cn(g,-10,-\
-10,ue,I),x.insertBefore(g,Xt[m]),g}function wl(c,m){if(r==1||m>0){let g=r==1\
-&&N[c.scale].time,h=c.value;c.value=g?Wc(h)?Xc(pe,Zc(h,G)):h||be:h||dh,c.lab\
-el=c.label||(g?oh:nh)}if(jo||m>0){c.width=c.width==null?1:c.width,c.paths=c.\
-paths||Ph||gg,c.fillTo=me(c.fillTo||hh),c.pxAlign=+_e(c.pxAlign,T),c.pxRound\
-=ld(c.pxAlign),c.stroke=me(c.stroke||null),c.fill=me(c.fill||null),c._stroke\
-=c._fill=c._paths=c._focus=null;let g=fh(Lt(1,c.width),1),h=c.points=tt({},{\
-size:g,width:Lt(1,g*.2),stroke:c.stroke,space:g*2,paths:Ch,_stroke:null,_fil\
+),Do=wn.prox>=0,jo=Do&&kt.one,Xt=[],Ao=[],$o=[];function wl(c,m){let g=kt.sh\
+ow(o,m);if(g instanceof HTMLElement)return Bt(g,Xp),Bt(g,c.class),Cn(g,-10,-\
+10,ue,I),x.insertBefore(g,Xt[m]),g}function _l(c,m){if(r==1||m>0){let g=r==1\
+&&N[c.scale].time,h=c.value;c.value=g?Bc(h)?ed(pe,Xc(h,G)):h||be:h||mh,c.lab\
+el=c.label||(g?sh:rh)}if(jo||m>0){c.width=c.width==null?1:c.width,c.paths=c.\
+paths||Mh||yg,c.fillTo=me(c.fillTo||bh),c.pxAlign=+_e(c.pxAlign,T),c.pxRound\
+=ud(c.pxAlign),c.stroke=me(c.stroke||null),c.fill=me(c.fill||null),c._stroke\
+=c._fill=c._paths=c._focus=null;let g=ph(Lt(1,c.width),1),h=c.points=tt({},{\
+size:g,width:Lt(1,g*.2),stroke:c.stroke,space:g*2,paths:Th,_stroke:null,_fil\
 l:null},c.points);h.show=me(h.show),h.filter=me(h.filter),h.fill=me(h.fill),\
 h.stroke=me(h.stroke),h.paths=me(h.paths),h.pxAlign=c.pxAlign}if(nt){let g=i\
 s(c,m);Qe.splice(m,0,g[0]),bn.splice(m,0,g[1]),ce.values.push(null)}if(Pt){T\
-e.splice(m,0,null);let g=null;jo?m==0&&(g=vl(c,m)):m>0&&(g=vl(c,m)),Xt.splic\
-e(m,0,g),Ao.splice(m,0,0),$o.splice(m,0,0)}mt("addSeries",m)}function wm(c,m\
-){m=m??_.length,c=r==1?$a(c,m,td,id):$a(c,m,{},sd),_.splice(m,0,c),wl(_[m],m\
-)}o.addSeries=wm;function _m(c){if(_.splice(c,1),nt){ce.values.splice(c,1),b\
+e.splice(m,0,null);let g=null;jo?m==0&&(g=wl(c,m)):m>0&&(g=wl(c,m)),Xt.splic\
+e(m,0,g),Ao.splice(m,0,0),$o.splice(m,0,0)}mt("addSeries",m)}function xm(c,m\
+){m=m??_.length,c=r==1?Ea(c,m,nd,ad):Ea(c,m,{},id),_.splice(m,0,c),_l(_[m],m\
+)}o.addSeries=xm;function km(c){if(_.splice(c,1),nt){ce.values.splice(c,1),b\
 n.splice(c,1);let m=Qe.splice(c,1)[0];Ro(null,m.firstChild),m.remove()}Pt&&(\
 Te.splice(c,1),Xt.splice(c,1)[0].remove(),Ao.splice(c,1),$o.splice(c,1)),mt(\
-"delSeries",c)}o.delSeries=_m;let uo=[!1,!1,!1,!1];function xm(c,m){if(c._sh\
+"delSeries",c)}o.delSeries=km;let uo=[!1,!1,!1,!1];function Sm(c,m){if(c._sh\
 ow=c.show,c.show){let g=c.side%2,h=N[c.scale];h==null&&(c.scale=g?_[1].scale\
 :F,h=N[c.scale]);let v=h.time;c.size=me(c.size),c.space=me(c.space),c.rotate\
-=me(c.rotate),eo(c.incrs)&&c.incrs.forEach(P=>{!to.has(P)&&to.set(P,_d(P))})\
-,c.incrs=me(c.incrs||(h.distr==2?Eg:v?O==1?Fg:Hg:_o)),c.splits=me(c.splits||\
-(v&&h.distr==1?Dt:h.distr==3?La:h.distr==4?ih:sh)),c.stroke=me(c.stroke),c.g\
+=me(c.rotate),eo(c.incrs)&&c.incrs.forEach(P=>{!to.has(P)&&to.set(P,xd(P))})\
+,c.incrs=me(c.incrs||(h.distr==2?Fg:v?O==1?qg:Qg:_o)),c.splits=me(c.splits||\
+(v&&h.distr==1?Dt:h.distr==3?Da:h.distr==4?lh:ah)),c.stroke=me(c.stroke),c.g\
 rid.stroke=me(c.grid.stroke),c.ticks.stroke=me(c.ticks.stroke),c.border.stro\
 ke=me(c.border.stroke);let w=c.values;c.values=eo(w)&&!eo(w[0])?me(w):v?eo(w\
-)?Yc(pe,Uc(w,G)):Wc(w)?zg(pe,w):w||Fe:w||rh,c.filter=me(c.filter||(h.distr>=\
-3&&h.log==10?uh:h.distr==3&&h.log==2?ch:vd)),c.font=fd(c.font),c.labelFont=f\
+)?Zc(pe,Yc(w,G)):Bc(w)?Bg(pe,w):w||Fe:w||ih,c.filter=me(c.filter||(h.distr>=\
+3&&h.log==10?dh:h.distr==3&&h.log==2?fh:wd)),c.font=md(c.font),c.labelFont=m\
 d(c.labelFont),c._size=c.size(o,null,m,0),c._space=c._rotate=c._incrs=c._fou\
-nd=c._splits=c._values=null,c._size>0&&(uo[m]=!0,c._el=rn(Bp,b))}}function k\
+nd=c._splits=c._values=null,c._size>0&&(uo[m]=!0,c._el=rn(Kp,y))}}function k\
 r(c,m,g,h){let[v,w,P,R]=g,L=m%2,A=0;return L==0&&(R||w)&&(A=m==0&&!v||m==2&&\
-!P?at(ed.size/3):0),L==1&&(v||P)&&(A=m==1&&!w||m==3&&!R?at(od.size/2):0),A}l\
-et _l=o.padding=(e.padding||[kr,kr,kr,kr]).map(c=>me(_e(c,kr))),Hn=o._paddin\
-g=_l.map((c,m)=>c(o,m,uo,0)),yt,ut=null,ct=null,us=r==1?_[0].idxs:null,un=nu\
-ll,Sr=!1;function xl(c,m){if(t=c??[],o.data=o._data=t,r==2){yt=0;for(let g=1\
+!P?at(td.size/3):0),L==1&&(v||P)&&(A=m==1&&!w||m==3&&!R?at(rd.size/2):0),A}l\
+et xl=o.padding=(e.padding||[kr,kr,kr,kr]).map(c=>me(_e(c,kr))),Hn=o._paddin\
+g=xl.map((c,m)=>c(o,m,uo,0)),yt,ut=null,ct=null,us=r==1?_[0].idxs:null,un=nu\
+ll,Sr=!1;function kl(c,m){if(t=c??[],o.data=o._data=t,r==2){yt=0;for(let g=1\
 ;g<_.length;g++)yt+=t[g][0].length}else{t.length==0&&(o.data=o._data=t=[[]])\
 ,un=t[0],yt=un.length;let g=t;if(X==2){g=t.slice();let h=g[0]=Array(yt);for(\
 let v=0;v<yt;v++)h[v]=v}o._data=t=g}if(Vo(!0),mt("setData"),X==2&&(Lo=!0),m!\
-==!1){let g=D;g.auto(o,Sr)?Ci():Qn(F,g.min,g.max),ao=ao||Q.left>=0,Zt=!0,Fo(\
-)}}o.setData=xl;function Ci(){Sr=!0;let c,m;r==1&&(yt>0?(ut=us[0]=0,ct=us[1]\
-=yt-1,c=t[0][ut],m=t[0][ct],X==2?(c=ut,m=ct):c==m&&(X==3?[c,m]=Bs(c,c,D.log,\
-!1):X==4?[c,m]=Ia(c,c,D.log,!1):D.time?m=c+at(86400/O):[c,m]=Qs(c,m,qa,!0)))\
-:(ut=us[0]=c=null,ct=us[1]=m=null)),Qn(F,c,m)}let cs,Eo,Mi,Ti,Ni,Ri,Oi,Li,Di\
-,At;function kl(c,m,g,h,v,w){c??=Nc,g??=Ja,h??="butt",v??=Nc,w??="round",c!=\
-cs&&(p.strokeStyle=cs=c),v!=Eo&&(p.fillStyle=Eo=v),m!=Mi&&(p.lineWidth=Mi=m)\
-,w!=Ni&&(p.lineJoin=Ni=w),h!=Ri&&(p.lineCap=Ri=h),g!=Ti&&p.setLineDash(Ti=g)\
-}function Sl(c,m,g,h){m!=Eo&&(p.fillStyle=Eo=m),c!=Oi&&(p.font=Oi=c),g!=Li&&\
-(p.textAlign=Li=g),h!=Di&&(p.textBaseline=Di=h)}function ji(c,m,g,h,v=0){if(\
+==!1){let g=D;g.auto(o,Sr)?Mi():Qn(F,g.min,g.max),ao=ao||Q.left>=0,Zt=!0,Fo(\
+)}}o.setData=kl;function Mi(){Sr=!0;let c,m;r==1&&(yt>0?(ut=us[0]=0,ct=us[1]\
+=yt-1,c=t[0][ut],m=t[0][ct],X==2?(c=ut,m=ct):c==m&&(X==3?[c,m]=Gs(c,c,D.log,\
+!1):X==4?[c,m]=qa(c,c,D.log,!1):D.time?m=c+at(86400/O):[c,m]=zs(c,m,Ha,!0)))\
+:(ut=us[0]=c=null,ct=us[1]=m=null)),Qn(F,c,m)}let cs,Eo,Ti,Ni,Ri,Oi,Li,Di,ji\
+,At;function Sl(c,m,g,h,v,w){c??=Rc,g??=Qa,h??="butt",v??=Rc,w??="round",c!=\
+cs&&(p.strokeStyle=cs=c),v!=Eo&&(p.fillStyle=Eo=v),m!=Ti&&(p.lineWidth=Ti=m)\
+,w!=Ri&&(p.lineJoin=Ri=w),h!=Oi&&(p.lineCap=Oi=h),g!=Ni&&p.setLineDash(Ni=g)\
+}function Pl(c,m,g,h){m!=Eo&&(p.fillStyle=Eo=m),c!=Li&&(p.font=Li=c),g!=Di&&\
+(p.textAlign=Di=g),h!=ji&&(p.textBaseline=ji=h)}function Ai(c,m,g,h,v=0){if(\
 h.length>0&&c.auto(o,Sr)&&(m==null||m.min==null)){let w=_e(ut,0),P=_e(ct,h.l\
-ength-1),R=g.min==null?ug(h,w,P,v,c.distr==3):[g.min,g.max];c.min=hn(c.min,g\
-.min=R[0]),c.max=Lt(c.max,g.max=R[1])}}let Pl={min:null,max:null};function k\
+ength-1),R=g.min==null?dg(h,w,P,v,c.distr==3):[g.min,g.max];c.min=hn(c.min,g\
+.min=R[0]),c.max=Lt(c.max,g.max=R[1])}}let Cl={min:null,max:null};function P\
 m(){for(let h in N){let v=N[h];K[h]==null&&(v.min==null||K[F]!=null&&v.auto(\
-o,Sr))&&(K[h]=Pl)}for(let h in N){let v=N[h];K[h]==null&&v.from!=null&&K[v.f\
-rom]!=null&&(K[h]=Pl)}K[F]!=null&&Vo(!0);let c={};for(let h in K){let v=K[h]\
-;if(v!=null){let w=c[h]=mr(N[h],bg);if(v.min!=null)tt(w,v);else if(h!=F||r==\
+o,Sr))&&(K[h]=Cl)}for(let h in N){let v=N[h];K[h]==null&&v.from!=null&&K[v.f\
+rom]!=null&&(K[h]=Cl)}K[F]!=null&&Vo(!0);let c={};for(let h in K){let v=K[h]\
+;if(v!=null){let w=c[h]=mr(N[h],wg);if(v.min!=null)tt(w,v);else if(h!=F||r==\
 2)if(yt==0&&w.from==null){let P=w.range(o,null,null,h);w.min=P[0],w.max=P[1]\
 }else w.min=Le,w.max=-Le}}if(yt>0){_.forEach((h,v)=>{if(r==1){let w=h.scale,\
 P=K[w];if(P==null)return;let R=c[w];if(v==0){let L=R.range(o,R.min,R.max,w);\
 R.min=L[0],R.max=L[1],ut=gn(R.min,t[0]),ct=gn(R.max,t[0]),ct-ut>1&&(t[0][ut]\
 <R.min&&ut++,t[0][ct]>R.max&&ct--),h.min=un[ut],h.max=un[ct]}else h.show&&h.\
-auto&&ji(R,P,h,t[v],h.sorted);h.idxs[0]=ut,h.idxs[1]=ct}else if(v>0&&h.show&\
+auto&&Ai(R,P,h,t[v],h.sorted);h.idxs[0]=ut,h.idxs[1]=ct}else if(v>0&&h.show&\
 &h.auto){let[w,P]=h.facets,R=w.scale,L=P.scale,[A,V]=t[v],q=c[R],se=c[L];q!=\
-null&&ji(q,K[R],w,A,w.sorted),se!=null&&ji(se,K[L],P,V,P.sorted),h.min=P.min\
+null&&Ai(q,K[R],w,A,w.sorted),se!=null&&Ai(se,K[L],P,V,P.sorted),h.min=P.min\
 ,h.max=P.max}});for(let h in c){let v=c[h],w=K[h];if(v.from==null&&(w==null|\
 |w.min==null)){let P=v.range(o,v.min==Le?null:v.min,v.max==-Le?null:v.max,h)\
 ;v.min=P[0],v.max=P[1]}}}for(let h in c){let v=c[h];if(v.from!=null){let w=c\
 [v.from];if(w.min==null)v.min=v.max=null;else{let P=v.range(o,w.min,w.max,h)\
 ;v.min=P[0],v.max=P[1]}}}let m={},g=!1;for(let h in c){let v=c[h],w=N[h];if(\
 w.min!=v.min||w.max!=v.max){w.min=v.min,w.max=v.max;let P=w.distr;w._min=P==\
-3?Fn(w.min):P==4?ka(w.min,w.asinh):P==100?w.fwd(w.min):w.min,w._max=P==3?Fn(\
-w.max):P==4?ka(w.max,w.asinh):P==100?w.fwd(w.max):w.max,m[h]=g=!0}}if(g){_.f\
+3?Fn(w.min):P==4?Sa(w.min,w.asinh):P==100?w.fwd(w.min):w.min,w._max=P==3?Fn(\
+w.max):P==4?Sa(w.max,w.asinh):P==100?w.fwd(w.max):w.max,m[h]=g=!0}}if(g){_.f\
 orEach((h,v)=>{r==2?v>0&&m.y&&(h._paths=null):m[h.scale]&&(h._paths=null)});\
 for(let h in m)Lo=!0,mt("setScale",h);Pt&&Q.left>=0&&(ao=Zt=!0)}for(let h in\
- K)K[h]=null}function Sm(c){let m=Oa(ut-1,0,yt-1),g=Oa(ct+1,0,yt-1);for(;c[m\
-]==null&&m>0;)m--;for(;c[g]==null&&g<yt-1;)g++;return[m,g]}function Pm(){if(\
+ K)K[h]=null}function Cm(c){let m=La(ut-1,0,yt-1),g=La(ct+1,0,yt-1);for(;c[m\
+]==null&&m>0;)m--;for(;c[g]==null&&g<yt-1;)g++;return[m,g]}function Mm(){if(\
 yt>0){let c=_.some(m=>m._focus)&&At!=wn.alpha;c&&(p.globalAlpha=At=wn.alpha)\
-,_.forEach((m,g)=>{if(g>0&&m.show&&(Cl(g,!1),Cl(g,!0),m._paths==null)){let h\
+,_.forEach((m,g)=>{if(g>0&&m.show&&(Ml(g,!1),Ml(g,!0),m._paths==null)){let h\
 =At;At!=m.alpha&&(p.globalAlpha=At=m.alpha);let v=r==2?[0,t[g][0].length-1]:\
-Sm(t[g]);m._paths=m.paths(o,g,v[0],v[1]),At!=h&&(p.globalAlpha=At=h)}}),_.fo\
+Cm(t[g]);m._paths=m.paths(o,g,v[0],v[1]),At!=h&&(p.globalAlpha=At=h)}}),_.fo\
 rEach((m,g)=>{if(g>0&&m.show){let h=At;At!=m.alpha&&(p.globalAlpha=At=m.alph\
-a),m._paths!=null&&Ml(g,!1);{let v=m._paths!=null?m._paths.gaps:null,w=m.poi\
+a),m._paths!=null&&Tl(g,!1);{let v=m._paths!=null?m._paths.gaps:null,w=m.poi\
 nts.show(o,g,ut,ct,v),P=m.points.filter(o,g,w,v);(w||P)&&(m.points._paths=m.\
-points.paths(o,g,ut,ct,P),Ml(g,!0))}At!=h&&(p.globalAlpha=At=h),mt("drawSeri\
-es",g)}}),c&&(p.globalAlpha=At=1)}}function Cl(c,m){let g=m?_[c].points:_[c]\
-;g._stroke=g.stroke(o,c),g._fill=g.fill(o,c)}function Ml(c,m){let g=m?_[c].p\
+points.paths(o,g,ut,ct,P),Tl(g,!0))}At!=h&&(p.globalAlpha=At=h),mt("drawSeri\
+es",g)}}),c&&(p.globalAlpha=At=1)}}function Ml(c,m){let g=m?_[c].points:_[c]\
+;g._stroke=g.stroke(o,c),g._fill=g.fill(o,c)}function Tl(c,m){let g=m?_[c].p\
 oints:_[c],{stroke:h,fill:v,clip:w,flags:P,_stroke:R=g._stroke,_fill:L=g._fi\
 ll,_width:A=g.width}=g._paths;A=De(A*Se,3);let V=null,q=A%2/2;m&&L==null&&(L\
 =A>0?"#fff":R);let se=g.pxAlign==1&&q>0;if(se&&p.translate(q,q),!m){let xe=F\
-t-A/2,ve=Yt-A/2,de=jt+A,ee=ln+A;V=new Path2D,V.rect(xe,ve,de,ee)}m?Ai(R,A,g.\
-dash,g.cap,L,h,v,P,w):Cm(c,R,A,g.dash,g.cap,L,h,v,P,V,w),se&&p.translate(-q,\
--q)}function Cm(c,m,g,h,v,w,P,R,L,A,V){let q=!1;L!=0&&ne.forEach((se,xe)=>{i\
+t-A/2,ve=Yt-A/2,de=jt+A,ee=ln+A;V=new Path2D,V.rect(xe,ve,de,ee)}m?$i(R,A,g.\
+dash,g.cap,L,h,v,P,w):Tm(c,R,A,g.dash,g.cap,L,h,v,P,V,w),se&&p.translate(-q,\
+-q)}function Tm(c,m,g,h,v,w,P,R,L,A,V){let q=!1;L!=0&&ne.forEach((se,xe)=>{i\
 f(se.series[0]==c){let ve=_[se.series[1]],de=t[se.series[1]],ee=(ve._paths||\
-Ur).band;eo(ee)&&(ee=se.dir==1?ee[0]:ee[1]);let z,Ee=null;ve.show&&ee&&dg(de\
-,ut,ct)?(Ee=se.fill(o,xe)||w,z=ve._paths.clip):ee=null,Ai(m,g,h,v,Ee,P,R,L,A\
-,V,z,ee),q=!0}}),q||Ai(m,g,h,v,w,P,R,L,A,V)}let Tl=pr|ja;function Ai(c,m,g,h\
-,v,w,P,R,L,A,V,q){kl(c,m,g,h,v),(L||A||q)&&(p.save(),L&&p.clip(L),A&&p.clip(\
-A)),q?(R&Tl)==Tl?(p.clip(q),V&&p.clip(V),fs(v,P),ds(c,w,m)):R&ja?(fs(v,P),p.\
+Ur).band;eo(ee)&&(ee=se.dir==1?ee[0]:ee[1]);let z,Ee=null;ve.show&&ee&&mg(de\
+,ut,ct)?(Ee=se.fill(o,xe)||w,z=ve._paths.clip):ee=null,$i(m,g,h,v,Ee,P,R,L,A\
+,V,z,ee),q=!0}}),q||$i(m,g,h,v,w,P,R,L,A,V)}let Nl=pr|Aa;function $i(c,m,g,h\
+,v,w,P,R,L,A,V,q){Sl(c,m,g,h,v),(L||A||q)&&(p.save(),L&&p.clip(L),A&&p.clip(\
+A)),q?(R&Nl)==Nl?(p.clip(q),V&&p.clip(V),fs(v,P),ds(c,w,m)):R&Aa?(fs(v,P),p.\
 clip(q),ds(c,w,m)):R&pr&&(p.save(),p.clip(q),V&&p.clip(V),fs(v,P),p.restore(\
 ),ds(c,w,m)):(fs(v,P),ds(c,w,m)),(L||A||q)&&p.restore()}function ds(c,m,g){g\
 >0&&(m instanceof Map?m.forEach((h,v)=>{p.strokeStyle=cs=v,p.stroke(h)}):m!=\
 null&&c&&p.stroke(m))}function fs(c,m){m instanceof Map?m.forEach((g,h)=>{p.\
-fillStyle=Eo=h,p.fill(g)}):m!=null&&c&&p.fill(m)}function Mm(c,m,g,h){let v=\
+fillStyle=Eo=h,p.fill(g)}):m!=null&&c&&p.fill(m)}function Nm(c,m,g,h){let v=\
 j[c],w;if(h<=0)w=[0,0];else{let P=v._space=v.space(o,c,m,g,h),R=v._incrs=v.i\
-ncrs(o,c,m,g,h,P);w=Lh(m,g,R,h,P)}return v._found=w}function $i(c,m,g,h,v,w,\
-P,R,L,A){let V=P%2/2;T==1&&p.translate(V,V),kl(R,P,L,A,R),p.beginPath();let \
+ncrs(o,c,m,g,h,P);w=jh(m,g,R,h,P)}return v._found=w}function Ei(c,m,g,h,v,w,\
+P,R,L,A){let V=P%2/2;T==1&&p.translate(V,V),Sl(R,P,L,A,R),p.beginPath();let \
 q,se,xe,ve,de=v+(h==0||h==3?-w:w);g==0?(se=v,ve=de):(q=v,xe=de);for(let ee=0\
 ;ee<c.length;ee++)m[ee]!=null&&(g==0?q=xe=c[ee]:se=ve=c[ee],p.moveTo(q,se),p\
-.lineTo(xe,ve));p.stroke(),T==1&&p.translate(-V,-V)}function Tm(c){let m=!0;\
+.lineTo(xe,ve));p.stroke(),T==1&&p.translate(-V,-V)}function Rm(c){let m=!0;\
 return j.forEach((g,h)=>{if(!g.show)return;let v=N[g.scale];if(v.min==null){\
 g._show&&(m=!1,g._show=!1,Vo(!1));return}else g._show||(m=!1,g._show=!0,Vo(!\
-1));let w=g.side,P=w%2,{min:R,max:L}=v,[A,V]=Mm(h,R,L,P==0?ue:I);if(V==0)ret\
+1));let w=g.side,P=w%2,{min:R,max:L}=v,[A,V]=Nm(h,R,L,P==0?ue:I);if(V==0)ret\
 urn;let q=v.distr==2,se=g._splits=g.splits(o,h,R,L,A,V,q),xe=v.distr==2?se.m\
 ap(z=>un[z]):se,ve=v.distr==2?un[se[1]]-un[se[0]]:A,de=g._values=g.values(o,\
 g.filter(o,xe,h,V,ve),h,V,ve);g._rotate=w==2?g.rotate(o,de,h,V):0;let ee=g._\
 size;g._size=sn(g.size(o,de,h,c)),ee!=null&&g._size!=ee&&(m=!1)}),m}function\
- Nm(c){let m=!0;return _l.forEach((g,h)=>{let v=g(o,h,uo,c);v!=Hn[h]&&(m=!1)\
-,Hn[h]=v}),m}function Rm(){for(let c=0;c<j.length;c++){let m=j[c];if(!m.show\
+ Om(c){let m=!0;return xl.forEach((g,h)=>{let v=g(o,h,uo,c);v!=Hn[h]&&(m=!1)\
+,Hn[h]=v}),m}function Lm(){for(let c=0;c<j.length;c++){let m=j[c];if(!m.show\
 ||!m._show)continue;let g=m.side,h=g%2,v,w,P=m.stroke(o,c),R=g==0||g==3?-1:1\
 ,[L,A]=m._found;if(m.label!=null){let Tt=m.labelGap*R,Ht=at((m._lpos+Tt)*Se)\
-;Sl(m.labelFont[0],P,"center",g==2?"top":Tc),p.save(),h==1?(v=w=0,p.translat\
-e(Ht,at(Yt+ln/2)),p.rotate((g==3?-Hs:Hs)/2)):(v=at(Ft+jt/2),w=Ht);let mo=yd(\
+;Pl(m.labelFont[0],P,"center",g==2?"top":Nc),p.save(),h==1?(v=w=0,p.translat\
+e(Ht,at(Yt+ln/2)),p.rotate((g==3?-Js:Js)/2)):(v=at(Ft+jt/2),w=Ht);let mo=bd(\
 m.label)?m.label(o,c,L,A):m.label;p.fillText(mo,v,w),p.restore()}if(A==0)con\
 tinue;let V=N[m.scale],q=h==0?jt:ln,se=h==0?Ft:Yt,xe=m._splits,ve=V.distr==2\
 ?xe.map(Tt=>un[Tt]):xe,de=V.distr==2?un[xe[1]]-un[xe[0]]:L,ee=m.ticks,z=m.bo\
 rder,Ee=ee.show?ee.size:0,Be=at(Ee*Se),pt=at((m.alignTo==2?m._size-Ee-m.gap:\
-m.gap)*Se),Ne=m._rotate*-Hs/180,Ge=C(m._pos*Se),It=(Be+pt)*R,Mt=Ge+It;w=h==0\
-?Mt:0,v=h==1?Mt:0;let en=m.font[0],cn=m.align==1?lr:m.align==2?wa:Ne>0?lr:Ne\
-<0?wa:h==0?"center":g==3?wa:lr,kn=Ne||h==1?"middle":g==2?"top":Tc;Sl(en,P,cn\
+m.gap)*Se),Ne=m._rotate*-Js/180,Ge=C(m._pos*Se),It=(Be+pt)*R,Mt=Ge+It;w=h==0\
+?Mt:0,v=h==1?Mt:0;let en=m.font[0],cn=m.align==1?lr:m.align==2?_a:Ne>0?lr:Ne\
+<0?_a:h==0?"center":g==3?_a:lr,kn=Ne||h==1?"middle":g==2?"top":Nc;Pl(en,P,cn\
 ,kn);let qt=m.font[1]*m.lineGap,tn=xe.map(Tt=>C(l(Tt,V,q,se))),dn=m._values;\
 for(let Tt=0;Tt<dn.length;Tt++){let Ht=dn[Tt];if(Ht!=null){h==0?v=tn[Tt]:w=t\
 n[Tt],Ht=""+Ht;let mo=Ht.indexOf(\`
-\`)==-1?[Ht]:Ht.split(/\\n/gm);for(let Nt=0;Nt<mo.length;Nt++){let Bl=mo[Nt]\
-;Ne?(p.save(),p.translate(v,w+Nt*qt),p.rotate(Ne),p.fillText(Bl,0,0),p.resto\
-re()):p.fillText(Bl,v,w+Nt*qt)}}}ee.show&&$i(tn,ee.filter(o,ve,c,A,de),h,g,G\
+\`)==-1?[Ht]:Ht.split(/\\n/gm);for(let Nt=0;Nt<mo.length;Nt++){let Gl=mo[Nt]\
+;Ne?(p.save(),p.translate(v,w+Nt*qt),p.rotate(Ne),p.fillText(Gl,0,0),p.resto\
+re()):p.fillText(Gl,v,w+Nt*qt)}}}ee.show&&Ei(tn,ee.filter(o,ve,c,A,de),h,g,G\
 e,Be,De(ee.width*Se,3),ee.stroke(o,c),ee.dash,ee.cap);let Sn=m.grid;Sn.show&\
-&$i(tn,Sn.filter(o,ve,c,A,de),h,h==0?2:1,h==0?Yt:Ft,h==0?ln:jt,De(Sn.width*S\
-e,3),Sn.stroke(o,c),Sn.dash,Sn.cap),z.show&&$i([Ge],[1],h==0?1:0,h==0?1:2,h=\
+&Ei(tn,Sn.filter(o,ve,c,A,de),h,h==0?2:1,h==0?Yt:Ft,h==0?ln:jt,De(Sn.width*S\
+e,3),Sn.stroke(o,c),Sn.dash,Sn.cap),z.show&&Ei([Ge],[1],h==0?1:0,h==0?1:2,h=\
 =1?Yt:Ft,h==1?ln:jt,De(z.width*Se,3),z.stroke(o,c),z.dash,z.cap)}mt("drawAxe\
 s")}function Vo(c){_.forEach((m,g)=>{g>0&&(m._paths=null,c&&(r==1?(m.min=nul\
-l,m.max=null):m.facets.forEach(h=>{h.min=null,h.max=null})))})}let ms=!1,Ei=\
-!1,Pr=[];function Om(){Ei=!1;for(let c=0;c<Pr.length;c++)mt(...Pr[c]);Pr.len\
-gth=0}function Fo(){ms||(Pg(Nl),ms=!0)}function Lm(c,m=!1){ms=!0,Ei=m,c(o),N\
-l(),m&&Pr.length>0&&queueMicrotask(Om)}o.batch=Lm;function Nl(){if(Si&&(km()\
-,Si=!1),Lo&&(hm(),Lo=!1),as){if(Ve(y,lr,je),Ve(y,"top",ot),Ve(y,Wr,ue),Ve(y,\
-Br,I),Ve(x,lr,je),Ve(x,"top",ot),Ve(x,Wr,ue),Ve(x,Br,I),Ve(b,Wr,Rn),Ve(b,Br,\
-ro),f.width=at(Rn*Se),f.height=at(ro*Se),j.forEach(({_el:c,_show:m,_size:g,_\
+l,m.max=null):m.facets.forEach(h=>{h.min=null,h.max=null})))})}let ms=!1,Vi=\
+!1,Pr=[];function Dm(){Vi=!1;for(let c=0;c<Pr.length;c++)mt(...Pr[c]);Pr.len\
+gth=0}function Fo(){ms||(Mg(Rl),ms=!0)}function jm(c,m=!1){ms=!0,Vi=m,c(o),R\
+l(),m&&Pr.length>0&&queueMicrotask(Dm)}o.batch=jm;function Rl(){if(Pi&&(Pm()\
+,Pi=!1),Lo&&(bm(),Lo=!1),as){if(Ve(b,lr,je),Ve(b,"top",ot),Ve(b,Wr,ue),Ve(b,\
+Br,I),Ve(x,lr,je),Ve(x,"top",ot),Ve(x,Wr,ue),Ve(x,Br,I),Ve(y,Wr,Rn),Ve(y,Br,\
+ro),d.width=at(Rn*Se),d.height=at(ro*Se),j.forEach(({_el:c,_show:m,_size:g,_\
 pos:h,side:v})=>{if(c!=null)if(m){let w=v===3||v===0?g:0,P=v%2==1;Ve(c,P?"le\
 ft":"top",h-w),Ve(c,P?"width":"height",g),Ve(c,P?"top":"left",P?ot:je),Ve(c,\
-P?"height":"width",P?I:ue),Na(c,xo)}else Bt(c,xo)}),cs=Eo=Mi=Ni=Ri=Oi=Li=Di=\
-Ti=null,At=1,Tr(!0),je!=Oo||ot!=so||ue!=vn||I!=io){Vo(!1);let c=ue/vn,m=I/io\
+P?"height":"width",P?I:ue),Ra(c,xo)}else Bt(c,xo)}),cs=Eo=Ti=Ri=Oi=Li=Di=ji=\
+Ni=null,At=1,Tr(!0),je!=Oo||ot!=so||ue!=vn||I!=io){Vo(!1);let c=ue/vn,m=I/io\
 ;if(Pt&&!ao&&Q.left>=0){Q.left*=c,Q.top*=m,Io&&Cn(Io,at(Q.left),0,ue,I),qo&&\
 Cn(qo,0,at(Q.top),ue,I);for(let g=0;g<Xt.length;g++){let h=Xt[g];h!=null&&(A\
 o[g]*=c,$o[g]*=m,Cn(h,sn(Ao[g]),sn($o[g]),ue,I))}}if($e.show&&!ls&&$e.left>=\
-0&&$e.width>0){$e.left*=c,$e.width*=c,$e.top*=m,$e.height*=m;for(let g in Ji\
+0&&$e.width>0){$e.left*=c,$e.width*=c,$e.top*=m,$e.height*=m;for(let g in Qi\
 )Ve(Qo,g,$e[g])}Oo=je,so=ot,vn=ue,io=I}mt("setSize"),as=!1}Rn>0&&ro>0&&(p.cl\
-earRect(0,0,f.width,f.height),mt("drawClear"),U.forEach(c=>c()),mt("draw")),\
+earRect(0,0,d.width,d.height),mt("drawClear"),U.forEach(c=>c()),mt("draw")),\
 $e.show&&ls&&(ps($e),ls=!1),Pt&&ao&&(fo(null,!0,!1),ao=!1),ce.show&&ce.live&\
-&Zt&&(qi(),Zt=!1),u||(u=!0,o.status=1,mt("ready")),Sr=!1,ms=!1}o.redraw=(c,m\
-)=>{Lo=m||!1,c!==!1?Qn(F,D.min,D.max):Fo()};function Vi(c,m){let g=N[c];if(g\
+&Zt&&(Hi(),Zt=!1),u||(u=!0,o.status=1,mt("ready")),Sr=!1,ms=!1}o.redraw=(c,m\
+)=>{Lo=m||!1,c!==!1?Qn(F,D.min,D.max):Fo()};function Fi(c,m){let g=N[c];if(g\
 .from==null){if(yt==0){let h=g.range(o,m.min,m.max,c);m.min=h[0],m.max=h[1]}\
 if(m.min>m.max){let h=m.min;m.min=m.max,m.max=h}if(yt>1&&m.min!=null&&m.max!\
 =null&&m.max-m.min<1e-16)return;c==F&&g.distr==2&&yt>0&&(m.min=gn(m.min,t[0]\
-),m.max=gn(m.max,t[0]),m.min==m.max&&m.max++),K[c]=m,Si=!0,Fo()}}o.setScale=\
-Vi;let Fi,Ii,Io,qo,Rl,Ol,Ho,Jo,Ll,Dl,Ae,qe,Jn=!1,bt=Q.drag,dt=bt.x,ft=bt.y;P\
-t&&(Q.x&&(Fi=rn(Kp,x)),Q.y&&(Ii=rn(Up,x)),D.ori==0?(Io=Fi,qo=Ii):(Io=Ii,qo=F\
+),m.max=gn(m.max,t[0]),m.min==m.max&&m.max++),K[c]=m,Pi=!0,Fo()}}o.setScale=\
+Fi;let Ii,qi,Io,qo,Ol,Ll,Ho,Jo,Dl,jl,Ae,qe,Jn=!1,bt=Q.drag,dt=bt.x,ft=bt.y;P\
+t&&(Q.x&&(Ii=rn(Yp,x)),Q.y&&(qi=rn(Zp,x)),D.ori==0?(Io=Ii,qo=qi):(Io=qi,qo=I\
 i),Ae=Q.left,qe=Q.top);let $e=o.select=tt({show:!0,over:!0,left:0,width:0,to\
-p:0,height:0},e.select),Qo=$e.show?rn(Gp,$e.over?x:y):null;function ps(c,m){\
-if($e.show){for(let g in c)$e[g]=c[g],g in Ji&&Ve(Qo,g,c[g]);m!==!1&&mt("set\
-Select")}}o.setSelect=ps;function Dm(c){if(_[c].show)nt&&Na(Qe[c],xo);else i\
+p:0,height:0},e.select),Qo=$e.show?rn(Up,$e.over?x:b):null;function ps(c,m){\
+if($e.show){for(let g in c)$e[g]=c[g],g in Qi&&Ve(Qo,g,c[g]);m!==!1&&mt("set\
+Select")}}o.setSelect=ps;function Am(c){if(_[c].show)nt&&Ra(Qe[c],xo);else i\
 f(nt&&Bt(Qe[c],xo),Pt){let g=jo?Xt[0]:Xt[c];g!=null&&Cn(g,-10,-10,ue,I)}}fun\
-ction Qn(c,m,g){Vi(c,{min:m,max:g})}function _n(c,m,g,h){m.focus!=null&&Vm(c\
-),m.show!=null&&_.forEach((v,w)=>{w>0&&(c==w||c==null)&&(v.show=m.show,Dm(w)\
+ction Qn(c,m,g){Fi(c,{min:m,max:g})}function _n(c,m,g,h){m.focus!=null&&Im(c\
+),m.show!=null&&_.forEach((v,w)=>{w>0&&(c==w||c==null)&&(v.show=m.show,Am(w)\
 ,r==2?(Qn(v.facets[0].scale,null,null),Qn(v.facets[1].scale,null,null)):Qn(v\
 .scale,null,null),Fo())}),g!==!1&&mt("setSeries",c,m),h&&Nr("setSeries",o,c,\
-m)}o.setSeries=_n;function jm(c,m){tt(ne[c],m)}function Am(c,m){c.fill=me(c.\
-fill||null),c.dir=_e(c.dir,-1),m=m??ne.length,ne.splice(m,0,c)}function $m(c\
-){c==null?ne.length=0:ne.splice(c,1)}o.addBand=Am,o.setBand=jm,o.delBand=$m;\
-function Em(c,m){_[c].alpha=m,Pt&&Xt[c]!=null&&(Xt[c].style.opacity=m),nt&&Q\
-e[c]&&(Qe[c].style.opacity=m)}let On,zn,co,zo={focus:!0};function Vm(c){if(c\
+m)}o.setSeries=_n;function $m(c,m){tt(ne[c],m)}function Em(c,m){c.fill=me(c.\
+fill||null),c.dir=_e(c.dir,-1),m=m??ne.length,ne.splice(m,0,c)}function Vm(c\
+){c==null?ne.length=0:ne.splice(c,1)}o.addBand=Em,o.setBand=$m,o.delBand=Vm;\
+function Fm(c,m){_[c].alpha=m,Pt&&Xt[c]!=null&&(Xt[c].style.opacity=m),nt&&Q\
+e[c]&&(Qe[c].style.opacity=m)}let On,zn,co,zo={focus:!0};function Im(c){if(c\
 !=co){let m=c==null,g=wn.alpha!=1;_.forEach((h,v)=>{if(r==1||v>0){let w=m||v\
-==0||v==c;h._focus=m?null:w,g&&Em(v,w?1:wn.alpha)}}),co=c,g&&Fo()}}nt&&Do&&C\
-t(Lc,Pe,c=>{Q._lock||(lo(c),co!=null&&_n(null,zo,!0,et.setSeries))});functio\
+==0||v==c;h._focus=m?null:w,g&&Fm(v,w?1:wn.alpha)}}),co=c,g&&Fo()}}nt&&Do&&C\
+t(Dc,Pe,c=>{Q._lock||(lo(c),co!=null&&_n(null,zo,!0,et.setSeries))});functio\
 n xn(c,m,g){let h=N[m];g&&(c=c/Se-(h.ori==1?ot:je));let v=ue;h.ori==1&&(v=I,\
 c=v-c),h.dir==-1&&(c=v-c);let w=h._min,P=h._max,R=c/v,L=w+(P-w)*R,A=h.distr;\
-return A==3?dr(10,L):A==4?mg(L,h.asinh):A==100?h.bwd(L):L}function Fm(c,m){l\
-et g=xn(c,F,m);return gn(g,t[0],ut,ct)}o.valToIdx=c=>gn(c,t[0]),o.posToIdx=F\
+return A==3?dr(10,L):A==4?gg(L,h.asinh):A==100?h.bwd(L):L}function qm(c,m){l\
+et g=xn(c,F,m);return gn(g,t[0],ut,ct)}o.valToIdx=c=>gn(c,t[0]),o.posToIdx=q\
 m,o.posToVal=xn,o.valToPos=(c,m,g)=>N[m].ori==0?i(c,N[m],g?jt:ue,g?Ft:0):a(c\
 ,N[m],g?ln:I,g?Yt:0),o.setCursor=(c,m,g)=>{Ae=c.left,qe=c.top,fo(null,m,g)};\
-function jl(c,m){Ve(Qo,lr,$e.left=c),Ve(Qo,Wr,$e.width=m)}function Al(c,m){V\
-e(Qo,"top",$e.top=c),Ve(Qo,Br,$e.height=m)}let Cr=D.ori==0?jl:Al,Mr=D.ori==1\
-?jl:Al;function Im(){if(nt&&ce.live)for(let c=r==2?1:0;c<_.length;c++){if(c=\
+function Al(c,m){Ve(Qo,lr,$e.left=c),Ve(Qo,Wr,$e.width=m)}function $l(c,m){V\
+e(Qo,"top",$e.top=c),Ve(Qo,Br,$e.height=m)}let Cr=D.ori==0?Al:$l,Mr=D.ori==1\
+?Al:$l;function Hm(){if(nt&&ce.live)for(let c=r==2?1:0;c<_.length;c++){if(c=\
 =0&&Ut)continue;let m=ce.values[c],g=0;for(let h in m)bn[c][g++].firstChild.\
-nodeValue=m[h]}}function qi(c,m){if(c!=null&&(c.idxs?c.idxs.forEach((g,h)=>{\
-Te[h]=g}):yg(c.idx)||Te.fill(c.idx),ce.idx=Te[0]),nt&&ce.live){for(let g=0;g\
-<_.length;g++)(g>0||r==1&&!Ut)&&qm(g,Te[g]);Im()}Zt=!1,m!==!1&&mt("setLegend\
-")}o.setLegend=qi;function qm(c,m){let g=_[c],h=c==0&&X==2?un:t[c],v;Ut?v=g.\
+nodeValue=m[h]}}function Hi(c,m){if(c!=null&&(c.idxs?c.idxs.forEach((g,h)=>{\
+Te[h]=g}):vg(c.idx)||Te.fill(c.idx),ce.idx=Te[0]),nt&&ce.live){for(let g=0;g\
+<_.length;g++)(g>0||r==1&&!Ut)&&Jm(g,Te[g]);Hm()}Zt=!1,m!==!1&&mt("setLegend\
+")}o.setLegend=Hi;function Jm(c,m){let g=_[c],h=c==0&&X==2?un:t[c],v;Ut?v=g.\
 values(o,c,m)??qn:(v=g.value(o,m==null?null:h[m],c,m),v=v==null?qn:{_:v}),ce\
-.values[c]=v}function fo(c,m,g){Ll=Ae,Dl=qe,[Ae,qe]=Q.move(o,Ae,qe),Q.left=A\
+.values[c]=v}function fo(c,m,g){Dl=Ae,jl=qe,[Ae,qe]=Q.move(o,Ae,qe),Q.left=A\
 e,Q.top=qe,Pt&&(Io&&Cn(Io,at(Ae),0,ue,I),qo&&Cn(qo,0,at(qe),ue,I));let h,v=u\
 t>ct;On=Le,zn=null;let w=D.ori==0?ue:I,P=D.ori==1?ue:I;if(Ae<0||yt==0||v){h=\
 Q.idx=null;for(let R=0;R<_.length;R++){let L=Xt[R];L!=null&&Cn(L,-10,-10,ue,\
@@ -1562,9 +1568,9 @@ Ne,Mt,en));if(cn<On){let kn=wn.bias;if(kn!=0){let qt=xn(en,Ee.scale),tn=Ge>=\
 Nt=mo(o,z);tn=Nt.left,dn=Nt.top,kn=Nt.width,qt=Nt.height}else tn=en,dn=cn,kn\
 =qt=kt.size(o,z);if(Tt=kt.fill(o,z),Sn=kt.stroke(o,z),jo)z==zn&&On<=wn.prox&\
 &(V=tn,q=dn,se=kn,xe=qt,ve=Ht,de=Tt,ee=Sn);else{let Nt=Xt[z];Nt!=null&&(Ao[z\
-]=tn,$o[z]=dn,Fc(Nt,kn,qt,Ht),Ec(Nt,Tt,Sn),Cn(Nt,sn(tn),sn(dn),ue,I))}}}}if(\
+]=tn,$o[z]=dn,Ic(Nt,kn,qt,Ht),Vc(Nt,Tt,Sn),Cn(Nt,sn(tn),sn(dn),ue,I))}}}}if(\
 jo){let z=wn.prox,Ee=co==null?On<=z:On>z||zn!=co;if(Zt||Ee){let Be=Xt[0];Be!\
-=null&&(Ao[0]=V,$o[0]=q,Fc(Be,se,xe,ve),Ec(Be,de,ee),Cn(Be,sn(V),sn(q),ue,I)\
+=null&&(Ao[0]=V,$o[0]=q,Ic(Be,se,xe,ve),Vc(Be,de,ee),Cn(Be,sn(V),sn(q),ue,I)\
 )}}}if($e.show&&Jn)if(c!=null){let[R,L]=et.scales,[A,V]=et.match,[q,se]=c.cu\
 rsor.sync.scales,xe=c.cursor.drag;if(dt=xe._x,ft=xe._y,dt||ft){let{left:ve,t\
 op:de,width:ee,height:z}=c.select,Ee=c.scales[q].ori,Be=c.posToVal,pt,Ne,Ge,\
@@ -1572,297 +1578,297 @@ It,Mt,en=R!=null&&A(R,q),cn=L!=null&&V(L,se);en&&dt?(Ee==0?(pt=ve,Ne=ee):(pt\
 =de,Ne=z),Ge=N[R],It=E(Be(pt,q),Ge,w,0),Mt=E(Be(pt+Ne,q),Ge,w,0),Cr(hn(It,Mt\
 ),lt(Mt-It))):Cr(0,w),cn&&ft?(Ee==1?(pt=ve,Ne=ee):(pt=de,Ne=z),Ge=N[L],It=oe\
 (Be(pt,se),Ge,P,0),Mt=oe(Be(pt+Ne,se),Ge,P,0),Mr(hn(It,Mt),lt(Mt-It))):Mr(0,\
-P)}else Qi()}else{let R=lt(Ll-Rl),L=lt(Dl-Ol);if(D.ori==1){let se=R;R=L,L=se\
+P)}else zi()}else{let R=lt(Dl-Ol),L=lt(jl-Ll);if(D.ori==1){let se=R;R=L,L=se\
 }dt=bt.x&&R>=bt.dist,ft=bt.y&&L>=bt.dist;let A=bt.uni;A!=null?dt&&ft&&(dt=R>\
 =A,ft=L>=A,!dt&&!ft&&(L>R?ft=!0:dt=!0)):bt.x&&bt.y&&(dt||ft)&&(dt=ft=!0);let\
  V,q;dt&&(D.ori==0?(V=Ho,q=Ae):(V=Jo,q=qe),Cr(hn(V,q),lt(q-V)),ft||Mr(0,P)),\
 ft&&(D.ori==1?(V=Ho,q=Ae):(V=Jo,q=qe),Mr(hn(V,q),lt(q-V)),dt||Cr(0,w)),!dt&&\
-!ft&&(Cr(0,0),Mr(0,0))}if(bt._x=dt,bt._y=ft,c==null){if(g){if(Wl!=null){let[\
+!ft&&(Cr(0,0),Mr(0,0))}if(bt._x=dt,bt._y=ft,c==null){if(g){if(Bl!=null){let[\
 R,L]=et.scales;et.values[0]=R!=null?xn(D.ori==0?Ae:qe,R):null,et.values[1]=L\
-!=null?xn(D.ori==1?Ae:qe,L):null}Nr(_a,o,Ae,qe,ue,I,h)}if(Do){let R=g&&et.se\
+!=null?xn(D.ori==1?Ae:qe,L):null}Nr(xa,o,Ae,qe,ue,I,h)}if(Do){let R=g&&et.se\
 tSeries,L=wn.prox;co==null?On<=L&&_n(zn,zo,!0,R):On>L?_n(null,zo,!0,R):zn!=c\
-o&&_n(zn,zo,!0,R)}}Zt&&(ce.idx=h,qi()),m!==!1&&mt("setCursor")}let Wn=null;O\
+o&&_n(zn,zo,!0,R)}}Zt&&(ce.idx=h,Hi()),m!==!1&&mt("setCursor")}let Wn=null;O\
 bject.defineProperty(o,"rect",{get(){return Wn==null&&Tr(!1),Wn}});function \
 Tr(c=!1){c?Wn=null:(Wn=x.getBoundingClientRect(),mt("syncRect",Wn))}function\
- $l(c,m,g,h,v,w,P){Q._lock||Jn&&c!=null&&c.movementX==0&&c.movementY==0||(Hi\
-(c,m,g,h,v,w,P,!1,c!=null),c!=null?fo(null,!0,!0):fo(m,!0,!1))}function Hi(c\
+ El(c,m,g,h,v,w,P){Q._lock||Jn&&c!=null&&c.movementX==0&&c.movementY==0||(Ji\
+(c,m,g,h,v,w,P,!1,c!=null),c!=null?fo(null,!0,!0):fo(m,!0,!1))}function Ji(c\
 ,m,g,h,v,w,P,R,L){if(Wn==null&&Tr(!1),lo(c),c!=null)g=c.clientX-Wn.left,h=c.\
 clientY-Wn.top;else{if(g<0||h<0){Ae=-10,qe=-10;return}let[A,V]=et.scales,q=m\
 .cursor.sync,[se,xe]=q.values,[ve,de]=q.scales,[ee,z]=et.match,Ee=m.axes[0].\
 side%2==1,Be=D.ori==0?ue:I,pt=D.ori==1?ue:I,Ne=Ee?w:v,Ge=Ee?v:w,It=Ee?h:g,Mt\
 =Ee?g:h;if(ve!=null?g=ee(A,ve)?l(se,N[A],Be,0):-10:g=Be*(It/Ne),de!=null?h=z\
 (V,de)?l(xe,N[V],pt,0):-10:h=pt*(Mt/Ge),D.ori==1){let en=g;g=h,h=en}}L&&(m==\
-null||m.cursor.event.type==_a)&&((g<=1||g>=ue-1)&&(g=wo(g,ue)),(h<=1||h>=I-1\
-)&&(h=wo(h,I))),R?(Rl=g,Ol=h,[Ho,Jo]=Q.move(o,g,h)):(Ae=g,qe=h)}let Ji={widt\
-h:0,height:0,left:0,top:0};function Qi(){ps(Ji,!1)}let El,Vl,Fl,Il;function \
-ql(c,m,g,h,v,w,P){Jn=!0,dt=ft=bt._x=bt._y=!1,Hi(c,m,g,h,v,w,P,!0,!1),c!=null\
-&&(Ct(xa,Ma,Hl,!1),Nr(Rc,o,Ho,Jo,ue,I,null));let{left:R,top:L,width:A,height\
-:V}=$e;El=R,Vl=L,Fl=A,Il=V}function Hl(c,m,g,h,v,w,P){Jn=bt._x=bt._y=!1,Hi(c\
-,m,g,h,v,w,P,!1,!0);let{left:R,top:L,width:A,height:V}=$e,q=A>0||V>0,se=El!=\
-R||Vl!=L||Fl!=A||Il!=V;if(q&&se&&ps($e),bt.setScale&&q&&se){let xe=R,ve=A,de\
+null||m.cursor.event.type==xa)&&((g<=1||g>=ue-1)&&(g=wo(g,ue)),(h<=1||h>=I-1\
+)&&(h=wo(h,I))),R?(Ol=g,Ll=h,[Ho,Jo]=Q.move(o,g,h)):(Ae=g,qe=h)}let Qi={widt\
+h:0,height:0,left:0,top:0};function zi(){ps(Qi,!1)}let Vl,Fl,Il,ql;function \
+Hl(c,m,g,h,v,w,P){Jn=!0,dt=ft=bt._x=bt._y=!1,Ji(c,m,g,h,v,w,P,!0,!1),c!=null\
+&&(Ct(ka,Ta,Jl,!1),Nr(Oc,o,Ho,Jo,ue,I,null));let{left:R,top:L,width:A,height\
+:V}=$e;Vl=R,Fl=L,Il=A,ql=V}function Jl(c,m,g,h,v,w,P){Jn=bt._x=bt._y=!1,Ji(c\
+,m,g,h,v,w,P,!1,!0);let{left:R,top:L,width:A,height:V}=$e,q=A>0||V>0,se=Vl!=\
+R||Fl!=L||Il!=A||ql!=V;if(q&&se&&ps($e),bt.setScale&&q&&se){let xe=R,ve=A,de\
 =L,ee=V;if(D.ori==1&&(xe=L,ve=V,de=R,ee=A),dt&&Qn(F,xn(xe,F),xn(xe+ve,F)),ft\
 )for(let z in N){let Ee=N[z];z!=F&&Ee.from==null&&Ee.min!=Le&&Qn(z,xn(de+ee,\
-z),xn(de,z))}Qi()}else Q.lock&&(Q._lock=!Q._lock,fo(m,!0,c!=null));c!=null&&\
-(Ro(xa,Ma),Nr(xa,o,Ae,qe,ue,I,null))}function Hm(c,m,g,h,v,w,P){if(Q._lock)r\
+z),xn(de,z))}zi()}else Q.lock&&(Q._lock=!Q._lock,fo(m,!0,c!=null));c!=null&&\
+(Ro(ka,Ta),Nr(ka,o,Ae,qe,ue,I,null))}function Qm(c,m,g,h,v,w,P){if(Q._lock)r\
 eturn;lo(c);let R=Jn;if(Jn){let L=!0,A=!0,V=10,q,se;D.ori==0?(q=dt,se=ft):(q\
 =ft,se=dt),q&&se&&(L=Ae<=V||Ae>=ue-V,A=qe<=V||qe>=I-V),q&&L&&(Ae=Ae<Ho?0:ue)\
 ,se&&A&&(qe=qe<Jo?0:I),fo(null,!0,!0),Jn=!1}Ae=-10,qe=-10,Te.fill(null),fo(n\
-ull,!0,!0),R&&(Jn=R)}function Jl(c,m,g,h,v,w,P){Q._lock||(lo(c),Ci(),Qi(),c!\
-=null&&Nr(Dc,o,Ae,qe,ue,I,null))}function Ql(){j.forEach(Dh),Pi(o.width,o.he\
-ight,!0)}ko(Js,cr,Ql);let Wo={};Wo.mousedown=ql,Wo.mousemove=$l,Wo.mouseup=H\
-l,Wo.dblclick=Jl,Wo.setSeries=(c,m,g,h)=>{let v=et.match[2];g=v(o,m,g),g!=-1\
-&&_n(g,h,!0,!1)},Pt&&(Ct(Rc,x,ql),Ct(_a,x,$l),Ct(Oc,x,c=>{lo(c),Tr(!1)}),Ct(\
-Lc,x,Hm),Ct(Dc,x,Jl),Aa.add(o),o.syncRect=Tr);let gs=o.hooks=e.hooks||{};fun\
-ction mt(c,m,g){Ei?Pr.push([c,m,g]):c in gs&&gs[c].forEach(h=>{h.call(null,o\
+ull,!0,!0),R&&(Jn=R)}function Ql(c,m,g,h,v,w,P){Q._lock||(lo(c),Mi(),zi(),c!\
+=null&&Nr(jc,o,Ae,qe,ue,I,null))}function zl(){j.forEach(Ah),Ci(o.width,o.he\
+ight,!0)}ko(Qs,cr,zl);let Wo={};Wo.mousedown=Hl,Wo.mousemove=El,Wo.mouseup=J\
+l,Wo.dblclick=Ql,Wo.setSeries=(c,m,g,h)=>{let v=et.match[2];g=v(o,m,g),g!=-1\
+&&_n(g,h,!0,!1)},Pt&&(Ct(Oc,x,Hl),Ct(xa,x,El),Ct(Lc,x,c=>{lo(c),Tr(!1)}),Ct(\
+Dc,x,Qm),Ct(jc,x,Ql),$a.add(o),o.syncRect=Tr);let gs=o.hooks=e.hooks||{};fun\
+ction mt(c,m,g){Vi?Pr.push([c,m,g]):c in gs&&gs[c].forEach(h=>{h.call(null,o\
 ,m,g)})}(e.plugins||[]).forEach(c=>{for(let m in c.hooks)gs[m]=(gs[m]||[]).c\
-oncat(c.hooks[m])});let zl=(c,m,g)=>g,et=tt({key:null,setSeries:!1,filters:{\
-pub:Qc,sub:Qc},scales:[F,_[1]?_[1].scale:null],match:[zc,zc,zl],values:[null\
-,null]},Q.sync);et.match.length==2&&et.match.push(zl),Q.sync=et;let Wl=et.ke\
-y,zi=qd(Wl);function Nr(c,m,g,h,v,w,P){et.filters.pub(c,m,g,h,v,w,P)&&zi.pub\
-(c,m,g,h,v,w,P)}zi.sub(o);function Jm(c,m,g,h,v,w,P){et.filters.sub(c,m,g,h,\
-v,w,P)&&Wo[c](null,m,g,h,v,w,P)}o.pub=Jm;function Qm(){zi.unsub(o),Aa.delete\
-(o),oo.clear(),Ra(Js,cr,Ql),d.remove(),Pe?.remove(),mt("destroy")}o.destroy=\
-Qm;function Wi(){mt("init",e,t),xl(t||e.data,!1),K[F]?Vi(F,K[F]):Ci(),ls=$e.\
-show&&($e.width>0||$e.height>0),ao=Zt=!0,Pi(e.width,e.height)}return _.forEa\
-ch(wl),j.forEach(xm),n?n instanceof HTMLElement?(n.appendChild(d),Wi()):n(o,\
-Wi):Wi(),o}xt.assign=tt;xt.fmtNum=Ha;xt.rangeNum=Qs;xt.rangeLog=Bs;xt.rangeA\
-sinh=Ia;xt.orient=Po;xt.pxRatio=Se;xt.join=Sg;xt.fmtDate=Qa,xt.tzDate=Ag;xt.\
-sync=qd;{xt.addGap=yh,xt.clipGaps=Us;let e=xt.paths={points:Bd};e.linear=Kd,\
-e.stepped=wh,e.bars=_h,e.spline=kh}var ef=150,jh=3e4,Xd=matchMedia("(prefers\
+oncat(c.hooks[m])});let Wl=(c,m,g)=>g,et=tt({key:null,setSeries:!1,filters:{\
+pub:zc,sub:zc},scales:[F,_[1]?_[1].scale:null],match:[Wc,Wc,Wl],values:[null\
+,null]},Q.sync);et.match.length==2&&et.match.push(Wl),Q.sync=et;let Bl=et.ke\
+y,Wi=Hd(Bl);function Nr(c,m,g,h,v,w,P){et.filters.pub(c,m,g,h,v,w,P)&&Wi.pub\
+(c,m,g,h,v,w,P)}Wi.sub(o);function zm(c,m,g,h,v,w,P){et.filters.sub(c,m,g,h,\
+v,w,P)&&Wo[c](null,m,g,h,v,w,P)}o.pub=zm;function Wm(){Wi.unsub(o),$a.delete\
+(o),oo.clear(),Oa(Qs,cr,zl),f.remove(),Pe?.remove(),mt("destroy")}o.destroy=\
+Wm;function Bi(){mt("init",e,t),kl(t||e.data,!1),K[F]?Fi(F,K[F]):Mi(),ls=$e.\
+show&&($e.width>0||$e.height>0),ao=Zt=!0,Ci(e.width,e.height)}return _.forEa\
+ch(_l),j.forEach(Sm),n?n instanceof HTMLElement?(n.appendChild(f),Bi()):n(o,\
+Bi):Bi(),o}xt.assign=tt;xt.fmtNum=Ja;xt.rangeNum=zs;xt.rangeLog=Gs;xt.rangeA\
+sinh=qa;xt.orient=Po;xt.pxRatio=Se;xt.join=Cg;xt.fmtDate=za,xt.tzDate=Eg;xt.\
+sync=Hd;{xt.addGap=vh,xt.clipGaps=Ys;let e=xt.paths={points:Gd};e.linear=Ud,\
+e.stepped=xh,e.bars=kh,e.spline=Ph}var tf=150,$h=3e4,ef=matchMedia("(prefers\
 -color-scheme: dark)");function yn(e){let{title:t,lines:n,points:o=[],format\
-:r,period:i="the last five minutes"}=e,a=ze(null),l=ze(void 0),[u,d]=re(void\
- 0);Ze(()=>{if(a.current===null)return;let T=l.current=new xt($h(e,d),[[]],a\
+:r,period:i="the last five minutes"}=e,a=ze(null),l=ze(void 0),[u,f]=re(void\
+ 0);Ze(()=>{if(a.current===null)return;let T=l.current=new xt(Vh(e,f),[[]],a\
 .current),C=new ResizeObserver(([_])=>{T.setSize({width:_?.contentRect.width\
-??0,height:ef})});C.observe(a.current);let O=()=>T.redraw();return Xd.addEve\
-ntListener("change",O),()=>{Xd.removeEventListener("change",O),C.disconnect(\
+??0,height:tf})});C.observe(a.current);let O=()=>T.redraw();return ef.addEve\
+ntListener("change",O),()=>{ef.removeEventListener("change",O),C.disconnect(\
 ),T.destroy()}},[]),Ze(()=>{let T=n.map((C,O)=>o.map(_=>_.values[O]??null));\
-l.current?.setData([o.map(({atMs:C})=>C),...T])},[o]);let f=o[u??o.length-1]\
-,p=(u===void 0?e.total:void 0)??f?.values,b=n.map(([T,C],O)=>s("span",{class\
-:\`key \${C}\`,children:[T," ",s("b",{children:ge(p?.[O],r)})]})),y=u!==void\
- 0&&f&&s("span",{class:"note",children:jn(f.atMs)}),x=o.every(({values:T})=>\
-T.every(C=>C===null));return s(te,{title:t,tools:[y,...b],children:[s("div",\
+l.current?.setData([o.map(({atMs:C})=>C),...T])},[o]);let d=o[u??o.length-1]\
+,p=(u===void 0?e.total:void 0)??d?.values,y=n.map(([T,C],O)=>s("span",{class\
+:\`key \${C}\`,children:[T," ",s("b",{children:ge(p?.[O],r)})]})),b=u!==void\
+ 0&&d&&s("span",{class:"note",children:jn(d.atMs)}),x=o.every(({values:T})=>\
+T.every(C=>C===null));return s(te,{title:t,tools:[b,...y],children:[s("div",\
 {class:"plot",role:"img","aria-label":\`\${t} in \${i}\`,children:[s("div",{\
 ref:a}),x&&s("p",{class:"note",children:"Nothing measured yet"})]}),e.childr\
-en&&s("p",{class:"note below",children:e.children}),s(Ah,{...e})]})}function\
- Ah({title:e,lines:t,points:n=[],format:o,period:r}){let[i,a]=re(!1),l=[{tit\
-le:\`Time (\${zt})\`,cell:({atMs:u})=>Dr(u)},...t.map(([u],d)=>({title:u,kin\
-d:"number",cell:({values:f})=>ge(f[d],o)}))];return s("details",{"aria-label\
+en&&s("p",{class:"note below",children:e.children}),s(Eh,{...e})]})}function\
+ Eh({title:e,lines:t,points:n=[],format:o,period:r}){let[i,a]=re(!1),l=[{tit\
+le:\`Time (\${zt})\`,cell:({atMs:u})=>Dr(u)},...t.map(([u],f)=>({title:u,kin\
+d:"number",cell:({values:d})=>ge(d[f],o)}))];return s("details",{"aria-label\
 ":\`\${e} as a table\`,onToggle:u=>a(u.currentTarget.open),children:[s("summ\
 ary",{children:"Show as a table"}),i&&s(We,{title:\`\${e}: \${r??"ten-second\
- averages"}, newest first\`,columns:l,rows:Vu(n,1e4),idOf:({atMs:u})=>u,empt\
-y:"Nothing measured yet"})]})}function $h({lines:e,format:t,period:n},o){let\
+ averages"}, newest first\`,columns:l,rows:Fu(n,1e4),idOf:({atMs:u})=>u,empt\
+y:"Nothing measured yet"})]})}function Vh({lines:e,format:t,period:n},o){let\
  r=l=>getComputedStyle(document.body).getPropertyValue(\`--\${l}\`),i=l=>Dr(\
 l).slice(0,n?5:8),a={stroke:()=>r("muted"),font:\`11px \${r("sans")}\`,ticks\
-:{show:!1}};return{width:300,height:ef,ms:1,padding:[10,28,0,0],legend:{show\
+:{show:!1}};return{width:300,height:tf,ms:1,padding:[10,28,0,0],legend:{show\
 :!1},cursor:{y:!1,drag:{x:!1,y:!1}},hooks:{setCursor:[({cursor:l})=>o(l.idx?\
 ?void 0)]},scales:{x:{range:({data:[l]})=>{let u=l[l.length-1]??0;return[Mat\
-h.min(l[0]??0,u-jh),u]}},y:{range:(l,u,d)=>[0,Eu(Math.max(2,d))]}},axes:[{..\
+h.min(l[0]??0,u-$h),u]}},y:{range:(l,u,f)=>[0,Vu(Math.max(2,f))]}},axes:[{..\
 .a,size:26,space:n?50:90,grid:{show:!1},values:(l,u)=>u.map(i)},{...a,size:6\
-2,grid:{stroke:()=>r("line"),width:1},splits:(l,u,d,f)=>[0,f/2,f],values:(l,\
+2,grid:{stroke:()=>r("line"),width:1},splits:(l,u,f,d)=>[0,d/2,d],values:(l,\
 u)=>u.map(t)}],series:[{},...e.map(([,l])=>({stroke:()=>r(l),width:2,points:\
 {show:n!==void 0,size:4,fill:()=>r(l)},...e.length===1&&{fill:()=>\`\${r(l)}\
-22\`}}))]}}var tf={records:100,seconds:5},Eh=6e4;function Ya(e){return e.ski\
-pped-(e.erased??0)}function nf(e){let{active:t,activeMax:n=0,startsMax:o=0,h\
-asStartsLeft:r=!1}=e;return n>0&&t>=n||o>0&&!r}function of(e){let t=e.filter\
+22\`}}))]}}var nf={records:100,seconds:5},Fh=6e4;function Za(e){return e.ski\
+pped-(e.erased??0)}function of(e){let{active:t,activeMax:n=0,startsMax:o=0,h\
+asStartsLeft:r=!1}=e;return n>0&&t>=n||o>0&&!r}function rf(e){let t=e.filter\
 (({paused:r})=>!r),n=({waiting:r,workers:i})=>r>0&&i.length===0,o=t.filter(r\
-=>!n(r)&&r.oldestMs>=Eh);return{dead:e.filter(({dead:r})=>r>0),skipped:e.fil\
-ter(r=>Ya(r)>0),paused:e.filter(({paused:r})=>r),unserved:t.filter(n),limite\
-d:o.filter(nf),slow:o.filter(r=>!nf(r))}}function rf({lag:e,deleted:t=0},n){\
-return t>0?"deleted":e>=Math.max(tf.records,tf.seconds*n)?"behind":void 0}fu\
-nction ei(e,t){let n=new Set(e.map(({log:o,name:r})=>\`\${o}/\${r}\`));retur\
-n e.filter(({log:o,name:r})=>{for(let i=t(o)-1;i>0;i-=1)if(!n.has(\`\${bu(o,\
+=>!n(r)&&r.oldestMs>=Fh);return{dead:e.filter(({dead:r})=>r>0),skipped:e.fil\
+ter(r=>Za(r)>0),paused:e.filter(({paused:r})=>r),unserved:t.filter(n),limite\
+d:o.filter(of),slow:o.filter(r=>!of(r))}}function sf({lag:e,deleted:t=0},n){\
+return t>0?"deleted":e>=Math.max(nf.records,nf.seconds*n)?"behind":void 0}fu\
+nction ti(e,t){let n=new Set(e.map(({log:o,name:r})=>\`\${o}/\${r}\`));retur\
+n e.filter(({log:o,name:r})=>{for(let i=t(o)-1;i>0;i-=1)if(!n.has(\`\${vu(o,\
 i)}/\${r}\`))return!0;return!1})}function Xr(...e){let{paused:t,unserved:n,s\
-low:o,limited:r,...i}=of(e),a=ae(i.dead,d=>d.dead),l=ae(i.skipped,Ya),u=[];i\
+low:o,limited:r,...i}=rf(e),a=ae(i.dead,f=>f.dead),l=ae(i.skipped,Za),u=[];i\
 f(a>0&&u.push({tone:"bad",text:he(a,"dead job")}),l>0&&u.push({tone:"bad",te\
 xt:he(l,"skipped job")}),t.length>0&&u.push({tone:"warn",text:"Paused"}),n.l\
-ength>0&&u.push({tone:"warn",text:"No workers"}),o.length>0){let d=Math.max(\
-...o.map(f=>f.oldestMs));u.push({tone:"warn",text:\`Jobs wait \${He(d)}\`})}\
-if(r.length>0){let d=Math.max(...r.map(f=>f.oldestMs));u.push({tone:"plain",\
-text:\`Limited: jobs wait \${He(d)}\`})}return u}function ti(e,t){let n=rf(e\
+ength>0&&u.push({tone:"warn",text:"No workers"}),o.length>0){let f=Math.max(\
+...o.map(d=>d.oldestMs));u.push({tone:"warn",text:\`Jobs wait \${He(f)}\`})}\
+if(r.length>0){let f=Math.max(...r.map(d=>d.oldestMs));u.push({tone:"plain",\
+text:\`Limited: jobs wait \${He(f)}\`})}return u}function ni(e,t){let n=sf(e\
 ,t??0);return n==="deleted"?[{tone:"bad",text:"Unread records deleted"}]:n==\
 ="behind"?[{tone:"warn",text:"Consumer behind"}]:[]}function br(e){return e.\
-some(({tone:t})=>t==="bad")?2:Math.min(1,e.length)}function ni(e){let t=Zr(e\
+some(({tone:t})=>t==="bad")?2:Math.min(1,e.length)}function oi(e){let t=Zr(e\
 ,({name:n})=>rt(n));return new Map([...t].map(([n,o])=>[n,ae(o,r=>r.rate??0)\
-]))}function es(e,t){return ti(e,ae(e.topics,({topic:n})=>t.get(n)??0))}var \
-Za={tone:"warn",text:"Queue misses partitions"};function sf(e,t,n){let o=Zr(\
+]))}function es(e,t){return ni(e,ae(e.topics,({topic:n})=>t.get(n)??0))}var \
+Xa={tone:"warn",text:"Queue misses partitions"};function af(e,t,n){let o=Zr(\
 t??[],({log:a})=>rt(a)),r=Zr(n??[],({log:a})=>rt(a)),i=t!==void 0&&n!==void \
-0;return Array.from(Zr(e,a=>rt(a.name)),([a,l])=>{let[u]=l,d=u.rate===null?n\
-ull:ae(l,y=>y.rate??0),f=Vh(o.get(a)??[]),p=r.get(a)??[],b=ei(p,y=>y===a?l.l\
-ength:1);return{name:a,id:u.id,rate:d,slowest:f,isChecked:i,partitions:l.len\
-gth,records:ae(l,y=>y.endOffset-y.startOffset),hasHoles:l.some(nn),bytes:ae(\
-l,y=>y.bytes),concerns:[...Xr(...p),...b.length>0?[Za]:[],...f===void 0?[]:t\
-i(f,d)]}})}function Vh(e){return Array.from(Zr(e,({name:n})=>n).values(),n=>\
+0;return Array.from(Zr(e,a=>rt(a.name)),([a,l])=>{let[u]=l,f=u.rate===null?n\
+ull:ae(l,b=>b.rate??0),d=Ih(o.get(a)??[]),p=r.get(a)??[],y=ti(p,b=>b===a?l.l\
+ength:1);return{name:a,id:u.id,rate:f,slowest:d,isChecked:i,partitions:l.len\
+gth,records:ae(l,b=>b.endOffset-b.startOffset),hasHoles:l.some(nn),bytes:ae(\
+l,b=>b.bytes),concerns:[...Xr(...p),...y.length>0?[Xa]:[],...d===void 0?[]:n\
+i(d,f)]}})}function Ih(e){return Array.from(Zr(e,({name:n})=>n).values(),n=>\
 ({...n[0],lag:ae(n,({lag:o})=>o),deleted:ae(n,({deleted:o=0})=>o)})).sort((n\
 ,o)=>o.deleted-n.deleted||o.lag-n.lag)[0]}function Zr(e,t){let n=new Map;for\
 (let o of e){let r=t(o),i=n.get(r);i===void 0?n.set(r,[o]):i.push(o)}return \
-n}var oi={retentionBytes:{kind:"sizeLimit",since:2,format:Ot.logs},retention\
+n}var ri={retentionBytes:{kind:"sizeLimit",since:2,format:Ot.logs},retention\
 Ms:{kind:"ageLimit",since:2,format:Ot.logs},keys:{kind:"switch",since:2,form\
 at:Ot.logs},compact:{kind:"switch",since:4,format:Ot.holes},compactAfterMs:{\
 kind:"duration",since:4,format:Ot.holes},tombstoneMs:{kind:"duration",since:\
 4,format:Ot.holes},localBytes:{kind:"sizeLimit",since:4,format:Ot.bucket},lo\
-calMs:{kind:"ageLimit",since:4,format:Ot.bucket}},ri=Object.keys(oi),af=ri.f\
-ilter(e=>oi[e].kind==="switch"),lf=ri.filter(e=>oi[e].kind!=="switch"),Cw=ri\
-.filter(e=>oi[e].format>Ot.logs);function uf(e,t=ri){let n=t.filter(o=>e[o]!\
+calMs:{kind:"ageLimit",since:4,format:Ot.bucket}},si=Object.keys(ri),lf=si.f\
+ilter(e=>ri[e].kind==="switch"),uf=si.filter(e=>ri[e].kind!=="switch"),Rw=si\
+.filter(e=>ri[e].format>Ot.logs);function cf(e,t=si){let n=t.filter(o=>e[o]!\
 ==void 0);return Object.fromEntries(n.map(o=>[o,e[o]]))}function vr(e){retur\
 n J(e,async(t,n)=>{let o=await t.json($(["logs",e])),i=(await t.list(["logs"\
 ],{prefix:\`\${e}~\`})).filter(({name:a})=>rt(a)===e);return i.sort((a,l)=>s\
-t(a.name)-st(l.name)),er([o,...i],n)})}function Xa(e,...t){return $(["groups\
-","-",...t],{name:e})}function el(e){let{compactAfterMs:t,tombstoneMs:n}={..\
+t(a.name)-st(l.name)),er([o,...i],n)})}function el(e,...t){return $(["groups\
+","-",...t],{name:e})}function tl(e){let{compactAfterMs:t,tombstoneMs:n}={..\
 .Ko,...e};return[["Compaction",e.compact===!0?"on":"off"],["Compact after",t\
-===0?"no delay":mn(t)],["Tombstone retention",mn(n)]]}function cf({log:e,par\
-titions:t,refusal:n}){let[o,r]=re({count:0}),i=async()=>{let d=[];for(let p \
-of t){let b=await it(...df(p,{waitMs:0}));d.push({...Re(await b.text()),log:\
-p})}return r({count:o.count+1,passes:d}),\`Started to compact \${t.length===\
+===0?"no delay":mn(t)],["Tombstone retention",mn(n)]]}function df({log:e,par\
+titions:t,refusal:n}){let[o,r]=re({count:0}),i=async()=>{let f=[];for(let p \
+of t){let y=await it(...ff(p,{waitMs:0}));f.push({...Re(await y.text()),log:\
+p})}return r({count:o.count+1,passes:f}),\`Started to compact \${t.length===\
 1?"":\`all \${k(t.length)} partitions of \`}\${e.name}.\`},a=e.compact===!0,\
 l=s(we,{change:i,refusal:n??(a?void 0:"Turn compaction on first."),children:\
-"Compact now"}),u=[...el(e),...a?Fh(t):[]];return s(te,{id:"compaction",titl\
+"Compact now"}),u=[...tl(e),...a?qh(t):[]];return s(te,{id:"compaction",titl\
 e:"Compaction",tools:l,children:s("div",{class:"card-body",children:[s("p",{\
 class:"note",children:["Compaction keeps only the newest record of each key.\
  Offsets don't change."," ",s("a",{href:W({tab:"settings"}),children:"Go to \
-the settings"})]}),s(Ce,{as:"list",facts:u}),o.passes&&s(Ih,{first:o.passes}\
-,o.count)]})})}function Fh(e){let t=({startOffset:r,compactedOffset:i=0})=>M\
+the settings"})]}),s(Ce,{as:"list",facts:u}),o.passes&&s(Hh,{first:o.passes}\
+,o.count)]})})}function qh(e){let t=({startOffset:r,compactedOffset:i=0})=>M\
 ath.max(r,i),n=ae(e,r=>r.endOffset-t(r)),o=["Compacted up to",\`offset \${k(\
 ae(e,t))}\`];return[...e.length===1?[o]:[],["Not compacted yet",he(n,"record\
-")]]}function df({name:e,id:t},n){let o=JSON.stringify({...n,logId:t});retur\
-n[$(["logs",e,"compaction"]),{method:"POST",body:o}]}function Ih({first:e}){\
-let[t,n]=re(!1),o=J("passes",async(u,d=e)=>{let f=[...d];for(let[p,{log:b,of\
-fset:y,isDone:x}]of d.entries()){if(x)continue;let T=await u.json(...df(b,{o\
-ffset:y,waitMs:1e3}));if(f[p]={...T,log:b},!T.isDone)break}return f},{everyM\
+")]]}function ff({name:e,id:t},n){let o=JSON.stringify({...n,logId:t});retur\
+n[$(["logs",e,"compaction"]),{method:"POST",body:o}]}function Hh({first:e}){\
+let[t,n]=re(!1),o=J("passes",async(u,f=e)=>{let d=[...f];for(let[p,{log:y,of\
+fset:b,isDone:x}]of f.entries()){if(x)continue;let T=await u.json(...ff(y,{o\
+ffset:b,waitMs:1e3}));if(d[p]={...T,log:y},!T.isDone)break}return d},{everyM\
 s:200,isPaused:t}),r=o.value??e;!t&&r.every(u=>u.isDone)&&n(!0);let i=ae(r,(\
 {progress:u})=>u)/r.length,a=Xe(ae(r,({log:u})=>u.bytes)),l=Xe(ae(r,({bytes:\
 u})=>u));return s(M,{children:[s("p",{id:"pass",role:"status",children:t?\`T\
 he pass has ended. The size went from \${a} to \${l}.\`:"Compacting\\u2026"}\
 ),!t&&s("progress",{"aria-label":"Compacted",value:i,max:1}),o.problem&&s(B,\
-{of:o,what:"the progress"})]})}var ff=Object.fromEntries(af.map(e=>[e,!1])),\
-qh=Object.fromEntries(lf.map(e=>[e,0]));function mf(){let e={fields:ma,value\
-s:ff},t=async o=>{let r=Vn(o,"name");return await Zo($(["logs",r]),Xn(o,e),\`\
+{of:o,what:"the progress"})]})}var mf=Object.fromEntries(lf.map(e=>[e,!1])),\
+Jh=Object.fromEntries(uf.map(e=>[e,0]));function pf(){let e={fields:pa,value\
+s:mf},t=async o=>{let r=Vn(o,"name");return await Zo($(["logs",r]),Xn(o,e),\`\
 The log \${r}\`),Ke(H(["logs",r])),\`Created the log \${r}.\`},n=s(M,{childr\
 en:[s(ar,{title:"Name",name:"name"}),s(Yn,{...e})]});return s(we,{form:{titl\
 e:"Create a log",body:n,verb:"Create",submit:t},refusal:vt(void 0,"admin"),i\
-sPrimary:!0,children:"Create a log"})}function si({topic:e}){let t=vr(e),n=v\
+sPrimary:!0,children:"Create a log"})}function ii({topic:e}){let t=vr(e),n=v\
 t(e,"admin"),o=t.value?.logs??[],[r]=o;if(r===void 0)return s(B,{of:t,what:"\
 the settings"});let{id:i,retentionMs:a,retentionBytes:l,keys:u}=r;return s(t\
-e,{id:"settings",title:"Settings",tools:s(M,{children:[s(Jh,{log:r,partition\
-s:o,refusal:n}),s(Qh,{log:r,partitions:o,refusal:n})]}),children:s("div",{cl\
-ass:"card-body",children:[s(pf,{log:r,partitions:o}),s(Ce,{as:"list",facts:[\
+e,{id:"settings",title:"Settings",tools:s(M,{children:[s(zh,{log:r,partition\
+s:o,refusal:n}),s(Wh,{log:r,partitions:o,refusal:n})]}),children:s("div",{cl\
+ass:"card-body",children:[s(gf,{log:r,partitions:o}),s(Ce,{as:"list",facts:[\
 ["Retention by age",a===0?"no limit":mn(a)],["Retention by size",l===0?"no l\
-imit":Xe(l)],["Index by key",u===!0?Hh(o):"off"],...el(r),...Cc(r,o),["Id",i\
-]]})]})})}function Hh(e){let t=ae(e,r=>r.endOffset-(r.indexedOffset??r.endOf\
+imit":Xe(l)],["Index by key",u===!0?Qh(o):"off"],...tl(r),...Mc(r,o),["Id",i\
+]]})]})})}function Qh(e){let t=ae(e,r=>r.endOffset-(r.indexedOffset??r.endOf\
 fset)),n=ae(e,({indexBytes:r=0})=>r),o=n>0?\`on, \${Xe(n)} on disk\`:"on";re\
 turn t>0?\`\${o}; this node still has to index \${he(t,"record")}\`:o}functi\
-on pf({log:e,partitions:t}){return t.length===1?null:s("p",{children:["These\
+on gf({log:e,partitions:t}){return t.length===1?null:s("p",{children:["These\
  settings apply to each of the ",k(t.length)," partitions of the topic"," ",\
-S(e.name),"."]})}function Jh({log:e,partitions:t,refusal:n}){let{name:o,id:r\
-}=e,i={...ff,...qh,...Ko,...uf(e)},a={fields:ma,values:i},l=async d=>{let f=\
-JSON.stringify(Xn(d,a));return f==="{}"?"Nothing was changed.":(await it($([\
+S(e.name),"."]})}function zh({log:e,partitions:t,refusal:n}){let{name:o,id:r\
+}=e,i={...mf,...Jh,...Ko,...cf(e)},a={fields:pa,values:i},l=async f=>{let d=\
+JSON.stringify(Xn(f,a));return d==="{}"?"Nothing was changed.":(await it($([\
 "logs",o,"cursors"],{logId:r})).catch(yo),await Ye($(["logs",o]),{method:"PU\
-T",body:f}),\`Changed the settings of \${t.length===1?"":\`all \${k(t.length\
-)} partitions of \`}\${o}.\`)},u=s(M,{children:[s(pf,{log:e,partitions:t}),s\
+T",body:d}),\`Changed the settings of \${t.length===1?"":\`all \${k(t.length\
+)} partitions of \`}\${o}.\`)},u=s(M,{children:[s(gf,{log:e,partitions:t}),s\
 (Yn,{...a}),s("p",{class:"note",children:"A lower retention deletes the olde\
 r records permanently. Compaction permanently deletes all but the newest rec\
 ord of each key. Records beyond the local retention stay only in the bucket,\
  if there is one."})]});return s(we,{form:{title:\`Change the settings of \$\
 {S(o)}\`,body:u,verb:"Save",submit:l},refusal:n,label:"Change the settings",\
-children:"Change"})}function Qh({log:{name:e,id:t},partitions:n,refusal:o}){\
+children:"Change"})}function Wh({log:{name:e,id:t},partitions:n,refusal:o}){\
 let r=n.length===1?"log":"topic",i=n.length===1?"":\`all \${k(n.length)} par\
-titions with \`,a=ae(n,d=>d.endOffset-d.startOffset),l=async()=>(await Ye($(\
+titions with \`,a=ae(n,f=>f.endOffset-f.startOffset),l=async()=>(await Ye($(\
 ["logs",e],{id:t}),{method:"DELETE"}),Ke(H([]),"replace"),\`Deleted the \${r\
 } \${e}.\`),u=s("p",{children:["This deletes ",i,Ts(n),he(a,"record"),", and\
  the ",r,"'s cursors, queues and schedules. You can't undo it."]});return s(\
 we,{change:l,refusal:o??(t===0?"The default log can't be deleted.":void 0),q\
 uestion:{title:\`Delete the \${r} \${S(e)}?\`,body:u,verb:"Delete",name:e},i\
-sDangerous:!0,children:["Delete the ",r]})}var ii="proglog-job";function ai(\
+sDangerous:!0,children:["Delete the ",r]})}var ai="proglog-job";function li(\
 {attempt:e,addedAtMs:t,startedAtMs:n,endedAtMs:o},r){if(n===void 0)return{wa\
 itMs:null,runMs:null};let i=r?.endedAtMs??(e===1?t:void 0);return{waitMs:i==\
-=void 0?null:Math.max(0,n-i),runMs:Math.max(0,o-n)}}function gf({timestampMs\
-:e,headers:t},{offset:n,endedAtMs:o},r){return e>o&&t?.[ii]!==\`\${r}/\${n}\`\
-}var tl=2e4,zh=2e3,Wh=12*2**20;async function yf(e,{queueId:t,fromMs:n,toMs:\
+=void 0?null:Math.max(0,n-i),runMs:Math.max(0,o-n)}}function hf({timestampMs\
+:e,headers:t},{offset:n,endedAtMs:o},r){return e>o&&t?.[ai]!==\`\${r}/\${n}\`\
+}var nl=2e4,Bh=2e3,Gh=12*2**20;async function bf(e,{queueId:t,fromMs:n,toMs:\
 o},r){let i=\`timestamp:\${new Date(n).toISOString()}\`,{messages:a,startOff\
-set:l,endOffset:u}=Re(await e({from:i,limit:1})),d=a[0]?.offset??u,f=Math.ma\
-x(d,u-tl),p=r!==void 0&&r.next<=u?r:void 0,b=p?.held.filter(({offset:C})=>C>\
-=f)??[],y=Math.max(f,p?.next??0);for(let C=Wh;y<u&&C>0;){let O=await e({from\
-:y,limit:Math.min(zh,u-y)}),_=Re(O);if(_.next<=y)break;b.push(..._.messages.\
-map(j=>Bh(j,t))),[y,C]=[_.next,C-O.length]}let x=b.at(-1)?.atMs??o,T=f>d||y<\
-u?"limit":f===l?"start":void 0;return{held:b,next:y,gap:T,fromMs:T===void 0?\
-n:b[0]?.atMs??o,toMs:y<u?x:Math.max(x,o)}}function Bh({offset:e,timestamp:t,\
-headers:n,message:o},r){let{error:i,worker:a,result:l,...u}=Object(o),d=n?.[\
-ii]===\`\${r}/\${u.offset}\`;return{offset:e,atMs:Date.parse(t),...d&&Number\
-.isFinite(u.endedAtMs)&&{event:u}}}function bf({held:e,fromMs:t,toMs:n},{spa\
+set:l,endOffset:u}=Re(await e({from:i,limit:1})),f=a[0]?.offset??u,d=Math.ma\
+x(f,u-nl),p=r!==void 0&&r.next<=u?r:void 0,y=p?.held.filter(({offset:C})=>C>\
+=d)??[],b=Math.max(d,p?.next??0);for(let C=Gh;b<u&&C>0;){let O=await e({from\
+:b,limit:Math.min(Bh,u-b)}),_=Re(O);if(_.next<=b)break;y.push(..._.messages.\
+map(j=>Kh(j,t))),[b,C]=[_.next,C-O.length]}let x=y.at(-1)?.atMs??o,T=d>f||b<\
+u?"limit":d===l?"start":void 0;return{held:y,next:b,gap:T,fromMs:T===void 0?\
+n:y[0]?.atMs??o,toMs:b<u?x:Math.max(x,o)}}function Kh({offset:e,timestamp:t,\
+headers:n,message:o},r){let{error:i,worker:a,result:l,...u}=Object(o),f=n?.[\
+ai]===\`\${r}/\${u.offset}\`;return{offset:e,atMs:Date.parse(t),...f&&Number\
+.isFinite(u.endedAtMs)&&{event:u}}}function vf({held:e,fromMs:t,toMs:n},{spa\
 nMs:o,stepMs:r}){let i=Math.floor((n-o)/r)*r,a=Array.from({length:o/r+1},()=\
->[]),l=new Map;for(let{atMs:f,event:p}of e){if(p===void 0)continue;let b=ai(\
-p,l.get(p.offset));a[Math.floor((f-i)/r)]?.push({outcome:p.outcome,...b}),l.\
-set(p.offset,p)}let u=a.flat();if(u.length===0)return;let d=f=>({total:f(u),\
-points:a.map((p,b)=>{let y=i+b*r;return{atMs:y,values:y+r<=t?[null,null]:f(p\
-)}})});return{ends:d(f=>[f.filter(({outcome:p})=>p==="done").length,f.filter\
-(({outcome:p})=>p==="retry"||p==="dead").length]),waiting:d(f=>hf(f.flatMap(\
-({waitMs:p})=>p??[]))),running:d(f=>hf(f.flatMap(({runMs:p})=>p??[])))}}func\
-tion hf(e){return e.sort((t,n)=>t-n),[.5,.95].map(t=>e[Math.ceil(t*e.length)\
--1]??null)}var li={hour:{spanMs:36e5,stepMs:6e4,step:"minute"},day:{spanMs:8\
-64e5,stepMs:18e5,step:"half hour"}},vf={keys:!0,retentionMs:7*li.day.spanMs}\
-,Gh=[["Done","green"],["Failed","red"]],Kh=[["Median","blue"],["p95","amber"\
-]];function wf({queue:e,log:t}){let n=Z.value.query.period==="day"?"day":"ho\
-ur",{spanMs:o,step:r}=li[n],i=J(\`\${t} \${n}\`,async(f,p)=>{let b=async x=>\
-f.text($(["logs",t,"data"],{...x,consistency:"local"})),y=Ru();return yf(b,{\
-queueId:e.id,fromMs:y-o,toMs:y},p)},{everyMs:5e3,everyMsMax:12e4}),a=i.value\
-,l=Jt(()=>a&&bf(a,li[n]),[a]),u=\`the last \${n}\`,d={period:u,lines:Kh,form\
+>[]),l=new Map;for(let{atMs:d,event:p}of e){if(p===void 0)continue;let y=li(\
+p,l.get(p.offset));a[Math.floor((d-i)/r)]?.push({outcome:p.outcome,...y}),l.\
+set(p.offset,p)}let u=a.flat();if(u.length===0)return;let f=d=>({total:d(u),\
+points:a.map((p,y)=>{let b=i+y*r;return{atMs:b,values:b+r<=t?[null,null]:d(p\
+)}})});return{ends:f(d=>[d.filter(({outcome:p})=>p==="done").length,d.filter\
+(({outcome:p})=>p==="retry"||p==="dead").length]),waiting:f(d=>yf(d.flatMap(\
+({waitMs:p})=>p??[]))),running:f(d=>yf(d.flatMap(({runMs:p})=>p??[])))}}func\
+tion yf(e){return e.sort((t,n)=>t-n),[.5,.95].map(t=>e[Math.ceil(t*e.length)\
+-1]??null)}var ui={hour:{spanMs:36e5,stepMs:6e4,step:"minute"},day:{spanMs:8\
+64e5,stepMs:18e5,step:"half hour"}},wf={keys:!0,retentionMs:7*ui.day.spanMs}\
+,Uh=[["Done","green"],["Failed","red"]],Yh=[["Median","blue"],["p95","amber"\
+]];function _f({queue:e,log:t}){let n=Z.value.query.period==="day"?"day":"ho\
+ur",{spanMs:o,step:r}=ui[n],i=J(\`\${t} \${n}\`,async(d,p)=>{let y=async x=>\
+d.text($(["logs",t,"data"],{...x,consistency:"local"})),b=Ou();return bf(y,{\
+queueId:e.id,fromMs:b-o,toMs:b},p)},{everyMs:5e3,everyMsMax:12e4}),a=i.value\
+,l=Jt(()=>a&&vf(a,ui[n]),[a]),u=\`the last \${n}\`,f={period:u,lines:Yh,form\
 at:He};return a===void 0&&i.problem?s(B,{of:i,what:"the events"}):s("div",{i\
 d:"trends",children:[s("div",{class:"row",children:[s("nav",{class:"switch",\
-"aria-label":"Period of the plots",children:Object.keys(li).map(f=>s("a",{hr\
-ef:W({period:f}),"aria-current":f===n?"true":void 0,children:["Last ",f]}))}\
+"aria-label":"Period of the plots",children:Object.keys(ui).map(d=>s("a",{hr\
+ef:W({period:d}),"aria-current":d===n?"true":void 0,children:["Last ",d]}))}\
 ),s("span",{class:"note",children:[a===void 0&&"Loading\\u2026",a&&!l&&a.gap\
 !=="limit"&&\`No events in \${u}.\`,l&&a?.gap==="start"&&\`The oldest event \
 is from \${jn(a.fromMs)}. \`,l&&\`Each point is one \${r}. Waiting includes \
 delays and backoff.\`]})]}),s(B,{of:i,what:"the events"}),a?.gap==="limit"&&\
 s("p",{class:"notice warn",children:[s("strong",{children:["This doesn't cov\
-er the whole ",n,"."]})," The page reads at most"," ",k(tl)," events of the \
+er the whole ",n,"."]})," The page reads at most"," ",k(nl)," events of the \
 log ",S(t),". It shows those from"," ",jn(a.fromMs)," to ",jn(a.toMs),"."]})\
-,l&&s("div",{class:"trio",children:[s(yn,{title:"Attempts",period:u,lines:Gh\
-,format:Qt,...l.ends}),s(yn,{title:"Waiting",...d,...l.waiting}),s(yn,{title\
-:"Running",...d,...l.running})]})]})}function ui(e){return s("div",{id:"even\
+,l&&s("div",{class:"trio",children:[s(yn,{title:"Attempts",period:u,lines:Uh\
+,format:Qt,...l.ends}),s(yn,{title:"Waiting",...f,...l.waiting}),s(yn,{title\
+:"Running",...f,...l.running})]})]})}function ci(e){return s("div",{id:"even\
 ts-offer",class:"row",children:[s("span",{class:"note",children:"With events\
-, you see each job's attempts, and plots of the last hour and day."}),s(Uh,{\
-...e})]})}async function _f({log:e,name:t,id:n},o){let r=JSON.stringify({id:\
+, you see each job's attempts, and plots of the last hour and day."}),s(Zh,{\
+...e})]})}async function xf({log:e,name:t,id:n},o){let r=JSON.stringify({id:\
 n,events:o});await Ye($(["logs",e,"queues",t]),{method:"PUT",body:r})}functi\
-on Uh({queue:e,refusal:t}){let n=async r=>{let i=Vn(r,"events"),a=$(["logs",\
-i]);return await it(a).catch(async l=>ht(l).code==="unknown-log"?Zo(a,vf,\`T\
-he log \${i}\`):yo(l)),await _f(e,i),\`From now on, each attempt has an even\
+on Zh({queue:e,refusal:t}){let n=async r=>{let i=Vn(r,"events"),a=$(["logs",\
+i]);return await it(a).catch(async l=>ht(l).code==="unknown-log"?Zo(a,wf,\`T\
+he log \${i}\`):yo(l)),await xf(e,i),\`From now on, each attempt has an even\
 t in the log \${i}.\`},o=s(M,{children:[s("p",{children:"The end of each att\
 empt appends a record to another log. Earlier attempts get none."}),s("label\
 ",{children:["Log for the events",s("input",{name:"events",type:"text",requi\
 red:!0,spellcheck:!1,autocapitalize:"off",defaultValue:\`\${e.log.replace(/[\
 ^\\w.-]/g,"-")}-events\`})]}),s("p",{class:"note",children:["It needs an ind\
 ex by key. If the log is missing, it's created and keeps its records for"," \
-",He(vf.retentionMs),". That needs the admin permission."]})]});return s(we,\
+",He(wf.retentionMs),". That needs the admin permission."]})]});return s(we,\
 {form:{title:"Turn on events",body:o,verb:"Turn on",submit:n},refusal:t,chil\
-dren:"Turn on events"})}function xf({queue:e,refusal:t}){return s(we,{change\
-:async()=>_f(e,null).then(()=>"Turned off the events."),question:{title:"Tur\
+dren:"Turn on events"})}function kf({queue:e,refusal:t}){return s(we,{change\
+:async()=>xf(e,null).then(()=>"Turned off the events."),question:{title:"Tur\
 n off events?",body:s("p",{children:"Later attempts get no event. The log ke\
 eps the events that it has."}),verb:"Turn off"},refusal:t,children:"Turn off\
- events"})}var Yh=20,{events:q_,...kf}={...tc,...ca};function ci(e){let t={f\
-ields:pa,values:kf},n=async r=>{let[i,a]=[e.log?.name??Vn(r,"log"),Vn(r,"nam\
-e")],l=fe(r,"from"),u=l==="offset"?Number(fe(r,"offset")):l,d=["logs",i,"que\
-ues",a],f={...Xn(r,t),from:u,logId:e.log?.id};return await Zo($(d),f,\`The q\
-ueue \${a}\`),Ke(H(d)),\`Created the queue \${a}.\`},o=s(M,{children:[s(Zh,{\
-...e}),s(ar,{title:"Name",name:"name"}),s(Xh,{}),s(Yn,{...t})]});return s(we\
+ events"})}var Xh=20,{events:z_,...Sf}={...nc,...da};function di(e){let t={f\
+ields:ga,values:Sf},n=async r=>{let[i,a]=[e.log?.name??Vn(r,"log"),Vn(r,"nam\
+e")],l=fe(r,"from"),u=l==="offset"?Number(fe(r,"offset")):l,f=["logs",i,"que\
+ues",a],d={...Xn(r,t),from:u,logId:e.log?.id};return await Zo($(f),d,\`The q\
+ueue \${a}\`),Ke(H(f)),\`Created the queue \${a}.\`},o=s(M,{children:[s(ey,{\
+...e}),s(ar,{title:"Name",name:"name"}),s(ty,{}),s(Yn,{...t})]});return s(we\
 ,{form:{title:"Create a queue",body:o,verb:"Create",submit:n},refusal:vt(e.l\
-og?.name),isPrimary:e.log===void 0,children:"Create a queue"})}function Zh({\
+og?.name),isPrimary:e.log===void 0,children:"Create a queue"})}function ey({\
 log:e,logs:t}){let[n,o]=re(""),r=e??t.find(({name:a})=>a===n.trim()),i=t.fil\
-ter(({name:a})=>a.includes(n)).slice(0,Yh);return s(M,{children:[e===void 0&\
+ter(({name:a})=>a.includes(n)).slice(0,Xh);return s(M,{children:[e===void 0&\
 &s("label",{children:["Log",s("input",{name:"log",list:"log-names",required:\
 !0,spellcheck:!1,autocapitalize:"off",onInput:a=>o(a.currentTarget.value)})]\
 }),s("datalist",{id:"log-names",children:i.map(({name:a})=>s("option",{value\
 :a}))}),r?.partitions!==void 0&&s("p",{class:"notice warn",role:"status",chi\
 ldren:["The queue gets only the records of partition ",st(r.name),". The top\
 ic"," ",S(rt(r.name))," has ",k(r.partitions)," partitions, and each needs i\
-ts own queue."]})]})}function Xh(){let[e,t]=re(!1);return s("div",{class:"se\
+ts own queue."]})]})}function ty(){let[e,t]=re(!1);return s("div",{class:"se\
 ttings",children:[s("label",{children:["First job",s("select",{name:"from",o\
 nChange:n=>t(n.currentTarget.value==="offset"),children:[s("option",{value:"\
 earliest",children:"the oldest record"}),s("option",{value:"latest",children\
 :"the next new record"}),s("option",{value:"offset",children:"at an offset"}\
 )]})]}),e&&s("label",{children:["Offset",s("input",{name:"offset",type:"numb\
-er",min:0,required:!0})]})]})}function Sf(e){let{queue:t}=e,{only:n,activeMa\
-x:o,startsMax:r,startsPerMs:i}={...ca,...t},a=\`\${k(r)} in \${He(i)}\`,l=s(\
-M,{children:[s(ey,{...e}),t.events!=null&&s(xf,{...e}),s(ty,{...e})]});retur\
+er",min:0,required:!0})]})]})}function Pf(e){let{queue:t}=e,{only:n,activeMa\
+x:o,startsMax:r,startsPerMs:i}={...da,...t},a=\`\${k(r)} in \${He(i)}\`,l=s(\
+M,{children:[s(ny,{...e}),t.events!=null&&s(kf,{...e}),s(oy,{...e})]});retur\
 n s(te,{id:"settings",title:"Settings",tools:l,children:s("div",{class:"card\
 -body",children:s(Ce,{as:"list",facts:[["Attempts",k(t.attempts)],["Initial \
 backoff",He(t.backoffMs)],["Maximum backoff",He(t.backoffMsMax)],["Lease",He\
@@ -1871,294 +1877,296 @@ y key":"none"],["Jobs run per key",n==="newest"?"only the newest":"all"],["C\
 oncurrency limit",o===0?"no limit":k(o)],["Rate limit",r===0?"no limit":a],[\
 "Priorities",t.priorities===!0?"on":"off"],["Events",t.events==null?"off":s(\
 "a",{href:H(["logs",t.events]),children:S(t.events)})],["Id",t.id]]})})})}fu\
-nction ey({queue:e,refusal:t}){let{log:n,name:o,id:r,workers:i,events:a,...l\
-}=e,u={fields:pa,values:{...kf,...l}},d=async p=>{let b=Xn(p,u);if(Object.ke\
-ys(b).length===0)return"Nothing was changed.";let y=JSON.stringify({...b,id:\
-r});return await Ye($(["logs",n,"queues",o]),{method:"PUT",body:y}),\`Change\
-d the settings of \${o}.\`},f=s(Yn,{...u});return s(we,{form:{title:\`Change\
- the settings of \${S(o)}\`,body:f,verb:"Save",submit:d},refusal:t,label:"Ch\
-ange the settings",children:"Change"})}function ty({queue:e,refusal:t}){let{\
-log:n,name:o,id:r,waiting:i,active:a,delayed:l,dead:u}=e,d=async()=>(await Y\
+nction ny({queue:e,refusal:t}){let{log:n,name:o,id:r,workers:i,events:a,...l\
+}=e,u={fields:ga,values:{...Sf,...l}},f=async p=>{let y=Xn(p,u);if(Object.ke\
+ys(y).length===0)return"Nothing was changed.";let b=JSON.stringify({...y,id:\
+r});return await Ye($(["logs",n,"queues",o]),{method:"PUT",body:b}),\`Change\
+d the settings of \${o}.\`},d=s(Yn,{...u});return s(we,{form:{title:\`Change\
+ the settings of \${S(o)}\`,body:d,verb:"Save",submit:f},refusal:t,label:"Ch\
+ange the settings",children:"Change"})}function oy({queue:e,refusal:t}){let{\
+log:n,name:o,id:r,waiting:i,active:a,delayed:l,dead:u}=e,f=async()=>(await Y\
 e($(["logs",n,"queues",o],{id:r}),{method:"DELETE"}),Ke(H(["logs",n],{tab:"q\
-ueues"}),"replace"),\`Deleted the queue \${o}.\`),f=s("p",{children:["The qu\
+ueues"}),"replace"),\`Deleted the queue \${o}.\`),d=s("p",{children:["The qu\
 eue has ",he(i+a+l+u,"unfinished job"),". The records stay in the log ",S(n)\
 ,". A worker that starts later may create the queue again, and then gets job\
-s that were already done."]});return s(we,{change:d,refusal:t,question:{titl\
-e:\`Delete the queue \${S(o)}?\`,body:f,verb:"Delete",name:o},isDangerous:!0\
-,children:"Delete the queue"})}var ny={tone:"plain",text:"Still counting"},P\
+s that were already done."]});return s(we,{change:f,refusal:t,question:{titl\
+e:\`Delete the queue \${S(o)}?\`,body:d,verb:"Delete",name:o},isDangerous:!0\
+,children:"Delete the queue"})}var ry={tone:"plain",text:"Still counting"},C\
 f=[["Waiting",({waiting:e})=>e],["Active",({active:e})=>e],["Delayed",({dela\
 yed:e})=>e],["Dead",({dead:e})=>e],["Done",({done:e})=>e],["Workers",({worke\
-rs:e})=>e.length]];function oy(e){let t=n=>Xr(n).concat(e.has(n)?Za:[]);retu\
+rs:e})=>e.length]];function sy(e){let t=n=>Xr(n).concat(e.has(n)?Xa:[]);retu\
 rn[{title:"Name",cell:({log:n,name:o})=>s(M,{children:[s("a",{href:H(["logs"\
 ,n,"queues",o]),children:S(o)}),s("span",{class:"sub",children:S(n)})]}),ran\
 k:({name:n})=>n},{title:"Status",kind:"wide",cell:n=>s(on,{of:t(n).concat(n.\
-counting?ny:[])}),rank:n=>br(t(n))},...Pf.map(([n,o])=>({title:n,kind:"numbe\
+counting?ry:[])}),rank:n=>br(t(n))},...Cf.map(([n,o])=>({title:n,kind:"numbe\
 r",cell:r=>k(o(r)),rank:o}))]}function ts(e){let t=e===void 0?["queues"]:["l\
-ogs",e,"queues"];return J(t.join("/"),async n=>n.list(t))}function nl(e){ret\
-urn Pf.map(([t,n])=>{let o=e&&ae(e,n);return[t,ge(o,k),t==="Dead"&&!!o&&"bad\
-"]})}function Cf({logs:e}){let t=ts();return s(M,{children:[s(Je,{title:"Que\
-ues",children:s(ci,{logs:e})}),s(Ce,{as:"tiles",facts:nl(t.value)}),s(ol,{qu\
-eues:t,logs:e})]})}function ol(e){let{queues:t,logs:n=[],tools:o}=e,r=new Ma\
-p(n.map(({name:a,partitions:l})=>[rt(a),l])),i=ei(t.value??[],a=>r.get(a)??1\
+ogs",e,"queues"];return J(t.join("/"),async n=>n.list(t))}function ol(e){ret\
+urn Cf.map(([t,n])=>{let o=e&&ae(e,n);return[t,ge(o,k),t==="Dead"&&!!o&&"bad\
+"]})}function Mf({logs:e}){let t=ts();return s(M,{children:[s(Je,{title:"Que\
+ues",children:s(di,{logs:e})}),s(Ce,{as:"tiles",facts:ol(t.value)}),s(rl,{qu\
+eues:t,logs:e})]})}function rl(e){let{queues:t,logs:n=[],tools:o}=e,r=new Ma\
+p(n.map(({name:a,partitions:l})=>[rt(a),l])),i=ti(t.value??[],a=>r.get(a)??1\
 );return s(M,{children:[s(B,{of:t,what:"the queues"}),s(_t,{title:"All queue\
-s",columns:oy(new Set(i)),tools:o,rows:t.value,hasFailed:t.problem!==void 0,\
+s",columns:sy(new Set(i)),tools:o,rows:t.value,hasFailed:t.problem!==void 0,\
 idOf:({id:a})=>a,textOf:({log:a,name:l})=>\`\${a}/\${l}\`,order:"Status",emp\
-ty:"There are no queues. Create one, or start a worker."})]})}var Tf=({recor\
-ds:e})=>e,Mf=({slowest:e})=>e?.lag??-1,ry=[{title:"Name",cell:({name:e,parti\
+ty:"There are no queues. Create one, or start a worker."})]})}var Nf=({recor\
+ds:e})=>e,Tf=({slowest:e})=>e?.lag??-1,iy=[{title:"Name",cell:({name:e,parti\
 tions:t})=>s(M,{children:[s("a",{href:H([t>1?"topics":"logs",e]),children:S(\
 e)}),t>1&&s("span",{class:"sub",children:he(t,"partition")})]}),rank:({name:\
 e})=>e},{title:"Status",kind:"wide",cell:({concerns:e,isChecked:t})=>t||e.le\
 ngth>0?s(on,{of:e}):"\\u2013",rank:e=>br(e.concerns)*1e15+(e.concerns.length\
->0?Mf(e):0)},{title:"Records/s",kind:"number",cell:({rate:e})=>ge(e,Qt),rank\
+>0?Tf(e):0)},{title:"Records/s",kind:"number",cell:({rate:e})=>ge(e,Qt),rank\
 :({rate:e})=>e??0},{title:"Records",kind:"number",cell:e=>Cs(e.records,e.has\
-Holes),rank:Tf},{title:"Size",kind:"number",cell:({bytes:e})=>Xe(e),rank:({b\
-ytes:e})=>e},{title:"Slowest consumer",kind:"long",cell:({slowest:e})=>e?s(s\
+Holes),rank:Nf},{title:"Size",kind:"number",cell:({bytes:e})=>Xe(e),rank:({b\
+ytes:e})=>e},{title:"Slowest consumer",kind:"long",cell:({slowest:e})=>e?s(a\
 y,{cursor:e}):"\\u2013"},{title:"Lag",kind:"number",cell:({slowest:e})=>ge(e\
-?.lag,k),rank:Mf}];function sy({cursor:e}){let{log:t,name:n,group:o}=e,r=o==\
+?.lag,k),rank:Tf}];function ay({cursor:e}){let{log:t,name:n,group:o}=e,r=o==\
 =void 0?H(["logs",t],{tab:"cursors"}):H(["groups",o]);return s("a",{href:r,c\
-hildren:S(o??n)})}function Nf({logs:e}){let t=J("cursors",async u=>u.list(["\
-cursors"]),{isPaused:e.value===void 0}),n=ts(),o=Jt(()=>e.value&&sf(e.value.\
+hildren:S(o??n)})}function Rf({logs:e}){let t=J("cursors",async u=>u.list(["\
+cursors"]),{isPaused:e.value===void 0}),n=ts(),o=Jt(()=>e.value&&af(e.value.\
 logs,t.value,n.value),[e.value,t.value,n.value]),r=t.value&&o?.filter(({conc\
 erns:u})=>u.length>0).length,i=t.value&&ae(t.value,u=>u.lag),a=o?.some(u=>u.\
 hasHoles)===!0,l=n.value&&ae(n.value,u=>u.dead);return s(M,{children:[s(Je,{\
-title:"Logs",children:s(mf,{})}),s(B,{of:e,what:"the logs"}),s(B,{of:t,what:\
+title:"Logs",children:s(pf,{})}),s(B,{of:e,what:"the logs"}),s(B,{of:t,what:\
 "the cursors"}),s(B,{of:n,what:"the queues"}),s("div",{class:"summary",child\
-ren:[s(Ce,{as:"tiles",facts:[["Logs",ge(o?.length,k)],[Go(a),ge(o&&ae(o,Tf),\
+ren:[s(Ce,{as:"tiles",facts:[["Logs",ge(o?.length,k)],[Go(a),ge(o&&ae(o,Nf),\
 k)],["Size",ge(o&&ae(o,({bytes:u})=>u),Xe)],["Need attention",ge(r,k),!!r&&"\
-warn"],["Total lag",ge(i,k)],["Dead jobs",ge(l,k),!!l&&"bad"]]}),s(rl,{title\
-:"Appends to all logs",of:e.value})]}),s(_t,{title:"All logs",columns:ry,row\
-s:o,hasFailed:e.problem!==void 0,idOf:({id:u})=>u,textOf:({name:u,slowest:d}\
-)=>\`\${u} \${d?.group??d?.name??""}\`,order:"Status",empty:"There are no lo\
-gs that you may read."}),s(Sc,{})]})}function rl(e){let t=[["Records/s","blu\
+warn"],["Total lag",ge(i,k)],["Dead jobs",ge(l,k),!!l&&"bad"]]}),s(sl,{title\
+:"Appends to all logs",of:e.value})]}),s(_t,{title:"All logs",columns:iy,row\
+s:o,hasFailed:e.problem!==void 0,idOf:({id:u})=>u,textOf:({name:u,slowest:f}\
+)=>\`\${u} \${f?.group??f?.name??""}\`,order:"Status",empty:"There are no lo\
+gs that you may read."}),s(Pc,{})]})}function sl(e){let t=[["Records/s","blu\
 e"]];return s(yn,{title:e.title,lines:t,points:e.of?.points,format:Qt})}var \
-iy=1e3,ay=5e3;function Rf(e){let{status:t}=e,n=Jr(t===void 0);if(t===void 0)\
-return s(Je,{title:"Cluster"});let{tone:o,title:r,text:i}=Ds(t),a=t.readOnly\
+ly=1e3,uy=5e3;function Of(e){let{status:t}=e,n=Jr(t===void 0);if(t===void 0)\
+return s(Je,{title:"Cluster"});let{tone:o,title:r,text:i}=js(t),a=t.readOnly\
 ||t.leader===null;return s(M,{children:[s(Je,{title:"Cluster",children:s("sp\
 an",{class:"note",children:["Id ",s("code",{children:t.clusterId??"none yet"\
 })]})}),s("p",{id:"verdict",class:\`notice \${o}\`,children:[s("strong",{chi\
 ldren:[r,"."]})," ",S(i)]}),s(Ce,{as:"tiles",facts:[["Leader",S(t.leader?.na\
 me??"none")],["Writes",a?"refused":"accepted",a&&"bad"],["Term",k(t.term)],[\
 "Commit index",k(t.commitIndex)],["Applied index",k(t.appliedIndex)],["Defau\
-lt log's end",k(t.endOffset)]]}),s(uy,{status:t}),s("div",{class:"pair",chil\
-dren:[s(rl,{title:"Appends to all logs",of:e.logs.value}),s(dy,{status:t})]}\
-),s(Pc,{of:n}),s(Qr,{findings:n?.findings??[]})]})}var di=({node:e},t)=>t===\
-e.id&&e.name===Yo.value;function Of(e){let t=Wu(e.httpAddr,location);return \
+lt log's end",k(t.endOffset)]]}),s(dy,{status:t}),s("div",{class:"pair",chil\
+dren:[s(sl,{title:"Appends to all logs",of:e.logs.value}),s(my,{status:t})]}\
+),s(Cc,{of:n}),s(Qr,{findings:n?.findings??[]})]})}var fi=({node:e},t)=>t===\
+e.id&&e.name===Yo.value;function Lf(e){let t=Bu(e.httpAddr,location);return \
 t===void 0?s(M,{children:S(e.name)}):s("a",{href:t,children:S(e.name)})}func\
-tion sl(e){return e!==null?s(M,{children:k(e)}):s("span",{class:"note",child\
-ren:"unknown"})}var ly=[{title:"Role",cell:({role:e,voter:t})=>s(M,{children\
-:[s("span",{class:\`chip \${e}\`,children:e}),s("span",{class:"sub",children\
-:t?"voter":"no vote"})]})},{title:"Health",cell:({alive:e,lastContactMs:t,fi\
-tness:n="fit"})=>s(M,{children:[s(Oe,{tone:e?"good":"bad",children:e?"reacha\
-ble":"unreachable"}),n!=="fit"&&s("b",{class:"sub warn",children:["Not fit t\
-o lead: ",S(n)]}),s("span",{class:"sub",children:t===null?"":t===0?"now":\`\$\
-{He(t)} ago\`})]})},{title:"Lag in entries",kind:"number",cell:({lag:e})=>(e\
-??0)<iy?sl(e):s("b",{class:"warn",children:sl(e)})},{title:"Match index",kin\
-d:"number",cell:({matchIndex:e})=>sl(e)},{title:"gRPC address",cell:({rpcAdd\
-r:e})=>s("code",{children:S(e)})}];function uy({status:e}){let{members:t,nod\
-e:n,leader:o,source:r}=e,i=\`As only \${S(n.name)} sees them, because it has\
- no contact with a leader\`,a=r==="leader"?"As the leader sees them":i,l=di(\
-e,o?.id)?"As this node, the leader, sees them":a;return s(te,{id:"members",t\
-itle:"Members",tools:s("span",{class:"note",children:l}),children:s(We,{titl\
-e:"Members",columns:[{title:"Member",cell:d=>{let f=Object.entries(d.tags??{\
-}).map(p=>p.join("="));return s(M,{children:[di(e,d.id)?S(d.name):s(Of,{...d\
-}),di(e,d.id)&&s("span",{class:"note",children:" this node"}),s("code",{clas\
-s:"sub",children:S([d.httpAddr,...f].join(" "))})]})}},...ly],rows:t.toSorte\
-d((d,f)=>d.name.localeCompare(f.name,"en",{numeric:!0})),idOf:({id:d})=>d,em\
-pty:"This node doesn't belong to a cluster yet."})})}function cy(e,t){let n=\
-{atMs:Ue.wallNow(),histogram:Au(e)},{samples:o=[],points:r}=t??{},i=o.filter\
-(u=>u.atMs>=n.atMs-ay),a=i[0]??o.at(-1),l=[.5,.99].map(u=>$u(a?.histogram,n.\
-histogram,u)).map(u=>u&&u*1e3);return{samples:[...i,n],points:bo(r,{atMs:n.a\
-tMs,values:l})}}function dy({status:e}){let{leader:t}=e,n=di(e,t?.id),{value\
-:o,problem:r}=J("metrics",async(a,l)=>cy(await a.text("metrics"),l),{hasRate\
-s:!0,weight:4,isPaused:!n});return s(yn,{title:"Append latency",lines:[["p50\
-","blue"],["p99","amber"]],points:o?.points,format:He,children:[n?r?.message\
-??"Appends that this node answered, estimated from a histogram.":"Only the l\
-eader measures appends.",!n&&t&&s(M,{children:[" See ",s(Of,{...t}),"."]})]}\
-)}var Lf=5,fy={stable:"good",rebalancing:"warn",empty:"plain"};function il(e\
-=""){return J(e,async t=>t.list(["groups"],{topic:e}))}function al({state:e}\
-){return s(Oe,{tone:fy[e],children:e})}function Df({logs:e}){return s(M,{chi\
-ldren:[s(Je,{title:"Consumer groups"}),s(ll,{groups:il(),logs:e})]})}functio\
-n ll(e){let{groups:t}=e,n=ni(e.logs);return s(M,{children:[s(B,{of:t,what:"t\
-he groups"}),s(_t,{title:"All consumer groups",columns:[{title:"Name",cell:(\
-{name:r})=>s("a",{href:H(["groups",r]),children:S(r)}),rank:({name:r})=>r},{\
-title:"Status",kind:"wide",cell:r=>s(on,{of:es(r,n)}),rank:r=>br(es(r,n))},{\
-title:"State",cell:({state:r})=>s(al,{state:r})},{title:"Members",kind:"numb\
-er",cell:({memberCount:r})=>k(r),rank:({memberCount:r})=>r},{title:"Lag",kin\
-d:"number",cell:r=>s(rr,{...r}),rank:({lag:r})=>r},{title:"Topics",kind:"lon\
-g",cell:({topics:r})=>s(my,{topics:r})}],rows:t.value,hasFailed:t.problem!==\
-void 0,idOf:({name:r})=>r,textOf:({name:r,topics:i})=>[r,...i.map(({topic:a}\
-)=>a)].join(" "),order:"Status",empty:"There are no groups. A group appears \
-when a Kafka consumer joins it."})]})}function my({topics:e}){let t=e.length\
--Lf;return s("span",{class:"row",children:[e.slice(0,Lf).map(({topic:n})=>s(\
-"a",{href:H(["topics",n]),children:S(n)})),t>0&&s("span",{class:"note",child\
-ren:["and ",k(t)," more"]}),e.length===0&&"\\u2013"]})}function jf(e){let t=\
-Xa(e.name),n=J(t,async i=>i.json(t)),o=n.problem?.code==="unknown-cursor",r=\
-o?void 0:n.value;return s(M,{children:[s(Je,{title:e.name,above:[["Consumer \
-groups",H(["groups"])]],beside:r&&s(on,{of:es(r,ni(e.logs))})}),s(B,{of:o?{p\
-roblem:n.problem}:n,what:"this group"}),r&&s(py,{group:r})]})}function py({g\
-roup:e}){let{state:t,memberCount:n,topics:o,partitions:r,lag:i,deleted:a=0}=\
-e,l=Z.value.query.tab==="members"?"members":"lag";return s(M,{children:[s(Ce\
-,{as:"tiles",facts:[["State",s(al,{state:t})],["Members",k(n)],["Topics",k(o\
-.length)],["Partitions",k(r.length)],["Lag",k(i)],["Deleted unread",k(a),a>0\
-&&"bad"]]}),s(Un,{current:l,tabs:[["lag","Lag"],["members","Members",k(n)]]}\
-),l==="lag"&&s(gy,{group:e}),l==="lag"&&s(hy,{group:e}),l==="members"&&s(yy,\
-{group:e})]})}function gy({group:e}){let t=vt();return s(te,{id:"topics",tit\
-le:"Topics",children:s(We,{title:"Topics",columns:[{title:"Topic",cell:({top\
-ic:o})=>s("a",{href:H(["topics",o]),children:S(o)})},{title:"Lag",kind:"numb\
-er",cell:({lag:o})=>k(o)},{title:"Actions",kind:"actions",cell:({topic:o})=>\
-s(vy,{group:e,topic:o,refusal:t})}],rows:e.topics,idOf:({topic:o})=>o,empty:\
-"The group hasn't read a topic yet."})})}function hy({group:e}){let t=new Ma\
-p(e.members.map(o=>[o.id,o]));return s(_t,{title:"Partitions",columns:[{titl\
-e:"Name",cell:({topic:o,partition:r,log:i,offset:a})=>s(M,{children:[s("a",{\
-href:H(["logs",i],{from:a??""}),children:["Partition ",r]}),s("span",{class:\
-"sub",children:S(o)})]}),rank:({topic:o,partition:r})=>\`\${o} \${r}\`},{tit\
-le:"Offset",kind:"number",cell:({offset:o})=>ge(o,k)},{title:"End offset",ki\
-nd:"number",cell:({endOffset:o})=>k(o)},{title:"Lag",kind:"number",cell:o=>s\
-(rr,{...o}),rank:({lag:o})=>o??-1},{title:"Member",kind:"long",cell:({member\
-:o})=>S(t.get(o??"")?.clientId||(o??"\\u2013"),200)},{title:"Last moved",kin\
-d:"tight",cell:({movedAt:o})=>o===null?"\\u2013":s(wt,{at:o})}],rows:e.parti\
-tions,idOf:({log:o})=>o,textOf:({log:o,member:r})=>\`\${o} \${r??""}\`,order\
-:"Name",empty:"The group has no partitions."})}function yy({group:e}){let t=\
-new Map;for(let{member:i,lag:a}of e.partitions)t.set(i,(t.get(i)??0)+(a??0))\
-;let n=({id:i})=>t.get(i)??0;return s(_t,{title:"Members",columns:[{title:"N\
-ame",cell:({clientId:i,instanceId:a,id:l})=>s(M,{children:[S(a??i,200)," ",s\
-("span",{class:"sub",children:S(l,300)})]}),rank:({clientId:i,instanceId:a})\
-=>a??i},{title:"Host",kind:"tight",cell:({host:i})=>s("code",{children:S(i,1\
-00)})},{title:"Lag",kind:"number",cell:i=>k(n(i)),rank:n},{title:"Partitions\
-",kind:"long",cell:i=>s(by,{...i})}],rows:e.members,idOf:({id:i})=>i,textOf:\
-({id:i,clientId:a,instanceId:l,host:u})=>[i,a,l,u].join(" "),order:"Name",em\
-pty:e.memberCount>0?"The members are hidden, because you don't have permissi\
-on to read all their topics.":"The group has no members."})}function by({ass\
-igned:e}){return s(M,{children:[e.map(({topic:t,partitions:n})=>s("div",{chi\
-ldren:[S(t,249),": ",n.join(", ")]})),e.length===0&&"none"]})}function vy(e)\
-{let{group:t,topic:n,refusal:o}=e,r=async l=>{let u=fe(l,"to"),d=u==="time"?\
-Math.max(0,new Date(fe(l,"time")).getTime()):u,f=JSON.stringify({topic:n,to:\
-d}),p=await Ye(Xa(t.name,"reset"),{method:"POST",body:f}),{partitions:b}=Re(\
-await p.text()),y=k(ae(b,x=>x.lag));return\`Reset \${he(b.length,"partition"\
-)} of \${n}. The lag is \${y} now.\`},i="The group has members. Stop them fi\
-rst.",a=\`Reset the group \${S(t.name)}?\`;return s(we,{form:{title:a,body:s\
-(wy,{topic:n}),verb:"Reset",submit:r},refusal:o??(t.memberCount>0?i:void 0),\
-label:\`Reset in \${S(n)}\`,children:"Reset"})}function wy({topic:e}){let[t,\
-n]=re(!1);return s(M,{children:[s("p",{children:["This moves the group in al\
-l partitions of the topic ",S(e),". If you move it back, it gets records aga\
-in. If you move it forward, it skips records."]}),s("label",{children:["Move\
- to",s("select",{name:"to",onChange:o=>n(o.currentTarget.value==="time"),chi\
-ldren:[s("option",{value:"earliest",children:"the oldest record"}),s("option\
-",{value:"latest",children:"the end"}),s("option",{value:"time",children:"th\
-e first record at or after a time"})]})]}),t&&s("label",{children:["Time (",\
-zt,")",s("input",{name:"time",type:"datetime-local",step:1,max:"9999-12-31T2\
-3:59",required:!0})]})]})}var Af=\`
+tion Df(e){return S(e).split(/(?=\\.[a-z])/i).map(t=>s(M,{children:[t,s("wbr\
+",{})]}))}function il(e){return e!==null?s(M,{children:k(e)}):s("span",{clas\
+s:"note",children:"unknown"})}var cy=[{title:"Role",cell:({role:e,voter:t,is\
+Standby:n})=>s(M,{children:[s("span",{class:\`chip \${e}\`,children:e}),s("s\
+pan",{class:"sub",children:t?"voter":n===!0?"standby":"no vote"})]})},{title\
+:"Health",kind:"tight",cell:({alive:e,lastContactMs:t,fitness:n="fit"})=>s(M\
+,{children:[s(Oe,{tone:e?"good":"bad",children:e?"reachable":"unreachable"})\
+,n!=="fit"&&s("b",{class:"sub warn",children:["Not fit to lead:",s("br",{}),\
+S(n)]}),s("span",{class:"sub",children:t===null?"":t===0?"now":\`\${He(t)} a\
+go\`})]})},{title:"Lag in entries",kind:"number",cell:({lag:e})=>(e??0)<ly?i\
+l(e):s("b",{class:"warn",children:il(e)})},{title:"Match index",kind:"number\
+",cell:({matchIndex:e})=>il(e)},{title:"gRPC address",cell:({rpcAddr:e})=>s(\
+"code",{children:Df(e)})}];function dy({status:e}){let{members:t,node:n,lead\
+er:o,source:r}=e,a=\`As only \${S(Ds(n,t))} sees them, because it has no con\
+tact with a leader\`,l=r==="leader"?"As the leader sees them":a,u=fi(e,o?.id\
+)?"As this node, the leader, sees them":l;return s(te,{id:"members",title:"M\
+embers",tools:s("span",{class:"note",children:u}),children:s(We,{title:"Memb\
+ers",columns:[{title:"Member",cell:d=>{let p=Object.entries(d.tags??{}).map(\
+y=>y.join("="));return s(M,{children:[fi(e,d.id)?S(d.name):s(Lf,{...d}),fi(e\
+,d.id)&&s("span",{class:"note",children:" this node"}),[d.httpAddr,...p].map\
+(y=>s("code",{class:"sub",children:Df(y)}))]})}},...cy],rows:t.toSorted((d,p\
+)=>d.name.localeCompare(p.name,"en",{numeric:!0})),idOf:({id:d})=>d,empty:"T\
+his node doesn't belong to a cluster yet."})})}function fy(e,t){let n={atMs:\
+Ue.wallNow(),histogram:$u(e)},{samples:o=[],points:r}=t??{},i=o.filter(u=>u.\
+atMs>=n.atMs-uy),a=i[0]??o.at(-1),l=[.5,.99].map(u=>Eu(a?.histogram,n.histog\
+ram,u)).map(u=>u&&u*1e3);return{samples:[...i,n],points:bo(r,{atMs:n.atMs,va\
+lues:l})}}function my({status:e}){let{leader:t}=e,n=fi(e,t?.id),{value:o,pro\
+blem:r}=J("metrics",async(a,l)=>fy(await a.text("metrics"),l),{hasRates:!0,w\
+eight:4,isPaused:!n});return s(yn,{title:"Append latency",lines:[["p50","blu\
+e"],["p99","amber"]],points:o?.points,format:He,children:[n?r?.message??"App\
+ends that this node answered, estimated from a histogram.":"Only the leader \
+measures appends.",!n&&t&&s(M,{children:[" See ",s(Lf,{...t}),"."]})]})}var \
+jf=5,py={stable:"good",rebalancing:"warn",empty:"plain"};function al(e=""){r\
+eturn J(e,async t=>t.list(["groups"],{topic:e}))}function ll({state:e}){retu\
+rn s(Oe,{tone:py[e],children:e})}function Af({logs:e}){return s(M,{children:\
+[s(Je,{title:"Consumer groups"}),s(ul,{groups:al(),logs:e})]})}function ul(e\
+){let{groups:t}=e,n=oi(e.logs);return s(M,{children:[s(B,{of:t,what:"the gro\
+ups"}),s(_t,{title:"All consumer groups",columns:[{title:"Name",cell:({name:\
+r})=>s("a",{href:H(["groups",r]),children:S(r)}),rank:({name:r})=>r},{title:\
+"Status",kind:"wide",cell:r=>s(on,{of:es(r,n)}),rank:r=>br(es(r,n))},{title:\
+"State",cell:({state:r})=>s(ll,{state:r})},{title:"Members",kind:"number",ce\
+ll:({memberCount:r})=>k(r),rank:({memberCount:r})=>r},{title:"Lag",kind:"num\
+ber",cell:r=>s(rr,{...r}),rank:({lag:r})=>r},{title:"Topics",kind:"long",cel\
+l:({topics:r})=>s(gy,{topics:r})}],rows:t.value,hasFailed:t.problem!==void 0\
+,idOf:({name:r})=>r,textOf:({name:r,topics:i})=>[r,...i.map(({topic:a})=>a)]\
+.join(" "),order:"Status",empty:"There are no groups. A group appears when a\
+ Kafka consumer joins it."})]})}function gy({topics:e}){let t=e.length-jf;re\
+turn s("span",{class:"row",children:[e.slice(0,jf).map(({topic:n})=>s("a",{h\
+ref:H(["topics",n]),children:S(n)})),t>0&&s("span",{class:"note",children:["\
+and ",k(t)," more"]}),e.length===0&&"\\u2013"]})}function $f(e){let t=el(e.n\
+ame),n=J(t,async i=>i.json(t)),o=n.problem?.code==="unknown-cursor",r=o?void\
+ 0:n.value;return s(M,{children:[s(Je,{title:e.name,above:[["Consumer groups\
+",H(["groups"])]],beside:r&&s(on,{of:es(r,oi(e.logs))})}),s(B,{of:o?{problem\
+:n.problem}:n,what:"this group"}),r&&s(hy,{group:r})]})}function hy({group:e\
+}){let{state:t,memberCount:n,topics:o,partitions:r,lag:i,deleted:a=0}=e,l=Z.\
+value.query.tab==="members"?"members":"lag";return s(M,{children:[s(Ce,{as:"\
+tiles",facts:[["State",s(ll,{state:t})],["Members",k(n)],["Topics",k(o.lengt\
+h)],["Partitions",k(r.length)],["Lag",k(i)],["Deleted unread",k(a),a>0&&"bad\
+"]]}),s(Un,{current:l,tabs:[["lag","Lag"],["members","Members",k(n)]]}),l===\
+"lag"&&s(yy,{group:e}),l==="lag"&&s(by,{group:e}),l==="members"&&s(vy,{group\
+:e})]})}function yy({group:e}){let t=vt();return s(te,{id:"topics",title:"To\
+pics",children:s(We,{title:"Topics",columns:[{title:"Topic",cell:({topic:o})\
+=>s("a",{href:H(["topics",o]),children:S(o)})},{title:"Lag",kind:"number",ce\
+ll:({lag:o})=>k(o)},{title:"Actions",kind:"actions",cell:({topic:o})=>s(_y,{\
+group:e,topic:o,refusal:t})}],rows:e.topics,idOf:({topic:o})=>o,empty:"The g\
+roup hasn't read a topic yet."})})}function by({group:e}){let t=new Map(e.me\
+mbers.map(o=>[o.id,o]));return s(_t,{title:"Partitions",columns:[{title:"Nam\
+e",cell:({topic:o,partition:r,log:i,offset:a})=>s(M,{children:[s("a",{href:H\
+(["logs",i],{from:a??""}),children:["Partition ",r]}),s("span",{class:"sub",\
+children:S(o)})]}),rank:({topic:o,partition:r})=>\`\${o} \${r}\`},{title:"Of\
+fset",kind:"number",cell:({offset:o})=>ge(o,k)},{title:"End offset",kind:"nu\
+mber",cell:({endOffset:o})=>k(o)},{title:"Lag",kind:"number",cell:o=>s(rr,{.\
+..o}),rank:({lag:o})=>o??-1},{title:"Member",kind:"long",cell:({member:o})=>\
+S(t.get(o??"")?.clientId||(o??"\\u2013"),200)},{title:"Last moved",kind:"tig\
+ht",cell:({movedAt:o})=>o===null?"\\u2013":s(wt,{at:o})}],rows:e.partitions,\
+idOf:({log:o})=>o,textOf:({log:o,member:r})=>\`\${o} \${r??""}\`,order:"Name\
+",empty:"The group has no partitions."})}function vy({group:e}){let t=new Ma\
+p;for(let{member:i,lag:a}of e.partitions)t.set(i,(t.get(i)??0)+(a??0));let n\
+=({id:i})=>t.get(i)??0;return s(_t,{title:"Members",columns:[{title:"Name",c\
+ell:({clientId:i,instanceId:a,id:l})=>s(M,{children:[S(a??i,200)," ",s("span\
+",{class:"sub",children:S(l,300)})]}),rank:({clientId:i,instanceId:a})=>a??i\
+},{title:"Host",kind:"tight",cell:({host:i})=>s("code",{children:S(i,100)})}\
+,{title:"Lag",kind:"number",cell:i=>k(n(i)),rank:n},{title:"Partitions",kind\
+:"long",cell:i=>s(wy,{...i})}],rows:e.members,idOf:({id:i})=>i,textOf:({id:i\
+,clientId:a,instanceId:l,host:u})=>[i,a,l,u].join(" "),order:"Name",empty:e.\
+memberCount>0?"The members are hidden, because you don't have permission to \
+read all their topics.":"The group has no members."})}function wy({assigned:\
+e}){return s(M,{children:[e.map(({topic:t,partitions:n})=>s("div",{children:\
+[S(t,249),": ",n.join(", ")]})),e.length===0&&"none"]})}function _y(e){let{g\
+roup:t,topic:n,refusal:o}=e,r=async l=>{let u=fe(l,"to"),f=u==="time"?Math.m\
+ax(0,new Date(fe(l,"time")).getTime()):u,d=JSON.stringify({topic:n,to:f}),p=\
+await Ye(el(t.name,"reset"),{method:"POST",body:d}),{partitions:y}=Re(await \
+p.text()),b=k(ae(y,x=>x.lag));return\`Reset \${he(y.length,"partition")} of \
+\${n}. The lag is \${b} now.\`},i="The group has members. Stop them first.",\
+a=\`Reset the group \${S(t.name)}?\`;return s(we,{form:{title:a,body:s(xy,{t\
+opic:n}),verb:"Reset",submit:r},refusal:o??(t.memberCount>0?i:void 0),label:\
+\`Reset in \${S(n)}\`,children:"Reset"})}function xy({topic:e}){let[t,n]=re(\
+!1);return s(M,{children:[s("p",{children:["This moves the group in all part\
+itions of the topic ",S(e),". If you move it back, it gets records again. If\
+ you move it forward, it skips records."]}),s("label",{children:["Move to",s\
+("select",{name:"to",onChange:o=>n(o.currentTarget.value==="time"),children:\
+[s("option",{value:"earliest",children:"the oldest record"}),s("option",{val\
+ue:"latest",children:"the end"}),s("option",{value:"time",children:"the firs\
+t record at or after a time"})]})]}),t&&s("label",{children:["Time (",zt,")"\
+,s("input",{name:"time",type:"datetime-local",step:1,max:"9999-12-31T23:59",\
+required:!0})]})]})}var Ef=\`
 --
-\`;function Co(e){let t=e?.lastIndexOf(Af)??-1;return e===null||t<0?{error:e\
-}:{error:e.slice(0,t),errorDetails:e.slice(t+Af.length)}}function ns({error:\
+\`;function Co(e){let t=e?.lastIndexOf(Ef)??-1;return e===null||t<0?{error:e\
+}:{error:e.slice(0,t),errorDetails:e.slice(t+Ef.length)}}function ns({error:\
 e,errorDetails:t=""}){let[n=""]=(e??"").trim().split(/\\r?\\n/,1),o=t.split(\
 \`
 \`),[r="",i=""]=/\\[(.+)\\]$/.exec(o[0]??"")??[],a=o.findLast(u=>u.startsWit\
 h("caused by ")),l=n.includes(i)?n:\`\${n} \${r}\`;return a===void 0||a.ends\
-With(n)?l:\`\${l}, \${a}\`}function $f(e,t){let n=Co(e),o=n.errorDetails?.sp\
+With(n)?l:\`\${l}, \${a}\`}function Vf(e,t){let n=Co(e),o=n.errorDetails?.sp\
 lit(\`
 \`).filter(r=>r.startsWith("caused by "));return[n.error??"",ns(n),...o??[]]\
-.some(r=>r.includes(t))}var Ef=10,_y={done:"good",retry:"warn",dead:"bad",fa\
-iled:"bad"};function Vf(e){let{log:t,offset:n}=e,o=["logs",t.name,"queues"],\
-r=$(o,{logId:t.id,limit:Ef}),i=J(\`\${r} \${n}\`,async l=>{let{queues:u,next\
-:d}=await l.json(r),f=u.map(async({name:p,id:b})=>{let y=await l.json($([...\
-o,p,"jobs",\`\${n}\`],{id:b}));return{name:p,job:y}});return{jobs:await Prom\
-ise.all(f),hasMore:d!==null}}),a=(i.value?.jobs??[]).map(({name:l,job:u})=>[\
-S(l),s(xy,{job:u,link:H([...o,l,"jobs",\`\${n}\`])})]);return s(M,{children:\
+.some(r=>r.includes(t))}var Ff=10,ky={done:"good",retry:"warn",dead:"bad",fa\
+iled:"bad"};function If(e){let{log:t,offset:n}=e,o=["logs",t.name,"queues"],\
+r=$(o,{logId:t.id,limit:Ff}),i=J(\`\${r} \${n}\`,async l=>{let{queues:u,next\
+:f}=await l.json(r),d=u.map(async({name:p,id:y})=>{let b=await l.json($([...\
+o,p,"jobs",\`\${n}\`],{id:y}));return{name:p,job:b}});return{jobs:await Prom\
+ise.all(d),hasMore:f!==null}}),a=(i.value?.jobs??[]).map(({name:l,job:u})=>[\
+S(l),s(Sy,{job:u,link:H([...o,l,"jobs",\`\${n}\`])})]);return s(M,{children:\
 [s(B,{of:i,what:"its jobs"}),a.length>0&&s("div",{class:"card-body",id:"reco\
 rd-jobs",children:[s("h3",{children:"Jobs, by queue"}),s(Ce,{as:"list",facts\
 :a}),i.value?.hasMore&&s("p",{class:"note",children:["These are the first ",\
-Ef," queues."]})]})]})}function fi({word:e}){return s(Oe,{tone:_y[e]??"plain\
-",children:S(e,20)})}function xy({job:e,link:t}){let{state:n,outcome:o="unkn\
-own",attempt:r,atMs:i=0,worker:a,error:l}=e,u=o==="unknown"?n:o,d=[u==="fini\
+Ff," queues."]})]})]})}function mi({word:e}){return s(Oe,{tone:ky[e]??"plain\
+",children:S(e,20)})}function Sy({job:e,link:t}){let{state:n,outcome:o="unkn\
+own",attempt:r,atMs:i=0,worker:a,error:l}=e,u=o==="unknown"?n:o,f=[u==="fini\
 shed"&&"outcome unknown",r>0&&he(r,"attempt"),n==="delayed"&&\`until \${Rt(i\
 )}\`,a!==void 0&&\`at \${S(a)}\`];return s(M,{children:[s("a",{href:t,childr\
-en:s(fi,{word:u})})," ",s("span",{class:"note",children:d.filter(Boolean).jo\
+en:s(mi,{word:u})})," ",s("span",{class:"note",children:f.filter(Boolean).jo\
 in(", ")}),l!==null&&s("div",{children:s("code",{class:"error",children:S(ns\
-(Co(l)))})})]})}var Mo={row:300,card:2e4},mi=4096,Ff=200;function Tn(e){let{\
-record:t,max:n=80}=e,{key:o,keyBytes:r}=t;return r!==void 0?s(cl,{base64:r,m\
+(Co(l)))})})]})}var Mo={row:300,card:2e4},pi=4096,qf=200;function Tn(e){let{\
+record:t,max:n=80}=e,{key:o,keyBytes:r}=t;return r!==void 0?s(dl,{base64:r,m\
 ax:n/4}):o===void 0||o===""?s("span",{class:"note",children:o===""?"empty":"\
-\\u2013"}):s("code",{children:ul(o,n)})}function ul(e,t){return S(e,t)+(e.le\
-ngth>t?"\\u2026":"")}function cl({base64:e,max:t}){return s(M,{children:[s(O\
-e,{children:"bytes"})," ",s("code",{children:Tu(e,t)})]})}function Mn({recor\
+\\u2013"}):s("code",{children:cl(o,n)})}function cl(e,t){return S(e,t)+(e.le\
+ngth>t?"\\u2026":"")}function dl({base64:e,max:t}){return s(M,{children:[s(O\
+e,{children:"bytes"})," ",s("code",{children:Nu(e,t)})]})}function Mn({recor\
 d:e}){let{message:t,form:n}=e;if(e.isRemoved)return s(Oe,{tone:"warn",childr\
 en:"removed"});if(jr(e))return s(Oe,{tone:"warn",children:"key erased"});if(\
-n==="null")return s(Oe,{children:"no value"});if(n==="bytes")return s(cl,{ba\
+n==="null")return s(Oe,{children:"no value"});if(n==="bytes")return s(dl,{ba\
 se64:t,max:16});if(t==="")return s("span",{class:"note",children:"empty"});l\
 et o=t.length-Mo.row;return s(M,{children:[s("code",{class:"preview",childre\
 n:S(t,Mo.row)}),o>0&&s("span",{class:"note",children:he(o,"more character")}\
-)]})}function wr(e){let{log:t,offset:n}=e,o=Vr(t,{offset:n}),r=J(o,async f=>\
-Uo(await f.text(o)),{everyMs:1/0}),i=J(o,qu(t,n),{everyMs:1/0,isPaused:!nn(t\
-)}),[a,l]=i.value??[n-1,n+1],u=ze(null);Ze(()=>{let f=document.activeElement\
-;return()=>{f instanceof HTMLElement&&f.focus({preventScroll:!0})}},[]),Ze((\
+)]})}function wr(e){let{log:t,offset:n}=e,o=Vr(t,{offset:n}),r=J(o,async d=>\
+Uo(await d.text(o)),{everyMs:1/0}),i=J(o,Hu(t,n),{everyMs:1/0,isPaused:!nn(t\
+)}),[a,l]=i.value??[n-1,n+1],u=ze(null);Ze(()=>{let d=document.activeElement\
+;return()=>{d instanceof HTMLElement&&d.focus({preventScroll:!0})}},[]),Ze((\
 )=>{u.current?.contains(document.activeElement)||u.current?.focus()},[n]);le\
-t d=s(ye,{to:W({record:"",as:""}),children:"Close"});return s("div",{class:"\
+t f=s(ye,{to:W({record:"",as:""}),children:"Close"});return s("div",{class:"\
 beside",ref:u,tabIndex:-1,children:s(te,{id:"record",title:\`Record \${k(n)}\
-\`,tools:d,children:[s("div",{class:"toolbar steps",children:[s(ye,{to:a>=t.\
+\`,tools:f,children:[s("div",{class:"toolbar steps",children:[s(ye,{to:a>=t.\
 startOffset&&W({record:a}),children:"Previous"}),s(ye,{to:l<t.endOffset&&W({\
 record:l}),children:"Next"}),s(ye,{to:t.endOffset>0&&W({record:t.endOffset-1\
 }),children:"Newest"})]}),s(B,{of:r,what:"this record"}),r.value&&s(os,{reco\
-rd:r.value,path:o}),r.value&&s(Vf,{log:t,offset:n})]})})}function os({record\
+rd:r.value,path:o}),r.value&&s(If,{log:t,offset:n})]})})}function os({record\
 :e,path:t}){if(e.isRemoved)return s("div",{class:"card-body",children:s("p",\
 {children:[s(Mn,{record:e})," Compaction or an erasure has removed this reco\
 rd. No other record ever gets its offset."]})});let{timestamp:n,producedAtMs\
-:o,form:r,message:i,headers:a={}}=e,l=Object.entries(a).map(([p,b])=>({name:\
-p,value:b})),u=e.headerList??l,d=[["Time",s(wt,{at:n})]];o!==void 0&&d.push(\
-["Producer's time",Rt(o)]),d.push(["Key",s(Tn,{record:e,max:Mo.card})]);let \
-f=r==="bytes"?Xe(atob(i).length):he(i.length,"character");return d.push(["Va\
-lue",r==="null"?s(Mn,{record:e}):\`\${r}, \${f}\`]),s("div",{class:"card-bod\
-y",children:[s(Ce,{as:"list",facts:d}),jr(e)&&s("p",{class:"note",children:"\
+:o,form:r,message:i,headers:a={}}=e,l=Object.entries(a).map(([p,y])=>({name:\
+p,value:y})),u=e.headerList??l,f=[["Time",s(wt,{at:n})]];o!==void 0&&f.push(\
+["Producer's time",Rt(o)]),f.push(["Key",s(Tn,{record:e,max:Mo.card})]);let \
+d=r==="bytes"?Xe(atob(i).length):he(i.length,"character");return f.push(["Va\
+lue",r==="null"?s(Mn,{record:e}):\`\${r}, \${d}\`]),s("div",{class:"card-bod\
+y",children:[s(Ce,{as:"list",facts:f}),jr(e)&&s("p",{class:"note",children:"\
 This is the tombstone of an erasure, which removes the key's earlier records\
 . Later, it is removed too."}),u.length>0&&s("h3",{children:"Headers"}),u.le\
-ngth>0&&s(Ce,{as:"list",facts:u.slice(0,Ff).map(ky)}),r!=="null"&&s(Sy,{reco\
-rd:e,path:t}),s("p",{class:"note",children:[i.length>Mo.card||u.length>Ff?"T\
+ngth>0&&s(Ce,{as:"list",facts:u.slice(0,qf).map(Py)}),r!=="null"&&s(Cy,{reco\
+rd:e,path:t}),s("p",{class:"note",children:[i.length>Mo.card||u.length>qf?"T\
 his is only a part. ":"",s("a",{href:t,onClick:Ls,children:"Show all as JSON\
-"})]})]})}function ky({name:e,value:t,encoding:n}){let o=ul(e,1e3);return t=\
-==null?[o,s(Oe,{children:"no value"})]:n==="base64"?[o,s(cl,{base64:t,max:mi\
-})]:[o,s("code",{children:ul(t,Mo.card)})]}function Sy({record:e,path:t}){le\
-t{message:n,form:o}=e,r=Jt(()=>o==="bytes"?void 0:Pu(n,Mo.card),[e]),i=[...r\
-?["JSON"]:[],...o==="bytes"?[]:["Text"],"Bytes"],a=i.find(d=>d===Z.value.que\
-ry.as)??i[0],l={Accept:"application/octet-stream"},u=J(t,async d=>{let f=awa\
-it d.blob(t,{headers:l}),p=Cu(new Uint8Array(await f.slice(0,mi).arrayBuffer\
-()));return f.size>mi?\`\${p}
-\${he(f.size-mi,"more byte")}\`:p},{everyMs:1/0,isPaused:a!=="Bytes"});retur\
+"})]})]})}function Py({name:e,value:t,encoding:n}){let o=cl(e,1e3);return t=\
+==null?[o,s(Oe,{children:"no value"})]:n==="base64"?[o,s(dl,{base64:t,max:pi\
+})]:[o,s("code",{children:cl(t,Mo.card)})]}function Cy({record:e,path:t}){le\
+t{message:n,form:o}=e,r=Jt(()=>o==="bytes"?void 0:Cu(n,Mo.card),[e]),i=[...r\
+?["JSON"]:[],...o==="bytes"?[]:["Text"],"Bytes"],a=i.find(f=>f===Z.value.que\
+ry.as)??i[0],l={Accept:"application/octet-stream"},u=J(t,async f=>{let d=awa\
+it f.blob(t,{headers:l}),p=Mu(new Uint8Array(await d.slice(0,pi).arrayBuffer\
+()));return d.size>pi?\`\${p}
+\${he(d.size-pi,"more byte")}\`:p},{everyMs:1/0,isPaused:a!=="Bytes"});retur\
 n s(M,{children:[s("nav",{class:"switch","aria-label":"Show the value as",ch\
-ildren:i.map(d=>s("a",{href:W({as:d}),"aria-current":d===a?"true":void 0,chi\
-ldren:d}))}),s(B,{of:u,what:"the bytes"}),s("pre",{tabIndex:0,role:"group","\
+ildren:i.map(f=>s("a",{href:W({as:f}),"aria-current":f===a?"true":void 0,chi\
+ldren:f}))}),s(B,{of:u,what:"the bytes"}),s("pre",{tabIndex:0,role:"group","\
 aria-label":"Value",class:a==="Bytes"?"dump":"",children:[a==="JSON"&&r?.map\
-(({kind:d,text:f})=>s("span",{class:d,children:S(f)})),a==="Text"&&S(n,Mo.ca\
-rd),a==="Bytes"&&u.value]})]})}var Py=1440*60*1e3;var Mk={attempts:ir.attemp\
+(({kind:f,text:d})=>s("span",{class:f,children:S(d)})),a==="Text"&&S(n,Mo.ca\
+rd),a==="Bytes"&&u.value]})]})}var My=1440*60*1e3;var Lk={attempts:ir.attemp\
 ts.range,backoffMs:ir.backoffMs.range,leaseMs:ir.leaseMs.range,delayMs:{mini\
-mum:0,maximum:366*Py},max:{minimum:0,maximum:1e3},concurrency:{minimum:0,max\
+mum:0,maximum:366*My},max:{minimum:0,maximum:1e3},concurrency:{minimum:0,max\
 imum:1e3},waitMs:{minimum:0,maximum:6e4},waitedMs:{minimum:0,maximum:2**32-1\
-},limit:{minimum:1,maximum:1e3},items:{minimum:0,maximum:1e4}};var If={delay\
-Ms:"proglog-delay-ms",runAt:"proglog-run-at"};var Cy=[...Object.values(If),n\
-c,"traceparent","tracestate"];function qf(e){let{message:t,form:n,key:o,isRe\
+},limit:{minimum:1,maximum:1e3},items:{minimum:0,maximum:1e4}};var Hf={delay\
+Ms:"proglog-delay-ms",runAt:"proglog-run-at"};var Ty=[...Object.values(Hf),o\
+c,"traceparent","tracestate"];function Jf(e){let{message:t,form:n,key:o,isRe\
 moved:r,keyBytes:i,headerList:a}=e,l=Object.entries(e.headers??{}).filter(([\
-f])=>!Cy.includes(f));if(!((r??i??a)===void 0&&(n==="JSON"||n==="text"&&!t.i\
-ncludes("\\r"))&&(o===void 0||/^.+$/.test(o))&&l.every(([f,p])=>/^[^\\s:]+$/\
-.test(f)&&/^(\\S.*)?$/.test(p))))return;let d=l.map(f=>f.join(": ")).join(\`
-\`);return{message:t,form:n==="JSON"?n:"Text",key:o??"",headers:d}}var My={n\
+d])=>!Ty.includes(d));if(!((r??i??a)===void 0&&(n==="JSON"||n==="text"&&!t.i\
+ncludes("\\r"))&&(o===void 0||/^.+$/.test(o))&&l.every(([d,p])=>/^[^\\s:]+$/\
+.test(d)&&/^(\\S.*)?$/.test(p))))return;let f=l.map(d=>d.join(": ")).join(\`
+\`);return{message:t,form:n==="JSON"?n:"Text",key:o??"",headers:f}}var Ny={n\
 ot_applied:"Nothing was appended.",unknown:"It may have been appended. It's \
 safe to press Append again: nothing is appended twice.",applied:"It was appe\
-nded."},Ty="The log was deleted and created again. To append to it, open thi\
-s form again.";function Hf(e){let[t]=re(e.log),n=e.refusal??(t.id===e.log.id\
-?void 0:Ty),o=ze(null),r=ze(void 0),[i,a]=re(void 0),l=d=>o.current?.querySe\
-lector(\`[name=\${d}]\`)?.focus();Pn(()=>l("message"),[]);let u=async()=>{if\
-(o.current===null||n!==void 0||i==="busy")return;let d=fl(o.current);if(type\
-of d!="string"){l(d.field),a(s("p",{class:"fault",children:S(d.fault)}));ret\
-urn}a("busy"),r.current=ml(d,r.current);let{said:f,isAppended:p}=await Ry(t,\
-r.current);p&&(r.current=void 0),a(f),vo()};return s(te,{id:"append",title:"\
+nded."},Ry="The log was deleted and created again. To append to it, open thi\
+s form again.";function Qf(e){let[t]=re(e.log),n=e.refusal??(t.id===e.log.id\
+?void 0:Ry),o=ze(null),r=ze(void 0),[i,a]=re(void 0),l=f=>o.current?.querySe\
+lector(\`[name=\${f}]\`)?.focus();Pn(()=>l("message"),[]);let u=async()=>{if\
+(o.current===null||n!==void 0||i==="busy")return;let f=ml(o.current);if(type\
+of f!="string"){l(f.field),a(s("p",{class:"fault",children:S(f.fault)}));ret\
+urn}a("busy"),r.current=pl(f,r.current);let{said:d,isAppended:p}=await Ly(t,\
+r.current);p&&(r.current=void 0),a(d),vo()};return s(te,{id:"append",title:"\
 Append a record",tools:s(ye,{to:W({append:""}),children:"Close"}),children:s\
-("form",{ref:o,class:"card-body",autocomplete:"off",onKeyDown:d=>Ny(d,u),onS\
-ubmit:d=>{d.preventDefault(),u()},children:[s(dl,{}),s("div",{class:"row",ch\
+("form",{ref:o,class:"card-body",autocomplete:"off",onKeyDown:f=>Oy(f,u),onS\
+ubmit:f=>{f.preventDefault(),u()},children:[s(fl,{}),s("div",{class:"row",ch\
 ildren:[s("button",{type:"submit",class:"primary","aria-disabled":n!==void 0\
-||i==="busy",title:n,onClick:d=>aa(d)&&d.preventDefault(),children:"Append"}\
+||i==="busy",title:n,onClick:f=>la(f)&&f.preventDefault(),children:"Append"}\
 ),s("span",{class:"note",children:n??"or press Ctrl+Enter"})]}),s("div",{rol\
-e:"status",children:i==="busy"?"Appending\\u2026":i})]})})}function Ny(e,t){\
+e:"status",children:i==="busy"?"Appending\\u2026":i})]})})}function Oy(e,t){\
 if(e.key!=="Enter"||e.isComposing)return;let n=e.ctrlKey||e.metaKey;!n&&e.ta\
 rget instanceof HTMLTextAreaElement||((n||e.repeat)&&e.preventDefault(),n&&!\
-e.repeat&&t())}function dl({draft:e}){let[t,n]=re(e?.form??"Text");return s(\
+e.repeat&&t())}function fl({draft:e}){let[t,n]=re(e?.form??"Text");return s(\
 "div",{class:"fields",children:[s("label",{class:"whole",children:["Value",s\
 ("textarea",{name:"message",rows:4,spellcheck:!1,defaultValue:e?.message})]}\
 ),s("label",{children:["Store as",s("select",{name:"form",value:t,onChange:o\
@@ -2166,7 +2174,7 @@ e.repeat&&t())}function dl({draft:e}){let[t,n]=re(e?.form??"Text");return s(\
 ",{children:"JSON"})]})]}),s("label",{children:["Key (optional)",s("input",{\
 name:"key",type:"text",spellcheck:!1,defaultValue:e?.key})]}),s("label",{chi\
 ldren:["Headers (optional)",s("textarea",{name:"headers",rows:e?2:1,defaultV\
-alue:e?.headers,spellcheck:!1,placeholder:"name: value"})]})]})}function fl(\
+alue:e?.headers,spellcheck:!1,placeholder:"name: value"})]})]})}function ml(\
 e){let t=fe(e,"message"),n=fe(e,"form")==="JSON";try{n&&Re(t)}catch(i){retur\
 n{field:"message",fault:\`This isn't JSON: \${i.message}\`}}let o=new Map;fo\
 r(let i of fe(e,"headers").match(/\\S.*/g)??[]){let[,a,l=""]=/^([^:]+):\\s*(\
@@ -2174,115 +2182,115 @@ r(let i of fe(e,"headers").match(/\\S.*/g)??[]){let[,a,l=""]=/^([^:]+):\\s*(\
 der as name: value."};if(o.has(a.trim()))return{field:"headers",fault:"Name \
 each header only once."};o.set(a.trim(),l)}let r=JSON.stringify({json:n,key:\
 fe(e,"key")||void 0,headers:o.size>0?Object.fromEntries(o):void 0});return\`\
-{"message":\${n?t:JSON.stringify(t)},\${r.slice(1)}\`}function ml(e,t){retur\
-n t?.body===e?t:{body:e,key:\`dashboard-\${Ms.uuid()}\`}}async function pl({\
+{"message":\${n?t:JSON.stringify(t)},\${r.slice(1)}\`}function pl(e,t){retur\
+n t?.body===e?t:{body:e,key:\`dashboard-\${Ms.uuid()}\`}}async function gl({\
 name:e,id:t},{body:n,key:o}){let r=t===0?"dashboard/append":$(["logs",e,"dat\
 a"],{id:t}),i=await it(r,{method:"POST",headers:{"Idempotency-Key":o},body:n\
-});return Re(await i.text())}async function Ry(e,t){let n=Ue.now();try{let{o\
-ffset:o,duplicate:r}=await pl(e,t),i=\` in \${He(Ue.now()-n)}, on the disks \
+});return Re(await i.text())}async function Ly(e,t){let n=Ue.now();try{let{o\
+ffset:o,duplicate:r}=await gl(e,t),i=\` in \${He(Ue.now()-n)}, on the disks \
 of a majority\`;return{said:s("p",{class:"notice good",children:[r?"Already \
 appended":"Appended"," at offset"," ",s("a",{href:W({tab:"",record:o}),child\
 ren:k(o)}),r?"":i,"."]}),isAppended:!0}}catch(o){let{message:r,outcome:i}=ht\
 (o);t.isInDoubt||=i==="unknown";let a=t.isInDoubt&&i!=="applied"?"unknown":i\
-;return{said:s("p",{class:"notice bad",children:\`\${S(r)} \${My[a??""]??""}\
-\`}),isAppended:!1}}}async function Jf(e,{size:t,endOffset:n}){let[o,r]=[0,n\
+;return{said:s("p",{class:"notice bad",children:\`\${S(r)} \${Ny[a??""]??""}\
+\`}),isAppended:!1}}}async function zf(e,{size:t,endOffset:n}){let[o,r]=[0,n\
 ];for(;o<r;){let i=Math.floor((o+r)/2),a=[];for(let l=i;l!==null&&a.length<=\
-t;){let u=await e({from:l,limit:t+1});a.push(...u.jobs.map(({offset:d})=>d))\
+t;){let u=await e({from:l,limit:t+1});a.push(...u.jobs.map(({offset:f})=>f))\
 ,l=u.next}if(a.length===t)return i;a.length<t?r=i:o=(a[0]??i)+1}return o}var\
- pi=25,ss=["dead","delayed","waiting","active"],gl={state:"delayed",run:["Ru\
-n","run"]},gi={dead:{state:"dead",title:"Dead jobs",run:["Retry","retry"]},w\
+ gi=25,ss=["dead","delayed","waiting","active"],hl={state:"delayed",run:["Ru\
+n","run"]},hi={dead:{state:"dead",title:"Dead jobs",run:["Retry","retry"]},w\
 aiting:{state:"waiting",title:"Waiting jobs"},active:{state:"active",title:"\
-Active jobs"},delayed:{...gl,title:"Delayed jobs"},retries:{...gl,title:"Ret\
+Active jobs"},delayed:{...hl,title:"Delayed jobs"},retries:{...hl,title:"Ret\
 ries",part:{hasFailed:"true",others:"Jobs that are planned for later stay as\
- they are."}},planned:{...gl,title:"Planned jobs",part:{hasFailed:"false",ot\
-hers:"Retries stay as they are."}}},Oy={title:"Worker",cell:({worker:e="\\u2\
-013"})=>S(e)};function Qf(e){let[t,n]=re(!1);return t?s(rs,{...e,list:"delay\
+ they are."}},planned:{...hl,title:"Planned jobs",part:{hasFailed:"false",ot\
+hers:"Retries stay as they are."}}},Dy={title:"Worker",cell:({worker:e="\\u2\
+013"})=>S(e)};function Wf(e){let[t,n]=re(!1);return t?s(rs,{...e,list:"delay\
 ed"},"all"):s(M,{children:[s(rs,{...e,list:"retries",onOlder:()=>n(!0)}),s(r\
-s,{...e,list:"planned"})]})}function hi(e){let{key:t="",error:n=""}=Z.value.\
-query;return{key:t,error:e==="dead"?n:""}}function zf({title:e,state:t}){let\
-{key:n,error:o}=hi(t),r=n&&\` with the key \${S(n,80)}\`;return e.toLowerCas\
+s,{...e,list:"planned"})]})}function yi(e){let{key:t="",error:n=""}=Z.value.\
+query;return{key:t,error:e==="dead"?n:""}}function Bf({title:e,state:t}){let\
+{key:n,error:o}=yi(t),r=n&&\` with the key \${S(n,80)}\`;return e.toLowerCas\
 e()+r+(o&&\` whose error contains "\${S(o)}"\`)}function no({log:e,name:t},n\
 ){return["logs",e,"queues",t,"jobs",\`\${n}\`]}function rs(e){let{queue:t,li\
-st:n}=e,{state:o,title:r,part:i}=gi[n],[a,l]=n==="retries"?[n,"retriesFrom"]\
-:["jobs","from"],{[l]:u}=Z.value.query,{key:d,error:f}=hi(o),p={id:t.id,from\
-:u,key:d,error:f,hasFailed:i?.hasFailed,limit:pi},b=$(["logs",t.log,"queues"\
-,t.name,o],p),y=J(b,async O=>An(await O.text(b)));Ze(()=>{y.problem?.code===\
-"unsafe-change"&&e.onOlder?.()});let x=y.value?.next??void 0,C=(i||d||f?u!==\
-void 0||y.value?.records[0]:t[o]>0)&&s(M,{children:[o==="dead"&&t.dead>pi&&s\
-(Ly,{queue:t}),s(yi,{...e})]});return s(te,{id:a,title:r,tools:C,children:[s\
-(B,{of:y,what:"the jobs"}),s(We,{title:r,columns:jy(e),rows:y.value?.records\
-,hasFailed:y.problem!==void 0,idOf:({offset:O})=>O,empty:\`There are no \${u\
-===void 0?"":"more "}\${zf(gi[n])}.\`}),(u!==void 0||x!==void 0)&&s("div",{c\
+st:n}=e,{state:o,title:r,part:i}=hi[n],[a,l]=n==="retries"?[n,"retriesFrom"]\
+:["jobs","from"],{[l]:u}=Z.value.query,{key:f,error:d}=yi(o),p={id:t.id,from\
+:u,key:f,error:d,hasFailed:i?.hasFailed,limit:gi},y=$(["logs",t.log,"queues"\
+,t.name,o],p),b=J(y,async O=>An(await O.text(y)));Ze(()=>{b.problem?.code===\
+"unsafe-change"&&e.onOlder?.()});let x=b.value?.next??void 0,C=(i||f||d?u!==\
+void 0||b.value?.records[0]:t[o]>0)&&s(M,{children:[o==="dead"&&t.dead>gi&&s\
+(jy,{queue:t}),s(bi,{...e})]});return s(te,{id:a,title:r,tools:C,children:[s\
+(B,{of:b,what:"the jobs"}),s(We,{title:r,columns:$y(e),rows:b.value?.records\
+,hasFailed:b.problem!==void 0,idOf:({offset:O})=>O,empty:\`There are no \${u\
+===void 0?"":"more "}\${Bf(hi[n])}.\`}),(u!==void 0||x!==void 0)&&s("div",{c\
 lass:"card-foot",children:[s(ye,{to:u!==void 0&&W({[l]:""}),children:"First"\
-}),s(ye,{to:x!==void 0&&W({[l]:x}),children:"Next"})]})]})}function Ly({queu\
+}),s(ye,{to:x!==void 0&&W({[l]:x}),children:"Next"})]})]})}function jy({queu\
 e:{log:e,name:t,id:n}}){let o=async r=>{let{endOffset:i}=await r.json($(["lo\
-gs",e])),l=await Jf(async u=>r.json($(["logs",e,"queues",t,"dead"],{id:n,...\
-hi("dead"),...u})),{size:pi,endOffset:i});return W({from:l===0?"":l})};retur\
-n s("button",{type:"button",onClick:()=>{As(o)},children:"Newest"})}function\
- Wf({queue:e}){let{from:t}=Z.value.query,n={id:e.id,before:t,limit:pi},o=$([\
+gs",e])),l=await zf(async u=>r.json($(["logs",e,"queues",t,"dead"],{id:n,...\
+yi("dead"),...u})),{size:gi,endOffset:i});return W({from:l===0?"":l})};retur\
+n s("button",{type:"button",onClick:()=>{$s(o)},children:"Newest"})}function\
+ Gf({queue:e}){let{from:t}=Z.value.query,n={id:e.id,before:t,limit:gi},o=$([\
 "logs",e.log,"queues",e.name,"finished"],n),r=J(o,async a=>An(await a.text(o\
 ))),i=r.value?.next??void 0;return s(te,{id:"jobs",title:"Finished jobs",chi\
-ldren:[s(B,{of:r,what:"the jobs"}),s(We,{title:"Finished jobs",columns:[...B\
+ldren:[s(B,{of:r,what:"the jobs"}),s(We,{title:"Finished jobs",columns:[...K\
 f(e),{title:"Value",kind:"wide",cell:a=>s(Mn,{record:a})},{title:"Outcome",k\
 ind:"tight",cell:({outcome:a="\\u2013"})=>a},{title:"Added",kind:"tight",cel\
 l:({timestamp:a})=>s(wt,{at:a})}],rows:r.value?.records,hasFailed:r.problem!\
 ==void 0,idOf:({offset:a})=>a,empty:"There are no finished jobs here."}),(t!\
 ==void 0||i!==void 0)&&s("div",{class:"card-foot",children:[s(ye,{to:t!==voi\
 d 0&&W({from:""}),children:"Newest"}),s(ye,{to:i!==void 0&&W({from:i}),child\
-ren:"Older"})]})]})}function Dy({progress:e}){return\`Progress: \${JSON.stri\
-ngify(e)}\`}function Bf(e){return[{title:"Offset",kind:"tight",cell:({offset\
+ren:"Older"})]})]})}function Ay({progress:e}){return\`Progress: \${JSON.stri\
+ngify(e)}\`}function Kf(e){return[{title:"Offset",kind:"tight",cell:({offset\
 :t})=>s("a",{href:H(no(e,t)),children:k(t)})},{title:"Key",cell:t=>s(Tn,{rec\
-ord:t})}]}function jy(e){let{queue:t,list:n}=e,o=n==="dead"?"Died":"Due";ret\
-urn[...Bf(t),{title:n==="planned"?"Value":"Value and last error",kind:"wide"\
+ord:t})}]}function $y(e){let{queue:t,list:n}=e,o=n==="dead"?"Died":"Due";ret\
+urn[...Kf(t),{title:n==="planned"?"Value":"Value and last error",kind:"wide"\
 ,cell:r=>s(M,{children:[s(Mn,{record:r}),r.priority!==void 0&&s("div",{child\
 ren:["Priority: ",r.priority]}),r.progress!==void 0&&s(Mn,{record:{...r,form\
-:"text",message:Dy(r)}}),r.error!=null&&s(bi,{text:r.error})]})},...n==="act\
-ive"?[Oy]:[],{title:"Attempts",kind:"number",cell:({attempt:r=0})=>k(r)},{ti\
+:"text",message:Ay(r)}}),r.error!=null&&s(vi,{text:r.error})]})},...n==="act\
+ive"?[Dy]:[],{title:"Attempts",kind:"number",cell:({attempt:r=0})=>k(r)},{ti\
 tle:o,kind:"tight",cell:({diedAt:r,dueAt:i=""})=>s(wt,{at:r??i})},{title:"Ac\
-tions",kind:"actions",cell:({offset:r})=>s(yi,{...e,offset:r})}]}function yi\
-(e){let{queue:t,refusal:n,offset:o}=e,{state:r,part:i,run:[a,l]=[]}=gi[e.lis\
-t],u=o===void 0,d=u?\`all \${zf(gi[e.list])}\`:\`job \${o}\`,{key:f,error:p}\
-=hi(r),b={id:t.id,key:f,error:p,offsets:o,hasFailed:i?.hasFailed},y=["logs",\
-t.log,"queues",t.name,r],x=async(ie,U)=>{let le=await Ye($(U,b),{method:ie})\
+tions",kind:"actions",cell:({offset:r})=>s(bi,{...e,offset:r})}]}function bi\
+(e){let{queue:t,refusal:n,offset:o}=e,{state:r,part:i,run:[a,l]=[]}=hi[e.lis\
+t],u=o===void 0,f=u?\`all \${Bf(hi[e.list])}\`:\`job \${o}\`,{key:d,error:p}\
+=yi(r),y={id:t.id,key:d,error:p,offsets:o,hasFailed:i?.hasFailed},b=["logs",\
+t.log,"queues",t.name,r],x=async(ie,U)=>{let le=await Ye($(U,y),{method:ie})\
 ;return he(Re(await le.text()).count,"job")},T=\`The queue has \${he(t[r],\`\
-\${r} job\`)}.\`,C=p?"The other dead jobs":f&&"Jobs with other keys",O=i?.ot\
+\${r} job\`)}.\`,C=p?"The other dead jobs":d&&"Jobs with other keys",O=i?.ot\
 hers??(C?\`\${C} stay as they are.\`:T),_=p?"all matches":"all",j=u?\`\${O} \
 \`:"",N=s("p",{children:[j,"Workers get them as soon as they are free."]}),F\
 =s("p",{children:[j,r==="active"&&"The worker is told to stop, but may have \
 done the work. ","A dropped job never runs again. Its record stays in the lo\
 g."]});return s(M,{children:[a&&l&&s(we,{change:async()=>\`\${await x("POST"\
-,[...y,l])} will run now.\`,refusal:n,label:\`\${a} \${d}\`,...u&&{question:\
-{title:\`\${a} \${d}?\`,body:N,verb:a}},children:u?\`\${a} \${_}\`:a}),s(we,\
-{change:async()=>\`Dropped \${await x("DELETE",y)}.\`,refusal:n,label:\`Drop\
- \${d}\`,question:{title:\`Drop \${d}?\`,body:F,verb:"Drop"},isDangerous:!0,\
-children:u?\`Drop \${_}\`:"Drop"})]})}function bi({text:e}){let t=ns(Co(e));\
+,[...b,l])} will run now.\`,refusal:n,label:\`\${a} \${f}\`,...u&&{question:\
+{title:\`\${a} \${f}?\`,body:N,verb:a}},children:u?\`\${a} \${_}\`:a}),s(we,\
+{change:async()=>\`Dropped \${await x("DELETE",b)}.\`,refusal:n,label:\`Drop\
+ \${f}\`,question:{title:\`Drop \${f}?\`,body:F,verb:"Drop"},isDangerous:!0,\
+children:u?\`Drop \${_}\`:"Drop"})]})}function vi({text:e}){let t=ns(Co(e));\
 return s(M,{children:[s("code",{class:"error",children:S(t)}),t!==e&&s("deta\
 ils",{children:[s("summary",{children:"Show the whole error"}),s("code",{cla\
-ss:"error",children:S(e)})]})]})}var Ay="The form can't hold this job exactl\
-y, for example because it isn't text.";function vi(e){let{queue:t,log:n,orig\
-inal:o}=e,r=ze(void 0),i=o?qf(o):{form:"JSON"},a=async d=>{let f=fl(d);if(ty\
-peof f!="string")throw Zn(f.fault);let{offset:p}=await pl(n,r.current=ml(f,r\
+ss:"error",children:S(e)})]})]})}var Ey="The form can't hold this job exactl\
+y, for example because it isn't text.";function wi(e){let{queue:t,log:n,orig\
+inal:o}=e,r=ze(void 0),i=o?Jf(o):{form:"JSON"},a=async f=>{let d=ml(f);if(ty\
+peof d!="string")throw Zn(d.fault);let{offset:p}=await gl(n,r.current=pl(d,r\
 .current));return Ke(H(no(t,p))),\`Added job \${k(p)}.\`},l=i&&s(M,{children\
-:[s(dl,{draft:i}),s("p",{class:"note",children:["Every queue of the log ",S(\
+:[s(fl,{draft:i}),s("p",{class:"note",children:["Every queue of the log ",S(\
 n.name)," gets the job."," ",o&&"The original stays as it is."]})]}),u=o?\`A\
 dd a copy of job \${k(o.offset)}\`:"Add a job";return s(we,{form:{title:u,bo\
-dy:l,verb:"Add",submit:a},refusal:e.refusal??(i?void 0:Ay),isPrimary:!o,chil\
-dren:o?"Copy and edit":u})}function Gf(e){let{queue:t,job:n,last:o}=e;return\
- o?.result?s(Kf,{...o.result,event:o,queueId:t.id}):o?.outcome!=="done"?n?s(\
-$y,{queueId:t.id,job:n}):null:s(te,{id:"job-result",title:"Result",children:\
-s("p",{class:"empty",children:"The job has stored no result."})})}function K\
+dy:l,verb:"Add",submit:a},refusal:e.refusal??(i?void 0:Ey),isPrimary:!o,chil\
+dren:o?"Copy and edit":u})}function Uf(e){let{queue:t,job:n,last:o}=e;return\
+ o?.result?s(Yf,{...o.result,event:o,queueId:t.id}):o?.outcome!=="done"?n?s(\
+Vy,{queueId:t.id,job:n}):null:s(te,{id:"job-result",title:"Result",children:\
+s("p",{class:"empty",children:"The job has stored no result."})})}function Y\
 f({log:e,offset:t,event:n,queueId:o}){let r=$(["logs",e,"data"],{offset:t}),\
-i=J(r,async u=>Uo(await u.text(r)),{everyMs:3e4}),a=n&&i.value&&gf({...i.val\
+i=J(r,async u=>Uo(await u.text(r)),{everyMs:3e4}),a=n&&i.value&&hf({...i.val\
 ue,timestampMs:Date.parse(i.value.timestamp)},n,o),l=s("a",{href:H(["logs",e\
 ],{from:t,record:t}),children:["Record ",k(t)," of ",S(e)]});return s(te,{id\
 :"job-result",title:"Result",tools:l,children:[s(B,{of:i,what:"the result"})\
 ,a&&s("p",{class:"empty",children:"That record was written after the job end\
 ed. The result was probably deleted with its log."}),i.value&&!a&&s(os,{reco\
-rd:i.value,path:r})]})}function $y({queueId:e,job:t}){let{results:n=""}=Z.va\
+rd:i.value,path:r})]})}function Vy({queueId:e,job:t}){let{results:n=""}=Z.va\
 lue.query,{offset:o,key:r=\`\${e}/\${o}\`,timestamp:i}=t,a={queueId:e,job:o,\
-key:r,fromMs:Date.parse(i)},l=J(n,async(u,d)=>d?.next===null?d:u.json($(["lo\
-gs",n,"job-result"],{...a,from:d?.next})),{everyMs:1e3,isPaused:n===""});ret\
-urn l.value?.offset!=null?s(Kf,{log:n,offset:l.value.offset,queueId:e}):s(te\
+key:r,fromMs:Date.parse(i)},l=J(n,async(u,f)=>f?.next===null?f:u.json($(["lo\
+gs",n,"job-result"],{...a,from:f?.next})),{everyMs:1e3,isPaused:n===""});ret\
+urn l.value?.offset!=null?s(Yf,{log:n,offset:l.value.offset,queueId:e}):s(te\
 ,{id:"job-result",title:"Result",children:[s(B,{of:l,what:"the result"}),s("\
 form",{class:"card-body",onSubmit:u=>{u.preventDefault(),Ke(W({results:fe(u.\
 currentTarget,"results").trim()}))},children:[s("p",{class:"note",children:"\
@@ -2292,44 +2300,44 @@ xt",required:!0,spellcheck:!1,autocapitalize:"off","aria-label":"Log of the \
 results",placeholder:"Log of the results",defaultValue:n}),s("button",{type:\
 "submit",children:"Find"})]}),s("p",{role:"status",children:l.value&&(l.valu\
 e.next===null?"That log has no result of this job.":"Searching\\u2026")})]})\
-]})}var Ey=10;function Uf(e){let{log:t,name:n,offset:o}=e,r=["logs",t,"queue\
-s",n],i=J($(r),async f=>({queue:await f.json($(r)),log:await f.json($(["logs\
+]})}var Fy=10;function Zf(e){let{log:t,name:n,offset:o}=e,r=["logs",t,"queue\
+s",n],i=J($(r),async d=>({queue:await d.json($(r)),log:await d.json($(["logs\
 ",t]))}),{everyMs:1e4}),a=[["Queues",H(["queues"])],[t,H(["logs",t],{tab:"qu\
-eues"})],[n,H(r)]],l={title:\`Job \${k(o)}\`,above:a},{value:u,problem:d}=i;\
-return u&&d?.code.startsWith("unknown-")!==!0?s(Vy,{...u,offset:o,heading:l}\
-,u.queue.id):s(M,{children:[s(Je,{...l}),s(B,{of:{problem:d},what:"this job"\
-})]})}function Vy(e){let{queue:t,log:n,offset:o}=e,r=vt(n.name),i=$(no(t,o),\
+eues"})],[n,H(r)]],l={title:\`Job \${k(o)}\`,above:a},{value:u,problem:f}=i;\
+return u&&f?.code.startsWith("unknown-")!==!0?s(Iy,{...u,offset:o,heading:l}\
+,u.queue.id):s(M,{children:[s(Je,{...l}),s(B,{of:{problem:f},what:"this job"\
+})]})}function Iy(e){let{queue:t,log:n,offset:o}=e,r=vt(n.name),i=$(no(t,o),\
 {id:t.id}),a=J(i,async _=>_.json(i)),l=$(["logs",n.name,"data"],{id:n.id,off\
-set:o}),u=J(l,async _=>Uo(await _.text(l)),{everyMs:3e4}),[d,f]=[a.value,u.v\
-alue],p=Fy(t,o,d),{state:b,outcome:y="unknown"}=d??{},x=b&&s(fi,{word:y==="u\
-nknown"?b:y}),T=p.value?.events.at(-1),C=b==="finished"&&(y==="done"||y==="u\
+set:o}),u=J(l,async _=>Uo(await _.text(l)),{everyMs:3e4}),[f,d]=[a.value,u.v\
+alue],p=qy(t,o,f),{state:y,outcome:b="unknown"}=f??{},x=y&&s(mi,{word:b==="u\
+nknown"?y:b}),T=p.value?.events.at(-1),C=y==="finished"&&(b==="done"||b==="u\
 nknown"),O=s("a",{href:H(["logs",n.name],{from:o,record:o}),children:"Show i\
-n the log"});return s(M,{children:[s(Je,{...e.heading,beside:x,children:[f&&\
-!Gn(a)&&s(vi,{queue:t,log:n,original:f,refusal:r}),b&&b!=="finished"&&s(yi,{\
-queue:t,list:b,offset:o,refusal:r})]}),s(B,{of:a,what:"this job"}),s(or,{rea\
-son:r}),d&&b!=="finished"&&s(Iy,{...d}),t.events==null?s(ui,{queue:t,refusal\
-:r}):s(qy,{history:p}),s("div",{class:"pair",children:[(d??f)&&s(te,{id:"val\
-ue",title:"Value",tools:O,children:[s(B,{of:u,what:"the value"}),f&&s(os,{re\
-cord:f,path:l})]}),!Gn(p)&&(C||T?.result)&&s(Gf,{queue:t,job:f,last:T})]})]}\
-)}function Fy(e,t,n){let o=async(i,a)=>{let l=a?.next??void 0,u=a&&l!==void \
-0?[...a.events]:[];for(let d=Ey;;d-=1){let f=$([...no(e,t),"history"],{id:e.\
-id,from:l}),{next:p,...b}=await i.json(f);if(u.push(...b.events),p===null||d\
+n the log"});return s(M,{children:[s(Je,{...e.heading,beside:x,children:[d&&\
+!Gn(a)&&s(wi,{queue:t,log:n,original:d,refusal:r}),y&&y!=="finished"&&s(bi,{\
+queue:t,list:y,offset:o,refusal:r})]}),s(B,{of:a,what:"this job"}),s(or,{rea\
+son:r}),f&&y!=="finished"&&s(Hy,{...f}),t.events==null?s(ci,{queue:t,refusal\
+:r}):s(Jy,{history:p}),s("div",{class:"pair",children:[(f??d)&&s(te,{id:"val\
+ue",title:"Value",tools:O,children:[s(B,{of:u,what:"the value"}),d&&s(os,{re\
+cord:d,path:l})]}),!Gn(p)&&(C||T?.result)&&s(Uf,{queue:t,job:d,last:T})]})]}\
+)}function qy(e,t,n){let o=async(i,a)=>{let l=a?.next??void 0,u=a&&l!==void \
+0?[...a.events]:[];for(let f=Fy;;f-=1){let d=$([...no(e,t),"history"],{id:e.\
+id,from:l}),{next:p,...y}=await i.json(d);if(u.push(...y.events),p===null||f\
 ===1)return{events:u,next:p};l=p}},r={everyMs:15e3,isPaused:e.events==null};\
-return J([e.events,n?.state,n?.attempt].join(),o,r)}function Iy({state:e,att\
+return J([e.events,n?.state,n?.attempt].join(),o,r)}function Hy({state:e,att\
 empt:t,atMs:n,worker:o,priority:r,progress:i,error:a}){let l=[[e==="dead"?"D\
 ied":"Due",ge(n,Rt)],[e==="active"?"Attempt":"Failed attempts",k(t)]];return\
  o!==void 0&&l.push(["Worker",S(o)]),r!==void 0&&l.push(["Priority",r]),i!==\
 void 0&&l.push(["Progress",s("code",{children:S(JSON.stringify(i))})]),a!==n\
-ull&&l.push(["Last error",s(bi,{text:a})]),s(te,{id:"state",title:"State",ch\
+ull&&l.push(["Last error",s(vi,{text:a})]),s(te,{id:"state",title:"State",ch\
 ildren:s("div",{class:"card-body",children:s(Ce,{as:"list",facts:l})})})}fun\
-ction qy({history:e}){let t=e.value?.events.map((o,r,i)=>({...o,...ai(o,i[r-\
+ction Jy({history:e}){let t=e.value?.events.map((o,r,i)=>({...o,...li(o,i[r-\
 1]),at:r})),n=t&&Ir(t);return s(te,{id:"attempts",title:"Attempts",children:\
 [s(B,{of:e,what:"the attempts"}),s(We,{title:"Attempts",columns:[{title:"Att\
-empt",kind:"tight",cell:({attempt:o,outcome:r})=>s(M,{children:[k(o)," ",s(f\
+empt",kind:"tight",cell:({attempt:o,outcome:r})=>s(M,{children:[k(o)," ",s(m\
 i,{word:r})]})},{title:"Ended",kind:"tight",cell:({endedAtMs:o})=>Rt(o)},{ti\
 tle:"Waited",kind:"number",cell:({waitMs:o})=>ge(o,He)},{title:"Ran",kind:"n\
 umber",cell:({runMs:o})=>ge(o,He)},{title:"Worker",cell:({worker:o="\\u2013"\
-})=>S(o)},{title:"Error",kind:"wide",cell:({error:o})=>o&&s(bi,{text:o})}],r\
+})=>S(o)},{title:"Error",kind:"wide",cell:({error:o})=>o&&s(vi,{text:o})}],r\
 ows:n?.rows,hasFailed:e.problem!==void 0,idOf:({at:o})=>o,empty:"This job ha\
 s no events. If events are on, one is recorded when each attempt ends."}),e.\
 value?.next!=null&&s("p",{class:"notice plain",children:"Still looking for m\
@@ -2337,27 +2345,27 @@ ore events."}),n?.foot]})}function _r(e){let{name:t,partitions:n}=e.log,o=rt\
 (t);return n===void 0&&o===t?null:s("p",{class:"notice plain partition",chil\
 dren:[s("strong",{children:["Partition ",st(t)," ",n!==void 0&&\`of \${k(n)}\
 \`]})," ","of the topic ",s("a",{href:H(["topics",o]),children:S(o)}),". ",e\
-.children]})}function Yf(e){let{log:t,cursors:n}=e;return s(M,{children:[s(B\
+.children]})}function Xf(e){let{log:t,cursors:n}=e;return s(M,{children:[s(B\
 ,{of:n,what:"the cursors"}),s(_t,{title:"Cursors",columns:[{title:"Name",cel\
-l:r=>s(Hy,{...r}),rank:({name:r,group:i})=>i??r},{title:"Status",kind:"wide"\
-,cell:r=>s(on,{of:ti(r,t.rate)})},{title:"Offset",kind:"number",cell:({offse\
+l:r=>s(Qy,{...r}),rank:({name:r,group:i})=>i??r},{title:"Status",kind:"wide"\
+,cell:r=>s(on,{of:ni(r,t.rate)})},{title:"Offset",kind:"number",cell:({offse\
 t:r})=>s("a",{href:H(["logs",t.name],{from:r}),children:k(r)}),rank:({offset\
 :r})=>r},{title:"Lag",kind:"number",cell:r=>s(rr,{...r}),rank:({lag:r})=>r},\
 {title:"Holder",cell:({holder:r})=>S(r??"\\u2013")},{title:"Last moved",kind\
 :"tight",cell:({movedAt:r})=>s(wt,{at:r})},{title:"Actions",kind:"actions",c\
-ell:r=>s(Jy,{...e,cursor:r})}],rows:n.value,hasFailed:n.problem!==void 0,idO\
+ell:r=>s(zy,{...e,cursor:r})}],rows:n.value,hasFailed:n.problem!==void 0,idO\
 f:({id:r})=>r,textOf:({name:r,group:i,holder:a})=>\`\${i??r} \${a??""}\`,ord\
 er:"Lag",empty:"This log has no cursors. A cursor appears when a consumer fi\
-rst commits."})]})}function Hy({name:e,group:t}){return t===void 0?s(M,{chil\
+rst commits."})]})}function Qy({name:e,group:t}){return t===void 0?s(M,{chil\
 dren:S(e)}):s(M,{children:[s("a",{href:H(["groups",t]),children:S(t)})," ",s\
-("span",{class:"sub",children:"Kafka group"})]})}function Jy({log:e,refusal:\
+("span",{class:"sub",children:"Kafka group"})]})}function zy({log:e,refusal:\
 t,cursor:n}){let o=S(n.group??n.name),r=async l=>{let u=Number(fe(l,"offset"\
-)),d=JSON.stringify({offset:u,reset:!0,id:n.id,logId:e.id});return await Ye(\
-$(["logs",e.name,"cursors",n.name]),{method:"PUT",body:d}),\`The cursor \${o\
+)),f=JSON.stringify({offset:u,reset:!0,id:n.id,logId:e.id});return await Ye(\
+$(["logs",e.name,"cursors",n.name]),{method:"PUT",body:f}),\`The cursor \${o\
 } is at offset \${k(u)} now.\`},i=n.holder===null?void 0:"A consumer holds t\
-his cursor. Stop it first.",a=s(Qy,{log:e,cursor:n});return s(we,{refusal:t?\
+his cursor. Stop it first.",a=s(Wy,{log:e,cursor:n});return s(we,{refusal:t?\
 ?i,label:\`Reset \${o}\`,form:{title:\`Reset the cursor \${o}?\`,body:a,verb\
-:"Reset",submit:r},children:"Reset"})}function Qy(e){let{startOffset:t}=e.lo\
+:"Reset",submit:r},children:"Reset"})}function Wy(e){let{startOffset:t}=e.lo\
 g,{offset:n,lag:o,deleted:r=0}=e.cursor,i=Math.max(e.log.endOffset,n+r+o),[a\
 ,l]=re(String(n));return s(M,{children:[s("p",{children:["It is at offset ",\
 k(n),". If you move it back, its reader gets records again. If you move it f\
@@ -2368,41 +2376,41 @@ rst. A running Kafka consumer would overwrite the new offset."}),s(_r,{log:e\
 i,value:a,onInput:u=>l(u.currentTarget.value)})]}),s("div",{class:"row",chil\
 dren:[s("button",{type:"button",onClick:()=>l(String(t)),children:["Start: "\
 ,k(t)]}),s("button",{type:"button",onClick:()=>l(String(i)),children:["End: \
-",k(i)]})]})]})}var hl=[{title:"Offset",kind:"tight",cell:({offset:e})=>s("a\
+",k(i)]})]})]})}var yl=[{title:"Offset",kind:"tight",cell:({offset:e})=>s("a\
 ",{href:W({record:e}),"aria-label":\`Read offset \${e}\`,children:k(e)})},{t\
 itle:"Time",kind:"tight",cell:({timestamp:e})=>s(wt,{at:e})},{title:"Key",ce\
 ll:e=>s(Tn,{record:e})},{title:"Value",kind:"wide",cell:e=>s(Mn,{record:e})}\
-];function Zf({log:e}){let{from:t="",key:n="",record:o=""}=Z.value.query,r=t\
-==="",i=\`\${t} \${n}\`,[a,l]=re(void 0);Pn(()=>l(void 0),[i]);let u=a===i,d\
-=J(i,r?Qu(e,n):Ju(e,t,n),r?{everyMs:500,everyMsMax:3e3,isPaused:u}:{everyMs:\
-1/0}),{value:f,problem:p}=d,b=u?"Paused":f&&!p?"Live":"Connecting",y=Wt(o),x\
-=r&&s(M,{children:[s(Oe,{tone:b==="Live"?"good":"plain",children:b}),s("butt\
+];function em({log:e}){let{from:t="",key:n="",record:o=""}=Z.value.query,r=t\
+==="",i=\`\${t} \${n}\`,[a,l]=re(void 0);Pn(()=>l(void 0),[i]);let u=a===i,f\
+=J(i,r?zu(e,n):Qu(e,t,n),r?{everyMs:500,everyMsMax:3e3,isPaused:u}:{everyMs:\
+1/0}),{value:d,problem:p}=f,y=u?"Paused":d&&!p?"Live":"Connecting",b=Wt(o),x\
+=r&&s(M,{children:[s(Oe,{tone:y==="Live"?"good":"plain",children:y}),s("butt\
 on",{type:"button",onClick:()=>l(u?void 0:i),children:u?"Resume":"Pause"})]}\
-),T=r?f?.records.at(-1)?.offset:void 0;return s("div",{class:y===void 0?"spl\
-it":"split open",children:[y!==void 0&&s(wr,{log:e,offset:y}),s(te,{id:"reco\
+),T=r?d?.records.at(-1)?.offset:void 0;return s("div",{class:b===void 0?"spl\
+it":"split open",children:[b!==void 0&&s(wr,{log:e,offset:b}),s(te,{id:"reco\
 rds",title:r?"Newest records":"Records",tools:x,children:[s("div",{class:"to\
-olbar",children:[s(Gy,{}),s(Wy,{log:e,page:f})]}),s(B,{of:d,what:"the record\
+olbar",children:[s(Uy,{}),s(Gy,{log:e,page:d})]}),s(B,{of:f,what:"the record\
 s"}),p?.code==="keys-not-kept"&&s("p",{class:"card-body",children:s("a",{hre\
 f:H(["logs",e.name],{tab:"search",key:n}),children:"Search without an index"\
-})}),s(We,{title:r?"Records, newest first":"Records, oldest first",columns:h\
-l,rows:r?f?.records.toReversed():f?.records,idOf:({offset:C})=>C,chosenId:y,\
-empty:r?zy(e,n):"There are no records on this page.",hasFailed:p!==void 0})]\
+})}),s(We,{title:r?"Records, newest first":"Records, oldest first",columns:y\
+l,rows:r?d?.records.toReversed():d?.records,idOf:({offset:C})=>C,chosenId:b,\
+empty:r?By(e,n):"There are no records on this page.",hasFailed:p!==void 0})]\
 }),s(sr,{text:T===void 0?"":\`Newest offset: \${T}.\`,everyMs:2e4})]})}funct\
-ion zy(e,t){let{startOffset:n,endOffset:o}=e;return t===""||n===o?"There are\
+ion By(e,t){let{startOffset:n,endOffset:o}=e;return t===""||n===o?"There are\
  no records yet.":\`None of \${Ts([e])}\${he(o-n,"record")} has this key.\`}\
-function Wy(e){let{from:t="",key:n=""}=Z.value.query,{log:o,page:r}=e,i=r?.r\
+function Gy(e){let{from:t="",key:n=""}=Z.value.query,{log:o,page:r}=e,i=r?.r\
 ecords[0]?.offset??Math.min(r?.next??0,o.endOffset),a=\`before:\${i}\`,l=r?.\
 next??1/0,u=t!=="earliest"&&i>Math.max(o.startOffset,r?.startOffset??0);retu\
 rn s("nav",{class:"row","aria-label":"Pages of records",children:[n!==""&&s(\
 ye,{to:W({key:"",from:""}),children:["Clear key ",S(n,30)]}),s(ye,{to:t!=="e\
 arliest"&&W({from:"earliest"}),children:"Oldest"}),s(ye,{to:n===""&&u&&W({fr\
 om:a}),children:"Older"}),s(ye,{to:t!==""&&l<o.endOffset&&W({from:l}),childr\
-en:"Newer"}),s(ye,{to:t!==""&&W({from:""}),children:"Follow"})]})}function B\
+en:"Newer"}),s(ye,{to:t!==""&&W({from:""}),children:"Follow"})]})}function K\
 y(e,t){if(e==="Key")return W({key:t,from:"",record:""});if(e==="Offset"){let\
  o=Wt(t);return o===void 0?void 0:W({key:"",from:o,record:o})}let n=new Date\
 (t);if(!Number.isNaN(n.getTime()))return W({from:\`timestamp:\${n.toISOStrin\
-g()}\`,record:""})}function Gy(){let[e,t]=re(Z.value.query.key?"Key":"Offset\
-"),[n,o]=re(!1),r=a=>{let l=By(e,fe(a,"place"));o(l===void 0),l!==void 0&&Ke\
+g()}\`,record:""})}function Uy(){let[e,t]=re(Z.value.query.key?"Key":"Offset\
+"),[n,o]=re(!1),r=a=>{let l=Ky(e,fe(a,"place"));o(l===void 0),l!==void 0&&Ke\
 (l)},i={name:"place","aria-label":e,"aria-invalid":n};return s("form",{class\
 :"row",autocomplete:"off",onSubmit:a=>{a.preventDefault(),r(a.currentTarget)\
 },children:[s("select",{"aria-label":"Jump to",value:e,onChange:a=>{t(a.curr\
@@ -2412,27 +2420,27 @@ p:1},e):s("input",{...i,type:"text",placeholder:e==="Key"?"order-7":"0"},e),\
 e==="Time"&&s("span",{class:"note",children:zt}),s("button",{type:"submit",c\
 hildren:"Go"}),n&&s("p",{class:"fault",role:"alert",children:e==="Time"?"Ent\
 er a day and a time.":"An offset must be a whole number, 0 or more."})]})}va\
-r Ky=50,Xf=hl.filter(({title:e})=>e!=="Key"),Uy=[{title:"Key",cell:e=>s("a",\
-{href:W({key:e.key,before:"",record:""}),children:s(Tn,{record:e})})},...Xf]\
-;function em({log:e}){let{key:t="",record:n=""}=Z.value.query,o=Wt(n);return\
+r Yy=50,tm=yl.filter(({title:e})=>e!=="Key"),Zy=[{title:"Key",cell:e=>s("a",\
+{href:W({key:e.key,before:"",record:""}),children:s(Tn,{record:e})})},...tm]\
+;function nm({log:e}){let{key:t="",record:n=""}=Z.value.query,o=Wt(n);return\
  s("div",{class:o===void 0?"split":"split open",children:[o!==void 0&&s(wr,{\
-log:e,offset:o}),t===""?s(Yy,{log:e,chosen:o}):s(Zy,{log:e,chosen:o})]})}fun\
-ction tm({name:e,id:t},n,o){let r=$(["logs",e,n],{logId:t,...o,limit:Ky});re\
-turn J(r,async i=>An(await i.text(r)),{everyMs:3e3})}function Yy({log:e,chos\
-en:t}){let{prefix:n="",after:o=""}=Z.value.query,r=tm(e,"keys",{keyPrefix:n,\
+log:e,offset:o}),t===""?s(Xy,{log:e,chosen:o}):s(eb,{log:e,chosen:o})]})}fun\
+ction om({name:e,id:t},n,o){let r=$(["logs",e,n],{logId:t,...o,limit:Yy});re\
+turn J(r,async i=>An(await i.text(r)),{everyMs:3e3})}function Xy({log:e,chos\
+en:t}){let{prefix:n="",after:o=""}=Z.value.query,r=om(e,"keys",{keyPrefix:n,\
 after:o}),{records:i,next:a=null}=r.value??{},l=s("input",{type:"search",pla\
 ceholder:"Key prefix","aria-label":"Key prefix",spellcheck:!1,autocapitalize\
-:"off",autocomplete:"off",value:n,onInput:f=>Ke(W({prefix:f.currentTarget.va\
-lue,after:""}),"replace")}),d=o===""?n===""?"There are no keys.":"No key sta\
+:"off",autocomplete:"off",value:n,onInput:d=>Ke(W({prefix:d.currentTarget.va\
+lue,after:""}),"replace")}),f=o===""?n===""?"There are no keys.":"No key sta\
 rts with this prefix.":"There are no further keys.";return s(te,{id:"keys",t\
 itle:"Keys",tools:l,children:[s("nav",{class:"toolbar steps","aria-label":"P\
 ages of keys",children:[s(ye,{to:o!==""&&W({after:""}),children:"First"}),s(\
 ye,{to:a!==null&&W({after:a}),children:"Next"})]}),s(B,{of:r,what:"the keys"\
-}),s(We,{title:"Keys, with their newest records",columns:Uy,rows:i,idOf:({ke\
-y:f=""})=>f,chosenId:i?.find(({offset:f})=>f===t)?.key,empty:a===null?d:"All\
+}),s(We,{title:"Keys, with their newest records",columns:Zy,rows:i,idOf:({ke\
+y:d=""})=>d,chosenId:i?.find(({offset:d})=>d===t)?.key,empty:a===null?f:"All\
  keys on this page are deleted. More may follow.",hasFailed:r.problem!==void\
- 0})]})}function Zy({log:e,chosen:t}){let{key:n="",before:o=""}=Z.value.quer\
-y,r=tm(e,"history",{key:n,before:o}),{records:i,next:a=null}=r.value??{},l=s\
+ 0})]})}function eb({log:e,chosen:t}){let{key:n="",before:o=""}=Z.value.quer\
+y,r=om(e,"history",{key:n,before:o}),{records:i,next:a=null}=r.value??{},l=s\
 (ye,{to:W({key:"",before:"",record:""}),children:"All keys"}),u=\`This key h\
 as no \${o===""?"":"older "}records.\`;return s(te,{id:"history",title:"Hist\
 ory",tools:l,children:[s("div",{class:"toolbar",children:[s("span",{children\
@@ -2440,32 +2448,32 @@ ory",tools:l,children:[s("div",{class:"toolbar",children:[s("span",{children\
 :"Pages of the history",children:[s(ye,{to:o!==""&&W({before:""}),children:"\
 Newest"}),s(ye,{to:a!==null&&W({before:a}),children:"Older"})]})]}),s(B,{of:\
 r,what:"the history"}),s(We,{title:"Records of the key, newest first",column\
-s:Xf,rows:i,idOf:({offset:d})=>d,chosenId:t,empty:a===null?u:"All records on\
+s:tm,rows:i,idOf:({offset:f})=>f,chosenId:t,empty:a===null?u:"All records on\
  this page were removed. More may follow.",hasFailed:r.problem!==void 0})]})\
-}var nm={pending:["warn","Some member still has the records"],"values-remove\
+}var rm={pending:["warn","Some member still has the records"],"values-remove\
 d":["plain","Only the tombstone still has the key"],done:["good","No member \
-has the key or its records"]},Xy=[{title:"Offset",kind:"tight",cell:({offset\
+has the key or its records"]},tb=[{title:"Offset",kind:"tight",cell:({offset\
 :e})=>k(e),rank:e=>e.offset},{title:"Started",kind:"tight",cell:({startedAt:\
 e})=>s(wt,{at:e})},{title:"State",kind:"long",cell:({state:e})=>s(M,{childre\
-n:[s(Oe,{tone:nm[e][0],children:e}),s("span",{class:"sub",children:nm[e][1]}\
+n:[s(Oe,{tone:rm[e][0],children:e}),s("span",{class:"sub",children:rm[e][1]}\
 )]})},{title:"Waits for",kind:"long",cell:({waitsFor:e,unseenBy:t})=>s(M,{ch\
 ildren:[S(e.join("; "),1e3)||"\\u2013",t&&s("span",{class:"sub",children:["N\
-ot yet seen by ",S(t.join(", "),1e3)]})]})}];function om(e){let{log:t,refusa\
-l:n}=e,o=J(t.name,async i=>eb(i,t),{isPaused:n!==void 0}),r=\`\${he(t.erasin\
-g??0,"erasure")} under way.\`;return s(M,{children:[s(tb,{...e}),s(B,{of:o,w\
-hat:"the erasures"}),s(_t,{title:"Erasures",columns:Xy,rows:n===void 0?o.val\
+ot yet seen by ",S(t.join(", "),1e3)]})]})}];function sm(e){let{log:t,refusa\
+l:n}=e,o=J(t.name,async i=>nb(i,t),{isPaused:n!==void 0}),r=\`\${he(t.erasin\
+g??0,"erasure")} under way.\`;return s(M,{children:[s(ob,{...e}),s(B,{of:o,w\
+hat:"the erasures"}),s(_t,{title:"Erasures",columns:tb,rows:n===void 0?o.val\
 ue:[],hasFailed:o.problem!==void 0,idOf:({offset:i})=>i,textOf:({offset:i,st\
 ate:a})=>\`\${i} \${a}\`,order:"Offset",empty:n===void 0?"No key has been er\
-ased.":\`\${r} \${n}\`})]})}async function eb(e,{name:t,id:n}){let o=[];for(\
+ased.":\`\${r} \${n}\`})]})}async function nb(e,{name:t,id:n}){let o=[];for(\
 let r=0;r!==null;){let i=$(["logs",t,"erasures"],{logId:n,from:r,isPassive:"\
-true"}),a=await e.json(i);o.push(...a.erasures),r=a.next}return o}function t\
+true"}),a=await e.json(i);o.push(...a.erasures),r=a.next}return o}function o\
 b({log:e,partitions:t,refusal:n}){let{name:o,id:r,keys:i=!1,tombstoneMs:a=Ko\
-.tombstoneMs}=e,[l,u]=re(""),[d,f]=re(""),p=async()=>{let C=JSON.stringify({\
-key:l,logId:r,...d!==""&&{encoding:d}}),O=await Ye($(["logs",o,"erasures"]),\
+.tombstoneMs}=e,[l,u]=re(""),[f,d]=re(""),p=async()=>{let C=JSON.stringify({\
+key:l,logId:r,...f!==""&&{encoding:f}}),O=await Ye($(["logs",o,"erasures"]),\
 {method:"POST",body:C});return u(""),\`Started the erasure \${k(Re(await O.t\
-ext()).offset)}.\`},b=t.length===1?"":\`all \${k(t.length)} partitions of \`\
-,y=\`"\${S(l,500)}"\`,x=s(M,{children:[s("p",{children:["This removes all re\
-cords of the key ",s("code",{class:"exact",children:y})," from"," ",b+S(o),"\
+ext()).offset)}.\`},y=t.length===1?"":\`all \${k(t.length)} partitions of \`\
+,b=\`"\${S(l,500)}"\`,x=s(M,{children:[s("p",{children:["This removes all re\
+cords of the key ",s("code",{class:"exact",children:b})," from"," ",y+S(o),"\
 , on every member. You can't undo it."]}),s("p",{class:"note",children:["A t\
 ombstone with the key stays for ",mn(a),". Backups aren't changed."]})]}),T=\
 i?void 0:"Turn on the index by key in the settings first.";return s(te,{id:"\
@@ -2474,23 +2482,23 @@ p",{class:"note",children:["An erasure permanently removes all records that \
 a key has so far. ",T]}),s("div",{class:"row",children:[s("input",{type:"tex\
 t","aria-label":"Key to erase",placeholder:"Key",spellcheck:!1,autocapitaliz\
 e:"off",autocomplete:"off",value:l,onInput:C=>u(C.currentTarget.value)}),s("\
-select",{"aria-label":"Form of the key",onChange:C=>f(C.currentTarget.value)\
+select",{"aria-label":"Form of the key",onChange:C=>d(C.currentTarget.value)\
 ,children:[s("option",{value:"",children:"text"}),s("option",{value:"base64"\
 ,children:"bytes in base64"})]}),s(we,{change:p,refusal:n??T??(l===""?"Type \
 a key first.":void 0),question:{title:\`Erase a key in \${S(o)}?\`,body:x,ve\
 rb:"Erase",name:o},isDangerous:!0,children:"Erase the key"})]})]})})}functio\
-n wi({name:e}){let t=vr(e),n=vt(e,"admin"),o=t.value?.logs??[],[r]=o;if(r===\
+n _i({name:e}){let t=vr(e),n=vt(e,"admin"),o=t.value?.logs??[],[r]=o;if(r===\
 void 0)return s(B,{of:t,what:"compaction and erasures"});let i=o.some(({comp\
-act:a,erasing:l})=>(a??l)!==void 0);return s(M,{children:[s(cf,{log:r,partit\
-ions:o,refusal:n}),s(om,{log:r,partitions:o,refusal:n}),i&&s(xc,{codes:["com\
+act:a,erasing:l})=>(a??l)!==void 0);return s(M,{children:[s(df,{log:r,partit\
+ions:o,refusal:n}),s(sm,{log:r,partitions:o,refusal:n}),i&&s(kc,{codes:["com\
 paction-behind","compaction-with-retention","erasure-stuck","erasures-refuse\
-d"]})]})}var rm={records:1e4,characters:32*2**20},_i=class{logCount;hasHoles\
+d"]})]})}var im={records:1e4,characters:32*2**20},xi=class{logCount;hasHoles\
 ;searched=0;matchCount=0;mayLackKeys=!1;matches=[];#t=0;#e;#n;#o;constructor\
 (t,n,o){let{contains:r,key:i,since:a,until:l}=n,u=a===""?"earliest":\`timest\
-amp:\${a}\`,d=l===""?"":\`timestamp:\${l}\`;this.logCount=t.length,this.hasH\
-oles=t.some(nn),this.#e=t.map(f=>({log:f,from:u,to:d})),this.#n={contains:r,\
+amp:\${a}\`,f=l===""?"":\`timestamp:\${l}\`;this.logCount=t.length,this.hasH\
+oles=t.some(nn),this.#e=t.map(d=>({log:d,from:u,to:f})),this.#n={contains:r,\
 key:i,scan:"true"},this.#o=o}get isDone(){return this.#e.length===0}get isFu\
-ll(){return this.matches.length>=rm.records||this.#t>=rm.characters}get tota\
+ll(){return this.matches.length>=im.records||this.#t>=im.characters}get tota\
 l(){let t=({log:n,from:o,to:r})=>(typeof r=="number"?r:n.endOffset)-(typeof \
 o=="number"?o:n.startOffset);return this.searched+ae(this.#e,n=>Math.max(0,t\
 (n)))}dropMatches(){this.matches=[],this.#t=0}async run(t,n){for(let[o]=this\
@@ -2500,23 +2508,23 @@ ted)return;this.#s(o,r),n()}}async#r({log:t,from:n,to:o},r){try{return await\
 )throw i;return this.#o(t,{...this.#n,from:"earliest",to:o},r)}}#s({log:t,to\
 :n},o){let{records:r,next:i,from:a,to:l,keysMayBeMissing:u}=An(o);if(i===nul\
 l||a===void 0||l===void 0)throw new Error("it doesn't report the search's pr\
-ogress");let d=Su(o),f=r.map((p,b)=>({log:t,record:p,text:d[b]??""}));f.leng\
-th>0&&(this.matches=[...this.matches,...f].sort(nb)),this.matchCount+=f.leng\
-th,this.#t+=ae(d,({length:p})=>p),this.searched+=Math.min(i,l)-a,this.mayLac\
+ogress");let f=Pu(o),d=r.map((p,y)=>({log:t,record:p,text:f[y]??""}));d.leng\
+th>0&&(this.matches=[...this.matches,...d].sort(rb)),this.matchCount+=d.leng\
+th,this.#t+=ae(f,({length:p})=>p),this.searched+=Math.min(i,l)-a,this.mayLac\
 kKeys||=u===!0,this.#e.shift(),i<l&&this.#e.push({log:t,from:i,to:t.compact=\
 ==!0?n:l})}lines(){return this.matches.map(({log:t,text:n})=>\`{\${this.logC\
 ount>1?\`"partition":\${st(t.name)},\`:""}\${n.slice(1)}
-\`)}};function nb(e,t){return e.log===t.log?e.record.offset-t.record.offset:\
+\`)}};function rb(e,t){return e.log===t.log?e.record.offset-t.record.offset:\
 Date.parse(e.record.timestamp)-Date.parse(t.record.timestamp)||st(e.log.name\
-)-st(t.log.name)}function xi({logs:e}){let{contains:t="",key:n="",since:o=""\
+)-st(t.log.name)}function ki({logs:e}){let{contains:t="",key:n="",since:o=""\
 ,until:r="",all:i=""}=Z.value.query,a={contains:t,key:n,since:o,until:r},l=J\
-SON.stringify(a),[u,d]=re(0);return s(M,{children:[s(te,{id:"search",title:"\
-Search",children:s(rb,{criteria:a,onStart:p=>{let b=ob(p),y=Object.values(b)\
-.join("")==="";Ke(H(Z.value.path,{tab:"search",...b,all:y?1:""})),d(u+1)}})}\
-),t+n+o+r+i!==""&&s(ib,{logs:e,criteria:a},\`\${u} \${l}\`)]})}function ob(e\
+SON.stringify(a),[u,f]=re(0);return s(M,{children:[s(te,{id:"search",title:"\
+Search",children:s(ib,{criteria:a,onStart:p=>{let y=sb(p),b=Object.values(y)\
+.join("")==="";Ke(H(Z.value.path,{tab:"search",...y,all:b?1:""})),f(u+1)}})}\
+),t+n+o+r+i!==""&&s(lb,{logs:e,criteria:a},\`\${u} \${l}\`)]})}function sb(e\
 ){let t=r=>fe(e,r)&&new Date(fe(e,r)).toISOString(),[n,o]=[fe(e,"contains"),\
 fe(e,"key")];return{contains:n,key:o,since:t("since"),until:t("until")}}func\
-tion rb(e){let{contains:t,key:n,since:o,until:r}=e.criteria,i={type:"text",s\
+tion ib(e){let{contains:t,key:n,since:o,until:r}=e.criteria,i={type:"text",s\
 pellcheck:!1,autocapitalize:"off"},a={type:"datetime-local",step:1,max:"9999\
 -12-31T23:59"},l=u=>u&&Rt(Date.parse(u)).replace(" ","T").slice(0,19);return\
  s("form",{class:"card-body",autocomplete:"off",onSubmit:u=>{u.preventDefaul\
@@ -2528,185 +2536,185 @@ efaultValue:n},n)]}),s("label",{children:["Appended from (",zt,")",s("input"\
 before (",zt,")",s("input",{name:"until",...a,defaultValue:l(r)},r)]})]}),s(\
 "div",{class:"row",children:[s("button",{type:"submit",class:"primary",child\
 ren:"Search"}),s("span",{class:"note",children:"Every field is optional. The\
- search is case-sensitive."})]})]})}function sb({logs:e,criteria:t}){let n=J\
-t(()=>new _i(e,t,async(d,f,p)=>(await it(Vr(d,f),{signal:p})).text()),[]),[o\
-,r]=re(!0),[i,a]=re(void 0),[,l]=re({});Ze(()=>{if(!o)return;let d=new Abort\
-Controller,f=p=>{d.signal.aborted||(a(p),r(!1))};return a(void 0),n.run(d.si\
-gnal,()=>l({})).then(()=>f(),p=>f(ht(p))),()=>d.abort()},[o]);let u=()=>{!o&\
+ search is case-sensitive."})]})]})}function ab({logs:e,criteria:t}){let n=J\
+t(()=>new xi(e,t,async(f,d,p)=>(await it(Vr(f,d),{signal:p})).text()),[]),[o\
+,r]=re(!0),[i,a]=re(void 0),[,l]=re({});Ze(()=>{if(!o)return;let f=new Abort\
+Controller,d=p=>{f.signal.aborted||(a(p),r(!1))};return a(void 0),n.run(f.si\
+gnal,()=>l({})).then(()=>d(),p=>d(ht(p))),()=>f.abort()},[o]);let u=()=>{!o&\
 &n.isFull&&n.dropMatches(),r(!o)};return{search:n,isRunning:o&&!n.isDone,pro\
-blem:i,toggle:u}}function ib(e){let{logs:t}=e,{search:n,isRunning:o,problem:\
-r,toggle:i}=sb(e),{record:a="",partition:l=""}=Z.value.query,u=Wt(a),d=t.fin\
-d(({name:T})=>st(T)===Number(l))??t[0],{rows:f,foot:p}=Ir(n.matches),b=ab(n,\
-o,t[0]),y=n.isFull?"Drop these and continue":"Continue",x=s(M,{children:[!n.\
-isDone&&s("button",{type:"button",onClick:i,children:o?"Stop":y}),f.length>0\
-&&s("button",{type:"button",onClick:()=>ub(n,t[0]?.name??""),children:["Down\
+blem:i,toggle:u}}function lb(e){let{logs:t}=e,{search:n,isRunning:o,problem:\
+r,toggle:i}=ab(e),{record:a="",partition:l=""}=Z.value.query,u=Wt(a),f=t.fin\
+d(({name:T})=>st(T)===Number(l))??t[0],{rows:d,foot:p}=Ir(n.matches),y=ub(n,\
+o,t[0]),b=n.isFull?"Drop these and continue":"Continue",x=s(M,{children:[!n.\
+isDone&&s("button",{type:"button",onClick:i,children:o?"Stop":b}),d.length>0\
+&&s("button",{type:"button",onClick:()=>db(n,t[0]?.name??""),children:["Down\
 load ",he(n.matches.length,"record")]})]});return s("div",{class:u===void 0?\
-"split":"split open",children:[u!==void 0&&d&&s(wr,{log:d,offset:u}),s(te,{i\
+"split":"split open",children:[u!==void 0&&f&&s(wr,{log:f,offset:u}),s(te,{i\
 d:"matches",title:"Matches",tools:x,children:[s("div",{class:"card-body",chi\
-ldren:[s("p",{id:"progress",children:b}),!n.isDone&&s("progress",{"aria-labe\
+ldren:[s("p",{id:"progress",children:y}),!n.isDone&&s("progress",{"aria-labe\
 l":"Searched records",value:n.searched,max:n.total}),n.mayLackKeys&&s("p",{c\
 lass:"notice warn",children:"The log is compacted, so keys with a later reco\
 rd may be missing."}),r&&s("p",{class:"notice warn",role:"alert",children:[s\
-("strong",{children:"The search has failed."})," ",S(r.message,500)]})]}),f.\
-length>0&&s(We,{title:"Matches, oldest first",columns:lb(n.logCount>1),rows:\
-f,idOf:T=>\`\${T.log.name} \${T.record.offset}\`,chosenId:\`\${d?.name??""} \
-\${a}\`,empty:""}),p]}),s(sr,{text:b,everyMs:5e3})]})}function ab(e,t,n){let\
+("strong",{children:"The search has failed."})," ",S(r.message,500)]})]}),d.\
+length>0&&s(We,{title:"Matches, oldest first",columns:cb(n.logCount>1),rows:\
+d,idOf:T=>\`\${T.log.name} \${T.record.offset}\`,chosenId:\`\${f?.name??""} \
+\${a}\`,empty:""}),p]}),s(sr,{text:y,everyMs:5e3})]})}function ub(e,t,n){let\
 {searched:o,total:r,matchCount:i,matches:a,logCount:l}=e,u=n?.partitions===v\
-oid 0?"":\` in partition \${st(n.name)}\`,d=l>1?\` in all \${k(l)} partition\
-s\`:u,f=\`\${he(r,e.hasHoles?"offset":"record")}\${d}\`,p=i>1?"match":"match\
-es",b=i-a.length,y=b>0?\` The page has dropped \${k(b)} of the matches.\`:""\
-;if(e.isDone&&r===0)return\`There are no records to search\${d}.\`;if(e.isDo\
-ne)return\`\${i===0?"None":k(i)} of \${f} \${p}.\${y}\`;let x=t?"Searched":"\
+oid 0?"":\` in partition \${st(n.name)}\`,f=l>1?\` in all \${k(l)} partition\
+s\`:u,d=\`\${he(r,e.hasHoles?"offset":"record")}\${f}\`,p=i>1?"match":"match\
+es",y=i-a.length,b=y>0?\` The page has dropped \${k(y)} of the matches.\`:""\
+;if(e.isDone&&r===0)return\`There are no records to search\${f}.\`;if(e.isDo\
+ne)return\`\${i===0?"None":k(i)} of \${d} \${p}.\${b}\`;let x=t?"Searched":"\
 Stopped after",T=e.isFull?" The page can't hold more.":"",C=\`\${k(i)} found\
- so far.\`;return\`\${x} \${k(o)} of \${f}. \${C}\${y}\${T}\`}function lb(e)\
+ so far.\`;return\`\${x} \${k(o)} of \${d}. \${C}\${b}\${T}\`}function cb(e)\
 {return[{title:"Offset",kind:"tight",cell:({log:n,record:{offset:o}})=>{let \
 r=e?st(n.name):void 0,i=r===void 0?"":\` of partition \${r}\`;return s("a",{\
 href:W({record:o,partition:r}),"aria-label":\`Read offset \${o}\${i}\`,child\
 ren:k(o)})}},{title:"Time",kind:"tight",cell:({record:n})=>s(wt,{at:n.timest\
 amp})},...e?[{title:"Partition",kind:"number",cell:({log:n})=>st(n.name)}]:[\
 ],{title:"Key",cell:({record:n})=>s(Tn,{record:n})},{title:"Value",kind:"wid\
-e",cell:({record:n})=>s(Mn,{record:n})}]}function ub(e,t){let n=document.cre\
+e",cell:({record:n})=>s(Mn,{record:n})}]}function db(e,t){let n=document.cre\
 ateElement("a");n.href=URL.createObjectURL(new Blob(e.lines(),{type:"applica\
 tion/x-ndjson"})),n.download=\`\${t.slice(0,200)}.jsonl\`,n.click(),Ue.setTi\
-mer(6e4,()=>URL.revokeObjectURL(n.href))}function sm({name:e}){let t=$(["log\
-s",e]),n=J(t,async(u,d)=>er([await u.json(t)],d)),o=vt(e),r=n.problem?.code=\
+mer(6e4,()=>URL.revokeObjectURL(n.href))}function am({name:e}){let t=$(["log\
+s",e]),n=J(t,async(u,f)=>er([await u.json(t)],f)),o=vt(e),r=n.problem?.code=\
 =="unknown-log",i=n.value?.logs[0],a=r?void 0:i,l=Z.value.query.append!==voi\
 d 0;return s(M,{children:[s(Je,{title:e,above:[["Logs",H([])]],children:a&&s\
 ("a",{class:"button primary",href:W({append:l?"":1}),"aria-expanded":l,child\
 ren:"Append a record"})}),s(B,{of:r?{problem:n.problem}:n,what:"this log"}),\
-a&&s(_r,{log:a,children:cb(e)}),a&&s(db,{log:a}),s(or,{reason:o}),l&&i&&s(Hf\
-,{log:i,refusal:o}),a&&s(fb,{log:a,refusal:o},a.id)]})}function cb(e){let{ta\
+a&&s(_r,{log:a,children:fb(e)}),a&&s(mb,{log:a}),s(or,{reason:o}),l&&i&&s(Qf\
+,{log:i,refusal:o}),a&&s(pb,{log:a,refusal:o},a.id)]})}function fb(e){let{ta\
 b:t}=Z.value.query;return t==="settings"?"The settings belong to the whole t\
 opic.":t==="removal"&&rt(e)===e?"This tab covers the whole topic.":"This pag\
-e covers only this partition."}function db({log:e}){let{indexedOffset:t,endO\
+e covers only this partition."}function mb({log:e}){let{indexedOffset:t,endO\
 ffset:n}=e;return t===void 0?null:s(fn,{children:s("p",{id:"indexing",class:\
 "notice plain",children:[s("strong",{children:"This node is still building t\
 he index by key."})," It has reached offset"," ",k(t)," of ",k(n),"."]})})}f\
-unction fb(e){let{log:t}=e,{name:n,startOffset:o,endOffset:r}=t,i=J(n,async \
-f=>f.list(["logs",n,"cursors"])),a=ts(n),l=Z.value.query.tab,u=["keys","sear\
-ch","cursors","queues","schedules","removal","settings"].find(f=>f===l)??"re\
-cords",d=i.value?.length?Math.max(...i.value.map(f=>f.lag)):void 0;return s(\
+unction pb(e){let{log:t}=e,{name:n,startOffset:o,endOffset:r}=t,i=J(n,async \
+d=>d.list(["logs",n,"cursors"])),a=ts(n),l=Z.value.query.tab,u=["keys","sear\
+ch","cursors","queues","schedules","removal","settings"].find(d=>d===l)??"re\
+cords",f=i.value?.length?Math.max(...i.value.map(d=>d.lag)):void 0;return s(\
 M,{children:[s(Ce,{as:"tiles",facts:[["Records/s",ge(t.rate,Qt)],[Go(nn(t)),\
 k(r-o)],["Size",Xe(t.bytes)],["Start offset",k(o)],["End offset",k(r)],["Lar\
-gest lag",ge(d,k)]]}),s(Un,{current:u,tabs:[["records","Records"],...t.keys=\
+gest lag",ge(f,k)]]}),s(Un,{current:u,tabs:[["records","Records"],...t.keys=\
 ==!0||u==="keys"?[["keys","Keys"]]:[],["search","Search"],["cursors","Cursor\
 s",ge(i.value?.length,k)],["queues","Queues",ge(a.value?.length,k)],["schedu\
 les","Schedules"],["removal","Compact and erase"],["settings","Settings"]]})\
-,u==="records"&&s(Zf,{log:t}),u==="keys"&&s(em,{log:t}),u==="search"&&s(xi,{\
-logs:[t]}),u==="cursors"&&s(Yf,{...e,cursors:i}),u==="queues"&&s(ol,{queues:\
-a,tools:s(ci,{log:t,logs:[]})}),u==="schedules"&&s(Vs,{...e}),u==="removal"&\
-&s(wi,{name:n}),u==="settings"&&s(si,{topic:rt(n)})]})}var mb=5,pb=3,gb=/[\\\
-d@/"']/;function im(e){let t=e.map(r=>Co(r).error??""),n=new Map;for(let r o\
-f t){let[i=""]=r.trim().split(/[\\r\\n]/,1),a=i.split(" ").map(l=>gb.test(l)\
+,u==="records"&&s(em,{log:t}),u==="keys"&&s(nm,{log:t}),u==="search"&&s(ki,{\
+logs:[t]}),u==="cursors"&&s(Xf,{...e,cursors:i}),u==="queues"&&s(rl,{queues:\
+a,tools:s(di,{log:t,logs:[]})}),u==="schedules"&&s(Fs,{...e}),u==="removal"&\
+&s(_i,{name:n}),u==="settings"&&s(ii,{topic:rt(n)})]})}var gb=5,hb=3,yb=/[\\\
+d@/"']/;function lm(e){let t=e.map(r=>Co(r).error??""),n=new Map;for(let r o\
+f t){let[i=""]=r.trim().split(/[\\r\\n]/,1),a=i.split(" ").map(l=>yb.test(l)\
 ?"":l).join(" ");n.set(a,(n.get(a)??new Set).add(i))}let o=[...n.values()].f\
-latMap(([...r])=>r.length>pb&&hb(r)||r);return[...new Set(o)].filter(r=>r!==\
-"").map(r=>({text:r,count:e.filter(i=>$f(i,r)).length})).sort((r,i)=>i.count\
--r.count).slice(0,mb)}function hb(e){let[t=[],...n]=e.map(o=>o.split(" "));r\
+latMap(([...r])=>r.length>hb&&bb(r)||r);return[...new Set(o)].filter(r=>r!==\
+"").map(r=>({text:r,count:e.filter(i=>Vf(i,r)).length})).sort((r,i)=>i.count\
+-r.count).slice(0,gb)}function bb(e){let[t=[],...n]=e.map(o=>o.split(" "));r\
 eturn t.map((o,r)=>n.every(i=>i[r]===o)?o:\`
 \`).join(" ").split(\`
-\`).map(o=>o.trim()).reduce((o,r)=>r.length>o.length?r:o)}var yl={type:"text\
-",spellcheck:!1,autocapitalize:"off"},ki={from:"",retriesFrom:""},am=500;asy\
-nc function yb(e,{log:t,name:n,id:o},r){let i=async(u,d={})=>e.json($(["logs\
-",t,"queues",n,u],{id:o,key:r,...d})),a=\`No job has the key \${r}.\`,l;try{\
+\`).map(o=>o.trim()).reduce((o,r)=>r.length>o.length?r:o)}var bl={type:"text\
+",spellcheck:!1,autocapitalize:"off"},Si={from:"",retriesFrom:""},um=500;asy\
+nc function vb(e,{log:t,name:n,id:o},r){let i=async(u,f={})=>e.json($(["logs\
+",t,"queues",n,u],{id:o,key:r,...f})),a=\`No job has the key \${r}.\`,l;try{\
 ({jobs:l}=await i("jobs"))}catch(u){if(ht(u).code!=="keys-not-kept")throw u;\
-let d=await Promise.all(ss.map(async f=>i(f,{limit:am})));if(d.some(({next:f\
-})=>f!==null))throw u;l=d.flatMap(f=>f.jobs),a=\`No unfinished job has the k\
+let f=await Promise.all(ss.map(async d=>i(d,{limit:um})));if(f.some(({next:d\
+})=>d!==null))throw u;l=f.flatMap(d=>d.jobs),a=\`No unfinished job has the k\
 ey \${r}. Finding others needs an index by key.\`}if(l.length===0)throw new \
 St({detail:a,code:"page"});return Math.max(...l.map(({offset:u})=>u))}functi\
-on lm({queue:e}){return s("form",{class:"joined",autocomplete:"off",onSubmit\
+on cm({queue:e}){return s("form",{class:"joined",autocomplete:"off",onSubmit\
 :t=>{t.preventDefault();let n=fe(t.currentTarget,"job"),o=n.trim().replace(/\
-^"(.+)"$/,"$1");As(async r=>H(no(e,Wt(n)??await yb(r,e,o))))},children:[s("i\
-nput",{name:"job",...yl,required:!0,size:12,pattern:".*\\\\S.*",title:'If th\
+^"(.+)"$/,"$1");$s(async r=>H(no(e,Wt(n)??await vb(r,e,o))))},children:[s("i\
+nput",{name:"job",...bl,required:!0,size:12,pattern:".*\\\\S.*",title:'If th\
 e key is a number, put it in quotes: "1042"',"aria-label":"Offset or key of \
 a job",placeholder:"Offset or key"}),s("button",{type:"submit",children:"Ope\
-n job"})]})}function um({hasError:e}){let{key:t="",error:n=""}=Z.value.query\
+n job"})]})}function dm({hasError:e}){let{key:t="",error:n=""}=Z.value.query\
 ;return s("form",{class:"row",role:"search",autocomplete:"off",onSubmit:o=>{\
 let r=o.currentTarget;o.preventDefault(),Ke(W({key:fe(r,"key"),error:fe(r,"e\
-rror"),...ki}))},children:[s("input",{name:"key",...yl,"aria-label":"Only jo\
+rror"),...Si}))},children:[s("input",{name:"key",...bl,"aria-label":"Only jo\
 bs with this key",placeholder:"Key",defaultValue:t},\`key \${t}\`),e&&s("inp\
-ut",{name:"error",...yl,"aria-label":"Only jobs whose error contains this te\
+ut",{name:"error",...bl,"aria-label":"Only jobs whose error contains this te\
 xt",placeholder:"Error contains",defaultValue:n},\`error \${n}\`),s("button"\
-,{type:"submit",children:"Filter"}),t!==""&&s(ye,{to:W({key:"",...ki}),child\
-ren:"All keys"}),e&&n!==""&&s(ye,{to:W({error:"",...ki}),children:"All error\
-s"})]})}function cm({queue:e}){let{key:t,error:n}=Z.value.query,o={id:e.id,k\
-ey:t,limit:am},r=$(["logs",e.log,"queues",e.name,"dead"],o),{value:i}=J(\`\$\
+,{type:"submit",children:"Filter"}),t!==""&&s(ye,{to:W({key:"",...Si}),child\
+ren:"All keys"}),e&&n!==""&&s(ye,{to:W({error:"",...Si}),children:"All error\
+s"})]})}function fm({queue:e}){let{key:t,error:n}=Z.value.query,o={id:e.id,k\
+ey:t,limit:um},r=$(["logs",e.log,"queues",e.name,"dead"],o),{value:i}=J(\`\$\
 {r} \${e.dead>0}\`,async a=>{let{jobs:l,next:u}=await a.json(r);return{kinds\
-:im(l.map(({error:f})=>f??"")),among:u!==null&&\` of the first \${he(l.lengt\
+:lm(l.map(({error:d})=>d??"")),among:u!==null&&\` of the first \${he(l.lengt\
 h,"job")}\`}},{everyMs:1e4,everyMsMax:12e4});return s("nav",{id:"errors",cla\
 ss:"row","aria-label":"Frequent errors",children:[s("span",{class:"note",chi\
 ldren:["Frequent errors",i?.among,i?.kinds.length===0&&": none"]}),i?.kinds.\
-map(({text:a,count:l})=>s("a",{class:"button",href:W({error:a,...ki}),"aria-\
+map(({text:a,count:l})=>s("a",{class:"button",href:W({error:a,...Si}),"aria-\
 current":a===n?"true":void 0,children:[s("code",{children:[S(a,80),a.length>\
-80&&"\\u2026"]})," ",s("span",{class:"count",children:k(l)})]}))]})}var bb=[\
+80&&"\\u2026"]})," ",s("span",{class:"count",children:k(l)})]}))]})}var wb=[\
 ["Waiting","blue"],["Active","green"],["Delayed","amber"],["Dead","red"]];fu\
-nction vb(e,t){let n=t?.queue.id===e.id?t:void 0,o=Ue.wallNow(),{waiting:r,a\
-ctive:i,delayed:a,dead:l,done:u}=e,d=Ar(u-(n?.queue.done??0),o-(n?.rates.at(\
+nction _b(e,t){let n=t?.queue.id===e.id?t:void 0,o=Ue.wallNow(),{waiting:r,a\
+ctive:i,delayed:a,dead:l,done:u}=e,f=Ar(u-(n?.queue.done??0),o-(n?.rates.at(\
 -1)?.atMs??o));return{queue:e,jobs:bo(n?.jobs,{atMs:o,values:[r,i,a,l]}),rat\
-es:bo(n?.rates,{atMs:o,values:[d]})}}function dm({log:e,name:t}){let n=$(["l\
-ogs",e,"queues",t]),o=J(n,async(y,x)=>vb(await y.json(n),x)),r=$(["logs",e])\
-,i=J(r,async y=>y.json(r),{everyMs:1e4}),a=i.value,l=vt(e),u=o.problem?.code\
-.startsWith("unknown-")===!0,d=u||Gn(i)?void 0:o.value,f=d?.queue,p=async()=\
->{let y=JSON.stringify({id:f?.id,paused:!f?.paused});return await Ye(n,{meth\
-od:"PUT",body:y}),f?.paused?"The queue has resumed.":"The queue is paused. A\
-ctive jobs finish."},b=[["Queues",H(["queues"])],[e,H(["logs",e],{tab:"queue\
-s"})]];return s(M,{children:[s(Je,{title:t,above:b,beside:f&&s(on,{of:Xr(f)}\
-),children:[f&&s(lm,{queue:f}),f&&s(we,{change:p,refusal:l,children:f.paused\
-?"Resume":"Pause"}),f&&a&&s(vi,{queue:f,log:a,refusal:l})]}),s(B,{of:u?{prob\
-lem:o.problem}:o,what:"this queue"}),f&&a&&s(_r,{log:a,children:"This queue \
-doesn't read the other partitions."}),f?.counting&&s(fn,{children:s("p",{id:\
+es:bo(n?.rates,{atMs:o,values:[f]})}}function mm({log:e,name:t}){let n=$(["l\
+ogs",e,"queues",t]),o=J(n,async(b,x)=>_b(await b.json(n),x)),r=$(["logs",e])\
+,i=J(r,async b=>b.json(r),{everyMs:1e4}),a=i.value,l=vt(e),u=o.problem?.code\
+.startsWith("unknown-")===!0,f=u||Gn(i)?void 0:o.value,d=f?.queue,p=async()=\
+>{let b=JSON.stringify({id:d?.id,paused:!d?.paused});return await Ye(n,{meth\
+od:"PUT",body:b}),d?.paused?"The queue has resumed.":"The queue is paused. A\
+ctive jobs finish."},y=[["Queues",H(["queues"])],[e,H(["logs",e],{tab:"queue\
+s"})]];return s(M,{children:[s(Je,{title:t,above:y,beside:d&&s(on,{of:Xr(d)}\
+),children:[d&&s(cm,{queue:d}),d&&s(we,{change:p,refusal:l,children:d.paused\
+?"Resume":"Pause"}),d&&a&&s(wi,{queue:d,log:a,refusal:l})]}),s(B,{of:u?{prob\
+lem:o.problem}:o,what:"this queue"}),d&&a&&s(_r,{log:a,children:"This queue \
+doesn't read the other partitions."}),d?.counting&&s(fn,{children:s("p",{id:\
 "counting",class:"notice plain",children:[s("strong",{children:"The leader i\
 s still counting."})," Until it has finished, some delayed jobs count as wai\
-ting."]})}),Gn(i)&&s(tr,{}),s(or,{reason:l}),d&&s(wb,{...d,log:a,refusal:l},\
-f?.id)]})}function wb(e){let{queue:t,log:n,refusal:o}=e,{tab:r,key:i,period:\
+ting."]})}),Gn(i)&&s(tr,{}),s(or,{reason:l}),f&&s(xb,{...f,log:a,refusal:l},\
+d?.id)]})}function xb(e){let{queue:t,log:n,refusal:o}=e,{tab:r,key:i,period:\
 a}=Z.value.query,l=[...ss,"finished","workers","schedules","settings"].find(\
-f=>f===r)??"dead",u=ss.find(f=>f===l),d=t.waiting===0?"\\u2013":He(t.oldestM\
-s);return s(M,{children:[s(Ce,{as:"tiles",facts:[...nl([t]).slice(0,-1),["Ol\
-dest waiting",d]]}),t.events==null&&s(ui,{...e}),s(Un,{current:l,kept:{key:i\
+d=>d===r)??"dead",u=ss.find(d=>d===l),f=t.waiting===0?"\\u2013":He(t.oldestM\
+s);return s(M,{children:[s(Ce,{as:"tiles",facts:[...ol([t]).slice(0,-1),["Ol\
+dest waiting",f]]}),t.events==null&&s(ci,{...e}),s(Un,{current:l,kept:{key:i\
 ,period:a},tabs:[["dead","Dead",k(t.dead)],["delayed","Delayed",k(t.delayed)\
 ],["waiting","Waiting",k(t.waiting)],["active","Active",k(t.active)],["finis\
 hed","Finished"],["workers","Workers",k(t.workers.length)],["schedules","Sch\
-edules"],["settings","Settings"]]}),u&&s(um,{hasError:u==="dead"}),u==="dead\
-"&&s(cm,{queue:t}),u==="delayed"&&s(Qf,{queue:t,refusal:o}),u&&u!=="delayed"\
-&&s(rs,{queue:t,list:u,refusal:o}),l==="finished"&&s(Wf,{queue:t}),l==="work\
+edules"],["settings","Settings"]]}),u&&s(dm,{hasError:u==="dead"}),u==="dead\
+"&&s(fm,{queue:t}),u==="delayed"&&s(Wf,{queue:t,refusal:o}),u&&u!=="delayed"\
+&&s(rs,{queue:t,list:u,refusal:o}),l==="finished"&&s(Gf,{queue:t}),l==="work\
 ers"&&s(te,{title:"Workers",children:s(We,{title:"Workers",columns:[{title:"\
-Name",cell:({name:f})=>S(f)},{title:"Active jobs",kind:"number",cell:({activ\
-e:f})=>k(f)}],rows:t.workers.map((f,p)=>({...f,at:p})),idOf:({at:f})=>f,empt\
-y:"No worker is connected."})}),l==="schedules"&&n&&s(Vs,{log:n,refusal:o}),\
-l==="settings"&&s(Sf,{queue:t,refusal:o}),s("div",{class:"pair",children:[s(\
-yn,{title:"Jobs",lines:bb,points:e.jobs,format:Qt}),s(yn,{title:"Done",lines\
-:[["Jobs/s","green"]],points:e.rates,format:Qt})]}),t.events!=null&&s(wf,{qu\
-eue:t,log:t.events})]})}var fm=({startOffset:e,endOffset:t})=>t-e,_b=[["Reco\
-rds/s",({rate:e})=>e??0,Qt],["Records",fm,Cs],["Size",({bytes:e})=>e,Xe],["S\
-tart offset",({startOffset:e})=>e,k],["End offset",({endOffset:e})=>e,k]],xb\
+Name",cell:({name:d})=>S(d)},{title:"Active jobs",kind:"number",cell:({activ\
+e:d})=>k(d)}],rows:t.workers.map((d,p)=>({...d,at:p})),idOf:({at:d})=>d,empt\
+y:"No worker is connected."})}),l==="schedules"&&n&&s(Fs,{log:n,refusal:o}),\
+l==="settings"&&s(Pf,{queue:t,refusal:o}),s("div",{class:"pair",children:[s(\
+yn,{title:"Jobs",lines:wb,points:e.jobs,format:Qt}),s(yn,{title:"Done",lines\
+:[["Jobs/s","green"]],points:e.rates,format:Qt})]}),t.events!=null&&s(_f,{qu\
+eue:t,log:t.events})]})}var pm=({startOffset:e,endOffset:t})=>t-e,kb=[["Reco\
+rds/s",({rate:e})=>e??0,Qt],["Records",pm,Cs],["Size",({bytes:e})=>e,Xe],["S\
+tart offset",({startOffset:e})=>e,k],["End offset",({endOffset:e})=>e,k]],Sb\
 =[{title:"Name",cell:({name:e})=>s(M,{children:[s("a",{href:H(["logs",e]),ch\
 ildren:["Partition ",st(e)]}),s("span",{class:"sub",children:S(e)})]}),rank:\
-({name:e})=>e},..._b.map(([e,t,n])=>({title:e,kind:"number",cell:o=>n(t(o),n\
-n(o)),rank:t}))];function mm({name:e}){let t=vr(e),n=t.problem?.code==="unkn\
+({name:e})=>e},...kb.map(([e,t,n])=>({title:e,kind:"number",cell:o=>n(t(o),n\
+n(o)),rank:t}))];function gm({name:e}){let t=vr(e),n=t.problem?.code==="unkn\
 own-log",o=n?void 0:t.value?.logs;return s(M,{children:[s(Je,{title:e,above:\
 [["Logs",H([])]],beside:o&&s(Oe,{children:["Topic with ",he(o.length,"partit\
-ion")]})}),s(B,{of:n?{problem:t.problem}:t,what:"this topic"}),o&&s(kb,{name\
-:e,logs:o},o[0]?.id)]})}function kb({name:e,logs:t}){let n=il(e),o=Z.value.q\
+ion")]})}),s(B,{of:n?{problem:t.problem}:t,what:"this topic"}),o&&s(Pb,{name\
+:e,logs:o},o[0]?.id)]})}function Pb({name:e,logs:t}){let n=al(e),o=Z.value.q\
 uery.tab,r=["search","groups","removal","settings"].find(u=>u===o)??"partiti\
 ons",i=t[0]?.rate===null?null:ae(t,u=>u.rate??0),a=n.value?.flatMap(({topics\
-:u})=>u.filter(({topic:d})=>d===e)),l=a?.length?Math.max(...a.map(u=>u.lag))\
+:u})=>u.filter(({topic:f})=>f===e)),l=a?.length?Math.max(...a.map(u=>u.lag))\
 :void 0;return s(M,{children:[s(Ce,{as:"tiles",facts:[["Records/s",ge(i,Qt)]\
-,[Go(t.some(nn)),k(ae(t,fm))],["Size",Xe(ae(t,({bytes:u})=>u))],["Partitions\
+,[Go(t.some(nn)),k(ae(t,pm))],["Size",Xe(ae(t,({bytes:u})=>u))],["Partitions\
 ",k(t.length)],["Consumer groups",ge(n.value?.length,k)],["Largest lag",ge(l\
 ,k)]]}),s(Un,{current:r,tabs:[["partitions","Partitions",k(t.length)],["sear\
 ch","Search"],["groups","Consumer groups",ge(n.value?.length,k)],["removal",\
 "Compact and erase"],["settings","Settings"]]}),r==="partitions"&&s(_t,{titl\
-e:"Partitions",columns:xb,rows:t,idOf:({id:u})=>u,textOf:u=>\`partition \${s\
-t(u.name)} \${u.name}\`,order:"Name",empty:""}),r==="search"&&s(xi,{logs:t})\
-,r==="groups"&&s(ll,{groups:n,logs:t}),r==="removal"&&s(wi,{name:e}),r==="se\
-ttings"&&s(si,{topic:e}),r==="settings"&&s(Sb,{name:e})]})}function Sb({name\
+e:"Partitions",columns:Sb,rows:t,idOf:({id:u})=>u,textOf:u=>\`partition \${s\
+t(u.name)} \${u.name}\`,order:"Name",empty:""}),r==="search"&&s(ki,{logs:t})\
+,r==="groups"&&s(ul,{groups:n,logs:t}),r==="removal"&&s(_i,{name:e}),r==="se\
+ttings"&&s(ii,{topic:e}),r==="settings"&&s(Cb,{name:e})]})}function Cb({name\
 :e}){let t=$(["topics",e]),{value:n}=J(t,async r=>r.json(t),{everyMs:1e4}),o\
 =Object.entries(n?.config??{});return o.length===0?null:s(te,{title:"Setting\
 s from Kafka's clients",children:s("div",{class:"card-body",children:s(Ce,{a\
-s:"list",facts:o.map(([r,i])=>[S(r),S(i)])})})})}function pm(e){let t=ze(nul\
+s:"list",facts:o.map(([r,i])=>[S(r),S(i)])})})})}function hm(e){let t=ze(nul\
 l);return Pn(()=>{document.title=\`\${e.server}: Token needed \\xB7 proglog\`\
 ,t.current?.focus()},[e.server]),s("main",{class:"sign-in",children:s("form"\
 ,{class:"card card-body",autocomplete:"off",onSubmit:n=>{n.preventDefault(),\
-Ou(fe(n.currentTarget,"token").trim())},children:[s("img",{src:"dashboard/ic\
+Lu(fe(n.currentTarget,"token").trim())},children:[s("img",{src:"dashboard/ic\
 on.svg",alt:"",width:"40",height:"40"}),s("h1",{children:[e.server," needs a\
  token"]}),s("p",{class:"note",id:"token-note",children:"A token is a secret\
  from the cluster's access file. This page keeps it until you close the tab.\
@@ -2714,56 +2722,56 @@ on.svg",alt:"",width:"40",height:"40"}),s("h1",{children:[e.server," needs a\
 d",autocomplete:"off",required:!0,"aria-invalid":e.isRefused,"aria-described\
 by":"token-fault token-note"})]}),e.isRefused&&s("p",{id:"token-fault",class\
 :"fault",children:"The node doesn't accept this token."}),s("button",{type:"\
-submit",class:"primary",children:"Continue"})]})})}var Pb=[["Logs",[],"M4 6h\
+submit",class:"primary",children:"Continue"})]})})}var Mb=[["Logs",[],"M4 6h\
 16M4 12h16M4 18h10"],["Queues",["queues"],"M3 8l9-4 9 4-9 4zM3 12.5l9 4 9-4M\
 3 17l9 4 9-4"],["Schedules",["schedules"],"M12 3a9 9 0 100 18 9 9 0 000-18M1\
 2 7v5l3 2"],["Consumer groups",["groups"],"M9 5a3 3 0 100 6 3 3 0 000-6M3 20\
 a6 6 0 0112 0M16 5.3a3 3 0 010 5.4M21 20a6 6 0 00-3-5.2"],["Cluster",["clust\
-er"],"M4 4h16v7H4zM4 14h16v7H4zM8 7.5h.1M8 17.5h.1"]];function Cb(){let{stat\
-e:e,token:t}=Ln($n),n=Ln(Yo);return e!=="open"?s(pm,{server:n,isRefused:e===\
-"refused"}):s(Mb,{server:n,hasToken:t!==""})}function Mb(e){let{path:t}=Ln(Z\
-),n=J("cluster",async u=>u.json("cluster",{timeoutMs:5e3})),o=n.value&&Ds(n.\
+er"],"M4 4h16v7H4zM4 14h16v7H4zM8 7.5h.1M8 17.5h.1"]];function Tb(){let{stat\
+e:e,token:t}=Ln($n),n=Ln(Yo);return e!=="open"?s(hm,{server:n,isRefused:e===\
+"refused"}):s(Nb,{server:n,hasToken:t!==""})}function Nb(e){let{path:t}=Ln(Z\
+),n=J("cluster",async u=>u.json("cluster",{timeoutMs:5e3})),o=n.value&&js(n.\
 value),r=n.problem!==void 0,i=ze(null),a=t.join("/"),l=ze(a);return Ze(()=>{\
 let u=r?"No answer":\`\${e.server}: \${o?.title??"Connecting"}\`;document.ti\
 tle=S([u,...t.slice(-1),"proglog"].join(" \\xB7 ")),l.current!==a&&(l.curren\
 t=a,i.current?.focus(),scrollTo(0,0))}),s("div",{class:r?"frame stale":"fram\
 e",children:[s("button",{type:"button",class:"skip",onClick:()=>i.current?.f\
-ocus(),children:"Skip to the content"}),s(Nb,{...e,cluster:n,verdict:o}),s("\
-main",{ref:i,tabIndex:-1,children:[r&&s(fn,{children:s(Rb,{cluster:n})}),!r&\
+ocus(),children:"Skip to the content"}),s(Ob,{...e,cluster:n,verdict:o}),s("\
+main",{ref:i,tabIndex:-1,children:[r&&s(fn,{children:s(Lb,{cluster:n})}),!r&\
 &o&&o.tone!=="good"&&a!=="cluster"&&s(fn,{children:s("p",{class:\`notice \${\
 o.tone}\`,children:[s("strong",{children:[o.title,"."]})," ",S(o.text)]})}),\
-s(Tb,{status:n.value}),s(Gu,{})]}),s("footer",{children:[["cluster","metrics\
+s(Rb,{status:n.value}),s(Ku,{})]}),s("footer",{children:[["cluster","metrics\
 ","readyz?verbose","openapi.json"].map(u=>s("a",{href:u,onClick:Ls,children:\
 ["/",u.replace("?verbose","")]})),s("span",{class:"note",children:["Times ar\
-e in ",zt]})]}),s(Zu,{}),s(sr,{text:o&&!r?\`\${o.title}. \${o.text}\`:"",eve\
-ryMs:4e3})]})}function Tb({status:e}){let{path:t}=Z.value,[n,o,r,i,a,l=""]=t\
-,u=J("logs",async(p,b)=>er(await p.list(["logs"]),b),{hasRates:!0,isPaused:o\
-===void 0?n==="schedules":n!=="groups"}),d=u.value?.logs??[],f=t.join("/");i\
-f(o===void 0){if(n===void 0||n==="logs"||n==="topics")return s(Nf,{logs:u});\
-if(n==="queues")return s(Cf,{logs:d});if(n==="schedules")return s(_c,{});if(\
-n==="groups")return s(Df,{logs:d});if(n==="cluster")return s(Rf,{status:e,lo\
-gs:u})}else if(r===void 0){if(n==="logs")return s(sm,{name:o},f);if(n==="top\
-ics")return s(mm,{name:rt(o)},f);if(n==="groups")return s(jf,{name:o,logs:d}\
-,f)}else if(n==="logs"&&r==="queues"&&i){if(a===void 0)return s(dm,{log:o,na\
-me:i},f);let p=a==="jobs"?Wt(l):void 0;if(p!==void 0)return s(Uf,{log:o,name\
-:i,offset:p},f)}return s(Je,{title:"There is no such page",above:[["Logs",H(\
-[])]]})}function Nb(e){let{path:t}=Z.value,{problem:n,atMs:o}=e.cluster,r=t[\
+e in ",zt]})]}),s(Xu,{}),s(sr,{text:o&&!r?\`\${o.title}. \${o.text}\`:"",eve\
+ryMs:4e3})]})}function Rb({status:e}){let{path:t}=Z.value,[n,o,r,i,a,l=""]=t\
+,u=J("logs",async(p,y)=>er(await p.list(["logs"]),y),{hasRates:!0,isPaused:o\
+===void 0?n==="schedules":n!=="groups"}),f=u.value?.logs??[],d=t.join("/");i\
+f(o===void 0){if(n===void 0||n==="logs"||n==="topics")return s(Rf,{logs:u});\
+if(n==="queues")return s(Mf,{logs:f});if(n==="schedules")return s(xc,{});if(\
+n==="groups")return s(Af,{logs:f});if(n==="cluster")return s(Of,{status:e,lo\
+gs:u})}else if(r===void 0){if(n==="logs")return s(am,{name:o},d);if(n==="top\
+ics")return s(gm,{name:rt(o)},d);if(n==="groups")return s($f,{name:o,logs:f}\
+,d)}else if(n==="logs"&&r==="queues"&&i){if(a===void 0)return s(mm,{log:o,na\
+me:i},d);let p=a==="jobs"?Wt(l):void 0;if(p!==void 0)return s(Zf,{log:o,name\
+:i,offset:p},d)}return s(Je,{title:"There is no such page",above:[["Logs",H(\
+[])]]})}function Ob(e){let{path:t}=Z.value,{problem:n,atMs:o}=e.cluster,r=t[\
 2]??(t[0]==="logs"||t[0]==="topics"?void 0:t[0]),i=o===void 0?"No answer":\`\
 As of \${jn(o)}\`;return s("header",{children:[s("a",{class:"brand",href:H([\
 ]),children:[s("img",{src:"dashboard/icon.svg",alt:"",width:"28",height:"28"\
-})," proglog"]}),s("nav",{"aria-label":"Sections",children:Pb.map(([a,l,u])=\
+})," proglog"]}),s("nav",{"aria-label":"Sections",children:Mb.map(([a,l,u])=\
 >s("a",{href:H(l),"aria-label":a==="Schedules"?"Schedules of all logs":void \
 0,"aria-current":l[0]===r?"page":void 0,children:[s("svg",{viewBox:"0 0 24 2\
 4","aria-hidden":"true",children:s("path",{d:u})}),a]}))}),s("div",{class:"s\
 erver",children:[s("span",{id:"server",children:e.server}),s("span",{id:"hea\
 lth",children:n===void 0?s(Oe,{tone:e.verdict?.tone??"plain",children:e.verd\
 ict?\`Cluster: \${e.verdict.title}\`:"Connecting"}):s(Oe,{tone:"bad",childre\
-n:i})}),e.hasToken&&s("button",{type:"button",onClick:Lu,children:"Forget th\
-e token"})]})]})}function Rb({cluster:{atMs:e,problem:t}}){return s("div",{c\
+n:i})}),e.hasToken&&s("button",{type:"button",onClick:Du,children:"Forget th\
+e token"})]})]})}function Lb({cluster:{atMs:e,problem:t}}){return s("div",{c\
 lass:"notice bad banner",role:"alert",children:[s("p",{children:[s("strong",\
 {children:e===void 0?"No answer.":"Connection lost."})," ",S(t?.message??"",\
 500)," The page keeps retrying."," ",e!==void 0&&\`It shows data from \${jn(\
-e)}.\`]}),s("button",{type:"button",onClick:vo,children:"Retry now"})]})}iu(\
-s(Cb,{}),document.getElementById("app")??document.body);
+e)}.\`]}),s("button",{type:"button",onClick:vo,children:"Retry now"})]})}au(\
+s(Tb,{}),document.getElementById("app")??document.body);
 `,
 };

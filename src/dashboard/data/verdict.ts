@@ -2,7 +2,8 @@
  * Says in a sentence how the cluster is doing, and where the dashboards of its members are.
  * It doesn't touch the page.
  */
-import type { ClusterStatus } from "../../common/api/cluster-status.js";
+import type { ClusterStatus, NamedMember } from "../../common/api/cluster-status.js";
+import { memberLabel } from "../../common/api/member-label.js";
 
 /** How serious something is. It decides the colour. */
 export type Tone = "good" | "warn" | "bad" | "plain";
@@ -17,6 +18,7 @@ export interface Verdict {
 /** Names the most serious thing that is wrong. */
 export function verdictOf(status: ClusterStatus): Verdict {
   const { leader, members, node, quorum, readOnly } = status;
+  const label = (member: NamedMember): string => memberLabel(member, members);
   const away = members.filter(({ alive }) => !alive);
   if (leader === null) {
     const text = "Writes are refused until a leader is elected. Reads from this node still work.";
@@ -27,18 +29,23 @@ export function verdictOf(status: ClusterStatus): Verdict {
     return { tone: "bad", title: "No quorum", text };
   }
   if (readOnly) {
-    const text = `${leader.name} leads, but refuses writes because its disk is almost full.`;
+    const text = `${label(leader)} leads, but refuses writes because its disk is almost full.`;
     return { tone: "bad", title: "Read-only", text };
   }
   if (status.source === "local" && leader.id !== node.id) {
-    const text = `${node.name} gets no answer from ${leader.name}, and shows only its own view.`;
+    const text = `${label(node)} gets no answer from ${label(leader)}, and shows its own view.`;
     return { tone: "warn", title: "The leader doesn't answer", text };
   }
-  const leads = `${leader.name} leads`;
+  const leads = `${label(leader)} leads`;
   if (away.length > 0) {
-    const names = away.map(({ name }) => name).join(", ");
+    const names = away.map(label).join(", ");
     const text = `${leads}. The others form a quorum, but these can't be reached: ${names}.`;
     return { tone: "warn", title: `${away.length} of ${members.length} unreachable`, text };
+  }
+  const unfit = members.filter(({ fitness = "fit" }) => fitness !== "fit");
+  if (unfit.length > 0) {
+    const text = `${leads}. Not fit to lead: ${unfit.map(label).join(", ")}.`;
+    return { tone: "warn", title: `${unfit.length} of ${members.length} unfit`, text };
   }
   const others = `, and all ${members.length} members are reachable`;
   const text = `${leads}${members.length === 1 ? " and is the only member" : others}.`;

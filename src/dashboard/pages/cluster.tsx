@@ -6,6 +6,7 @@ import type { VNode } from "preact";
 
 import { webClock } from "../../client/core/web-system.js";
 import type { ClusterStatus, MemberStatus } from "../../common/api/cluster-status.js";
+import { memberLabel } from "../../common/api/member-label.js";
 import { count, duration } from "../data/format.js";
 import type { RatedLogs } from "../data/logs.js";
 import { usePoll } from "../data/poll.js";
@@ -82,6 +83,18 @@ function MemberLink(props: { readonly name: string; readonly httpAddr: string })
   return href === undefined ? <>{visible(props.name)}</> : <a href={href}>{visible(props.name)}</a>;
 }
 
+/** Lets a long host name wrap at its dots, instead of inside a word. IP addresses stay whole. */
+function breakable(text: string): VNode[] {
+  return visible(text)
+    .split(/(?=\.[a-z])/i)
+    .map((part) => (
+      <>
+        {part}
+        <wbr />
+      </>
+    ));
+}
+
 function unknownOr(value: number | null): VNode {
   if (value !== null) return <>{count(value)}</>;
   return <span class="note">unknown</span>;
@@ -90,19 +103,26 @@ function unknownOr(value: number | null): VNode {
 const columns: readonly Column<MemberStatus>[] = [
   {
     title: "Role",
-    cell: ({ role, voter }) => (
+    cell: ({ role, voter, isStandby }) => (
       <>
         <span class={`chip ${role}`}>{role}</span>
-        <span class="sub">{voter ? "voter" : "no vote"}</span>
+        <span class="sub">{voter ? "voter" : isStandby === true ? "standby" : "no vote"}</span>
       </>
     ),
   },
   {
     title: "Health",
+    kind: "tight",
     cell: ({ alive, lastContactMs: ms, fitness = "fit" }) => (
       <>
         <Chip tone={alive ? "good" : "bad"}>{alive ? "reachable" : "unreachable"}</Chip>
-        {fitness !== "fit" && <b class="sub warn">Not fit to lead: {visible(fitness)}</b>}
+        {fitness !== "fit" && (
+          <b class="sub warn">
+            Not fit to lead:
+            <br />
+            {visible(fitness)}
+          </b>
+        )}
         <span class="sub">{ms === null ? "" : ms === 0 ? "now" : `${duration(ms)} ago`}</span>
       </>
     ),
@@ -114,12 +134,13 @@ const columns: readonly Column<MemberStatus>[] = [
       (lag ?? 0) < lagWarned ? unknownOr(lag) : <b class="warn">{unknownOr(lag)}</b>,
   },
   { title: "Match index", kind: "number", cell: ({ matchIndex }) => unknownOr(matchIndex) },
-  { title: "gRPC address", cell: ({ rpcAddr }) => <code>{visible(rpcAddr)}</code> },
+  { title: "gRPC address", cell: ({ rpcAddr }) => <code>{breakable(rpcAddr)}</code> },
 ];
 
 function Members({ status }: OfCluster): VNode {
   const { members, node, leader, source } = status;
-  const alone = `As only ${visible(node.name)} sees them, because it has no contact with a leader`;
+  const viewer = visible(memberLabel(node, members));
+  const alone = `As only ${viewer} sees them, because it has no contact with a leader`;
   const ofOthers = source === "leader" ? "As the leader sees them" : alone;
   const caption = isSelf(status, leader?.id) ? "As this node, the leader, sees them" : ofOthers;
   const nameOf = (member: MemberStatus): VNode => {
@@ -128,7 +149,9 @@ function Members({ status }: OfCluster): VNode {
       <>
         {isSelf(status, member.id) ? visible(member.name) : <MemberLink {...member} />}
         {isSelf(status, member.id) && <span class="note"> this node</span>}
-        <code class="sub">{visible([member.httpAddr, ...tags].join(" "))}</code>
+        {[member.httpAddr, ...tags].map((line) => (
+          <code class="sub">{breakable(line)}</code>
+        ))}
       </>
     );
   };

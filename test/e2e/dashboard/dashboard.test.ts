@@ -432,6 +432,33 @@ describe("the page of the cluster", () => {
     await stage.shows("details tbody", /^\d\d:\d\d:\d\d\s+[\d.]+ (µs|ms|s)/m);
   });
 
+  test("shows unfit members and standbys, and breaks no word at 1200 px", async () => {
+    const name = "3f9c2ab47d10";
+    const tags = { zone: "eu-central-1a", region: "eu-central-1", rack: "r12" };
+    const states = [{}, { fitness: "applying-stuck" }, { voter: false, isStandby: true }];
+    await rewrite(/\/cluster$/, (status: ClusterStatus) => ({
+      ...status,
+      commitIndex: 1e12,
+      endOffset: 1e12,
+      leader: { ...status.leader, name },
+      members: status.members.map((member, at) => ({ ...member, name, tags, ...states[at] })),
+    }));
+    await stage.open("cluster");
+    await stage.shows("#verdict", /^1 of 3 unfit/);
+    await stage.shows("#members", /applying-stuck[^]*standby/);
+    await page.setViewportSize({ width: 1200, height: 900 });
+    const brokenWords = `[...document.querySelectorAll(".tiles *, #members *")]
+      .flatMap(({ childNodes }) => [...childNodes].filter((node) => node instanceof Text))
+      .flatMap((node) => [...node.data.matchAll(/[^ ]+/g)].filter(({ 0: word, index }) => {
+        const range = new Range();
+        range.setStart(node, index);
+        range.setEnd(node, index + word.length);
+        return range.getClientRects().length > 1;
+      })).flat()`;
+    expect(await page.evaluate(brokenWords)).toEqual([]);
+    await stage.expectFit(1100, 1200);
+  });
+
   test("fits a phone with the longest names and numbers", async () => {
     const name = "n".repeat(63);
     const named = { name, httpAddr: `${name}.example:5000` };

@@ -349,11 +349,24 @@ describe("the state of the cluster", () => {
       { source: "local", leader: { id: "b", name: "n2", httpAddr: "" } },
     ],
     ["1 of 2 unreachable", "warn", { members: [member, { id: "b", name: "n2", alive: false }] }],
+    ["Healthy", "good", { members: [{ ...member, fitness: "fit" }] }],
+    ["1 of 1 unfit", "warn", { members: [{ ...member, fitness: "writes-stuck" }] }],
   ])("is shown as %s", (title, tone, change) => {
     expect(verdictOf({ ...healthy, ...change } as unknown as ClusterStatus)).toMatchObject({
       title,
       tone,
     });
+  });
+
+  test.each([
+    ["address", "h:2", "n1 (h:1) leads"],
+    ["id, if they share the address too", "h:1", "n1 (a) leads"],
+  ])("tells members with one name apart by %s", (_by, rpcAddr, text) => {
+    const members = [
+      { ...member, rpcAddr: "h:1" },
+      { ...member, id: "b", rpcAddr },
+    ];
+    expect(verdictOf({ ...healthy, members } as unknown as ClusterStatus).text).toContain(text);
   });
 
   test("has links only to addresses that are a host and a port", () => {
