@@ -120,7 +120,9 @@ test("a backup of compressed files is restored", async () => {
 test("a new node gets plain bytes, from which it repairs a flipped byte", async () => {
   const second = await cluster.prepare();
   second.start();
-  await until("the snapshot", async () => (await second.status()).endOffset === count || undefined);
+  // The logs are installed one after the other, so the default log's end would be too early.
+  await until("the snapshot", async () => sealedOf(second).length === 4 || undefined);
+  await until("its records", async () => (await second.status()).endOffset === count || undefined);
   expect(second.log(100_000)).toContain("snapshot-transfer-ended");
   expect(sealedOf(second).map(isCompressed)).toEqual([false, false, false, false]);
 
