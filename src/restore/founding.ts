@@ -40,6 +40,8 @@ export interface FoundingParts {
   readonly openCheckpoints: () => Promise<CheckpointStore>;
   /** False: the restored logs keep everything, whatever their retention and compaction were. */
   readonly keepsRetention?: boolean | undefined;
+  /** True if the new cluster replaces the one that was saved. By default, it's a copy. */
+  readonly replacesSource?: boolean | undefined;
   readonly clock: Clock;
   readonly random: Random;
   readonly nodeName: string;

@@ -70,22 +70,32 @@ export function withNewNumbers(checkpoint: Checkpoint, random: Random, wallMs: n
       position: named.position,
       leaderEpoch: nextLeaderEpoch(checkpoint, wallMs),
       ...(fromClusterId !== "" && { fromClusterId }),
-      ...recoveriesOf(checkpoint),
     },
     // Older formats don't say which producers they have forgotten.
     floors: checkpoint.floors ?? { epoch: 0, position: named.position, queue: 0 },
   };
   for (const inherit of Object.values(rules)) state = inherit(state, skip);
   checkCounters(state);
-  return state;
+  // Only a recovery has this id. A restore may be a drill, so its caller decides what it replaces.
+  return replacing(state, checkpoint.formerClusterId, checkpoint);
 }
 
-/** A restore replaces no cluster, because it may be a drill. */
-function recoveriesOf({ formerClusterId, restored }: Checkpoint): { recoveredFrom?: string[] } {
-  if (formerClusterId === undefined) return {};
-  return {
-    recoveredFrom: [formerClusterId, ...(restored?.recoveredFrom ?? [])].slice(0, recoveriesMax),
-  };
+/**
+ * Marks a new cluster as the replacement of another one, so that clients never return there
+ * (ADR-0073). It also replaces the clusters that `source` had replaced.
+ *
+ * @param replacedId Undefined if the new cluster is only a copy.
+ */
+export function replacing(
+  checkpoint: Checkpoint,
+  replacedId: string | undefined,
+  source: Checkpoint,
+): Checkpoint {
+  if (replacedId === undefined) return checkpoint;
+  assert(checkpoint.restored !== undefined, "only a new cluster replaces another one");
+  const ids = new Set([replacedId, ...(source.restored?.recoveredFrom ?? [])]);
+  const recoveredFrom = [...ids].slice(0, recoveriesMax);
+  return { ...checkpoint, restored: { ...checkpoint.restored, recoveredFrom } };
 }
 
 function checkCounters({ named, floors, cursors, queues, schedules }: Inherited): void {

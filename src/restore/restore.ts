@@ -29,7 +29,7 @@ import { raftLogDefaults } from "../storage/raft-log/raft-log.js";
 import { UsageError } from "../common/usage-error.js";
 import { foundCluster, founded, keepAll, keepingAll, whileLocked } from "./founding.js";
 import type { FoundingParts, RestoredIds } from "./founding.js";
-import { withNewNumbers } from "./new-numbers.js";
+import { replacing, withNewNumbers } from "./new-numbers.js";
 import { restoredTerm } from "./offline-logs.js";
 import { RestoreRoom } from "./restore-room.js";
 import { writeCluster, writeLog } from "./restore-writing.js";
@@ -98,7 +98,8 @@ async function found(
 ): Promise<Written> {
   const { backup, backupBytes = 0, random, segmentBytes } = parts;
   const ids = { nodeId: random.uuid(), clusterId: random.uuid() };
-  const start = founded(parts, ids, { ...saved, segmentBytes });
+  const copy = founded(parts, ids, { ...saved, segmentBytes });
+  const start = replacing(copy, replacedIdOf(parts), saved);
   const bytes = Math.max(backupBytes, bytesIn(allSegments(start)));
   return foundCluster(parts, { ids, bytes }, async (room) => {
     const writing = writingOf(parts, room);
@@ -106,6 +107,10 @@ async function found(
     const checkpoint = log === undefined ? start : await writeLog(writing, start, log);
     return { checkpoint, backup: await backup.finish() };
   });
+}
+
+function replacedIdOf({ replacesSource, backup }: RestoreParts): string | undefined {
+  return replacesSource === true ? backup.origin.clusterId : undefined;
 }
 
 function writingOf(parts: RestoreParts, room: RestoreRoom): RestoreWriting {
@@ -137,7 +142,7 @@ async function addLog(parts: RestoreParts, log: SavedLog): Promise<Written> {
       (saved.format ?? 0) >= formatFor.uniqueSchedules
         ? { ...saved, format: formatVersionMax }
         : withNewNumbers(saved, random, clock.wallNow());
-    const written = await writeAdded(parts, start, log);
+    const written = await writeAdded(parts, replacing(start, replacedIdOf(parts), start), log);
     await checkpoints.save(written.checkpoint);
     return { ...ids, ...written };
   } finally {

@@ -20,6 +20,7 @@ import { DamageError } from "../../storage/damage.js";
 import { badEntryPage, badEntryText, EntryError } from "../../storage/entry-error.js";
 import { foundCluster, founded, whileLocked } from "../founding.js";
 import type { FoundingParts, RestoredIds } from "../founding.js";
+import { replacing } from "../new-numbers.js";
 import type { RestoreRoom } from "../restore-room.js";
 import { catalogOf, chooseCluster, timeText, UnreachableTime } from "./backup-catalog.js";
 import type { Base, Catalog } from "./backup-catalog.js";
@@ -116,7 +117,8 @@ export async function restoreFromBucket(parts: BucketRestoreParts): Promise<Rest
       throw new DamageError(`${clusterId}/${lost[0]}`, 0, `${count}; ${evictedRemedy}`);
     }
     const { segmentBytes = state.segmentBytes } = parts;
-    const checkpoint = founded(parts, ids, { ...withInheritedObjects(state), segmentBytes });
+    const copy = founded(parts, ids, { ...withInheritedObjects(state), segmentBytes });
+    const checkpoint = parts.replacesSource === true ? replacing(copy, clusterId, state) : copy;
     const fork = catalog.forks.findLast(({ last }) => last < base.index);
     const holes = bad.map(({ ref }) => ref);
     return { ...replayed, checkpoint, lost, holes, fork, rival, sourceClusterId: clusterId };

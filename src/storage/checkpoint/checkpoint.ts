@@ -193,7 +193,7 @@ export interface Checkpoint extends Rows {
         readonly position: number;
         readonly leaderEpoch: number;
         readonly fromClusterId?: string;
-        /** From format 6 on, after a recovery: the clusters that it replaces, newest first. */
+        /** From format 6 on: the clusters that it replaces, newest first. A copy has none. */
         readonly recoveredFrom?: readonly string[];
       }
     | undefined;

@@ -75,3 +75,19 @@ test("a large log is synced on the way, but not after each record", async () => 
   await restore({ ...parts, onProgress: () => void steps.push("record") });
   expect(steps).toEqual(["record", "record", "sync", "record", "record", "sync"]);
 });
+
+test.each([
+  [false, false],
+  [true, false],
+  [false, true],
+  [true, true],
+])(
+  "the source is replaced if either of two restores asks for it: %s, %s",
+  async (first, second) => {
+    const disk = quickDisk();
+    await restore({ ...(await partsOf(disk, "a")), replacesSource: first });
+    await restore({ ...(await partsOf(disk, "b")), replacesSource: second });
+    const saved = await new SimulatedCheckpoints(disk).load();
+    expect(saved?.restored?.recoveredFrom).toEqual(first || second ? [clusterId] : undefined);
+  },
+);

@@ -34,6 +34,7 @@ const text = { string: true, nargs: 1 } as const;
 const restoreFlags = {
   "data-dir": { ...text, demandOption: true, describe: "New or empty directory for the data" },
   log: { ...text, describe: "Log to restore into (default: the saved one)" },
+  replace: { boolean: true, describe: "Replace the saved cluster: clients never return to it" },
   retention: { boolean: true, describe: "Restore retention; --no-retention keeps all records" },
   "node-name": { ...text, describe: "Name of the node (default: the host name)" },
   "segment-bytes": { ...text, describe: "Segment size (default: as saved, or 64 MiB)" },

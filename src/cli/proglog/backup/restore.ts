@@ -41,6 +41,8 @@ export interface RestoreOptions extends Partial<Pick<NodeOptions, (typeof option
   readonly logName?: string | undefined;
   /** False: the restored logs keep everything. */
   readonly keepsRetention?: boolean;
+  /** True if the new cluster replaces the one that was saved. */
+  readonly replacesSource?: boolean;
   readonly json?: boolean;
 }
 
@@ -54,7 +56,11 @@ export function restoreOptions(split: Readonly<Record<string, unknown>>): Restor
   const { dataDir, ...rest } = given as Partial<NodeOptions>;
   if (dataDir === undefined) throw new UsageError("restore needs --data-dir.");
   const logName = textOf(split, "log");
-  const flags = { keepsRetention: split["retention"] !== false, json: split["json"] === true };
+  const flags = {
+    keepsRetention: split["retention"] !== false,
+    replacesSource: split["replace"] === true,
+    json: split["json"] === true,
+  };
   return { ...rest, file: fileOf(split), dataDir, logName, ...flags };
 }
 
@@ -107,7 +113,14 @@ export async function intoDirectory<Result>(
   { clock, random, signal, hostname, showProgress }: RestoreSurroundings,
   write: (parts: Omit<RestoreParts, "backup">, progress: BackupProgress) => Promise<Result>,
 ): Promise<Result> {
-  const { file: _file, json: _json, logName: _log, keepsRetention, ...given } = options;
+  const {
+    file: _file,
+    json: _json,
+    logName: _log,
+    keepsRetention,
+    replacesSource,
+    ...given
+  } = options;
   const { dataDir, nodeName, raftLogFileBytes, segmentBytes, ...node } = nodeOptions(
     given,
     hostname,
@@ -117,6 +130,7 @@ export async function intoDirectory<Result>(
   const progress = new BackupProgress(clock, showProgress);
   const parts = {
     ...{ disk, keepsRetention, clock, random, signal, nodeName, raftLogFileBytes, segmentBytes },
+    replacesSource,
     rpcAddr: node.advertiseRpcAddr,
     httpAddr: node.advertiseHttpAddr,
     openCheckpoints: async () => LevelCheckpointStore.open(join(disk.rootDirectory, "checkpoint")),
@@ -146,7 +160,14 @@ function* notesOf(
       logName === saved.name ? "that log, not into default" : `the log ${logName ?? ""}`;
     yield `This is a backup of the log ${saved.name}. Its records went into ${where}.`;
   }
+  yield* replacementNote(checkpoint);
   yield* retentionNote(contents.kind === "log" ? [saved] : settingsIn(checkpoint), options);
+}
+
+/** Confirms `--replace`, which changes where running programs write. */
+export function* replacementNote({ restored }: Checkpoint): Generator<string, void, undefined> {
+  const id = restored?.recoveredFrom?.[0];
+  if (id !== undefined) yield `The new cluster replaces ${id}. Keep that cluster's nodes stopped.`;
 }
 
 /** The settings of all logs. */

@@ -19,7 +19,13 @@ import { allSegments, isLocal } from "../../../storage/checkpoint/checkpoint.js"
 import type { SplitArguments } from "../../proglog-node/node-flags.js";
 import { quoted } from "../../shell-words.js";
 import { countsText } from "../backup/backup.js";
-import { intoDirectory, retentionNote, settingsIn, startLine } from "../backup/restore.js";
+import {
+  intoDirectory,
+  replacementNote,
+  retentionNote,
+  settingsIn,
+  startLine,
+} from "../backup/restore.js";
 import type { RestoreOptions, RestoreSurroundings } from "../backup/restore.js";
 import { integerOf, textOf } from "../flags.js";
 import type { ProglogSurroundings } from "../surroundings.js";
@@ -161,6 +167,7 @@ function* notesOf(
     const gap = "The backup has a gap after this time, so erasures in the gap may be missing.";
     yield `${gap}${lost} Erase those keys again.`;
   }
+  yield* replacementNote(checkpoint);
   yield* retentionNote(settingsIn(checkpoint), options);
   const isAllLocal = allSegments(checkpoint).every(isLocal);
   if (options.skipsCheck && !isAllLocal) {

@@ -57,6 +57,14 @@ describe("a restore", () => {
     expect(allSegments(restored.checkpoint)).toHaveLength(11);
   });
 
+  test.each([false, true])("replaces its source only if asked to: %s", async (replacesSource) => {
+    const source = await startSource();
+    await source.fill(1);
+    const { client } = await source.revive({ replacesSource });
+    const { recoveredFrom } = await client.cluster.status();
+    expect(recoveredFrom).toEqual(replacesSource ? [source.clusterId] : undefined);
+  });
+
   test("stops at the time, and so brings back a deleted log", async () => {
     const source = await startSource({}, withBases);
     const times = [await source.fill(4), await source.fill(4)];
