@@ -441,7 +441,7 @@ export class NodeCore {
 
   /** The other members, at their current addresses. */
   #others(): readonly Member[] {
-    return this.#membership.others.map((member) => this.replica.addresses.current(member));
+    return this.#membership.asSources(this.#membership.others);
   }
 
   #openLeaderZone(): LeaderZone {
@@ -577,17 +577,7 @@ export class NodeCore {
         replica.status().configuration.voters.some(({ id }) => id === self.id)
           ? 0
           : this.#parts.options.diskFreeBytesMin,
-      sources: (offering) => {
-        const members = this.#membership.members;
-        // Start with the member after this node in the list, so that nodes that fetch at the same
-        // time ask different members.
-        const at = members.findIndex(({ id }) => id === self.id);
-        const others = [...members.slice(at + 1), ...members.slice(0, Math.max(0, at))];
-        const isKnown = others.some(({ id }) => id === offering);
-        const heard = isKnown ? undefined : replica.addresses.heard(offering);
-        const all = heard === undefined ? others : [...others, heard];
-        return all.map((member) => replica.addresses.current(member));
-      },
+      sources: (offering) => this.#membership.snapshotSources(offering),
       signal: this.#stopping.signal,
       onReceived: (bytes) => {
         observer.snapshotReceived(bytes);

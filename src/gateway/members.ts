@@ -221,6 +221,8 @@ export class GatewayMembers {
       if (leader === null || term < this.#term) return [{ rpcAddr, role: "leaderless" }];
       return [{ rpcAddr, role: leader.id === member.id ? "leader" : "follower" }];
     });
+    const rank = ({ rpcAddr }: Upstream): number => Number(this.servers.isLastResort(rpcAddr));
+    all.sort((one, other) => rank(one) - rank(other));
     return upstreamRoles.flatMap((role) => all.filter((one) => one.role === role));
   }
 

@@ -134,6 +134,32 @@ export class OwnMembership {
   }
 
   /**
+   * Orders members as sources of a copy, with their current addresses. Standbys are probably far
+   * away, so they come last, unless `--join` names them.
+   */
+  asSources(members: readonly Member[]): Member[] {
+    const { replica, options } = this.#parts;
+    const rank = ({ isStandby, rpcAddr }: Member): number =>
+      Number(isStandby === true && !options.join.includes(rpcAddr));
+    return members
+      .toSorted((one, other) => rank(one) - rank(other))
+      .map((member) => replica.addresses.current(member));
+  }
+
+  /** The members to ask for a snapshot, in order. The leader is busy, so followers come first. */
+  snapshotSources(leaderId: string): Member[] {
+    const { replica, self } = this.#parts;
+    const { members } = this;
+    // Start with the member after this node in the list, so that nodes that fetch at the same
+    // time ask different members.
+    const at = members.findIndex(({ id }) => id === self.id);
+    const others = [...members.slice(at + 1), ...members.slice(0, Math.max(0, at))];
+    const leader = others.find(({ id }) => id === leaderId) ?? replica.addresses.heard(leaderId);
+    const followers = others.filter((member) => member !== leader);
+    return this.asSources(leader === undefined ? followers : [...followers, leader]);
+  }
+
+  /**
    * The last known addresses of the other members, from this node's identity. They are known even
    * if the node's log was damaged.
    */

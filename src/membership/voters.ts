@@ -134,14 +134,14 @@ export function nextSwap(status: RaftStatus, zoneOf: ZoneOf): readonly OwnChange
 }
 
 /**
- * The dead member to remove now. Dead learners are always removed. A dead voter is only removed if
- * the live voters are a majority, and if the number of voters can be odd afterwards. That is
- * possible if the number is even now, if a second dead voter can be removed too, or if a learner
- * can take the dead voter's place.
+ * The dead member to remove now. Dead learners are always removed, except standbys, which must
+ * outlast an outage of the link to their region. A dead voter is only removed if the live voters
+ * are a majority, and if the number of voters can be odd afterwards. That is possible if the number
+ * is even now, if a second dead voter can be removed too, or if a learner can take its place.
  */
 export function nextToRemove({ configuration, caughtUp, dead }: MembersView): NodeId | undefined {
   const { voters, learners } = configuration;
-  const learner = learners.find(({ id }) => dead.has(id));
+  const learner = learners.find(({ id, isStandby }) => dead.has(id) && isStandby !== true);
   if (learner !== undefined) return learner.id;
   const lost = voters.filter(({ id }) => dead.has(id));
   const liveCount = voters.length - lost.length;

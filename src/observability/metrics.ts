@@ -205,7 +205,7 @@ export const gaugeTable: GaugeTable<NodeReading> = {
     read: (node) => node.aliveMemberCount,
   },
   proglog_lag_seconds: {
-    help: "How long this node has lacked entries that the leader has committed.",
+    help: "How long this node has lacked committed entries, or had no leader.",
     read: (node) => node.lagMs / 1000,
   },
   proglog_member_lag_entries: {

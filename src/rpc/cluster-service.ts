@@ -132,7 +132,8 @@ export function addClusterService(
         member: memberFromWire(request.member),
         wasMember: request.wasMember,
       });
-      return { clusterId, members: members.map(memberToWire) };
+      const standbyIds = members.filter((one) => one.isStandby === true).map(({ id }) => id);
+      return { clusterId, members: members.map(memberToWire), standbyIds };
     }),
   });
 }

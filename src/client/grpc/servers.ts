@@ -9,6 +9,8 @@
  * If no seed is a member's address, the seeds may be proxies or published ports, and the members
  * may be unreachable. A member is then used only after it has answered a probe (ADR-0115).
  *
+ * A standby is probably in another region, so it's tried last, unless a seed leads to it.
+ *
  * Invariants: the seeds are never forgotten. A list of members is never replaced by an older one of
  * the same cluster. A node that failed is avoided until it answers a probe (core/lookout.ts), and
  * used anyway if all others failed too.
@@ -112,6 +114,10 @@ export class Servers {
   /** The members' addresses that must answer a probe before their first call. */
   readonly #unverified = new Set<string>();
   #verifyingUntilMs = -Infinity;
+  /** The ids of the standbys, by their addresses. */
+  #standbys = new Map<string, string>();
+  /** The id of the node that last voted at each seed, which may be another name for its address. */
+  readonly #seedNodes = new Map<string, string>();
   #refreshing: Promise<boolean> | undefined;
   #refreshedMs: number | undefined;
   #silentRounds = 0;
@@ -235,6 +241,7 @@ export class Servers {
       });
     if (typeof list?.clusterId !== "string") return undefined;
     const { clusterId, node, leader, recoveredFrom } = list;
+    if (this.#parts.seeds.includes(address)) this.#seedNodes.set(address, node.id);
     return { clusterId, node: node.id, hasLeader: leader !== null, recoveredFrom, list };
   }
 
@@ -351,7 +358,7 @@ export class Servers {
       (address) => !except.includes(address) && (!readsFromMembers || this.#isMember(address)),
     );
     const avoided = readsFromMembers ? undefined : this.#leader;
-    const ready = others.filter((address) => this.#isMember(address) && !this.#isCooling(address));
+    const ready = others.filter((address) => this.#isPreferred(address));
     const quick = this.readTimes.withoutSlow(ready);
     const fit = quick.filter((address) => address !== avoided);
     this.#turn += 1;
@@ -359,6 +366,28 @@ export class Servers {
     // If the only other members are slow, the leader is better.
     if (next === undefined && quick.length < ready.length) return this.#oneOf(quick);
     return next ?? this.#oneOf(others.length > 0 ? others : this.addresses());
+  }
+
+  #isPreferred(address: string): boolean {
+    return this.#isMember(address) && !this.#isCooling(address) && !this.isLastResort(address);
+  }
+
+  /** True for a standby that the program hasn't named. */
+  isLastResort(address: string): boolean {
+    const id = this.#standbys.get(address);
+    if (id === undefined) return false;
+    return !this.#parts.seeds.some(
+      (seed) =>
+        seed === address || (this.#seedNodes.get(seed) === id && !this.choice.isShared(seed)),
+    );
+  }
+
+  /** True if a stream is at a standby, although another member could serve it. */
+  shouldLeave(address: string): boolean {
+    // A learner may have become a standby since the stream was opened.
+    const isLearner = this.#members.some(({ rpcAddr, voter }) => !voter && rpcAddr === address);
+    if (isLearner && this.isStale) this.refreshAt(address);
+    return this.isLastResort(address) && this.addresses().some((one) => this.#isPreferred(one));
   }
 
   /** True if no member is left to try. */
@@ -381,7 +410,9 @@ export class Servers {
   /** Picks an address that isn't avoided now, or else the address whose cool-down ends first. */
   #oneOf(addresses: readonly string[]): string {
     const ready = addresses.filter((address) => !this.#isCooling(address));
-    const chosen = ready[randomInteger(this.#parts.random, ready.length)];
+    const near = ready.filter((address) => !this.isLastResort(address));
+    const best = near.length > 0 ? near : ready;
+    const chosen = best[randomInteger(this.#parts.random, best.length)];
     if (chosen !== undefined) return chosen;
     const byTime = [...addresses].sort((a, b) => this.#untilOf(a) - this.#untilOf(b));
     return byTime[0] ?? "";
@@ -570,6 +601,8 @@ export class Servers {
           const isLeader = id === list.leader?.id;
           return { id, name, rpcAddr, httpAddr, voter, isLeader };
         });
+      const standbys = dialable.filter(({ isStandby }) => isStandby === true);
+      this.#standbys = new Map(standbys.map(({ rpcAddr, id }) => [rpcAddr, id]));
       const addresses = new Set([...this.#told(), ...this.#parts.seeds]);
       this.#verifyNew(known);
       for (const address of [...this.#failing.keys(), ...this.#unverified]) {

@@ -17,6 +17,8 @@ export interface MemberStatus {
   readonly role: "leader" | "follower" | "learner";
   /** False for a learner. */
   readonly voter: boolean;
+  /** True for a learner that was demoted on purpose. Nodes before 0.10.0 don't report it. */
+  readonly isStandby?: boolean | undefined;
   /** Its gRPC address. */
   readonly rpcAddr: string;
   /** Its HTTP address. */
@@ -48,7 +50,7 @@ export interface MemberStatus {
 export interface ClusterStatus {
   /** null until the node belongs to a cluster. */
   readonly clusterId: string | null;
-  /** Only after a recovery: the clusters that this one replaces, newest first. */
+  /** After `recover` or `restore --replace`: the clusters that this one replaces, newest first. */
   readonly recoveredFrom?: readonly string[];
   /** The node that answered. */
   readonly node: { readonly id: string; readonly name: string };

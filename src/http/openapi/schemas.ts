@@ -291,6 +291,7 @@ export const schemas = {
       name: text,
       role: { enum: ["leader", "follower", "learner"] },
       voter: { type: "boolean" },
+      isStandby: { type: "boolean", description: "Whether it was demoted on purpose" },
       rpcAddr: text,
       httpAddr: text,
       alive: { type: "boolean" },

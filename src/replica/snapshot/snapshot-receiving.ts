@@ -41,7 +41,7 @@ export interface SnapshotReceivingParts {
   readonly source: SnapshotSource;
   /** As in `ReplicaOptions`. */
   readonly producers?: ProducerLimits | undefined;
-  /** The members to ask, at their current addresses, including the one that offers the snapshot. */
+  /** The members to ask, in this order, including the one that offers the snapshot. */
   readonly sources: (offering: NodeId) => readonly Member[];
   /** The free space that a snapshot must leave. Default: none. */
   readonly reserveBytes?: () => number;
@@ -99,8 +99,7 @@ export class SnapshotReceiving implements SnapshotPort {
     const freeBytes = await disk.freeBytes();
     const isShort = freeBytes < (this.shortage?.neededBytes ?? 0);
     if (isShort && clock.now() < this.#askAgainMs) return undefined;
-    const isLast = ({ id }: Member): number => Number(id === from);
-    const peers = [...sources(from)].sort((one, other) => isLast(one) - isLast(other));
+    const peers = sources(from);
     const active = await unlessAborted(logs.intactActive(), signal);
     const incoming = await IncomingSegments.open(disk, signal, active);
     for (const peer of peers) {

@@ -171,7 +171,11 @@ export class GrpcPeerCalls implements PeerCalls {
     const answer = isOwn
       ? await this.#callOnce(rpcAddr, methods.join, request, terms)
       : await this.#use(rpcAddr, async (node) => node.ask(methods.join, request, terms));
-    return { clusterId: answer.clusterId, members: answer.members.map(memberFromWire) };
+    const members = answer.members.map((wire) => ({
+      ...memberFromWire(wire),
+      ...(answer.standbyIds.includes(wire.id) && { isStandby: true as const }),
+    }));
+    return { clusterId: answer.clusterId, members };
   }
 
   async call<N extends Name>(

@@ -37,6 +37,8 @@ export class CatchUp {
   /** The end of the Raft log at the start. */
   readonly #foundIndex: number;
   #wasDone = false;
+  /** Undefined while this node knows a leader. */
+  #leaderlessSinceMs: number | undefined;
 
   constructor(parts: CatchUpParts) {
     this.#parts = parts;
@@ -48,7 +50,16 @@ export class CatchUp {
       if (!this.#wasDone) queueMicrotask(() => (this.#wasDone ||= this.isDone));
     };
     parts.replica.onApplied(note);
-    parts.replica.onChange(note);
+    parts.replica.onChange(() => {
+      this.#noteLeader();
+      note();
+    });
+    this.#noteLeader();
+  }
+
+  #noteLeader(): void {
+    if (this.#hasLeader) this.#leaderlessSinceMs = undefined;
+    else this.#leaderlessSinceMs ??= this.#parts.clock.now();
   }
 
   /** True if this node has caught up at any time since its start. */
@@ -88,12 +99,16 @@ export class CatchUp {
       : undefined;
   }
 
-  /** How long this node has lacked committed entries; Infinity if it has since its start. */
+  /**
+   * How long this node has lacked committed entries; Infinity if it has since its start. The time
+   * without a leader counts too, because the other members may be committing without this node.
+   */
   get lagMs(): number {
-    const { replica } = this.#parts;
+    const { replica, clock } = this.#parts;
     // A leader may have replaced entries that the node found, but that weren't committed.
     const foundIndex = Math.min(this.#foundIndex, replica.status().lastIndex);
-    return replica.appliedIndex < foundIndex ? Infinity : replica.lag.ms;
+    if (replica.appliedIndex < foundIndex) return Infinity;
+    return Math.max(replica.lag.ms, clock.now() - (this.#leaderlessSinceMs ?? Infinity));
   }
 
   get #hasLeader(): boolean {

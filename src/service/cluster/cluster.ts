@@ -176,6 +176,7 @@ export class Cluster implements ClusterService, ClusterChanges {
       rpcAddr,
       httpAddr,
       voter,
+      isStandby: member.isStandby === true,
       matchIndex,
       role: isLeader ? "leader" : voter ? "follower" : "learner",
       alive: isSelf || (lastContactMs !== null && lastContactMs <= 2 * electionTimeoutMs),
@@ -524,11 +525,8 @@ export class Cluster implements ClusterService, ClusterChanges {
     const sound = this.#members().filter(({ id }) => !this.#hasForgotten(id));
     const stayers = this.#departures.stayers(sound);
     if (stayers.some(({ voter }) => voter)) return;
-    const { learners } = this.#parts.replica.status().configuration;
-    const isStandby = ({ id }: MemberStatus): boolean =>
-      learners.some((learner) => learner.id === id && learner.isStandby === true);
     const lagOf = ({ lag }: MemberStatus): number => lag ?? Infinity;
-    const heirs = stayers.filter((stayer) => !isStandby(stayer));
+    const heirs = stayers.filter(({ isStandby }) => isStandby !== true);
     const [heir] = heirs.sort((one, other) => lagOf(one) - lagOf(other));
     if (heir === undefined) {
       const detail =

@@ -32,7 +32,7 @@ import type { PlacementFacts } from "./placement-findings.js";
 import { explainLoad, explainStreams } from "./load-findings.js";
 import type { LoadFacts } from "./load-findings.js";
 import type { ReaderFacts } from "./reader-facts.js";
-import { explainReaders } from "./reader-findings.js";
+import { explainReaders, listed } from "./reader-findings.js";
 import { explainRoom } from "./room-findings.js";
 import type { RoomFacts } from "./room-findings.js";
 import { explainScrub } from "./scrub-findings.js";
@@ -403,7 +403,9 @@ function explainMember(facts: ExplainFacts, member: MemberStatus): Finding[] {
       lastContactMs === null
         ? "hasn't heard from it yet"
         : `last heard from it ${timeText(lastContactMs)} ago`;
-    const kind = member.voter ? "voter" : "learner";
+    const kind = member.voter ? "voter" : member.isStandby === true ? "standby" : "learner";
+    const who = `${name}, a ${kind} at ${member.rpcAddr}`;
+    const silence = `${who}, is silent: ${status.node.name} ${heard}.`;
     const removal =
       status.leader === null
         ? "Members can only be removed while there is a leader."
@@ -412,7 +414,7 @@ function explainMember(facts: ExplainFacts, member: MemberStatus): Finding[] {
       code: "member-silent",
       severity: "warning",
       member: named,
-      detail: `${name}, a ${kind} at ${member.rpcAddr}, is silent: ${status.node.name} ${heard}.`,
+      detail: kind === "standby" ? `${silence} ${waitsForStandby(facts)}` : silence,
       action:
         "Start it, or repair the network to it. If it's running, look for peer-refused in the " +
         `log of ${status.node.name}. ${removal}`,
@@ -452,6 +454,16 @@ function explainMember(facts: ExplainFacts, member: MemberStatus): Finding[] {
   return findings;
 }
 
+/** What needs every member, and so can't finish while a standby is silent. */
+function waitsForStandby({ cleaning }: ExplainFacts): string {
+  const logs = cleaning?.erasing.map(({ log }) => log) ?? [];
+  return (
+    'It is never removed automatically. Erasures, appends with w: "all" and a new disk format ' +
+    "wait for it." +
+    (logs.length === 0 ? "" : ` There are unfinished erasures in ${listed(logs, "log")}.`)
+  );
+}
+
 function explainLearner(facts: ExplainFacts, { id, name, lag }: MemberStatus): Finding {
   const { votersMax, raft, status } = facts;
   const { length } = raft.configuration.voters;
@@ -463,7 +475,7 @@ function explainLearner(facts: ExplainFacts, { id, name, lag }: MemberStatus): F
   const sentences: Readonly<Record<PromotionBlock, readonly [detail: string, action: string]>> = {
     standby: [
       "it was demoted by hand, and stays a learner until someone promotes it",
-      `Nothing to do: it serves reads. proglog members promote ${name} makes it a voter again.`,
+      `Nothing to do: it is a standby. proglog members promote ${name} makes it a voter again.`,
     ],
     "enough-voters": [
       `there are ${counted(length, "voter")}, and --voters is ${String(votersMax)}`,

@@ -55,6 +55,8 @@ const leaderChecks = { firstCount: 2, oneIn: 8 };
 const confirmMs = 1000;
 /** The reader gives up after this many `nodeFaults` without a batch in between. */
 const faultsMax = 10;
+/** A stream stays at a standby for at least this long, because the others may still be failing. */
+const standbyStayMs = 5000;
 
 /** Errors of a single node. Another node may serve the read. */
 const nodeFaults: ReadonlySet<ErrorCode> = new Set(["data-damaged", "internal", "not-found"]);
@@ -116,7 +118,7 @@ export class RangeReader {
   async *#fromNext(): AsyncGenerator<RecordBatch, void, undefined> {
     const { signal, follow, limit } = this.#request;
     const { servers, clock } = this.#reads.parts;
-    while (this.#next < this.#to) {
+    streams: while (this.#next < this.#to) {
       limit.start(this.#next);
       const address = await this.#choose();
       limit.server = address;
@@ -144,6 +146,7 @@ export class RangeReader {
           this.#remember(part, address);
           yield part;
           if (this.#next >= this.#to) return;
+          if (follow && this.#shouldLeave(address, openedMs)) continue streams;
         }
         if (!follow && this.#to === Infinity) {
           await this.#resumption.tryCheck(this.#markReader(address, signal));
@@ -158,6 +161,11 @@ export class RangeReader {
       }
       await this.#recover(address, failure, openedMs);
     }
+  }
+
+  #shouldLeave(address: string, openedMs: number): boolean {
+    const { servers, clock } = this.#reads.parts;
+    return clock.now() - openedMs >= standbyStayMs && servers.shouldLeave(address);
   }
 
   #open(address: string): BatchReader {

@@ -198,6 +198,8 @@ export interface JoinRequest {
 export interface JoinResponse {
   clusterId: string;
   members: Member[];
+  /** The members that were demoted on purpose. The new node copies from them last. */
+  standbyIds: string[];
 }
 
 export interface AddMemberRequest {
@@ -1699,7 +1701,7 @@ export const JoinRequest: MessageFns<JoinRequest> = {
 };
 
 function createBaseJoinResponse(): JoinResponse {
-  return { clusterId: "", members: [] };
+  return { clusterId: "", members: [], standbyIds: [] };
 }
 
 export const JoinResponse: MessageFns<JoinResponse> = {
@@ -1709,6 +1711,9 @@ export const JoinResponse: MessageFns<JoinResponse> = {
     }
     for (const v of message.members) {
       Member.encode(v!, writer.uint32(18).fork()).join();
+    }
+    for (const v of message.standbyIds) {
+      writer.uint32(26).string(v!);
     }
     return writer;
   },
@@ -1740,6 +1745,14 @@ export const JoinResponse: MessageFns<JoinResponse> = {
             }
 
             message.members.push(Member.decode(reader, reader.uint32()));
+            continue;
+          }
+          case 3: {
+            if (tag !== 26) {
+              break;
+            }
+
+            message.standbyIds.push(reader.string());
             continue;
           }
         }
