@@ -1,51 +1,197 @@
-/** The steps of docs/operate/lost-majority.md for the loss of a region. */
+/** Follows docs/operate/disaster-recovery.md, while a producer, a worker and a consumer run. */
+import { execFile } from "node:child_process";
+import { readFileSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import { promisify } from "node:util";
+
 import { expect, onTestFinished, test } from "vitest";
 
 import { Client } from "../../../src/index.js";
-import { TestCluster } from "../../support/cluster/harness.js";
+import { NodeProcess, TestCluster } from "../../support/cluster/harness.js";
 import { longLink } from "../../support/cluster/long-link.js";
-import { proglogNode } from "../commands/proglog-node.js";
+import { until } from "../../support/cluster/poll.js";
+import { freePort } from "../../support/cluster/ports.js";
+import { cleanEnvironment } from "../../support/environment.js";
+import { stride } from "../../support/sample.js";
 
-test("a distant learner delays no append, and founds a cluster after the voters are lost", async () => {
+const root = join(import.meta.dirname, "../../..");
+const runbook = readFileSync(join(root, "docs/operate/disaster-recovery.md"), "utf8");
+const commands = runbook.split("\n").map((line) => line.trim());
+
+async function twoRegions() {
   const cluster = new TestCluster();
   onTestFinished(async () => cluster.close());
-  for (const zone of ["eu-1", "eu-2", "eu-3"])
-    (await cluster.prepare(["--tag", `zone=${zone}`])).start();
-  const { clusterId } = await cluster.untilVoters(3);
-  const voters = [...cluster.nodes];
-  const far = await cluster.prepare([]);
-  const shape = { roundTripMs: 80 };
-  const link = await longLink(far.rpcAddr, shape);
-  onTestFinished(link.close);
-  far.start(["--advertise-rpc-addr", link.address]);
-  await cluster.untilVoters(3);
-  const client = new Client({ servers: voters.map(({ rpcAddr }) => rpcAddr) });
-  onTestFinished(async () => client.close());
-  await client.cluster.demoteMember((await far.status()).node.id);
+  const { directory, nodes } = cluster;
+  for (const name of "abcxyz") {
+    const ports = { httpPort: await freePort(), rpcPort: await freePort() };
+    nodes.push(new NodeProcess({ name, directory, ...ports, join: [], flags: [] }));
+  }
+  const node = (name: string) => nodes.find((one) => one.name === name) ?? expect.unreachable();
+  const addresses = (names: string) => Array.from(names, (name) => node(name).rpcAddr);
+  return {
+    cluster,
+    node,
+    addresses,
+    start: (names: string, seeds: string, flags: string[] = []) => {
+      for (const name of names) node(name).start(["--join", addresses(seeds).join(), ...flags]);
+    },
+    /** Runs a command line of the runbook on the host x. */
+    run: async (line: string) => {
+      const [program, ...args] = line
+        .replace(/(\w):8400/, (_, name: string) => node(name).rpcAddr)
+        .replace("/var/lib/proglog", node("x").dataDir)
+        .split(" ");
+      const options = { env: cleanEnvironment(), cwd: directory };
+      await promisify(execFile)(process.execPath, [`${root}/bin/${program}.js`, ...args], options);
+    },
+  };
+}
 
-  await client.produce("copied");
-  await client.produce("confirmed", { w: "all" });
-  shape.roundTripMs = 600_000;
-  await client.produce("lost");
-  await Promise.all(voters.map(async (node) => node.kill9()));
+function commandWith(text: string): string {
+  return (
+    commands.find((line) => line.startsWith("proglog") && line.includes(text)) ??
+    expect.unreachable()
+  );
+}
 
-  await far.terminate();
-  const recover = ["recover", "--data-dir", far.dataDir];
-  expect(await proglogNode([...recover, "--dry-run"])).toMatchObject({ code: 0 });
-  expect(await proglogNode([...recover, "--yes-i-lose-data", clusterId])).toMatchObject({
-    code: 0,
+async function startPrograms(servers: string[]) {
+  const client = new Client({ servers, onWarning: () => undefined });
+  const log = client.log("orders", { create: true });
+  await log.produce("first");
+  const stop = new AbortController();
+  const { signal } = stop;
+  const [acknowledged, worked, consumed, endings]: [string[], string[], string[], string[]] = [
+    [],
+    [],
+    [],
+    [],
+  ];
+  const worker = log
+    .queue("mail")
+    .work((job) => void worked.push(job.text()), { onError: () => undefined });
+  const produce = async () => {
+    for (let nth = 0; !signal.aborted; nth += 1) {
+      await log.produce(`${nth}`, { signal }).then(
+        () => acknowledged.push(`${nth}`),
+        () => undefined,
+      );
+      await sleep(100);
+    }
+  };
+  const consumeOnce = async () => {
+    for await (const record of log.consume({
+      cursor: "c",
+      exclusive: true,
+      follow: true,
+      signal,
+    })) {
+      consumed.push(record.text());
+      await record.commit();
+    }
+  };
+  const consume = async () => {
+    while (!signal.aborted) {
+      await consumeOnce().catch((error: unknown) => endings.push((error as { code: string }).code));
+      await sleep(100);
+    }
+  };
+  const running = Promise.all([produce(), consume()]);
+  onTestFinished(async () => {
+    stop.abort();
+    await Promise.all([running, worker.close()]);
+    await client.close();
   });
-  // New nodes join the first ones of the list.
-  cluster.nodes.reverse();
-  far.restart();
-  await cluster.untilVoters(1);
-  for (const zone of ["us-2", "us-3"]) (await cluster.prepare(["--tag", `zone=${zone}`])).start();
-  await cluster.untilVoters(3);
+  const untilWorking = async (count = 3) => {
+    const at = acknowledged.length + count;
+    await until(
+      "all programs to make progress",
+      async () => {
+        return (
+          [worked, consumed].every((texts) => texts.includes(acknowledged[at] ?? "")) || undefined
+        );
+      },
+      { timeoutMs: 60_000 },
+    );
+  };
+  return { client, log, acknowledged, worked, consumed, endings, untilWorking };
+}
 
-  const moved = new Client({ servers: [far.rpcAddr] });
-  onTestFinished(async () => moved.close());
-  await moved.produce("new");
-  const texts = [];
-  for await (const record of moved.consume()) texts.push(record.text());
-  expect(texts).toEqual(["copied", "confirmed", "new"]);
-});
+test.each(["standby", "backup"].filter((_, at) => at % stride(2) === 0))(
+  "programs survive a failover to a %s, and a failback",
+  { timeout: 400_000 },
+  async (way) => {
+    const { cluster, node, addresses, start, run } = await twoRegions();
+    const killMainRegion = async () =>
+      Promise.all(Array.from("abc", async (name) => node(name).kill9()));
+    start("abc", "abc");
+    const { clusterId } = await cluster.untilVoters(3);
+    const programs = await startPrograms(addresses("abcyz"));
+    const { client, log, acknowledged, untilWorking } = programs;
+    const shape = { roundTripMs: 80 };
+    if (way === "standby") {
+      const link = await longLink(node("x").rpcAddr, shape);
+      onTestFinished(link.close);
+      start("x", "abc", ["--advertise-rpc-addr", link.address]);
+      await cluster.untilVoters(3);
+      await run(commandWith("demote x"));
+    }
+    await untilWorking();
+    const saved = [...acknowledged];
+    await log.produce("confirmed", { w: "all" });
+    if (way === "backup") await run("proglog backup monday.backup --all --server a:8400");
+    shape.roundTripMs = 600_000;
+    await log.produce("lost");
+    await untilWorking();
+    await killMainRegion();
+
+    if (way === "standby") {
+      await node("x").terminate();
+      await run(commandWith("--dry-run"));
+      await run(commandWith("--yes-i-lose-data").replace("ID", clusterId));
+    } else await run(commandWith("monday.backup"));
+    const failoverAt = acknowledged.length;
+    start("xyz", "xyz");
+    const replacement = await cluster.untilVoters(3);
+    await untilWorking();
+    expect(programs.endings).not.toEqual([]);
+
+    start("abc", "abc");
+    await until(
+      "the old region's leader",
+      async () => (await node("a").status()).leader ?? undefined,
+    );
+    await untilWorking(40);
+    await killMainRegion();
+
+    for (const name of "abc") {
+      rmSync(node(name).dataDir, { recursive: true });
+      start(name, "xyz");
+      await cluster.untilVoters(3);
+      await run(commandWith("demote a").replace(" a ", ` ${name} `));
+    }
+    const first = commands.indexOf(commandWith("promote a"));
+    for (const line of commands.slice(first, commands.indexOf("```", first))) await run(line);
+    for (const name of "yz") expect(await node(name).exit()).toMatchObject({ code: 1 });
+    expect(await client.cluster.status()).toMatchObject({
+      clusterId: replacement.clusterId,
+      members: Array.from("abcx", (name) => ({
+        name,
+        voter: name !== "x",
+        isStandby: name === "x",
+      })),
+    });
+
+    const since = acknowledged.slice(failoverAt);
+    await untilWorking();
+    const texts: string[] = [];
+    for await (const record of log.consume()) texts.push(record.text());
+    const kept = new Set([...saved, ...since]);
+    expect(texts.filter((text) => kept.has(text))).toEqual([...kept]);
+    expect([texts.includes("confirmed"), texts.includes("lost")]).toEqual([true, false]);
+    expect(programs.consumed).toEqual(expect.arrayContaining(since));
+    await expect
+      .poll(() => programs.worked, { timeout: 60_000 })
+      .toEqual(expect.arrayContaining(since));
+  },
+);
