@@ -248,5 +248,6 @@ function aloneIn({ configuration }: Checkpoint, nodeId: string): Configuration {
   const known = [...voters, ...learners].find(({ id }) => id === nodeId);
   // The node updates its name and addresses when it starts.
   const member: Member = known ?? { id: nodeId, name: nodeId, rpcAddr: "", httpAddr: "" };
-  return { voters: [member], learners: [] };
+  const { isStandby: _isStandby, ...voter } = member;
+  return { voters: [voter], learners: [] };
 }

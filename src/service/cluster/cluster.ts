@@ -176,7 +176,8 @@ export class Cluster implements ClusterService, ClusterChanges {
       rpcAddr,
       httpAddr,
       voter,
-      isStandby: member.isStandby === true,
+      // Before 0.10.0, a standby kept its mark when a recovery made it a voter.
+      isStandby: !voter && member.isStandby === true,
       matchIndex,
       role: isLeader ? "leader" : voter ? "follower" : "learner",
       alive: isSelf || (lastContactMs !== null && lastContactMs <= 2 * electionTimeoutMs),

@@ -140,6 +140,23 @@ async function started(disk: SimulatedDisk, isAlone: boolean) {
 }
 
 describe("a recovered directory", () => {
+  test("of a standby has an ordinary voter", async () => {
+    const { simulation, nodes } = worldOf([quickDisk(1), quickDisk(2)]);
+    for (const node of nodes) node.start();
+    const far = present(nodes[1], "there are two");
+    const learner = () => far.life?.core.replica.status().configuration.learners[0];
+    await simulation.run(() => learner() !== undefined);
+    const { id } = present(learner(), "it has joined");
+    void nodes[0]?.life?.core.cluster.change({ type: "demote", id });
+    const untilMs = simulation.nowMs + 1000;
+    await simulation.run(() => simulation.nowMs > untilMs);
+    expect(learner()?.isStandby).toBe(true);
+    for (const node of nodes) node.crash("kill");
+    await recovered(far.disk);
+    const { voters } = await started(far.disk, false);
+    expect(voters.map(({ isStandby }) => isStandby)).toEqual([undefined]);
+  });
+
   test("whose Raft log has lost the checkpoint's term can be recovered again", async () => {
     const disk = await survivor();
     await recovered(disk);
