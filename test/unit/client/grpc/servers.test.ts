@@ -376,3 +376,52 @@ test("another cluster's answer to the first probe doesn't make an address usable
   await new Promise(setImmediate);
   expect([servers.writeTarget(), servers.readTarget()]).toEqual(["tunnel:1", "tunnel:1"]);
 });
+
+test("a silent seed that isn't a member gets calls only while it answers", async () => {
+  const clock = manualClock();
+  let isSilent = true;
+  const ask = async (address: string): Promise<ServerList> =>
+    address === "spare:1" && isSilent ? Promise.reject(new Error("timeout")) : status;
+  const servers = serversOf({}, { seeds: ["a:1", "spare:1"], clock, ask });
+  const targetsAfterFailure = async (): Promise<string[]> => {
+    await new Promise(setImmediate);
+    servers.failed("a:1");
+    return [servers.readTarget(["a:1"]), servers.writeTarget()];
+  };
+  await servers.refresh();
+  expect(await targetsAfterFailure()).toEqual(["a:1", "a:1"]);
+  isSilent = false;
+  clock.advance(3000);
+  servers.readTarget(["a:1"]);
+  expect(await targetsAfterFailure()).toEqual(["spare:1", "spare:1"]);
+  isSilent = true;
+  await servers.refresh();
+  expect(await targetsAfterFailure()).toEqual(["a:1", "a:1"]);
+});
+
+/** A client whose seed `alias:1` leads to this member. `far:1` is a standby. */
+async function withAliasOf(id: string): Promise<Servers> {
+  const plain = listOf(["a:1", "far:1"], "a:1");
+  const members = plain.members.map((one) => ({ ...one, isStandby: one.id === "far:1" }));
+  const ask = async (address: string): Promise<ServerList> => {
+    const node = { id: address === "alias:1" ? id : address, name: "n" };
+    return { ...plain, members, node };
+  };
+  const to = (address: string) => ({ call: async () => ask(address) }) as unknown as NodeCalls;
+  const parts = { seeds: ["a:1", "alias:1"], clock: manualClock(), ask, channels: { to } };
+  const servers = serversOf({}, parts);
+  await servers.refresh();
+  return servers;
+}
+
+test("a standby counts as named if a seed leads to it under another address", async () => {
+  expect((await withAliasOf("far:1")).isLastResort("far:1")).toBe(false);
+  expect((await withAliasOf("a:1")).isLastResort("far:1")).toBe(true);
+});
+
+test("a stream stays at a standby while the other members fail", async () => {
+  const servers = await withAliasOf("a:1");
+  expect(servers.shouldLeave("far:1")).toBe(true);
+  servers.failed("a:1");
+  expect(servers.shouldLeave("far:1")).toBe(false);
+});
