@@ -274,3 +274,19 @@ test("a request finds the new leader while the former one doesn't answer", async
   await clock.advance(150);
   expect(found).toHaveBeenCalledWith(expect.objectContaining({ id: "id-2" }));
 });
+
+test("a standby comes after the other followers in the upstreams", async () => {
+  const { world, members, clock } = await begin();
+  const statusAt = world.status.bind(world);
+  world.status = async (rpcAddr) => {
+    const status = await statusAt(rpcAddr);
+    return {
+      ...status,
+      members: status.members.map((one, at) => ({ ...one, isStandby: at === 1 })),
+    };
+  };
+  await clock.advance(1000);
+  expect(members.upstreams.map(({ rpcAddr }) => rpcAddr)).toEqual(
+    [0, 2, 1].map((at) => world.member(at).rpcAddr),
+  );
+});

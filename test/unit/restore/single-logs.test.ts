@@ -7,6 +7,7 @@ import { present } from "../../../src/common/assert.js";
 import { formatFor } from "../../../src/common/formats.js";
 import { encodeRecords } from "../../../src/common/record.js";
 import { keepAll } from "../../../src/restore/founding.js";
+import { replacing } from "../../../src/restore/new-numbers.js";
 import { syncBytes } from "../../../src/restore/offline-logs.js";
 import { restore } from "../../../src/restore/restore.js";
 import { BackupReader, BackupWriter } from "../../../src/storage/backup-file.js";
@@ -91,3 +92,10 @@ test.each([
     expect(saved?.restored?.recoveredFrom).toEqual(first || second ? [clusterId] : undefined);
   },
 );
+
+test("a second replacement also replaces the first cluster, but a copy replaces none", async () => {
+  const { checkpoint: copy } = await restore(await partsOf(quickDisk(), "a"));
+  const second = replacing(copy, "first", copy);
+  expect(replacing(copy, "second", second).restored?.recoveredFrom).toEqual(["second", "first"]);
+  expect(replacing(copy, undefined, second).restored?.recoveredFrom).toBeUndefined();
+});

@@ -49,6 +49,14 @@ test("a joining node gets the list of all members", async () => {
   expect(receipt).toEqual({ clusterId: testClusterId, members: [node.world.self, other] });
 });
 
+test("a joining node learns which members are standbys", async () => {
+  const { address, world } = await startLoopback();
+  const members = [world.self, { ...other, isStandby: true as const }];
+  world.cluster.join = async () => ({ clusterId: testClusterId, members });
+  const request = { clusterId: null, member: other, wasMember: false };
+  expect((await peerCalls().join(address, request)).members).toEqual(members);
+});
+
 test("a joining node announces its tags", async () => {
   const node = await startLoopback();
   const newer = { ...other, id: "three", rpcAddr: "127.0.0.1:8402" };

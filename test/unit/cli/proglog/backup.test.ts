@@ -111,6 +111,7 @@ describe("flags", () => {
       segmentBytes: 2 ** 21,
       nodeName: "n",
       keepsRetention: true,
+      replacesSource: false,
       json: false,
     });
     expect(() => restoreOptions({ file: "f" })).toThrow("--data-dir");
@@ -206,6 +207,22 @@ test("sizes are shown in whole units", () => {
   expect([999, 1024, 2 ** 20, 1.6 * 2 ** 20, 3 * 2 ** 30].map(roundBytes)).toEqual([
     ...["999 bytes", "1024 bytes", "1 MiB", "2 MiB", "3 GiB"],
   ]);
+});
+
+test("restore --replace says which cluster it replaces", async () => {
+  const file = join(directory, "b");
+  await writeBackup(file);
+  const lines: string[] = [];
+  await restore(restoreOptions({ file, "data-dir": join(directory, "d"), replace: true }), {
+    clock: systemClock,
+    random: systemRandom,
+    hostname: "h",
+    print: (line) => lines.push(line),
+    note: (line) => lines.push(line),
+    openInput: () => expect.unreachable(),
+    signal: new AbortController().signal,
+  });
+  expect(lines.join("\n")).toContain("The new cluster replaces old.");
 });
 
 test("restore makes a data directory that passes inspect", async () => {
