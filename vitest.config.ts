@@ -136,6 +136,7 @@ const suites: Readonly<Record<string, Suite>> = {
     workers: 3,
     env: { ...inMemory, ...allVersions },
   },
+  alerts: e2e("deploy/monitoring/alerts", "deploy/monitoring/disk-forecast"),
   lengthy: {
     group: 0,
     files: lengthyTests(),
@@ -150,7 +151,7 @@ const suites: Readonly<Record<string, Suite>> = {
   package: e2e("e2e/package/*"),
   browser: e2e("e2e/dashboard/*"),
   backups: e2e("e2e/bucket/*", "e2e/backup/*"),
-  members: e2e("e2e/membership/*"),
+  members: e2e("e2e/membership/*", "e2e/machines/region"),
   documents: e2e("e2e/documents/*"),
   kafka: e2e("e2e/kafka/*"),
   commands: e2e("e2e/commands/*"),

@@ -13,7 +13,6 @@ import { longLink } from "../../support/cluster/long-link.js";
 import { until } from "../../support/cluster/poll.js";
 import { freePort } from "../../support/cluster/ports.js";
 import { cleanEnvironment } from "../../support/environment.js";
-import { stride } from "../../support/sample.js";
 
 const root = join(import.meta.dirname, "../../..");
 const runbook = readFileSync(join(root, "docs/operate/disaster-recovery.md"), "utf8");
@@ -117,7 +116,7 @@ async function startPrograms(servers: string[]) {
   return { client, log, acknowledged, worked, consumed, endings, untilWorking };
 }
 
-test.each(["standby", "backup"].filter((_, at) => at % stride(2) === 0))(
+test.each(["standby", "backup"])(
   "programs survive a failover to a %s, and a failback",
   { timeout: 400_000 },
   async (way) => {
